@@ -2,7 +2,6 @@ package tern.checker.engine;
 
 import java.util.List;
 import java.util.function.Predicate;
-import tern.checker.engine.guard.Guard;
 
 /// A [NodeSystem] whose search is confined to a part of its states. A bound has the meaning of
 /// TLC's `CONSTRAINT`: a state outside it is still checked, but no step is taken from it. Such a
@@ -27,7 +26,7 @@ public interface Bounded<S> {
   @Internal
   static <S> boolean excludes(List<Predicate<S>> bounds, S state) {
     for (var bound : bounds) {
-      if (!Guard.test("that bounds the search", bound, state)) {
+      if (!PropertyGuard.test("that bounds the search", bound, state)) {
         return true;
       }
     }

@@ -1,5 +1,6 @@
 package tern.checker.engine;
 
+import tern.checker.engine.reflect.Hashes;
 import tern.checker.engine.store.PairTable;
 
 /// Counts the distinct states and steps that the fuzzer's walks have reached. It compares 64-bit
@@ -14,7 +15,7 @@ public final class Census {
   void add(int[] before, int step, int[] after) {
     if (!closed) {
       long from = fingerprint(before);
-      long taken = Subject.mix(from, step);
+      long taken = Hashes.mix(from, step);
       if (steps.find(taken) == PairTable.ABSENT) {
         states.number(from);
         states.number(fingerprint(after));
@@ -28,7 +29,7 @@ public final class Census {
   static long fingerprint(int[] cells) {
     long hash = 0;
     for (int cell : cells) {
-      hash = Subject.mix(hash, cell);
+      hash = Hashes.mix(hash, cell);
     }
     return hash;
   }

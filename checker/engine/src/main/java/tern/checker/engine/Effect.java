@@ -11,7 +11,7 @@ public sealed interface Effect<M> {
   /// the [sender][Link#sender], unless the move puts back the message that it has received.
   record Send<M>(int link, M message) implements Effect<M> {
     public Send {
-      StepCreationHook.report(null, message);
+      StepCreationHook.reportEffect(message);
     }
   }
 
@@ -22,7 +22,7 @@ public sealed interface Effect<M> {
   /// computes the new local state by passing `note` to [NodeSystem#told].
   record Tell<M>(int node, Object note) implements Effect<M> {
     public Tell {
-      StepCreationHook.report(null, note);
+      StepCreationHook.reportEffect(note);
     }
   }
 

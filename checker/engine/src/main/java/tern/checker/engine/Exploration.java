@@ -128,7 +128,7 @@ final class Exploration<S, N, M, E> {
 
   private void work() {
     try {
-      Watchdog.at(null);
+      Watchdog.inOwnCode();
       var worker = new Worker<>(cache, evaluator);
       for (var chunk = claim(); chunk != null; chunk = claim()) {
         worker.expand(chunk, graph.sleepSets(), untilTrue, Watchdog::isOverdue);

@@ -20,25 +20,35 @@ final class IdTables<N, M, E> {
   final BudgetTable budgets = new BudgetTable();
   private final int linkCount;
 
-  /// Creates empty tables, which record twins in `merged`, or keep them apart if it is null.
+  /// Creates empty tables.
+  ///
+  /// @param merged the record of a user's equal but distinguishable values that share an id, or
+  ///   null to give such values different ids
   IdTables(
       NodeSystem<?, N, M, E> system, int nodes, List<Link> links, @Nullable MergedTwins merged) {
-    boolean watched = Guard.runsUserCode(system);
-    messages = watched ? watching("a message", merged) : new Interner<>();
-    notes = watched ? watching("a note", merged) : new Interner<>();
-    events = watched ? new Interner<>("an event") : new Interner<>();
+    if (Guard.runsUserCode(system)) {
+      messages = distinguishing(Interner.watching("a message"), "a message", merged);
+      notes = distinguishing(Interner.watching("a note"), "a note", merged);
+      events = Interner.watching("an event");
+      for (int node = 0; node < nodes; node++) {
+        var name = "the state of " + system.name(node);
+        values.add(distinguishing(Interner.ofStates(), name, merged));
+      }
+    } else {
+      messages = new Interner<>();
+      notes = new Interner<>();
+      events = new Interner<>();
+      for (int node = 0; node < nodes; node++) {
+        values.add(new Interner<>());
+      }
+    }
     contents = new LinkContents(links, messages::value);
     linkCount = links.size();
-    for (int node = 0; node < nodes; node++) {
-      values.add(
-          watched
-              ? Interner.<N>ofStates().withTwins("the state of " + system.name(node), merged)
-              : new Interner<>());
-    }
   }
 
-  private static <T> Interner<T> watching(String what, @Nullable MergedTwins merged) {
-    return new Interner<T>(what).withTwins(what, merged);
+  private static <T> Interner<T> distinguishing(
+      Interner<T> interner, String name, @Nullable MergedTwins merged) {
+    return merged == null ? interner.separating() : interner.merging(name, merged);
   }
 
   int budgetPlace() {

@@ -16,6 +16,12 @@ public final class InvalidProtocolException extends IllegalArgumentException {
     this.remedy = remedy;
   }
 
+  /// Creates an exception whose message names a mistake with an obvious remedy.
+  @Internal
+  public InvalidProtocolException(String mistake) {
+    this(mistake, "");
+  }
+
   /// Returns a copy whose message says in which state the mistake was made.
   ///
   /// @param steps the events that lead to the state, separated by commas; empty for none

@@ -1,6 +1,8 @@
 package tern.checker.engine;
 
 import java.time.Duration;
+import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.store.PairTable;
 
 /// The limits at which an exploration stops, even if it is incomplete.
 ///
@@ -14,10 +16,10 @@ public record Limits(int states, Duration time, long heap) {
   public static final long WHOLE_HEAP = Long.MAX_VALUE;
 
   /// The state limit that applies if `states` is higher, because state numbers are ints.
-  public static final int MAX_STATES = 2_000_000_000;
+  public static final int MAX_STATES = PairTable.MAX_PAIRS;
 
   /// No limits but [#MAX_STATES] and a year.
-  public static final Limits NONE = new Limits(Integer.MAX_VALUE, Duration.ofDays(365));
+  public static final Limits NONE = new Limits(Integer.MAX_VALUE, Watchdog.NO_LIMIT);
 
   public Limits {
     if (states < 1) {

@@ -12,6 +12,7 @@ import tern.checker.engine.MachineChoices.Option;
 import tern.checker.engine.guard.ChangeWatch;
 import tern.checker.engine.guard.Guard;
 import tern.checker.engine.reflect.Details;
+import tern.checker.engine.reflect.Hashes;
 import tern.checker.engine.reflect.MutationFingerprint;
 import tern.checker.engine.reflect.StructuralHash;
 import tern.checker.engine.store.CacheSlots;
@@ -105,7 +106,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       List<Question<S, N>> questions,
       Outline<N, M, E> outline,
       StepTexts<E> texts) {
-    Guard.requireDistinct(questions.stream().map(Question::name).toList());
+    PropertyGuard.requireDistinct(questions.stream().map(Question::name).toList());
     var guarded = Guard.of(system);
     var values = Details.distinct(guarded.starts().stream().map(List::getFirst));
     var starts = new ArrayList<Start<N>>();
@@ -252,7 +253,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       for (var question : shared.questions) {
         try {
           if ((isDeadEnd || question.scope() instanceof Question.OfState)
-              && !Guard.test(question.name(), question.ofWholeState(), state, fingerprint)) {
+              && !PropertyGuard.test(question.name(), question.ofWholeState(), state, fingerprint)) {
             falses.add(question.name());
           }
         } catch (Throwable e) {
@@ -283,7 +284,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   @Override
   public long outline() {
     if (at != null && at.outline == 0) {
-      at.outline = Subject.mix(0, shared.outline.node().apply(at.saved.value).hashCode());
+      at.outline = Hashes.mix(0, shared.outline.node().apply(at.saved.value).hashCode());
     }
     return at == null ? 0 : at.outline;
   }
@@ -292,7 +293,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   @Override
   public long detail(int node) {
     int detail = at == null ? 0 : shared.outline.detail().apply(at.saved.value).hashCode();
-    return Subject.mix(Subject.mix(node, detail), List.of().hashCode());
+    return Hashes.mix(Hashes.mix(node, detail), List.of().hashCode());
   }
 
   @Override

@@ -10,14 +10,15 @@ import tern.checker.engine.guard.StepCreationHook;
 /// @param effects the effects on channels and other nodes, applied in this order
 /// @param cost the index of the counter in [NodeSystem#purse] that the move decrements, or [#FREE].
 ///   The move is disabled while that counter is 0.
-/// @param owed true if the move is weakly fair; false if it is optional, like a fault
+/// @param owed true if the move is weakly fair, so that it is eventually taken if it stays enabled;
+///   false if it is optional, like a fault
 public record Move<N, M, E>(E event, N next, List<Effect<M>> effects, int cost, boolean owed) {
   /// The `cost` of a move that uses no budget.
   public static final int FREE = -1;
 
   public Move {
     effects = List.copyOf(effects);
-    StepCreationHook.report(event, next);
+    StepCreationHook.reportStep(event, next);
   }
 
   /// Returns a weakly fair move that uses no budget.

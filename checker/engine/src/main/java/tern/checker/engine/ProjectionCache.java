@@ -18,7 +18,7 @@ final class ProjectionCache<N> {
 
   private final Question.View<N, Boolean> view;
   private final Question.@Nullable Allows allows;
-  private final Interner<Object> views = new Interner<>();
+  private final Interner<Object> views;
   private final PairTable combined = new PairTable();
   private final PagedArray<List<Object>> combinations = new PagedArray<>();
   private final IntArray answers = new IntArray();
@@ -27,9 +27,7 @@ final class ProjectionCache<N> {
 
   ProjectionCache(
       Question.View<N, Boolean> view, Question.@Nullable Allows allows, boolean ofUser) {
-    if (ofUser) {
-      views.withTwins("a view", null);
-    }
+    this.views = ofUser ? new Interner<>().separating() : new Interner<>();
     this.view = view;
     this.allows = allows;
   }

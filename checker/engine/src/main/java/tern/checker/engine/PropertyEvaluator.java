@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import tern.checker.engine.Question.Kind;
-import tern.checker.engine.guard.Guard;
 import tern.checker.engine.reflect.MutationFingerprint;
 import tern.checker.engine.store.IntArray;
 import tern.checker.engine.store.Interner;
@@ -62,7 +61,7 @@ final class PropertyEvaluator<S, N> {
   private record Asked(int question, int views) {}
 
   PropertyEvaluator(List<Question<S, N>> questions, TransitionCache<S, N, ?, ?> cache) {
-    Guard.requireDistinct(questions.stream().map(Question::name).toList());
+    PropertyGuard.requireDistinct(questions.stream().map(Question::name).toList());
     this.questions = List.copyOf(questions);
     this.cache = cache;
     this.nodes = cache.nodeCount();
@@ -248,7 +247,7 @@ final class PropertyEvaluator<S, N> {
             place,
             state == null
                 ? !whole.get(place).test(at.cells())
-                : !Guard.test(question.name(), tests.get(place), state, fingerprint));
+                : !PropertyGuard.test(question.name(), tests.get(place), state, fingerprint));
       } catch (Throwable e) {
         if (!at.recover(question.name(), e)) {
           throw e;

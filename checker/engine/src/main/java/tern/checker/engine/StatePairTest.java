@@ -3,7 +3,6 @@ package tern.checker.engine;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.BiPredicate;
-import tern.checker.engine.guard.Guard;
 
 /// Evaluates a question of the scope [Question.OfStatePair] on state vectors. Thread-safe.
 final class StatePairTest<S> {
@@ -44,9 +43,9 @@ final class StatePairTest<S> {
       System.arraycopy(next, 0, both, places, places);
       return cached.test(both);
     }
-    return Guard.test(
+    return PropertyGuard.test(
         name,
-        before -> Guard.test(name, after -> test.test(before, after), cache.state(next)),
+        before -> PropertyGuard.test(name, after -> test.test(before, after), cache.state(next)),
         cache.state(cells));
   }
 

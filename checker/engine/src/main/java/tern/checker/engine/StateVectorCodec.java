@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.reflect.ComparedFields;
 import tern.checker.engine.reflect.Details;
 import tern.checker.engine.reflect.FieldReader;
 import tern.checker.engine.reflect.Immutability;
@@ -91,8 +90,7 @@ final class StateVectorCodec<N> {
     if (fields.isEmpty() || (depth > 0 && !fits)) {
       return leaf(name, constantOnly);
     }
-    // A constructor without code of its own has one use: the call of Record's constructor.
-    boolean runsCode = constantOnly || ComparedFields.uses(type, "<init>").orElse(2L) > 1;
+    boolean runsCode = constantOnly || !RecordType.of(type).constructorOnlyAssigns();
     var ordered = new ArrayList<Field>();
     var inner = new ArrayList<Part>();
     try {
@@ -118,7 +116,7 @@ final class StateVectorCodec<N> {
   }
 
   private Leaf leaf(String name, boolean constantOnly) {
-    values.add(Interner.ofStates().withTwins(name, twins));
+    values.add(Interner.ofStates().merging(name, twins));
     return new Leaf(
         parts++, values.size() - 1, constantOnly, new PagedArray<>(), new PagedArray<>());
   }
@@ -227,7 +225,7 @@ final class StateVectorCodec<N> {
       return intern(leaf, value, cells);
     }
     cells[leaf.place] = recent.get(leaf.place, value.getClass(), elements);
-    if (cells[leaf.place] != Interner.ABSENT) {
+    if (cells[leaf.place] != RecentCollections.ABSENT) {
       return leaf.constantOnly ? value(leaf, cells[leaf.place]) : value;
     }
     var stored = intern(leaf, value, cells);
@@ -247,7 +245,7 @@ final class StateVectorCodec<N> {
             () ->
                 StructuralHash.isInterchangeable(stored)
                     && (!leaf.constantOnly || Immutability.isConstant(stored)));
-    if (splits && values.get(leaf.place).hasTwins() && !StructuralHash.isInterchangeable(value)) {
+    if (splits && values.get(leaf.place).hasMerged() && !StructuralHash.isInterchangeable(value)) {
       lostOrder = true;
     }
     if (splits

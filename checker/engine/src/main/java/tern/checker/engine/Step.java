@@ -5,6 +5,6 @@ import tern.checker.engine.guard.StepCreationHook;
 /// A step of a trace: an event and the state after it.
 public record Step<S, E>(E event, S next) {
   public Step {
-    StepCreationHook.report(event, next);
+    StepCreationHook.reportStep(event, next);
   }
 }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.guard.PrintableText;
+import tern.checker.engine.reflect.Hashes;
 
 /// The system under test as the fuzzer drives it: a current state whose enabled steps are numbered
 /// from 0. It must be deterministic: the same steps from the start lead to the same state. Not
@@ -13,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public interface Subject {
   /// The beginning of the name of a violation that [#end] finds.
   String CLOSE = "close()";
+
+  /// The index that stands for no step.
+  int NO_STEP = -1;
 
   /// Returns to the initial state.
   void reset();
@@ -36,16 +41,17 @@ public interface Subject {
     return 1;
   }
 
-  /// Returns the index of a step that gives a new walk random numbers of its own, or -1 if the
-  /// system uses none. The step is not among the listed [#steps], but [#find] knows its name.
+  /// Returns the index of a step that gives a new walk random numbers of its own, or [#NO_STEP] if
+  /// the system uses none. The step is not among the listed [#steps], but [#find] knows its name.
   default int seeding(RandomGenerator random) {
-    return -1;
+    return NO_STEP;
   }
 
-  /// Returns the index of a step that ends the walk with a calm phase, or -1 if there is none. The
-  /// step is not among the listed [#steps], but [#find] knows its name.
+  /// Returns the index of a step that ends the walk with a calm phase, in which no fault occurs, or
+  /// [#NO_STEP] if there is none. The step is not among the listed [#steps], but [#find] knows its
+  /// name.
   default int calm() {
-    return -1;
+    return NO_STEP;
   }
 
   /// Whether [#waiting] may return a step in the current state.
@@ -53,10 +59,10 @@ public interface Subject {
     return false;
   }
 
-  /// Now and then returns the index of a step that lets a random time pass, and otherwise -1. The
-  /// step is not among the listed [#steps], but [#find] knows its name.
+  /// Now and then returns the index of a step that lets a random time pass, and otherwise
+  /// [#NO_STEP]. The step is not among the listed [#steps], but [#find] knows its name.
   default int waiting(RandomGenerator random) {
-    return -1;
+    return NO_STEP;
   }
 
   /// Whether the system marks its timers and faults in [Choice#kind].
@@ -112,22 +118,23 @@ public interface Subject {
   /// Throws an [InvalidProtocolException] if any state seen so far has been changed in place.
   default void requireUnchanged() {}
 
-  /// Returns the index of the enabled step with the given name, or -1.
+  /// Returns the index of the enabled step with the given name, or [#NO_STEP].
   default int find(String name) {
     for (int step = 0; step < steps(); step++) {
       if (choice(step).name().equals(name)) {
         return step;
       }
     }
-    return -1;
+    return NO_STEP;
   }
 
-  /// Returns the index of the enabled step that a stored name stands for, or -1. Unlike [#find], it
-  /// also accepts the names that earlier releases gave, and a name as [#written] in a file.
+  /// Returns the index of the enabled step that a stored name stands for, or [#NO_STEP]. Unlike
+  /// [#find], it also accepts the names that earlier releases gave, and a name as [#written] in a
+  /// file.
   default int resolve(String stored) {
     int found = find(stored);
-    for (int step = 0; found < 0 && step < steps(); step++) {
-      found = written(choice(step).name()).equals(stored) ? step : -1;
+    for (int step = 0; found == NO_STEP && step < steps(); step++) {
+      found = written(choice(step).name()).equals(stored) ? step : NO_STEP;
     }
     return found;
   }
@@ -139,7 +146,7 @@ public interface Subject {
     var taken = new ArrayList<String>();
     for (var name : stored) {
       int step = resolve(name);
-      if (step >= 0) {
+      if (step != NO_STEP) {
         taken.add(choice(step).name());
         take(step);
       }
@@ -150,15 +157,7 @@ public interface Subject {
   /// Returns a step's name as it is written to a file or a terminal: on one line, with a Unicode
   /// escape for each invisible character.
   static String written(String name) {
-    var line = new StringBuilder();
-    for (int it : name.codePoints().toArray()) {
-      switch (Character.getType(it)) {
-        case Character.CONTROL, Character.FORMAT, Character.SURROGATE ->
-            line.append("\\u%04x".formatted(it));
-        default -> line.appendCodePoint(it);
-      }
-    }
-    return line.toString();
+    return PrintableText.of(name);
   }
 
   /// Returns the index of the enabled step whose name is `schedule.get(index)`.
@@ -166,7 +165,7 @@ public interface Subject {
   /// @throws IllegalArgumentException if that step is not enabled
   default int require(List<String> schedule, int index) {
     int step = resolve(schedule.get(index));
-    if (step < 0) {
+    if (step == NO_STEP) {
       throw new IllegalArgumentException(
           "step %s: %s is not enabled; enabled: %s"
               .formatted(
@@ -221,9 +220,8 @@ public interface Subject {
     return "throws " + e.getClass().getSimpleName();
   }
 
-  /// Combines a hash with one more number.
+  /// Calls [Hashes#mix].
   static long mix(long hash, long number) {
-    long mixed = (hash + number + 1) * 0x9E3779B97F4A7C15L;
-    return mixed ^ (mixed >>> 29);
+    return Hashes.mix(hash, number);
   }
 }

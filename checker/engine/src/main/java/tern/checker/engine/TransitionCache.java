@@ -129,7 +129,7 @@ final class TransitionCache<S, N, M, E> {
       tree = new VectorTree(components.places() / 2, components.places());
     } else {
       components = null;
-      tree = VectorTree.of(nodeCount, links);
+      tree = treeByNode(nodeCount, links);
     }
     renamings =
         system instanceof Guard<S, N, M, E> it && it.symmetry != null
@@ -141,9 +141,28 @@ final class TransitionCache<S, N, M, E> {
         bounds.stream().map(bound -> CachedPredicate.of(this, "a bound", bound)).toList();
   }
 
-  /// Returns the initial states without their twins.
+  /// Returns an empty tree with one place for each node and each channel, and one for the budget.
+  /// With inboxes, each node forms a group with its incoming channels, as one step changes both.
+  /// Otherwise all nodes form one group, so that [VectorTree#left] identifies their values.
+  private static VectorTree treeByNode(int nodes, List<Link> links) {
+    int budgetPlace = nodes + links.size();
+    if (links.stream().noneMatch(Link::isInbox)) {
+      return new VectorTree(nodes, budgetPlace + 1);
+    }
+    var groups = new ArrayList<List<Integer>>();
+    for (int node = 0; node < nodes; node++) {
+      groups.add(new ArrayList<>(List.of(node)));
+    }
+    for (int link = 0; link < links.size(); link++) {
+      groups.get(links.get(link).to()).add(nodes + link);
+    }
+    groups.add(List.of(budgetPlace));
+    return new VectorTree(groups);
+  }
+
+  /// Returns the first of each group of equal initial states.
   private List<Channels.Start<N, M>> merge(List<Channels.Start<N, M>> all) {
-    var unequal = new Interner<Object>().withTwins("an initial state", twins);
+    var unequal = new Interner<Object>().merging("an initial state", twins);
     return all.stream().filter(it -> unequal.size() == unequal.number(it)).toList();
   }
 
@@ -155,7 +174,7 @@ final class TransitionCache<S, N, M, E> {
 
   /// Whether a channel that is a set may have dropped a message because it held its twin.
   boolean dropsTwins() {
-    return ids.messages.hasTwins() && links.stream().anyMatch(it -> it.kind() == Link.Kind.SET);
+    return ids.messages.hasMerged() && links.stream().anyMatch(it -> it.kind() == Link.Kind.SET);
   }
 
   /// Throws an [InvalidProtocolException] if a value has changed since it was first seen.

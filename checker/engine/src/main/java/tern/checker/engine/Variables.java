@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.FieldReader;
+import tern.checker.engine.reflect.Hashes;
 import tern.checker.engine.reflect.ValueType;
 
 /// Reads the nodes of a system as variables, as TLA+ would: a variable is one record component
@@ -36,7 +37,7 @@ public final class Variables {
     var hashes = new long[variables.size() + 1];
     for (var pairs : all) {
       for (int i = 0; i < pairs.length; i += 2) {
-        hashes[pairs[i]] += Subject.mix(Subject.mix(0, pairs[i + 1]), pairs[i]);
+        hashes[pairs[i]] += Hashes.mix(Hashes.mix(0, pairs[i + 1]), pairs[i]);
       }
     }
     return hashes;
@@ -47,7 +48,7 @@ public final class Variables {
     long hash = 0;
     for (var node : nodes) {
       for (int number : cachedPairs(node)) {
-        hash = Subject.mix(hash, number);
+        hash = Hashes.mix(hash, number);
       }
     }
     return hash;

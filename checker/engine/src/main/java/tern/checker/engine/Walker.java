@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.guard.Guard;
+import tern.checker.engine.reflect.Hashes;
 import tern.checker.engine.store.HeapMonitor;
 
 /// Adapts a [NodeSystem] to the fuzzer's [Subject] interface. Like the explorer, it memoises each
@@ -410,7 +411,7 @@ public final class Walker<S, N, M, E> implements Subject {
   public long outline() {
     long hash = 0;
     for (int place = 0; place < at.cells.length - 1; place++) {
-      hash = Subject.mix(hash, shared.tables.outline(place, at.cells[place]));
+      hash = Hashes.mix(hash, shared.tables.outline(place, at.cells[place]));
     }
     return hash;
   }
@@ -418,8 +419,8 @@ public final class Walker<S, N, M, E> implements Subject {
   @Override
   public long detail(int node) {
     int budget = at.cells.length - 1;
-    return Subject.mix(
-        Subject.mix(node, shared.tables.detail(node, at.cells[node])),
+    return Hashes.mix(
+        Hashes.mix(node, shared.tables.detail(node, at.cells[node])),
         shared.tables.detail(budget, at.cells[budget]));
   }
 

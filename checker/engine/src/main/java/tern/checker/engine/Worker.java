@@ -83,7 +83,7 @@ final class Worker<S, N, M, E> {
         throw e;
       }
     }
-    Watchdog.at(null);
+    Watchdog.inOwnCode();
     successors.lookUp();
     chunk.addSuccessors(successors, recent);
     chunk.dropKnown(roots, batch);

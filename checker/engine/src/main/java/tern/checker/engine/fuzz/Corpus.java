@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
+import tern.checker.engine.reflect.Hashes;
 
 /// One thread's fuzzing corpus: the states that gave new coverage, each with the steps that first
 /// reached it.
@@ -58,7 +59,7 @@ final class Corpus {
   /// with the index `kind`.
   static long feature(Subject subject, Subject.Choice step, int kind) {
     long summary = kind == 0 ? subject.outline() : subject.detail(step.node());
-    return Subject.mix(summary, subject.hasTimers() ? 0 : step.action().hashCode()) << 1 | kind;
+    return Hashes.mix(summary, subject.hasTimers() ? 0 : step.action().hashCode()) << 1 | kind;
   }
 
   void clear() {

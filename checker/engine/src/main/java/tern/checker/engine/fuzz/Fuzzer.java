@@ -16,6 +16,7 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.reflect.Hashes;
 
 /// Executes the random walks of one thread of a [Campaign].
 final class Fuzzer {
@@ -319,7 +320,7 @@ final class Fuzzer {
   /// the same name and coverage hash (`feature`), the 1st, 2nd, 4th, 8th and so on are reported.
   /// The first alone is not enough, because later occurrences may have a different cause.
   private boolean isNotable(String name, long feature) {
-    return Long.bitCount(violations.merge(Subject.mix(feature, name.hashCode()), 1L, Long::sum))
+    return Long.bitCount(violations.merge(Hashes.mix(feature, name.hashCode()), 1L, Long::sum))
         == 1;
   }
 }

@@ -8,6 +8,7 @@ import tern.checker.engine.Move;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Subject.Choice;
+import tern.checker.engine.reflect.Hashes;
 
 /// Chooses steps at random, in phases of random length. A phase may partition the network or pause
 /// a node. Both only postpone steps, so they use no budget, and every walk is one that the system
@@ -167,6 +168,6 @@ final class PhasedScheduler {
 
   /// Returns a random number below `bound` that stays the same for `key` throughout the phase.
   private int drawn(long key, int bound) {
-    return (int) ((Subject.mix(Subject.mix(salt, key), 0) >>> Integer.SIZE) % bound);
+    return (int) ((Hashes.mix(Hashes.mix(salt, key), 0) >>> Integer.SIZE) % bound);
   }
 }

@@ -6,6 +6,7 @@ import java.util.SplittableRandom;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Subject.Choice;
+import tern.checker.engine.reflect.Hashes;
 
 /// Chooses the next step of a random walk: the enabled step with the highest random priority. No
 /// single way of assigning priorities finds every bug, so each walk uses one of these two, chosen
@@ -133,7 +134,7 @@ public final class Scheduler {
         priority *= priority;
       }
       drawn[slot] = walk;
-      boolean putOff = swarm != 0 && Subject.mix(swarm, choice.action().hashCode()) % 3 == 0;
+      boolean putOff = swarm != 0 && Hashes.mix(swarm, choice.action().hashCode()) % 3 == 0;
       priorities[slot] = putOff ? priority - 1 : priority;
     }
     return priorities[slot];

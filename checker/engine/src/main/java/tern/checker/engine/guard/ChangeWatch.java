@@ -7,7 +7,7 @@ import tern.checker.engine.reflect.MutationFingerprint;
 /// Watches the latest modifiable values of a run that keeps no table of its values. It detects a
 /// change through any reference, as an `Interner` does. Thread-safe.
 public final class ChangeWatch {
-  private static final int MOST_VALUES = 20_000;
+  private static final int MAX_VALUES = 20_000;
 
   private final Queue<Watched> latest = new ArrayDeque<>();
 
@@ -21,7 +21,7 @@ public final class ChangeWatch {
       Watched oldest;
       synchronized (this) {
         latest.add(new Watched(what, value, fingerprint));
-        oldest = latest.size() > MOST_VALUES ? latest.remove() : null;
+        oldest = latest.size() > MAX_VALUES ? latest.remove() : null;
       }
       if (oldest != null) {
         requireUnchanged(oldest.what, oldest.value, oldest.fingerprint);
@@ -34,6 +34,7 @@ public final class ChangeWatch {
     latest.forEach(it -> requireUnchanged(it.what, it.value, it.fingerprint));
   }
 
+  /// Throws an `InvalidProtocolException` if `value` no longer has the given fingerprint.
   public static void requireUnchanged(String what, Object value, long fingerprint) {
     if (MutationFingerprint.differs(fingerprint, value)) {
       throw MutationFingerprint.changed(what + " was changed after the step that created it");

@@ -1,7 +1,6 @@
 package tern.checker.engine.guard;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -9,29 +8,31 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
-import tern.checker.engine.Channels;
 import tern.checker.engine.Effect;
+import tern.checker.engine.Internal;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSymmetry;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.Trusted;
 import tern.checker.engine.reflect.MutationFingerprint;
 
 /// A user's protocol, with a test of each result against the rules of [NodeSystem]. The explorer,
 /// the fuzzer and walks all call a protocol through this class, which throws an
 /// [InvalidProtocolException] for a mistake that could otherwise give a false pass.
+@Internal
 public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<S>, Trusted {
   private final NodeSystem<S, N, M, E> system;
   private final String name;
   private final List<Link> links;
-  private final List<Integer> purse;
+  private final List<Integer> budget;
   private final List<Predicate<S>> bounds;
   private final MoveRules<M> rules;
 
   /// The initial state in place of the protocol's own, or null.
-  private final Channels.@Nullable Start<N, M> later;
+  private final @Nullable LaterStart<N, M> laterStart;
 
   /// The filter on the events of moves, or null if all are allowed.
   private final @Nullable Predicate<? super E> allowed;
@@ -39,51 +40,64 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   /// The symmetry by which a search is to be reduced, or null.
   public final @Nullable NodeSymmetry<?> symmetry;
 
-  private Guard(
-      Guard<S, N, M, E> other,
-      @Nullable Predicate<? super E> allowed,
-      @Nullable NodeSymmetry<?> symmetry) {
-    this.symmetry = symmetry;
-    this.system = other.system;
-    this.name = other.name;
-    this.links = other.links;
-    this.purse = other.purse;
-    this.bounds = other.bounds;
-    this.rules = other.rules;
-    this.later = other.later;
-    this.allowed = allowed;
+  /// A state that the protocol has reached, and from which a search is to start.
+  private record LaterStart<N, M>(List<N> nodes, List<List<M>> links, List<Integer> budget) {}
+
+  private Guard(NodeSystem<S, N, M, E> system, MoveRules.Sending sending) {
+    this(system, sending, List.of(), /* laterStart= */ null);
   }
 
-  private Guard(NodeSystem<S, N, M, E> system, boolean foreignSends) {
-    this(system, foreignSends, List.of(), null, null);
-  }
-
+  /// Tests the protocol's initial states, links and budget, and wraps it.
   private Guard(
       NodeSystem<S, N, M, E> system,
-      boolean foreignSends,
-      List<Predicate<S>> more,
-      Channels.@Nullable Start<N, M> later,
-      @Nullable List<Integer> left) {
+      MoveRules.Sending sending,
+      List<Predicate<S>> moreBounds,
+      @Nullable LaterStart<N, M> laterStart) {
     this.system = system;
-    this.later = later;
+    this.laterStart = laterStart;
     this.allowed = null;
     this.symmetry = null;
     this.name = name(system);
     int nodes = starts().getFirst().size();
-    this.links = List.copyOf(complete(system.links(), "links()"));
-    this.purse = left != null ? left : List.copyOf(complete(system.purse(), "purse()"));
-    this.bounds =
-        Stream.concat(complete(Bounded.of(system), "bounds()").stream(), more.stream()).toList();
-    this.rules = new MoveRules<>(name, nodes, links, purse.size(), foreignSends);
-    links.forEach(rules::check);
-    if (purse.stream().anyMatch(budget -> budget < 0)) {
-      throw mistake("has a negative budget in its purse " + purse, "use 0 to disable a move");
+    this.links = List.copyOf(withoutNulls(system.links(), "links()"));
+    this.budget =
+        laterStart != null
+            ? laterStart.budget()
+            : List.copyOf(withoutNulls(system.purse(), "purse()"));
+    var ownBounds = withoutNulls(Bounded.of(system), "bounds()");
+    this.bounds = Stream.concat(ownBounds.stream(), moreBounds.stream()).toList();
+    this.rules = new MoveRules<>(name, nodes, links, budget.size(), sending);
+    links.forEach(rules::checkLink);
+    if (budget.stream().anyMatch(counter -> counter < 0)) {
+      throw mistake("has a negative budget in its purse " + budget, "use 0 to disable a move");
     }
+  }
+
+  /// Copies a guard, and replaces its filter and its symmetry.
+  private Guard(
+      Guard<S, N, M, E> other,
+      @Nullable Predicate<? super E> allowed,
+      @Nullable NodeSymmetry<?> symmetry) {
+    this.system = other.system;
+    this.name = other.name;
+    this.links = other.links;
+    this.budget = other.budget;
+    this.bounds = other.bounds;
+    this.rules = other.rules;
+    this.laterStart = other.laterStart;
+    this.allowed = allowed;
+    this.symmetry = symmetry;
   }
 
   /// Returns `system` with a guard around it, unless it is [Trusted].
   public static <S, N, M, E> NodeSystem<S, N, M, E> of(NodeSystem<S, N, M, E> system) {
-    return system instanceof Trusted ? system : new Guard<>(system, false);
+    return system instanceof Trusted ? system : new Guard<>(system, MoveRules.Sending.OWN_LINKS);
+  }
+
+  /// Like [#of], but lets a node send on any link, as a direct user of the `Explorer` may.
+  public static <S, N, M, E> NodeSystem<S, N, M, E> withForeignSends(
+      NodeSystem<S, N, M, E> system) {
+    return system instanceof Trusted ? system : new Guard<>(system, MoveRules.Sending.ANY_LINK);
   }
 
   /// Returns `system` with a guard around it, and with `bounds` in addition to its own.
@@ -91,34 +105,35 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
       NodeSystem<S, N, M, E> system, List<Predicate<S>> bounds) {
     return bounds.isEmpty()
         ? of(system)
-        : new Guard<>(system, system instanceof Trusted, bounds, null, null);
+        : new Guard<>(system, sendingOf(system), bounds, /* laterStart= */ null);
   }
 
   /// Returns `system` with a guard around it, and with the given state as its only initial state.
   public static <S, N, M, E> NodeSystem<S, N, M, E> from(
-      NodeSystem<S, N, M, E> system, List<N> nodes, List<List<M>> links, List<Integer> purse) {
-    var start = new Channels.Start<>(nodes, links);
-    return new Guard<>(system, system instanceof Trusted, List.of(), start, purse);
+      NodeSystem<S, N, M, E> system, List<N> nodes, List<List<M>> links, List<Integer> budget) {
+    var start = new LaterStart<>(nodes, links, budget);
+    return new Guard<>(system, sendingOf(system), List.of(), start);
   }
 
   /// Returns `system` with a guard around it, and with only the moves whose events are `allowed`.
   public static <S, N, M, E> NodeSystem<S, N, M, E> only(
       NodeSystem<S, N, M, E> system, Predicate<? super E> allowed) {
-    return system instanceof Guard<S, N, M, E> it && it.allowed == null
-        ? new Guard<>(it, allowed, null)
-        : new Guard<>(new Guard<>(system, system instanceof Trusted), allowed, null);
+    Guard<S, N, M, E> unfiltered =
+        system instanceof Guard<S, N, M, E> it && it.allowed == null
+            ? it
+            : new Guard<>(system, sendingOf(system));
+    return new Guard<>(unfiltered, allowed, /* symmetry= */ null);
   }
 
   /// Like [#within], but a search explores only the representatives under `symmetry`.
   public static <S, N, M, E> NodeSystem<S, N, M, E> reduced(
       NodeSystem<S, N, M, E> system, List<Predicate<S>> bounds, NodeSymmetry<?> symmetry) {
-    return new Guard<>(new Guard<>(system, false, bounds, null, null), null, symmetry);
+    var bounded = new Guard<>(system, MoveRules.Sending.OWN_LINKS, bounds, /* laterStart= */ null);
+    return new Guard<>(bounded, /* allowed= */ null, symmetry);
   }
 
-  /// Like [#of], but lets a node send on any link, as a direct user of the `Explorer` may.
-  public static <S, N, M, E> NodeSystem<S, N, M, E> withForeignSends(
-      NodeSystem<S, N, M, E> system) {
-    return system instanceof Trusted ? system : new Guard<>(system, true);
+  private static MoveRules.Sending sendingOf(NodeSystem<?, ?, ?, ?> system) {
+    return system instanceof Trusted ? MoveRules.Sending.ANY_LINK : MoveRules.Sending.OWN_LINKS;
   }
 
   /// Whether `system` is a user's protocol, or wraps one.
@@ -137,34 +152,14 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     return name.isEmpty() || system.getClass().isHidden() ? "the protocol" : name;
   }
 
-  /// Throws if two properties have one name, as the result of one could then hide the other's.
+  /// Calls [PropertyGuard#requireDistinct].
   public static void requireDistinct(List<String> names) {
-    var seen = new HashSet<String>();
-    for (var name : names) {
-      if (!seen.add(name)) {
-        throw new InvalidProtocolException("two properties are named " + name, "rename one");
-      }
-    }
+    PropertyGuard.requireDistinct(names);
   }
 
-  /// Evaluates a property in a state, and throws if that changes the state.
+  /// Calls [PropertyGuard#test].
   public static <S> boolean test(String property, Predicate<S> test, S state) {
-    return test(property, test, state, MutationFingerprint.of(state));
-  }
-
-  public static <S> boolean test(String property, Predicate<S> test, S state, long fingerprint) {
-    try {
-      return test.test(state);
-    } finally {
-      requireUnchanged(property, state, fingerprint);
-    }
-  }
-
-  private static void requireUnchanged(String property, Object state, long fingerprint) {
-    if (MutationFingerprint.differs(fingerprint, state)) {
-      throw MutationFingerprint.changed(
-          "the property " + property + " changes the state that it tests");
-    }
+    return PropertyGuard.test(property, test, state);
   }
 
   @Override
@@ -174,16 +169,16 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
 
   @Override
   public List<List<N>> starts() {
-    var starts = later != null ? List.of(later.nodes()) : complete(system.starts(), "starts()");
+    var starts = laterStart != null ? List.of(laterStart.nodes()) : withoutNulls(system.starts(), "starts()");
     if (starts.isEmpty()) {
-      throw mistake("has no initial state", "");
+      throw mistake("has no initial state");
     }
     for (var start : starts) {
-      if (complete(start, "nodes() or starts()").isEmpty()) {
+      if (withoutNulls(start, "nodes() or starts()").isEmpty()) {
         throw mistake("has no nodes", "return the initial value of each node from nodes()");
       }
       if (start.size() != starts.getFirst().size()) {
-        throw mistake("has initial states with different numbers of nodes", "");
+        throw mistake("has initial states with different numbers of nodes");
       }
     }
     return starts;
@@ -191,16 +186,16 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
 
   @Override
   public List<Effect.Send<M>> inFlightAtStart(int start) {
-    if (later != null) {
+    if (laterStart != null) {
       var held = new ArrayList<Effect.Send<M>>();
       for (int link = 0; link < links.size(); link++) {
-        for (var message : later.links().get(link)) {
+        for (var message : laterStart.links().get(link)) {
           held.add(new Effect.Send<>(link, message));
         }
       }
       return held;
     }
-    var sent = complete(system.inFlightAtStart(start), "inFlightAtStart()");
+    var sent = withoutNulls(system.inFlightAtStart(start), "inFlightAtStart()");
     sent.forEach(rules::checkInitial);
     return sent;
   }
@@ -212,7 +207,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
 
   @Override
   public List<Integer> purse() {
-    return purse;
+    return budget;
   }
 
   @Override
@@ -224,7 +219,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   public List<Move<N, M, E>> moves(int node, N value) {
     testSymmetry(node, value, null);
     var moves = watched("moves()", () -> system.moves(node, value), value, null);
-    moves.forEach(move -> rules.check(node, move, null));
+    moves.forEach(move -> rules.checkOwnMove(node, move));
     return filtered(moves);
   }
 
@@ -234,7 +229,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     var moves =
         watched("receive()", () -> system.receive(link, value, message, place), value, message);
     var received = new MoveRules.Received(link, message);
-    moves.forEach(move -> rules.check(links.get(link).to(), move, received));
+    moves.forEach(move -> rules.checkReceipt(move, received));
     return filtered(moves);
   }
 
@@ -248,10 +243,12 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     return allowed == null ? moves : moves.stream().filter(it -> allowed.test(it.event())).toList();
   }
 
+  /// Makes a call that returns moves, and throws if it changes a value in place or returns a value
+  /// that is compared by identity.
   private List<Move<N, M, E>> watched(
       String method, Supplier<List<Move<N, M, E>>> call, N value, @Nullable M message) {
     var watch = new StepWatch(name);
-    var moves = complete(watch.run(call, value, message), method);
+    var moves = withoutNulls(watch.run(call, value, message), method);
     if (watch.sawIdentity()) {
       requireEqual(moves, new StepWatch(name).run(call, value, message));
     }
@@ -273,7 +270,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     testSymmetry(node, value, note);
     Supplier<N> call =
         () -> new StepWatch(name).run(() -> system.told(node, value, note), value, note);
-    var next = present(call.get(), "told()");
+    var next = notNull(call.get(), "told()");
     if (MutationFingerprint.hasIdentity(MutationFingerprint.of(next))) {
       requireEqual(next, call.get());
     }
@@ -282,7 +279,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
 
   @Override
   public Optional<String> failure(N value) {
-    return present(system.failure(value), "failure()");
+    return notNull(system.failure(value), "failure()");
   }
 
   @Override
@@ -312,7 +309,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
 
   @Override
   public String name(int node) {
-    return present(system.name(node), "name()");
+    return notNull(system.name(node), "name()");
   }
 
   @Override
@@ -321,35 +318,39 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   }
 
   @Override
-  public String budgetName(int budget) {
-    return present(system.budgetName(budget), "budgetName()");
+  public String budgetName(int counter) {
+    return notNull(system.budgetName(counter), "budgetName()");
   }
 
   @Override
   public String action(E event) {
-    return present(system.action(event), "action()");
+    return notNull(system.action(event), "action()");
   }
 
   @Override
-  public S state(List<N> nodes, List<List<M>> links, List<Integer> purse) {
-    return present(system.state(nodes, links, purse), "state()");
+  public S state(List<N> nodes, List<List<M>> links, List<Integer> budget) {
+    return notNull(system.state(nodes, links, budget), "state()");
   }
 
-  private <T> T present(@Nullable T result, String method) {
+  private <T> T notNull(@Nullable T result, String method) {
     if (result == null) {
-      throw mistake("returns null from " + method, "");
+      throw mistake("returns null from " + method);
     }
     return result;
   }
 
-  private <T> List<T> complete(@Nullable List<T> result, String method) {
-    var list = present(result, method);
+  private <T> List<T> withoutNulls(@Nullable List<T> result, String method) {
+    var list = notNull(result, method);
     for (var element : list) {
       if (element == null) {
-        throw mistake("returns a list that contains null from " + method, "");
+        throw mistake("returns a list that contains null from " + method);
       }
     }
     return list;
+  }
+
+  private InvalidProtocolException mistake(String what) {
+    return new InvalidProtocolException(name + " " + what);
   }
 
   private InvalidProtocolException mistake(String what, String remedy) {

@@ -5,17 +5,16 @@ import static java.util.stream.Collectors.joining;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import tern.checker.engine.Subject;
 
 /// Thrown when a time limit has passed while a user's code loops or blocks. Its stack trace is that
 /// of the call that has not returned.
 public final class HangException extends RuntimeException {
   private static final long serialVersionUID = 1;
-  private static final int FRAMES = 3;
+  private static final int MAX_FRAMES = 3;
 
   private final String call;
 
-  /// The last argument of [Watchdog#at].
+  /// The position that the hanging thread last reported to [Watchdog#at].
   public final transient Object way;
 
   HangException(String call, Object way, StackTraceElement[] stack) {
@@ -25,21 +24,28 @@ public final class HangException extends RuntimeException {
     setStackTrace(stack);
   }
 
-  /// Returns a copy that names other steps as the way to the call.
+  /// Returns a copy that names `steps` as the steps that led to the call.
   public HangException after(String steps) {
     return new HangException(call, steps, getStackTrace());
   }
 
   private static String message(String call, Object way, StackTraceElement[] stack) {
-    var text = String.valueOf(way instanceof Supplier<?> lazy ? lazy.get() : way);
-    var steps = Subject.written(way instanceof List ? text.substring(1, text.length() - 1) : text);
+    var steps = PrintableText.of(describe(way));
     return "the time limit has passed, but %s has not returned; steps so far: %s; stack: %s"
         .formatted(
             call,
             steps.isEmpty() ? "none" : steps,
-            ThrowSite.own(Stream.of(stack))
-                .limit(FRAMES)
+            ThrowSite.outsideLibraries(Stream.of(stack))
+                .limit(MAX_FRAMES)
                 .map(String::valueOf)
                 .collect(joining(", ")));
+  }
+
+  private static String describe(Object way) {
+    return switch (way) {
+      case Supplier<?> lazy -> String.valueOf(lazy.get());
+      case List<?> steps -> steps.stream().map(String::valueOf).collect(joining(", "));
+      default -> way.toString();
+    };
   }
 }

@@ -12,105 +12,137 @@ import tern.checker.engine.Move;
 /// channels and budgets that exist and that they may use.
 ///
 /// @param name the protocol's name in messages
-/// @param foreignSends whether a node may send in the name of another
-record MoveRules<M>(String name, int nodes, List<Link> links, int budgets, boolean foreignSends) {
+/// @param budgets the number of budget counters
+record MoveRules<M>(String name, int nodes, List<Link> links, int budgets, Sending sending) {
+  /// The links on which a node may send.
+  enum Sending {
+    OWN_LINKS,
+    /// A node may also send in the name of another.
+    ANY_LINK
+  }
+
   /// A message that a move receives, with its channel.
   record Received(int link, Object message) {}
 
-  /// Creates the exception for a mistake in a given step or initial state.
-  private interface Mistakes {
-    InvalidProtocolException of(String what, String remedy);
+  /// The part of the protocol that is being tested, as the subject of an error message.
+  @FunctionalInterface
+  private interface Culprit {
+    String describe();
+
+    default InvalidProtocolException mistake(String what) {
+      return new InvalidProtocolException(describe() + " " + what);
+    }
+
+    default InvalidProtocolException mistake(String what, String remedy) {
+      return new InvalidProtocolException(describe() + " " + what, remedy);
+    }
   }
 
-  /// Tests a move of `node`.
-  void check(int node, Move<?, M, ?> move, @Nullable Received received) {
-    if (move.event() == null) {
-      throw mistake("has a step whose event is null", "");
+  /// Tests a move that `node` takes without receiving a message.
+  void checkOwnMove(int node, Move<?, M, ?> move) {
+    checkMove(node, move, /* received= */ null);
+  }
+
+  /// Tests a move that receives a message.
+  void checkReceipt(Move<?, M, ?> move, Received received) {
+    checkMove(links.get(received.link()).to(), move, received);
+  }
+
+  /// Tests a message of an initial state.
+  void checkInitial(Effect.Send<M> sent) {
+    checkEffect(sent, () -> name + " initially");
+  }
+
+  void checkLink(Link link) {
+    if (!link.isInbox()) {
+      requireNode(link.from(), this::name, "has a link from node");
     }
+    requireNode(link.to(), this::name, "has a link to node");
+  }
+
+  private void checkMove(int node, Move<?, M, ?> move, @Nullable Received received) {
+    if (move.event() == null) {
+      throw new InvalidProtocolException(name + " has a step whose event is null");
+    }
+    Culprit step = () -> "in %s, the step %s".formatted(name, move.event());
     if (move.next() == null) {
-      throw mistake(move, "has null as its next state", "");
+      throw step.mistake("has null as its next state");
     }
     if (move.cost() != Move.FREE && !isIndex(move.cost(), budgets)) {
-      throw mistake(
-          move,
+      throw step.mistake(
           "costs budget " + move.cost() + outside(budgets, "purse()"),
           "a move that uses no budget costs Move.FREE");
     }
-    Mistakes mistakes = (what, remedy) -> mistake(move, what, remedy);
-    int fates = 0;
+    int lostOrDuplicated = 0;
     for (var effect : move.effects()) {
-      check(effect, mistakes);
+      checkEffect(effect, step);
       if (effect instanceof Effect.Send<M>(int link, M message)
-          && !foreignSends
-          && !new Received(link, message).equals(received)) {
-        requireSender(node, link, links.get(link).sender(message), mistakes);
+          && sending == Sending.OWN_LINKS
+          && !new Received(link, message).equals(received)) { // a move may put its message back
+        requireSender(node, link, links.get(link).sender(message), step);
       }
-      fates += effect instanceof Effect.Lose || effect instanceof Effect.Duplicate ? 1 : 0;
+      if (effect instanceof Effect.Lose || effect instanceof Effect.Duplicate) {
+        lostOrDuplicated++;
+      }
     }
-    if (fates > (received == null ? 0 : 1)) {
-      throw mistakes.of(
+    if (lostOrDuplicated > (received == null ? 0 : 1)) {
+      throw step.mistake(
           "loses or duplicates a message that it does not receive",
           "use one Effect.Lose or Effect.Duplicate in a move from receive()");
     }
   }
 
-  /// Tests a message of an initial state.
-  void checkInitial(Effect.Send<M> sent) {
-    check(sent, (what, remedy) -> mistake("initially " + what, remedy));
-  }
-
-  void check(Link link) {
-    if (!link.isInbox()) {
-      check(this::mistake, "has a link from node", link.from(), nodes, "nodes()");
+  private void requireSender(int node, int link, int sender, Culprit step) {
+    if (sender == node) {
+      return;
     }
-    check(this::mistake, "has a link to node", link.to(), nodes, "nodes()");
-  }
-
-  private void requireSender(int node, int link, int sender, Mistakes mistakes) {
-    if (sender != node) {
-      throw links.get(link).isInbox()
-          ? mistakes.of(
-              "of node %s sends a message whose sender() is %s".formatted(node, sender), "")
-          : mistakes.of(
-              "of node %s sends on link %s, which begins at node %s".formatted(node, link, sender),
-              "send on a link that begins at the node");
+    if (links.get(link).isInbox()) {
+      throw step.mistake("of node %s sends a message whose sender() is %s".formatted(node, sender));
     }
+    throw step.mistake(
+        "of node %s sends on link %s, which begins at node %s".formatted(node, link, sender),
+        "send on a link that begins at the node");
   }
 
-  private void check(Effect<M> effect, Mistakes mistakes) {
+  private void checkEffect(Effect<M> effect, Culprit culprit) {
     switch (effect) {
       case Effect.Send<M>(int link, M message) -> {
-        check(mistakes, "sends on link", link, links.size(), "links()");
+        requireLink(link, culprit, "sends on link");
         if (message == null) {
-          throw mistakes.of("sends null", "");
+          throw culprit.mistake("sends null");
         }
         if (links.get(link).isInbox() && !(message instanceof Mail)) {
-          throw mistakes.of(
+          throw culprit.mistake(
               "sends %s to the inbox %s".formatted(message, link),
               "a message in an inbox must implement Mail");
         }
-        check(mistakes, "sends from node", links.get(link).sender(message), nodes, "nodes()");
+        requireNode(links.get(link).sender(message), culprit, "sends from node");
       }
-      case Effect.Empty<M>(int link) ->
-          check(mistakes, "empties link", link, links.size(), "links()");
+      case Effect.Empty<M>(int link) -> requireLink(link, culprit, "empties link");
       case Effect.Tell<M>(int other, Object note) -> {
-        check(mistakes, "tells node", other, nodes, "nodes()");
+        requireNode(other, culprit, "tells node");
         if (note == null) {
-          throw mistakes.of("tells null", "");
+          throw culprit.mistake("tells null");
         }
       }
       case Effect.Disconnect<M>(int link, int sender) -> {
-        check(mistakes, "disconnects link", link, links.size(), "links()");
-        check(mistakes, "disconnects node", sender, nodes, "nodes()");
+        requireLink(link, culprit, "disconnects link");
+        requireNode(sender, culprit, "disconnects node");
       }
       case Effect.Lose<M>() -> {}
       case Effect.Duplicate<M>() -> {}
     }
   }
 
-  private static void check(Mistakes mistakes, String what, int index, int size, String list) {
-    if (!isIndex(index, size)) {
-      throw mistakes.of(what + " " + index + outside(size, list), "");
+  private void requireNode(int node, Culprit culprit, String what) {
+    if (!isIndex(node, nodes)) {
+      throw culprit.mistake(what + " " + node + outside(nodes, "nodes()"));
+    }
+  }
+
+  private void requireLink(int link, Culprit culprit, String what) {
+    if (!isIndex(link, links.size())) {
+      throw culprit.mistake(what + " " + link + outside(links.size(), "links()"));
     }
   }
 
@@ -122,14 +154,5 @@ record MoveRules<M>(String name, int nodes, List<Link> links, int budgets, boole
     return size == 0
         ? ", but " + list + " is empty"
         : ", but the indices of %s are 0 to %s".formatted(list, size - 1);
-  }
-
-  private InvalidProtocolException mistake(Move<?, M, ?> move, String what, String remedy) {
-    return new InvalidProtocolException(
-        "in %s, the step %s %s".formatted(name, move.event(), what), remedy);
-  }
-
-  private InvalidProtocolException mistake(String what, String remedy) {
-    return new InvalidProtocolException(name + " " + what, remedy);
   }
 }

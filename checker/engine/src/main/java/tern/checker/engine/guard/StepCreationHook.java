@@ -23,7 +23,17 @@ public final class StepCreationHook {
     return previous;
   }
 
-  public static void report(@Nullable Object event, @Nullable Object value) {
+  /// Reports the creation of a `Step` or a `Move`.
+  public static void reportStep(@Nullable Object event, @Nullable Object next) {
+    report(event, next);
+  }
+
+  /// Reports the creation of an `Effect` that holds a message or a note.
+  public static void reportEffect(@Nullable Object content) {
+    report(/* event= */ null, content);
+  }
+
+  private static void report(@Nullable Object event, @Nullable Object value) {
     var listener = LISTENER.get();
     if (listener != null) {
       listener.created(event, value);

@@ -17,8 +17,9 @@ final class StepWatch implements StepCreationHook.Listener {
   /// steps are reported twice in the same order, as `Step`s and as `Move`s.
   private int repeated;
 
+  /// The contents of a step or an effect, each with its fingerprint at the time of creation.
   private record Created(
-      @Nullable Object event, long ofEvent, @Nullable Object value, long ofValue) {}
+      @Nullable Object event, long eventFingerprint, @Nullable Object value, long valueFingerprint) {}
 
   /// Creates a watch for one call.
   ///
@@ -31,15 +32,15 @@ final class StepWatch implements StepCreationHook.Listener {
   ///
   /// @throws InvalidProtocolException if the call changes a value in place, even if it also throws
   <T> T run(Supplier<T> call, Object value, @Nullable Object message) {
-    long ofValue = MutationFingerprint.of(value);
-    long ofMessage = MutationFingerprint.of(message);
+    long valueFingerprint = MutationFingerprint.of(value);
+    long messageFingerprint = MutationFingerprint.of(message);
     var outer = StepCreationHook.listen(this);
     try {
       return call.get();
     } finally {
       StepCreationHook.listen(outer);
-      refuseIf(MutationFingerprint.differs(ofValue, value), "the state that it is given");
-      refuseIf(MutationFingerprint.differs(ofMessage, message), "the message that it receives");
+      refuseIf(MutationFingerprint.differs(valueFingerprint, value), "the state that it is given");
+      refuseIf(MutationFingerprint.differs(messageFingerprint, message), "the message that it receives");
       created.forEach(this::requireUnchanged);
     }
   }
@@ -60,7 +61,7 @@ final class StepWatch implements StepCreationHook.Listener {
   /// Whether the call has put something into a step that is compared by identity.
   boolean sawIdentity() {
     for (var it : created) {
-      if (MutationFingerprint.hasIdentity(it.ofEvent | it.ofValue)) {
+      if (MutationFingerprint.hasIdentity(it.eventFingerprint | it.valueFingerprint)) {
         return true;
       }
     }
@@ -68,8 +69,8 @@ final class StepWatch implements StepCreationHook.Listener {
   }
 
   private void requireUnchanged(Created it) {
-    refuseIf(MutationFingerprint.differs(it.ofEvent, it.event), "an event after creating its step");
-    if (MutationFingerprint.differs(it.ofValue, it.value)) {
+    refuseIf(MutationFingerprint.differs(it.eventFingerprint, it.event), "an event after creating its step");
+    if (MutationFingerprint.differs(it.valueFingerprint, it.value)) {
       throw changes(
           it.event == null
               ? "a message after sending it"

@@ -69,13 +69,13 @@ public final class ThrowSite {
     var stack = Stream.of(e.getStackTrace());
     if (e instanceof StackOverflowError) {
       var seen = new HashSet<StackTraceElement>();
-      return own(stack.filter(it -> !seen.add(it)))
+      return outsideLibraries(stack.filter(it -> !seen.add(it)))
           .sorted(Comparator.comparing(ThrowSite::place))
           .limit(1)
           .toList();
     }
     var frames = new ArrayList<StackTraceElement>();
-    for (var frame : own(stack).limit(MAX_FRAMES).toList()) {
+    for (var frame : outsideLibraries(stack).limit(MAX_FRAMES).toList()) {
       frames.add(frame);
       if (!HELPER.matcher(frame.getMethodName()).matches()) {
         break;
@@ -85,7 +85,7 @@ public final class ThrowSite {
   }
 
   /// Leaves out repeated frames and those of libraries.
-  static Stream<StackTraceElement> own(Stream<StackTraceElement> stack) {
+  static Stream<StackTraceElement> outsideLibraries(Stream<StackTraceElement> stack) {
     return stack.distinct().filter(it -> !LIBRARY.matcher(it.getClassName()).matches());
   }
 

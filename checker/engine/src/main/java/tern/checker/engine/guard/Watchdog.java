@@ -5,16 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Limits;
 
 /// Enforces a time limit on work that calls a user's code, which may loop or block. The work runs
 /// on daemon threads, and must call [#at] before each such call. If the limit has passed, and no
 /// thread has done so for five seconds, the watchdog abandons the work. The system property
 /// `tern.patience` replaces the five seconds, in milliseconds.
 public final class Watchdog {
-  /// The milliseconds between two looks at the threads. Counting the looks leaves out the pauses of
-  /// the whole JVM.
-  private static final int TICK = 20;
+  /// The time limit that stands for none.
+  public static final Duration NO_LIMIT = Duration.ofDays(365);
+
+  /// The interval at which the threads are polled. Time is measured by counting polls, which leaves
+  /// out the pauses of the whole JVM.
+  private static final int POLL_MILLIS = 20;
 
   private static final ThreadLocal<@Nullable Task> CURRENT = new ThreadLocal<>();
 
@@ -23,9 +25,10 @@ public final class Watchdog {
 
   /// The milliseconds that a call may take. A slow call that returns makes the watchdog wait
   /// longer.
-  private long patience = Long.getLong("tern.patience", 5_000);
+  private long patienceMillis = Long.getLong("tern.patience", 5_000);
 
-  private final Duration grace = Duration.ofMillis(patience / 5);
+  /// The time after the limit during which work may still be finished; see [#isOverdue].
+  private final Duration grace = Duration.ofMillis(patienceMillis / 5);
   private volatile boolean overdue;
 
   /// The progress of one thread. The fields are not volatile, as the watchdog may read them late.
@@ -33,7 +36,10 @@ public final class Watchdog {
     private final Watchdog watchdog = Watchdog.this;
     private volatile boolean abandoned;
     private long calls;
-    private @Nullable Object way = "";
+    /// The last argument of [Watchdog#at], or null while only Tern's own code runs.
+    private @Nullable Object way = List.of();
+
+    /// The step that is being computed, if it is known.
     private @Nullable Object step;
     private @Nullable Throwable thrown;
 
@@ -53,11 +59,11 @@ public final class Watchdog {
     this.limit = limit;
   }
 
-  /// Runs a job that may be left out, and abandons it if a call takes half the patience. Returns
-  /// whether the job has ended.
+  /// Runs an optional job, and abandons it if a call takes half as long as is usually allowed.
+  /// Returns whether the job has ended.
   public static boolean attempt(Runnable job) {
     var watchdog = new Watchdog(Duration.ZERO);
-    watchdog.patience /= 2;
+    watchdog.patienceMillis /= 2;
     try {
       watchdog.run(job);
       return true;
@@ -66,10 +72,21 @@ public final class Watchdog {
     }
   }
 
-  /// Reports progress, if the current thread is watched. Throws if its work has been abandoned.
+  /// Reports that the current thread is about to call a user's code before any step was taken.
+  public static void atStart() {
+    at(List.of());
+  }
+
+  /// Reports that the current thread now runs only Tern's own code, which may take any time.
+  public static void inOwnCode() {
+    at(null);
+  }
+
+  /// Reports that the current thread, if it is watched, is about to call a user's code. Throws if
+  /// its work has been abandoned.
   ///
-  /// @param way the steps so far, as a list, as an object with their text, or as a supplier of
-  ///   that; null while only Tern's own code runs, which may take any time
+  /// @param way the steps so far, for the message of a [HangException]: a list, an object with
+  ///   their text, or a supplier of that text; null only from [#inOwnCode]
   public static void at(@Nullable Object way) {
     var task = CURRENT.get();
     if (task != null) {
@@ -81,7 +98,12 @@ public final class Watchdog {
     }
   }
 
-  /// Reports progress, and names the step that the current thread computes; null for none.
+  /// Reports that the current thread has finished computing a step.
+  public static void endStep() {
+    in(null);
+  }
+
+  /// Reports the step that the current thread begins to compute; null only from [#endStep].
   public static void in(@Nullable Object step) {
     var task = CURRENT.get();
     if (task != null) {
@@ -90,8 +112,8 @@ public final class Watchdog {
     }
   }
 
-  /// Whether the current thread should leave its work unfinished: a fifth of the patience has gone
-  /// by since the limit.
+  /// Whether the current thread should leave its work unfinished, as the limit and a short grace
+  /// period have passed.
   public static boolean isOverdue() {
     var task = CURRENT.get();
     return task != null && task.watchdog.overdue;
@@ -108,7 +130,7 @@ public final class Watchdog {
   ///
   /// @throws HangException if a call does not return
   public void run(Runnable job) {
-    if (limit.compareTo(Limits.NONE.time()) >= 0) {
+    if (limit.compareTo(NO_LIMIT) >= 0) {
       job.run();
     } else {
       runAll(List.of(job));
@@ -139,26 +161,30 @@ public final class Watchdog {
 
   private void await(List<Task> tasks, List<Thread> threads) {
     long calls = 0;
-    long quiet = 0;
+    long stalledMillis = 0;
     for (var thread : threads) {
-      while (!ends(thread, tasks)) {
-        var late = Duration.ofNanos(System.nanoTime() - begin).minus(limit);
-        overdue = late.compareTo(grace) > 0;
-        long before = calls;
+      while (!hasEnded(thread, tasks)) {
+        var pastLimit = Duration.ofNanos(System.nanoTime() - begin).minus(limit);
+        overdue = pastLimit.compareTo(grace) > 0;
+        long callsBefore = calls;
         calls = tasks.stream().mapToLong(it -> it.calls).sum();
-        boolean waits = calls == before && tasks.stream().anyMatch(it -> it.way != null);
-        patience = waits ? patience : Math.max(patience, 3 * quiet);
-        quiet = waits ? quiet + TICK : 0;
-        if (quiet > patience && late.isPositive()) {
+        if (calls == callsBefore && tasks.stream().anyMatch(it -> it.way != null)) {
+          stalledMillis += POLL_MILLIS;
+        } else {
+          patienceMillis = Math.max(patienceMillis, 3 * stalledMillis);
+          stalledMillis = 0;
+        }
+        if (stalledMillis > patienceMillis && pastLimit.isPositive()) {
           abandon(tasks, threads);
         }
       }
     }
   }
 
-  private boolean ends(Thread thread, List<Task> tasks) {
+  /// Waits for one polling interval, and returns whether the thread has ended.
+  private boolean hasEnded(Thread thread, List<Task> tasks) {
     try {
-      return thread.join(Duration.ofMillis(TICK));
+      return thread.join(Duration.ofMillis(POLL_MILLIS));
     } catch (InterruptedException e) {
       tasks.forEach(it -> it.abandoned = true);
       Thread.currentThread().interrupt();

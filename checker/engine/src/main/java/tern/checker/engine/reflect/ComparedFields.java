@@ -1,13 +1,11 @@
 package tern.checker.engine.reflect;
 
-import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /// Finds the fields that a class's hand-written `equals` reads, directly or through other methods
@@ -33,7 +31,7 @@ public final class ComparedFields {
     var equals = method(type, "equals", Object.class);
     // The method that the compiler generates for a record is final, and names no member.
     return type.isRecord()
-        ? !Modifier.isFinal(equals.getModifiers()) || uses(type, "equals").orElse(0L) > 0
+        ? !Modifier.isFinal(equals.getModifiers()) || equalsUsesMembers(type)
         : equals.getDeclaringClass() != Object.class;
   }
 
@@ -51,13 +49,9 @@ public final class ComparedFields {
     }
   }
 
-  /// Returns the number of [uses][MemberUses.Use] in a class's methods of one name. Empty if the
-  /// class file is unavailable.
-  public static Optional<Long> uses(Class<?> type, String method) {
+  private static boolean equalsUsesMembers(Class<?> type) {
     var search = new ComparedFields();
-    return search.load(type)
-        ? Optional.of(search.uses.stream().filter(it -> it.method().equals(method)).count())
-        : Optional.empty();
+    return search.load(type) && search.uses.stream().anyMatch(it -> it.method().equals("equals"));
   }
 
   /// Returns those of `fields` that the `equals` of `type` reads. Returns all of them if `equals`
@@ -83,24 +77,22 @@ public final class ComparedFields {
   static boolean readsDirectly(Class<?> type, Field field) {
     var owner = method(type, "equals", Object.class).getDeclaringClass();
     var search = new ComparedFields();
+    var read =
+        new MemberUses.Use(
+            "equals", /* isField= */ true, ClassFiles.internalName(owner), field.getName());
     return isHandWritten(type)
         && field.getDeclaringClass() == owner
         && search.load(owner)
-        && search.uses.contains(
-            new MemberUses.Use("equals", true, owner.getName().replace('.', '/'), field.getName()));
+        && search.uses.contains(read);
   }
 
   /// Adds the methods of a class, and returns whether its class file could be read.
   private boolean load(Class<?> type) {
-    var name = type.getName().replace('.', '/');
-    classes.add(name);
-    try (var file = type.getResourceAsStream("/" + name + ".class")) {
-      return file != null && uses.addAll(MemberUses.of(file.readAllBytes()));
-    } catch (IOException | RuntimeException ignored) {
-      return false;
-    }
+    classes.add(ClassFiles.internalName(type));
+    return uses.addAll(ClassFiles.parse(type, MemberUses::of).orElse(List.of()));
   }
 
+  /// Records the fields that a method reads, and those of the methods that it calls.
   private void follow(String method) {
     if (!called.add(method)) {
       return;

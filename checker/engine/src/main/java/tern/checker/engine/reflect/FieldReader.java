@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param name the field's name in messages, or empty if its class is not the user's
 public record FieldReader(MethodHandle getter, Field field, String name) {
+  /// The classes that only wrap a user's values, and whose fields messages therefore do not name.
   private static final String WRAPPERS =
       "io\\.vavr\\..*|tern\\.harness\\.(World|ActorState|Envelope)|tern\\..*\\.(Components\\$Whole|Channels\\$Start)";
 
@@ -32,9 +33,14 @@ public record FieldReader(MethodHandle getter, Field field, String name) {
     return fields.map(FieldReader::of).toArray(FieldReader[]::new);
   }
 
+  /// Whether the field's class is the user's, so that the field has a name in messages.
+  boolean isOfUser() {
+    return !name.isEmpty();
+  }
+
   /// Returns the field's name, or `outer` if it has none.
   public String name(String outer) {
-    return name.isEmpty() ? outer : name;
+    return isOfUser() ? name : outer;
   }
 
   public @Nullable Object read(Object owner) {

@@ -33,24 +33,24 @@ public final class ForeignCollections {
       case Iterable<?> iterable -> ofIterable(iterable);
       case Enum<?> unused -> value;
       case Number unused -> value;
-      default -> is(value, "Tuple") ? components(value) : value;
+      default -> hasSupertype(value, "Tuple") ? components(value) : value;
     };
   }
 
   private static Object ofIterable(Iterable<?> iterable) {
     var elements = new ArrayList<@Nullable Object>();
     iterable.forEach(elements::add);
-    if (is(iterable, "Value") && !is(iterable, "Traversable")) {
+    if (hasSupertype(iterable, "Value") && !hasSupertype(iterable, "Traversable")) {
       // Vavr's None and Left have no elements to iterate over, so they are shown by their own
       // toString.
       return elements.size() == 1
           ? new Single(iterable.getClass().getSimpleName(), elements.getFirst())
           : iterable;
     }
-    if (is(iterable, "Set")) {
+    if (hasSupertype(iterable, "Set")) {
       return new LinkedHashSet<>(elements);
     }
-    return is(iterable, "Map") ? ofPairs(elements) : elements;
+    return hasSupertype(iterable, "Map") ? ofPairs(elements) : elements;
   }
 
   /// Converts a list of map entries or pairs to a map. Returns the list unchanged if its elements
@@ -82,7 +82,7 @@ public final class ForeignCollections {
     }
   }
 
-  private static boolean is(Object value, String simpleName) {
+  private static boolean hasSupertype(Object value, String simpleName) {
     return supertypes(value.getClass()).anyMatch(it -> it.getSimpleName().equals(simpleName));
   }
 

@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Selects and reads the fields of a user's class. A `transient` field is a cache, and is ignored.
 public final class InstanceFields {
+  /// The number of objects of ordinary classes whose fields are read within one value. It bounds
+  /// the time and the stack for a value that refers to a large shared structure.
+  public static final int MAX_OBJECTS = 256;
+
   private InstanceFields() {}
 
   /// Whether the module of a class allows its fields to be read.

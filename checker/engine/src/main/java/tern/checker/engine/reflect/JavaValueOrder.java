@@ -19,8 +19,12 @@ public final class JavaValueOrder {
       return 0;
     }
     int order = typeName(a).compareTo(typeName(b));
-    order = order != 0 ? order : compareParts(a, b);
-    order = order != 0 ? order : ownText(a).compareTo(ownText(b));
+    if (order == 0) {
+      order = compareParts(a, b);
+    }
+    if (order == 0) {
+      order = ownText(a).compareTo(ownText(b));
+    }
     if (order == 0 && !ValueType.of(a).byIdentity()) {
       order = Integer.compare(a.hashCode(), b.hashCode());
     }
@@ -33,6 +37,8 @@ public final class JavaValueOrder {
     return order;
   }
 
+  /// Returns the key by which a value's type is sorted. Equal collections may have different
+  /// classes, and the name of a hidden class differs between JVMs, so these get fixed keys.
   private static String typeName(Object value) {
     var type = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();
     return switch (ValueType.of(value).kind()) {

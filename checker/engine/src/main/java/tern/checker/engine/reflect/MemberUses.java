@@ -8,6 +8,10 @@ import java.util.List;
 /// Reads from a class file which fields each method reads, and which methods it calls. The format
 /// is in chapters 4 and 6 of the JVM specification; Java 21 has no API for it.
 final class MemberUses {
+  /// The name that a class file gives to constructors.
+  private static final String CONSTRUCTOR = "<init>";
+
+  // Opcodes.
   private static final int TABLESWITCH = 0xaa;
   private static final int LOOKUPSWITCH = 0xab;
   private static final int ILOAD = 0x15;
@@ -43,26 +47,35 @@ final class MemberUses {
 
   private final List<Use> uses = new ArrayList<>();
 
-  /// An instruction in `method` that reads a field or calls a method of the class `owner`. In a
-  /// constructor, any other instruction that does more than assign a parameter has empty names.
+  /// The number of instructions in constructors that do more than assign a parameter to a field.
+  private int constructorInstructions;
+
+  /// An instruction in `method` that reads a field or calls a method of the class `owner`.
   record Use(String method, boolean isField, String owner, String member) {}
 
-  private MemberUses(byte[] bytes) {
-    file = ByteBuffer.wrap(bytes).position(8); // after the magic number and the version
+  private MemberUses(byte[] classFile) {
+    file = ByteBuffer.wrap(classFile).position(8); // after the magic number and the version
     constants = new int[file.getChar()];
+    readConstants();
+    skip(6); // flags, class and superclass
+    skip(2 * file.getChar()); // interfaces
+    readMembers(); // fields
+    readMembers(); // methods
   }
 
   /// Returns the uses in all methods of a class file.
   ///
   /// @throws RuntimeException if the file is not in a known format
   static List<Use> of(byte[] classFile) {
-    var reader = new MemberUses(classFile);
-    reader.readConstants();
-    reader.skip(6); // flags, class and superclass
-    reader.skip(2 * reader.file.getChar()); // interfaces
-    reader.readMembers(); // fields
-    reader.readMembers(); // methods
-    return reader.uses;
+    return new MemberUses(classFile).uses;
+  }
+
+  /// Whether the constructors in a class file do no more than assign parameters to fields, apart
+  /// from one call of the superclass's constructor.
+  ///
+  /// @throws RuntimeException if the file is not in a known format
+  static boolean constructorOnlyAssigns(byte[] classFile) {
+    return new MemberUses(classFile).constructorInstructions <= 1;
   }
 
   private void readConstants() {
@@ -70,10 +83,10 @@ final class MemberUses {
       int tag = file.get();
       constants[i] = file.position();
       switch (tag) {
-        case 1 -> skip(file.getChar());
-        case 7, 8, 16, 19, 20 -> skip(2);
-        case 15 -> skip(3);
-        case 3, 4, 9, 10, 11, 12, 17, 18 -> skip(4);
+        case 1 -> skip(file.getChar()); // a text
+        case 7, 8, 16, 19, 20 -> skip(2); // the index of a text, as for a class
+        case 15 -> skip(3); // a method handle
+        case 3, 4, 9, 10, 11, 12, 17, 18 -> skip(4); // an int, a float, or two indices
         case 5, 6 -> { // a long or a double takes two entries
           skip(8);
           i++;
@@ -92,7 +105,8 @@ final class MemberUses {
         boolean isCode = text(file.getChar()).equals("Code");
         int length = file.getInt();
         if (isCode) {
-          scan(name, file.slice(file.position() + 8, file.getInt(file.position() + 4)));
+          int lengthAt = file.position() + 4; // after the sizes of the stack and of the locals
+          scan(name, file.slice(lengthAt + Integer.BYTES, file.getInt(lengthAt)));
         }
         skip(length);
       }
@@ -104,10 +118,11 @@ final class MemberUses {
       int opcode = Byte.toUnsignedInt(code.get(at));
       if (opcode == GETFIELD || (opcode >= INVOKEVIRTUAL && opcode <= INVOKEINTERFACE)) {
         int member = code.getChar(at + 1);
-        var owner = text(part(part(member, 0), 0));
-        uses.add(new Use(method, opcode == GETFIELD, owner, text(part(part(member, 1), 0))));
-      } else if (method.equals("<init>") && !isAssigning(opcode)) {
-        uses.add(new Use(method, false, "", ""));
+        var owner = nameIn(firstIndex(member));
+        uses.add(new Use(method, opcode == GETFIELD, owner, nameIn(secondIndex(member))));
+      }
+      if (method.equals(CONSTRUCTOR) && !isAssigning(opcode)) {
+        constructorInstructions++;
       }
     }
   }
@@ -121,21 +136,33 @@ final class MemberUses {
     int opcode = Byte.toUnsignedInt(code.get(at));
     int table = ((at + 4) & ~3) + 4; // after a switch's padding and default target
     return switch (opcode) {
+      // The lowest and the highest key, then a target for each key in that range.
       case TABLESWITCH -> table + 8 + 4 * (code.getInt(table + 4) - code.getInt(table) + 1);
+      // The number of cases, then a key and a target for each.
       case LOOKUPSWITCH -> table + 4 + 8 * code.getInt(table);
       case WIDE -> at + (Byte.toUnsignedInt(code.get(at + 1)) == IINC ? 6 : 4);
       default -> at + LENGTHS.charAt(opcode) - '0';
     };
   }
 
-  /// Returns the first or second constant that a constant refers to.
-  private int part(int constant, int index) {
-    return file.getChar(constants[constant] + 2 * index);
+  /// Returns the name in a constant that describes a class, or a member's name and type.
+  private String nameIn(int constant) {
+    return text(firstIndex(constant));
+  }
+
+  /// Returns the index of the first constant that a constant refers to.
+  private int firstIndex(int constant) {
+    return file.getChar(constants[constant]);
+  }
+
+  private int secondIndex(int constant) {
+    return file.getChar(constants[constant] + Character.BYTES);
   }
 
   private String text(int constant) {
+    int lengthAt = constants[constant];
     return new String(
-        file.array(), constants[constant] + 2, part(constant, 0), StandardCharsets.UTF_8);
+        file.array(), lengthAt + Character.BYTES, file.getChar(lengthAt), StandardCharsets.UTF_8);
   }
 
   private void skip(int bytes) {

@@ -8,40 +8,44 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Subject;
 
 /// A 64-bit hash of the content of a user's value, by which a change in place is detected.
 /// `hashCode` would not do: it stays the same when a set gains 0, when a map gains a key that
 /// equals its value, and when an array or the order of a set changes.
+@Internal
 public final class MutationFingerprint {
   /// The fingerprint of every value that has no modifiable part.
   public static final long CONSTANT = 0;
 
+  // The lowest `FLAG_BITS` bits of any other fingerprint hold these flags.
   private static final long MODIFIABLE = 1;
   private static final long BY_IDENTITY = 2;
-  private static final int FLAGS = 2;
-
-  /// The number of objects of ordinary classes whose fields are read. It bounds the time and the
-  /// stack for a value that refers to a large shared structure.
-  static final int MOST_OBJECTS = 256;
+  private static final int FLAG_BITS = 2;
 
   private long flags;
 
   /// The objects of ordinary classes that have been visited, as these may refer to each other.
   private @Nullable Set<Object> visited;
 
-  private final boolean withCaptured;
+  private final Scope scope;
 
-  private MutationFingerprint(boolean withCaptured) {
-    this.withCaptured = withCaptured;
+  /// The parts of an object that are hashed.
+  private enum Scope {
+    FIELDS,
+    FIELDS_AND_CAPTURED_VARIABLES
+  }
+
+  private MutationFingerprint(Scope scope) {
+    this.scope = scope;
   }
 
   /// Returns a hash of an object's fields and of the variables that it has captured, or 0 if they
   /// cannot be read.
   public static long ofCode(Object owner) {
     try {
-      return new MutationFingerprint(true).hash(owner);
+      return new MutationFingerprint(Scope.FIELDS_AND_CAPTURED_VARIABLES).hash(owner);
     } catch (RuntimeException | StackOverflowError ignored) {
       return 0;
     }
@@ -52,10 +56,10 @@ public final class MutationFingerprint {
     if (Immutability.isConstant(value)) {
       return CONSTANT;
     }
-    var fingerprint = new MutationFingerprint(false);
+    var fingerprint = new MutationFingerprint(Scope.FIELDS);
     try {
       long hash = fingerprint.hash(value);
-      return hash << FLAGS | fingerprint.flags | MODIFIABLE;
+      return hash << FLAG_BITS | fingerprint.flags | MODIFIABLE;
     } catch (ConcurrentModificationException ignored) {
       throw changed("a collection that several states share is changed in place");
     }
@@ -91,8 +95,8 @@ public final class MutationFingerprint {
       case RECORD -> fields(type, value);
       case SET, LIST, COLLECTION, ARRAY -> elements(type.parts(value));
       case MAP -> entries((Map<?, ?>) value);
-      case OPTIONAL -> Subject.mix(1, hash(((Optional<?>) value).orElse(null)));
-      case OBJECT -> Subject.mix(value.hashCode(), visit(value) ? fields(type, value) : 0);
+      case OPTIONAL -> Hashes.mix(1, hash(((Optional<?>) value).orElse(null)));
+      case OBJECT -> Hashes.mix(value.hashCode(), visit(value) ? fields(type, value) : 0);
       case OPAQUE -> type.byIdentity() ? value.toString().hashCode() : value.hashCode();
     };
   }
@@ -100,12 +104,12 @@ public final class MutationFingerprint {
   private long fields(ValueType type, Object value) {
     long hash = type.hashCode();
     for (Field field : type.fields()) {
-      hash = Subject.mix(hash, hash(InstanceFields.read(field, value)));
+      hash = Hashes.mix(hash, hash(InstanceFields.read(field, value)));
     }
-    if (withCaptured) {
+    if (scope == Scope.FIELDS_AND_CAPTURED_VARIABLES) {
       for (var field : value.getClass().getDeclaredFields()) {
         if (field.getName().startsWith("val$") && field.trySetAccessible()) {
-          hash = Subject.mix(hash, hash(InstanceFields.read(field, value)));
+          hash = Hashes.mix(hash, hash(InstanceFields.read(field, value)));
         }
       }
     }
@@ -115,7 +119,7 @@ public final class MutationFingerprint {
   private long elements(Iterable<?> elements) {
     long hash = 0;
     for (var element : elements) {
-      hash = Subject.mix(hash, hash(element));
+      hash = Hashes.mix(hash, hash(element));
     }
     return hash;
   }
@@ -123,7 +127,7 @@ public final class MutationFingerprint {
   private long entries(Map<?, ?> map) {
     long hash = 0;
     for (var entry : map.entrySet()) {
-      hash = Subject.mix(Subject.mix(hash, hash(entry.getKey())), hash(entry.getValue()));
+      hash = Hashes.mix(Hashes.mix(hash, hash(entry.getKey())), hash(entry.getValue()));
     }
     return hash;
   }
@@ -133,6 +137,6 @@ public final class MutationFingerprint {
     if (visited == null) {
       visited = Collections.newSetFromMap(new IdentityHashMap<>());
     }
-    return visited.size() < MOST_OBJECTS && visited.add(value);
+    return visited.size() < InstanceFields.MAX_OBJECTS && visited.add(value);
   }
 }

@@ -21,7 +21,7 @@ public final class RecordType {
   private final List<Method> accessors;
   private final List<String> names;
   private final Constructor<?> constructor;
-  private final boolean ownText;
+  private final boolean hasOwnText;
 
   private RecordType(Class<?> type) {
     accessors = Stream.of(type.getRecordComponents()).map(RecordComponent::getAccessor).toList();
@@ -30,7 +30,7 @@ public final class RecordType {
     try {
       constructor = type.getDeclaredConstructor(types);
       // The method that the compiler generates is final.
-      ownText = !Modifier.isFinal(type.getMethod("toString").getModifiers());
+      hasOwnText = !Modifier.isFinal(type.getMethod("toString").getModifiers());
     } catch (NoSuchMethodException e) {
       throw new IllegalStateException(e);
     }
@@ -91,8 +91,14 @@ public final class RecordType {
     return constructor;
   }
 
+  /// Whether the record is known to have one constructor, which only assigns the components.
+  public boolean constructorOnlyAssigns() {
+    return ClassFiles.parse(constructor.getDeclaringClass(), MemberUses::constructorOnlyAssigns)
+        .orElse(false);
+  }
+
   /// Whether the class has a hand-written `toString`.
   public boolean hasOwnText() {
-    return ownText;
+    return hasOwnText;
   }
 }

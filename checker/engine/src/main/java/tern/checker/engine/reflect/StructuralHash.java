@@ -8,18 +8,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.Spliterator;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Subject;
 import tern.checker.engine.reflect.ValueType.Origin;
 
-/// Functions of a user's value that follow the structure which its `equals` compares.
+/// Follows the structure that a value's `equals` compares, in order to hash the value, or to decide
+/// whether an equal value can stand in for it.
 public final class StructuralHash {
   private StructuralHash() {}
 
   /// Returns a hash that equal values share. `Set.hashCode` and `Map.hashCode` add the hash codes
   /// of their elements, so the subsets of 1 to 20 have only 211 of them. This hash mixes first.
   public static long hash(@Nullable Object value) {
-    if (value == null || ValueType.isAtom(value)) {
-      return value == null ? 0 : value.hashCode();
+    if (value == null) {
+      return 0;
+    }
+    if (ValueType.isAtom(value)) {
+      return value.hashCode();
     }
     var type = ValueType.of(value);
     if (!followsStructure(type, value)) {
@@ -30,7 +33,7 @@ public final class StructuralHash {
       case RECORD -> {
         hash = type.hashCode();
         for (var field : type.fields()) {
-          hash = Subject.mix(hash, hash(InstanceFields.read(field, value)));
+          hash = Hashes.mix(hash, hash(InstanceFields.read(field, value)));
         }
       }
       case SET -> {
@@ -40,12 +43,12 @@ public final class StructuralHash {
       }
       case LIST -> {
         for (var element : (List<?>) value) {
-          hash = Subject.mix(hash, hash(element));
+          hash = Hashes.mix(hash, hash(element));
         }
       }
       case MAP -> {
         for (var entry : ((Map<?, ?>) value).entrySet()) {
-          hash += Subject.mix(spread(hash(entry.getKey())), hash(entry.getValue()));
+          hash += Hashes.mix(spread(hash(entry.getKey())), hash(entry.getValue()));
         }
       }
       case OPTIONAL -> hash = hash(((Optional<?>) value).orElse(null));
@@ -55,7 +58,7 @@ public final class StructuralHash {
   }
 
   private static long spread(long hash) {
-    return Subject.mix(Subject.mix(0, hash), 0);
+    return Hashes.mix(Hashes.mix(0, hash), 0);
   }
 
   /// Whether the kind of a value tells how it is compared. A collection of the user's must have the
@@ -63,14 +66,14 @@ public final class StructuralHash {
   private static boolean followsStructure(ValueType type, Object value) {
     return type.origin().isJdk()
         || switch (type.kind()) {
-          case SET -> value.hashCode() == sum((Set<?>) value);
+          case SET -> value.hashCode() == sumOfHashCodes((Set<?>) value);
           case LIST -> value.hashCode() == new ArrayList<>((List<?>) value).hashCode();
-          case MAP -> value.hashCode() == sum(((Map<?, ?>) value).entrySet());
+          case MAP -> value.hashCode() == sumOfHashCodes(((Map<?, ?>) value).entrySet());
           default -> type.isPlainRecord();
         };
   }
 
-  private static int sum(Set<?> set) {
+  private static int sumOfHashCodes(Set<?> set) {
     return set.stream().mapToInt(it -> it == null ? 0 : it.hashCode()).sum();
   }
 
@@ -81,19 +84,20 @@ public final class StructuralHash {
       return true;
     }
     var type = ValueType.of(value);
-    boolean known =
+    // A library's class holds only what `equals` compares, unless it keeps the order of insertion.
+    boolean isLibraryValue =
         type.origin().isJdk()
             || (type.origin() != Origin.USER && !value.getClass().getName().contains("LinkedHash"));
     return type.byIdentity()
         || switch (type.kind()) {
-          case RECORD -> (known || type.isPlainRecord()) && areInterchangeable(type.parts(value));
-          case LIST, COLLECTION, OPTIONAL -> known && areInterchangeable(type.parts(value));
-          case SET -> known && !keepsOrder((Set<?>) value) && areInterchangeable(type.parts(value));
+          case RECORD -> (isLibraryValue || type.isPlainRecord()) && areInterchangeable(type.parts(value));
+          case LIST, COLLECTION, OPTIONAL -> isLibraryValue && areInterchangeable(type.parts(value));
+          case SET -> isLibraryValue && !keepsOrder((Set<?>) value) && areInterchangeable(type.parts(value));
           case MAP ->
-              known
+              isLibraryValue
                   && isInterchangeable(((Map<?, ?>) value).keySet())
                   && areInterchangeable(((Map<?, ?>) value).values());
-          default -> known;
+          default -> isLibraryValue;
         };
   }
 

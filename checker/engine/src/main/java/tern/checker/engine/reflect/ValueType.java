@@ -17,7 +17,7 @@ public final class ValueType {
   private static final ClassValue<ValueType> TYPES = PerClass.of(ValueType::new);
 
   /// The way in which the parts of an instance are read.
-  enum Kind {
+  public enum Kind {
     /// A record, or one of vavr's tuples and options: fields that never change.
     RECORD,
     /// An implementation of the JDK's `Set`.
@@ -109,7 +109,7 @@ public final class ValueType {
   }
 
   /// Whether `value` is of one of the commonest types that have no parts.
-  static boolean isAtom(Object value) {
+  public static boolean isAtom(Object value) {
     return value instanceof Integer
         || value instanceof String
         || value instanceof Enum
@@ -118,7 +118,7 @@ public final class ValueType {
         || value instanceof Character;
   }
 
-  Kind kind() {
+  public Kind kind() {
     return kind;
   }
 
@@ -127,7 +127,7 @@ public final class ValueType {
   }
 
   /// Whether the class inherits `equals` or `hashCode` from `Object`.
-  boolean byIdentity() {
+  public boolean byIdentity() {
     return byIdentity;
   }
 
@@ -137,7 +137,7 @@ public final class ValueType {
   }
 
   /// Whether the class is a set or a map, of the JDK or of vavr.
-  boolean ignoresOrder() {
+  public boolean ignoresOrder() {
     return ignoresOrder;
   }
 
@@ -148,7 +148,7 @@ public final class ValueType {
 
   /// Returns the parts of an instance: its elements, or the values of its [#fields]. The parts of a
   /// map are pairs of a key and its value.
-  Iterable<?> parts(Object value) {
+  public Iterable<?> parts(Object value) {
     return switch (kind) {
       case SET, LIST, COLLECTION -> (Iterable<?>) value;
       case MAP -> pairs((Map<?, ?>) value);

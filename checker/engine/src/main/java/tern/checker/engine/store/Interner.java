@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
 import tern.checker.engine.MergedTwins;
 import tern.checker.engine.guard.ChangeWatch;
 import tern.checker.engine.reflect.Details;
@@ -14,12 +15,13 @@ import tern.checker.engine.reflect.MutationFingerprint;
 import tern.checker.engine.reflect.StructuralHash;
 
 /// Assigns consecutive ids, from 0, to distinct values. Equal values get the same id. Thread-safe.
+@Internal
 public final class Interner<T> {
   /// The result of [#find] for a value that has no id.
   public static final int ABSENT = -1;
 
   /// The bytes per entry: a map node, two slots of a half-full hash table, and a boxed id.
-  private static final long ENTRY =
+  private static final long ENTRY_BYTES =
       ObjectSizes.object(Integer.BYTES + 3 * ObjectSizes.REFERENCE)
           + 2 * ObjectSizes.REFERENCE
           + ObjectSizes.INTEGER;
@@ -28,23 +30,39 @@ public final class Interner<T> {
   private final PagedArray<T> values = new PagedArray<>();
   private int size;
 
-  /// The name in messages of a user's values, or null if the values are not watched for changes.
-  private final @Nullable String watched;
+  /// The values' name in error messages, or null if they are not watched for changes in place.
+  private final @Nullable String watchedName;
 
   /// The [MutationFingerprint] of each watched value that has a modifiable part.
   private final PagedArray<Long> fingerprints = new PagedArray<>();
 
-  private final boolean hashesContent;
+  private final Hashing hashing;
+  private final Distinction distinction;
 
-  /// The values' name in warnings, or null if their [Details] do not count.
-  private @Nullable String name;
-
-  /// The record of the twins that share an id, or null if twins get different ids.
-  private @Nullable MergedTwins merged;
-
+  /// The details of each stored value that has any, if the distinction is [Merging].
   private final PagedArray<List<Detail>> details = new PagedArray<>();
-  private volatile boolean hasTwins;
 
+  private volatile boolean hasMerged;
+
+  private enum Hashing {
+    HASH_CODE,
+    /// By [StructuralHash#hash], which does not rely on the hash codes of sets and maps.
+    STRUCTURAL
+  }
+
+  /// The treatment of values that are equal but [distinguishable][Details].
+  private sealed interface Distinction {}
+
+  /// Distinguishable values share an id, and their details are not read.
+  private record Ignoring() implements Distinction {}
+
+  /// Distinguishable values get different ids.
+  private record Separating() implements Distinction {}
+
+  /// Distinguishable values share an id, and their differences are recorded under `name`.
+  private record Merging(String name, MergedTwins merged) implements Distinction {}
+
+  /// A value with its structural hash.
   private record Key(Object value, int hash) {
     @Override
     public boolean equals(@Nullable Object other) {
@@ -57,58 +75,77 @@ public final class Interner<T> {
     }
   }
 
+  /// Creates an interner for Tern's own values, which never change and which `equals` describes.
   public Interner() {
-    this(null);
+    this(/* watchedName= */ null, Hashing.HASH_CODE, new Ignoring());
   }
 
-  /// Creates an interner that, unless `watched` is null, refuses to return a value that has changed
-  /// since it got its id. This detects a change through any reference, not only through an
-  /// argument.
-  public Interner(@Nullable String watched) {
-    this(watched, false);
+  private Interner(@Nullable String watchedName, Hashing hashing, Distinction distinction) {
+    this.watchedName = watchedName;
+    this.hashing = hashing;
+    this.distinction = distinction;
   }
 
-  private Interner(@Nullable String watched, boolean hashesContent) {
-    this.watched = watched;
-    this.hashesContent = hashesContent;
+  /// Returns an interner that refuses to return a value that has changed since it got its id. This
+  /// detects a change through any reference, not only through an argument.
+  ///
+  /// @param name the values' name in error messages
+  public static <T> Interner<T> watching(String name) {
+    return new Interner<>(name, Hashing.HASH_CODE, new Ignoring());
   }
 
-  /// Returns an interner for a user's states or their components. It watches them, and does not
-  /// rely on the hash codes of sets and maps; see [StructuralHash#hash].
+  /// Returns an interner for a user's states or their components. It [watches][#watching] them, and
+  /// does not rely on the hash codes of sets and maps; see [StructuralHash#hash].
   public static <T> Interner<T> ofStates() {
-    return new Interner<>("a state", true);
+    return new Interner<>("a state", Hashing.STRUCTURAL, new Ignoring());
   }
 
-  /// Makes this new interner record [twins][Details] in `merged`, or keep them apart if it is null.
+  /// Returns an empty interner like this one, in which equal but [distinguishable][Details] values
+  /// get different ids.
+  public Interner<T> separating() {
+    return new Interner<>(watchedName, hashing, new Separating());
+  }
+
+  /// Returns an empty interner like this one, in which equal but [distinguishable][Details] values
+  /// share an id, and their differences are added to `merged`.
+  ///
+  /// @param name the values' name in warnings
+  public Interner<T> merging(String name, MergedTwins merged) {
+    return new Interner<>(watchedName, hashing, new Merging(name, merged));
+  }
+
+  /// Calls [#merging], or [#separating] if `merged` is null.
   public Interner<T> withTwins(String name, @Nullable MergedTwins merged) {
-    this.name = name;
-    this.merged = merged;
-    return this;
+    return merged == null ? separating() : merging(name, merged);
   }
 
-  @SuppressWarnings("ReferenceEquality") // a value is not its own twin
+  /// Returns the id of a value, and assigns one if it has none.
+  @SuppressWarnings("ReferenceEquality") // a value cannot be distinguished from itself
   public int number(T value) {
     var key = key(value);
     var known = numbers.get(key);
     int number = known != null ? known : numbers.computeIfAbsent(key, unused -> add(value));
-    if (name != null && merged != null && value != values.get(number)) {
+    if (distinction instanceof Merging merging && value != values.get(number)) {
       var stored = Objects.requireNonNullElse(details.get(number), List.<Detail>of());
-      if (merged.add(name, stored, Details.listed(value))) {
-        hasTwins = true;
+      if (merging.merged.add(merging.name, stored, Details.listed(value))) {
+        hasMerged = true;
       }
     }
     return number;
   }
 
-  /// Whether twins have got one id.
-  public boolean hasTwins() {
-    return hasTwins;
+  /// Whether equal but distinguishable values have been given one id.
+  public boolean hasMerged() {
+    return hasMerged;
   }
 
   private Object key(Object value) {
-    var key = hashesContent ? new Key(value, Long.hashCode(StructuralHash.hash(value))) : value;
-    var apart = name == null || merged != null ? Set.of() : Details.of(value);
-    return apart.isEmpty() ? key : List.of(key, apart);
+    var key =
+        hashing == Hashing.STRUCTURAL
+            ? new Key(value, Long.hashCode(StructuralHash.hash(value)))
+            : value;
+    var ownDetails = distinction instanceof Separating ? Details.of(value) : Set.of();
+    return ownDetails.isEmpty() ? key : List.of(key, ownDetails);
   }
 
   /// Returns the id of a value, or [#ABSENT] if it has none.
@@ -122,7 +159,7 @@ public final class Interner<T> {
     if (value == null) {
       throw new IllegalArgumentException("no value has the number " + number);
     }
-    if (watched != null) {
+    if (watchedName != null) {
       requireUnchanged(number, value);
     }
     return value;
@@ -135,15 +172,17 @@ public final class Interner<T> {
 
   /// Throws an `InvalidProtocolException` if any watched value has changed.
   public void requireUnchanged() {
-    for (int number = watched == null ? 0 : size(); number > 0; number--) {
-      var unused = value(number - 1);
+    if (watchedName != null) {
+      for (int number = size() - 1; number >= 0; number--) {
+        var unused = value(number);
+      }
     }
   }
 
   private void requireUnchanged(int number, T value) {
     var fingerprint = fingerprints.get(number);
-    if (fingerprint != null && watched != null) {
-      ChangeWatch.requireUnchanged(watched, value, fingerprint);
+    if (fingerprint != null && watchedName != null) {
+      ChangeWatch.requireUnchanged(watchedName, value, fingerprint);
     }
   }
 
@@ -154,21 +193,21 @@ public final class Interner<T> {
   /// Returns the interner's heap usage in bytes, excluding the values themselves.
   public synchronized long bytes() {
     long entry =
-        ENTRY + (hashesContent ? ObjectSizes.object(Integer.BYTES + ObjectSizes.REFERENCE) : 0);
-    return size * entry + values.bytes() + (watched == null ? 0 : fingerprints.bytes());
+        ENTRY_BYTES + (hashing == Hashing.STRUCTURAL ? ObjectSizes.object(Integer.BYTES + ObjectSizes.REFERENCE) : 0);
+    return size * entry + values.bytes() + (watchedName == null ? 0 : fingerprints.bytes());
   }
 
   private int add(T value) {
     int number =
-        add(value, watched == null ? MutationFingerprint.CONSTANT : MutationFingerprint.of(value));
-    var own = merged == null ? List.<Detail>of() : Details.listed(value);
+        append(value, watchedName == null ? MutationFingerprint.CONSTANT : MutationFingerprint.of(value));
+    var own = distinction instanceof Merging ? Details.listed(value) : List.<Detail>of();
     if (!own.isEmpty()) {
       details.set(number, List.copyOf(own));
     }
     return number;
   }
 
-  private synchronized int add(T value, long fingerprint) {
+  private synchronized int append(T value, long fingerprint) {
     if (fingerprint != MutationFingerprint.CONSTANT) {
       fingerprints.set(size, fingerprint);
     }

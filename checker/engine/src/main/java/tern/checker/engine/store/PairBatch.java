@@ -12,7 +12,7 @@ public final class PairBatch {
 
   /// Scratch space for a lookup. It holds the hashes of the pairs in `wanted`, for which the index
   /// gives possible ids, and then the pairs that really have those ids.
-  final long[] there = new long[MAX];
+  final long[] scratch = new long[MAX];
 
   public int size;
 

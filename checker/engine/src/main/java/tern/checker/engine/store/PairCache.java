@@ -15,17 +15,17 @@ public final class PairCache {
 
   /// Returns the id of a pair, or [PairTable#ABSENT] on a cache miss.
   public int get(long pair) {
-    int place = place(pair);
-    return entries[place] == pair ? (int) entries[place + 1] : PairTable.ABSENT;
+    int offset = offset(pair);
+    return entries[offset] == pair ? (int) entries[offset + 1] : PairTable.ABSENT;
   }
 
-  public void put(long pair, int number) {
-    int place = place(pair);
-    entries[place] = pair;
-    entries[place + 1] = number;
+  public void put(long pair, int id) {
+    int offset = offset(pair);
+    entries[offset] = pair;
+    entries[offset + 1] = id;
   }
 
-  private int place(long pair) {
+  private int offset(long pair) {
     return CacheSlots.of(pair, bits) << 1;
   }
 }

@@ -3,8 +3,8 @@ package tern.checker.engine.store;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Text;
 import tern.checker.engine.TooLargeException;
 
 /// The hash index of a [PairTable], with linear probing. The high half of a pair's hash selects a
@@ -17,8 +17,11 @@ final class PairIndex {
   /// The slots of a full-sized segment. Segments are few, so their headers stay in the CPU cache.
   static final int SEGMENT = 1 << 26;
 
+  /// The entry of an unused slot.
+  static final int EMPTY = 0;
+
   /// The index doubles until it has this many segments, and then grows by this many at a time.
-  private static final int STEP = 8;
+  private static final int GROWTH_SEGMENTS = 8;
 
   private static final int MAX_SEGMENTS = 40;
   private static final int MIN_SLOTS = 16;
@@ -31,7 +34,7 @@ final class PairIndex {
 
   /// The segment, if there is just one. Most tables are small, and selecting a segment would take a
   /// large part of their lookups' time.
-  private final int @Nullable [] only;
+  private final int @Nullable [] onlySegment;
 
   PairIndex(int segmentLength) {
     this(segmentLength, new int[1][MIN_SLOTS]);
@@ -40,16 +43,17 @@ final class PairIndex {
   private PairIndex(int segmentLength, int[][] segments) {
     this.segmentLength = segmentLength;
     this.segments = segments;
-    this.only = segments.length == 1 ? segments[0] : null;
+    this.onlySegment = segments.length == 1 ? segments[0] : null;
     this.capacity = segments[0].length / 4 * 3 * segments.length;
     this.idMask = -1 >>> Integer.numberOfLeadingZeros(capacity);
   }
 
+  /// Returns the segment for a hash, by scaling the hash's high half to the number of segments.
   int[] segment(long hash) {
-    return only != null ? only : segments[(int) (((hash >>> 32) * segments.length) >>> 32)];
+    return onlySegment != null ? onlySegment : segments[(int) (((hash >>> 32) * segments.length) >>> 32)];
   }
 
-  /// Returns the entry in a slot of a segment, or 0. The slot's number wraps around.
+  /// Returns the entry in a slot of a segment, or [#EMPTY]. The slot's number wraps around.
   static int entry(int[] segment, int slot) {
     return (int) ENTRY.getAcquire(segment, slot & (segment.length - 1));
   }
@@ -68,7 +72,7 @@ final class PairIndex {
     }
     for (int i = 0; i < size; i++) {
       int entry = ids[i];
-      for (int slot = (int) hashes[i]; entry != 0 && !hasTag(entry, hashes[i]); ) {
+      for (int slot = (int) hashes[i]; entry != EMPTY && !hasTag(entry, hashes[i]); ) {
         int[] slots = segment(hashes[i]);
         entry = slots[++slot & (slots.length - 1)];
       }
@@ -81,7 +85,7 @@ final class PairIndex {
   void enter(long hash, int number) {
     int[] slots = segment(hash);
     int slot = (int) hash & (slots.length - 1);
-    while (slots[slot] != 0) {
+    while (slots[slot] != EMPTY) {
       slot = (slot + 1) & (slots.length - 1);
     }
     ENTRY.setRelease(slots, slot, ((int) hash & ~idMask) | number);
@@ -92,25 +96,25 @@ final class PairIndex {
   PairIndex larger() {
     if (segments.length == MAX_SEGMENTS) {
       throw new TooLargeException(
-          Text.format("a table of states is full at %,d entries", capacity));
+          String.format(Locale.ROOT, "a table of states is full at %,d entries", capacity));
     }
     if (segments[0].length < segmentLength) {
       return new PairIndex(segmentLength, new int[1][2 * segments[0].length]);
     }
-    var more = new int[segments.length + Math.min(segments.length, STEP)][];
+    var more = new int[segments.length + Math.min(segments.length, GROWTH_SEGMENTS)][];
     Arrays.setAll(more, i -> i < segments.length ? segments[i] : new int[segmentLength]);
     return new PairIndex(segmentLength, more);
   }
 
   void clear() {
     for (int[] slots : segments) {
-      Arrays.fill(slots, 0);
+      Arrays.fill(slots, EMPTY);
     }
   }
 
   /// Returns the number of bytes that [#larger] allocates.
   long growth() {
-    int added = Math.min(Math.min(segments.length, STEP), MAX_SEGMENTS - segments.length);
+    int added = Math.min(Math.min(segments.length, GROWTH_SEGMENTS), MAX_SEGMENTS - segments.length);
     return added
         * ObjectSizes.array(Math.min(2 * segments[0].length, segmentLength), Integer.BYTES);
   }

@@ -3,7 +3,6 @@ package tern.checker.engine.store;
 import java.lang.invoke.VarHandle;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Limits;
 
 /// A hash set of pairs of ints that assigns ids, from 1, in insertion order. Each pair takes 8
 /// bytes, plus 5 to 11 in the index.
@@ -12,6 +11,12 @@ import tern.checker.engine.Limits;
 public final class PairTable {
   /// The result of a lookup for a pair that is not in the table.
   public static final int ABSENT = 0;
+
+  /// The id of the first pair. Subtract it from an id to get an index that counts from 0.
+  public static final int FIRST_ID = 1;
+
+  /// The number of pairs for which a table with full-sized segments surely has room.
+  public static final int MAX_PAIRS = 2_000_000_000;
 
   private final LongList pairs = new LongList();
 
@@ -25,7 +30,7 @@ public final class PairTable {
   /// Creates a table whose index has segments of `segment` slots, a power of two.
   public PairTable(int segment) {
     index = new PairIndex(segment);
-    pairs.add(0);
+    pairs.add(0); // a placeholder for the id ABSENT
   }
 
   public static long pair(int first, int second) {
@@ -42,7 +47,7 @@ public final class PairTable {
 
   /// Returns the number of pairs.
   public synchronized int size() {
-    return pairs.size() - 1;
+    return pairs.size() - FIRST_ID;
   }
 
   /// Returns the pair for an id that this table has assigned.
@@ -64,7 +69,7 @@ public final class PairTable {
     int mask = table.idMask;
     for (int slot = (int) hash; ; slot++) {
       int entry = PairIndex.entry(slots, slot);
-      if (entry == 0) {
+      if (entry == PairIndex.EMPTY) {
         return ABSENT;
       }
       if (table.hasTag(entry, hash) && pairs.get(entry & mask) == pair) {
@@ -93,18 +98,19 @@ public final class PairTable {
     var table = index();
     long[] wanted = batch.wanted;
     int[] found = batch.found;
-    long[] there = batch.there;
+    long[] hashes = batch.scratch;
     int size = batch.size;
     for (int i = 0; i < size; i++) {
-      there[i] = hash(wanted[i]);
+      hashes[i] = hash(wanted[i]);
     }
-    table.candidates(there, size, found);
+    table.candidates(hashes, size, found);
+    long[] stored = hashes; // the hashes are no longer needed
     for (int i = 0; i < size; i++) {
-      there[i] = pairs.get(found[i]);
+      stored[i] = pairs.get(found[i]);
     }
     boolean hasGrown = table != index;
     for (int i = 0; i < size; i++) {
-      if (hasGrown || (found[i] != ABSENT && there[i] != wanted[i])) {
+      if (hasGrown || (found[i] != ABSENT && stored[i] != wanted[i])) {
         found[i] = find(wanted[i]);
       }
     }
@@ -155,7 +161,7 @@ public final class PairTable {
     index = null;
     VarHandle.storeStoreFence(); // a thread that sees a cleared slot must also see the null
     larger.clear();
-    for (int number = 1; number < pairs.size(); number++) {
+    for (int number = FIRST_ID; number < pairs.size(); number++) {
       larger.enter(hash(pairs.get(number)), number);
     }
     index = larger;
@@ -174,10 +180,10 @@ public final class PairTable {
     return (long) pairs.size() + more > index().capacity ? index().growth() : 0;
   }
 
-  /// Returns [Limits#MAX_STATES], or proportionally less for a table with smaller segments. The
+  /// Returns [#MAX_PAIRS], or proportionally less for a table with smaller segments. The
   /// table has room for slightly more pairs, so that a search can finish the state it is expanding.
   public int limit() {
-    return Limits.MAX_STATES / (PairIndex.SEGMENT / index().segmentLength);
+    return MAX_PAIRS / (PairIndex.SEGMENT / index().segmentLength);
   }
 
   /// Returns the table's heap usage in bytes.

@@ -11,8 +11,11 @@ import tern.checker.engine.reflect.Immutability;
 /// once, where hashing it and then comparing it would read it three times. Thread-safe, as entries
 /// are immutable.
 public final class RecentCollections {
+  /// The result of [#get] for a collection that is not in the cache.
+  public static final int ABSENT = -1;
+
   private static final int BITS = 17;
-  private static final int MOST_ELEMENTS = 32;
+  private static final int MAX_ELEMENTS = 32;
 
   private final @Nullable Entry[] entries = new Entry[1 << BITS];
 
@@ -27,9 +30,9 @@ public final class RecentCollections {
     }
     if (!(value instanceof Map<?, ?> map)) {
       var collection = (Collection<?>) value;
-      return collection.size() > MOST_ELEMENTS ? null : collection.toArray();
+      return collection.size() > MAX_ELEMENTS ? null : collection.toArray();
     }
-    if (map.size() > MOST_ELEMENTS) {
+    if (map.size() > MAX_ELEMENTS) {
       return null;
     }
     var elements = new Object[2 * map.size()];
@@ -41,7 +44,7 @@ public final class RecentCollections {
     return elements;
   }
 
-  /// Returns the id of a collection at a place of the vector, or [Interner#ABSENT].
+  /// Returns the id of a collection at a place of the vector, or [#ABSENT].
   public int get(int place, Class<?> type, Object[] elements) {
     var entry = entries[slot(place, elements)];
     return entry != null
@@ -49,7 +52,7 @@ public final class RecentCollections {
             && entry.type == type
             && areSame(entry.elements, elements)
         ? entry.number
-        : Interner.ABSENT;
+        : ABSENT;
   }
 
   @SuppressWarnings("ReferenceEquality") // states share most of their elements
@@ -80,8 +83,9 @@ public final class RecentCollections {
     if (element instanceof Integer number) { // these two tests spare most virtual calls
       return number;
     }
-    return element instanceof Enum<?> constant
-        ? constant.hashCode()
-        : element == null ? 0 : element.hashCode();
+    if (element instanceof Enum<?> constant) {
+      return constant.hashCode();
+    }
+    return element == null ? 0 : element.hashCode();
   }
 }

@@ -18,13 +18,13 @@ public final class ResultCache<T> {
   /// Returns the result for a pair, or null on a cache miss.
   @SuppressWarnings("unchecked")
   public @Nullable T get(long pair) {
-    int place = CacheSlots.of(pair, bits);
-    return pairs[place] == pair ? (T) results[place] : null;
+    int slot = CacheSlots.of(pair, bits);
+    return pairs[slot] == pair ? (T) results[slot] : null;
   }
 
   public void put(long pair, T result) {
-    int place = CacheSlots.of(pair, bits);
-    pairs[place] = pair;
-    results[place] = result;
+    int slot = CacheSlots.of(pair, bits);
+    pairs[slot] = pair;
+    results[slot] = result;
   }
 }

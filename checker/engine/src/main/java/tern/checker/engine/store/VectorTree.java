@@ -1,10 +1,8 @@
 package tern.checker.engine.store;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import tern.checker.engine.Link;
 
 /// Stores state vectors with the tree compression of the model checker LTSmin. The elements of a
 /// vector, called places, are the leaves of a binary tree, whose vertices are called cells. Each
@@ -22,6 +20,13 @@ public final class VectorTree {
   /// The index of the root among the inner cells.
   public static final int ROOT = 0;
 
+  /// The bit set of all inner cells.
+  public static final long ALL_CELLS = -1L;
+
+  /// The content of a cell that holds no id yet.
+  private static final int UNSET = -1;
+
+  /// The length of a state vector.
   public final int places;
 
   /// A set of inner cells is one `long`. If there are more than 64, each `1 << shift` consecutive
@@ -43,7 +48,7 @@ public final class VectorTree {
   ///
   /// @param groups at least two groups, which together hold each place once. They go alternately to
   ///   the left and right, so that nodes of one kind are spread evenly.
-  private VectorTree(List<List<Integer>> groups) {
+  public VectorTree(List<List<Integer>> groups) {
     this.places = groups.stream().mapToInt(List::size).sum();
     this.shift = Integer.SIZE - Integer.numberOfLeadingZeros((places - 2) / Long.SIZE);
     this.tables = new PairTable[places - 1];
@@ -51,22 +56,6 @@ public final class VectorTree {
     this.right = new int[places - 1];
     this.ancestors = new long[2 * places - 1];
     build(groups);
-  }
-
-  /// Returns an empty store for the states of a system. With inboxes, each node forms a group with
-  /// its incoming channels, as one step changes both. Otherwise all nodes form one group; see
-  /// [#left].
-  public static VectorTree of(int nodes, List<Link> links) {
-    int budgetPlace = nodes + links.size(); // the last place, after the nodes and channels
-    if (links.stream().noneMatch(Link::isInbox)) {
-      return new VectorTree(nodes, budgetPlace + 1);
-    }
-    var groups = new ArrayList<List<Integer>>();
-    range(0, nodes).forEach(node -> groups.add(new ArrayList<>(List.of(node))));
-    range(nodes, budgetPlace)
-        .forEach(place -> groups.get(links.get(place - nodes).to()).add(place));
-    groups.add(List.of(budgetPlace));
-    return new VectorTree(groups);
   }
 
   private static List<Integer> range(int from, int to) {
@@ -110,6 +99,17 @@ public final class VectorTree {
     return 2 * places - 1;
   }
 
+  public int innerCells() {
+    return places - 1;
+  }
+
+  /// Returns a `cells` array that holds no vector yet, for [#read].
+  public int[] unsetCells() {
+    var cells = new int[cells()];
+    Arrays.fill(cells, UNSET);
+    return cells;
+  }
+
   /// Returns the table of the tree's root, which holds the compressed form of each stored state
   /// vector.
   public PairTable root() {
@@ -117,8 +117,7 @@ public final class VectorTree {
   }
 
   /// Returns the index of the root's left child in a `cells` array (one id for each vertex of the
-  /// tree). In a system without inboxes, the id at that index identifies the local states of all
-  /// nodes together.
+  /// tree). The id at that index identifies all places to the left of the root together.
   public int left() {
     return left[ROOT];
   }
@@ -131,7 +130,7 @@ public final class VectorTree {
 
   /// Decompresses a state vector from its root pair into `cells`. Subtrees that `cells` already
   /// holds are not decompressed again. So `cells` must either hold another vector of this tree, or
-  /// be filled with -1.
+  /// come from [#unsetCells].
   public void read(long root, int[] cells) {
     read(ROOT, root, cells);
   }

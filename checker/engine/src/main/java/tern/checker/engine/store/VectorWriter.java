@@ -10,7 +10,7 @@ public final class VectorWriter {
 
   public VectorWriter(VectorTree tree) {
     this.tree = tree;
-    this.pairCaches = new PairCache[tree.places - 1];
+    this.pairCaches = new PairCache[tree.innerCells()];
     Arrays.setAll(pairCaches, unused -> new PairCache(tree));
   }
 
@@ -19,7 +19,7 @@ public final class VectorWriter {
   ///
   /// @param changed a bit set of the tree cells to recompute: the ancestors of the changed elements
   public long write(int[] cells, long changed) {
-    for (int inner = tree.places - 2; inner > VectorTree.ROOT; inner--) {
+    for (int inner = tree.innerCells() - 1; inner > VectorTree.ROOT; inner--) {
       if ((changed & tree.bit(inner)) != 0) {
         cells[tree.places + inner] = number(inner, tree.childPair(inner, cells));
       }
@@ -30,7 +30,7 @@ public final class VectorWriter {
   /// Compresses the state vector in the first elements of `cells`, and returns its root pair.
   /// Recomputes every inner cell of the [VectorTree].
   public long write(int[] cells) {
-    return write(cells, -1L);
+    return write(cells, VectorTree.ALL_CELLS);
   }
 
   private int number(int inner, long pair) {
