@@ -9,14 +9,14 @@ import tern.checker.engine.store.PagedArray;
 /// Assigns an id to each distinct budget, and caches the result of spending from it. A budget is a
 /// list of counters that limit optional moves, such as faults; see [NodeSystem#purse].
 final class BudgetTable {
-  private static final int MAX_KINDS = 63;
+  private static final int MAX_COUNTERS = 63;
 
   private final Interner<List<Integer>> budgets = new Interner<>();
   private final PagedArray<Payments> payments = new PagedArray<>();
 
   /// The ways to spend from one budget.
   ///
-  /// @param affordable the bit set of the counters that are above zero; see [#need]
+  /// @param affordable the bit set of the counters that are above zero; see [#counterBit]
   /// @param after for each counter, the id of the budget after that counter is decremented
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   private record Payments(long affordable, int[] after) {}
@@ -33,9 +33,16 @@ final class BudgetTable {
     return budgets.find(budget);
   }
 
-  /// Returns a mask with one bit set: the bit of the budget counter whose index is `cost`.
-  /// [Move#FREE] maps to bit 63.
-  static long need(int cost) {
+  /// Whether a move can be paid for.
+  ///
+  /// @param cost the move's [Move#cost]
+  /// @param affordable a result of [#affordable]
+  static boolean canPay(int cost, long affordable) {
+    return (counterBit(cost) & affordable) != 0;
+  }
+
+  /// Returns the bit of a counter in a bit set of counters. [Move#FREE] maps to bit 63.
+  private static long counterBit(int cost) {
     return 1L << cost;
   }
 
@@ -53,28 +60,28 @@ final class BudgetTable {
 
   private Payments payments(int number) {
     var known = payments.get(number);
-    return known != null ? known : payments.get(number, () -> firstPayments(number));
+    return known != null ? known : payments.get(number, () -> computePayments(number));
   }
 
-  private Payments firstPayments(int number) {
+  private Payments computePayments(int number) {
     var budget = value(number);
-    if (budget.size() > MAX_KINDS) {
+    if (budget.size() > MAX_COUNTERS) {
       throw new InvalidProtocolException(
-          "the protocol has %s budgets, but a search allows %s".formatted(budget.size(), MAX_KINDS),
+          "the protocol has %s budgets, but a search allows %s".formatted(budget.size(), MAX_COUNTERS),
           "let several steps share one");
     }
-    long affordable = need(Move.FREE);
+    long affordable = counterBit(Move.FREE);
     var after = new int[budget.size()];
     for (int cost = 0; cost < after.length; cost++) {
       if (budget.get(cost) > 0) {
-        affordable |= need(cost);
-        after[cost] = number(less(budget, cost));
+        affordable |= counterBit(cost);
+        after[cost] = number(decremented(budget, cost));
       }
     }
     return new Payments(affordable, after);
   }
 
-  private static List<Integer> less(List<Integer> budget, int cost) {
+  private static List<Integer> decremented(List<Integer> budget, int cost) {
     var rest = new ArrayList<>(budget);
     rest.set(cost, rest.get(cost) - 1);
     return rest;

@@ -12,14 +12,16 @@ import tern.checker.engine.store.SlowPath;
 /// reads. A pure predicate has the same value in all states that agree on those places.
 /// Thread-safe.
 final class CachedPredicate<S> {
-  /// The cache may always have this many entries, and one more for every four tests. It would
-  /// otherwise be as large as the graph if the predicate reads nearly all of each state.
+  /// The cache may always have this many entries, and one more for every [#TESTS_PER_ENTRY] tests.
+  /// It would otherwise be as large as the graph if the predicate reads nearly all of each state.
   private static final int FREE_ENTRIES = 1 << 20;
 
+  private static final int TESTS_PER_ENTRY = 4;
   private static final long NO_KEY = -1;
 
   private final Predicate<LazyState<S>> predicate;
   private final String name;
+  /// The number of states that the predicate takes: one, or two for a property of steps.
   private final int states;
   private final TransitionCache<S, ?, ?, ?> cache;
   private final LongAdder tests = new LongAdder();
@@ -30,18 +32,21 @@ final class CachedPredicate<S> {
   /// Results whose key packs the ids at some places into 63 bits.
   private static final class Results {
     /// For each place, the bits that its ids have needed so far, or 0 if it has not been read.
-    private final int[] needed;
+    private final int[] neededBits;
 
+    /// The places that have been read, and the number of bits that each has in a key.
     private final int[] places;
+
     private final int[] widths;
     private final PairTable trues = new PairTable();
     private final PairTable falses = new PairTable();
 
-    Results(int[] needed) {
-      this.needed = needed;
-      this.places = IntStream.range(0, needed.length).filter(it -> needed[it] > 0).toArray();
-      int spare = (Long.SIZE - 1 - IntStream.of(needed).sum()) / Math.max(1, places.length);
-      this.widths = IntStream.of(places).map(it -> needed[it] + spare).toArray();
+    Results(int[] neededBits) {
+      this.neededBits = neededBits;
+      this.places = IntStream.range(0, neededBits.length).filter(it -> neededBits[it] > 0).toArray();
+      // The remaining bits are shared out, so that the ids can grow before the keys must change.
+      int spare = (Long.SIZE - 1 - IntStream.of(neededBits).sum()) / Math.max(1, places.length);
+      this.widths = IntStream.of(places).map(it -> neededBits[it] + spare).toArray();
     }
 
     /// Returns a state's key, or `NO_KEY` if one of its ids is too large.
@@ -56,9 +61,10 @@ final class CachedPredicate<S> {
       return excess == 0 ? key : NO_KEY;
     }
 
+    /// Whether the keys include every place that has been read in `state`.
     boolean covers(LazyState<?> state) {
-      for (int place = 0; place < needed.length; place++) {
-        if (needed[place] == 0 && state.hasRead(place)) {
+      for (int place = 0; place < neededBits.length; place++) {
+        if (neededBits[place] == 0 && state.hasRead(place)) {
           return false;
         }
       }
@@ -90,6 +96,7 @@ final class CachedPredicate<S> {
     return known != null ? known : SlowPath.call(() -> evaluateWithRenamings(cells));
   }
 
+  /// Returns the cached result for a state, or null if there is none.
   private @Nullable Boolean lookUp(int[] cells) {
     var known = results;
     if (known != null) {
@@ -104,6 +111,7 @@ final class CachedPredicate<S> {
     return null;
   }
 
+  /// Evaluates the predicate. Under symmetry, also tests that renamed states have the same result.
   @SuppressWarnings("ReferenceEquality") // the results are replaced when another place is read
   private boolean evaluateWithRenamings(int[] cells) {
     if (cache.renamings == null) {
@@ -116,7 +124,7 @@ final class CachedPredicate<S> {
           this::lookUpOrEvaluate,
           cells,
           states,
-          cell -> known == null || known.needed[cell] > 0);
+          cell -> known == null || known.neededBits[cell] > 0);
       if (known == results) {
         return lookUpOrEvaluate(cells);
       }
@@ -136,7 +144,7 @@ final class CachedPredicate<S> {
     }
     if (known != null) {
       var table = result ? known.trues : known.falses;
-      if (table.size() < FREE_ENTRIES + tests.sum() / 4) {
+      if (table.size() < FREE_ENTRIES + tests.sum() / TESTS_PER_ENTRY) {
         table.add(known.key(cells));
       }
     }
@@ -147,14 +155,14 @@ final class CachedPredicate<S> {
   private synchronized @Nullable Results widen(LazyState<S> state, int[] cells) {
     var known = results;
     if (known != null) {
-      int[] needed = known.needed.clone();
-      for (int place = 0; place < needed.length; place++) {
-        if (needed[place] > 0 || isInKey(state, place)) {
+      int[] neededBits = known.neededBits.clone();
+      for (int place = 0; place < neededBits.length; place++) {
+        if (neededBits[place] > 0 || isInKey(state, place)) {
           int bits = Integer.SIZE - Integer.numberOfLeadingZeros(cells[place] | 1);
-          needed[place] = Math.max(needed[place], bits);
+          neededBits[place] = Math.max(neededBits[place], bits);
         }
       }
-      results = IntStream.of(needed).sum() < Long.SIZE ? new Results(needed) : null;
+      results = IntStream.of(neededBits).sum() < Long.SIZE ? new Results(neededBits) : null;
     }
     return results;
   }

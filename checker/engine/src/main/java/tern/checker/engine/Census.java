@@ -6,7 +6,7 @@ import tern.checker.engine.store.PairTable;
 /// Counts the distinct states and steps that the fuzzer's walks have reached. It compares 64-bit
 /// fingerprints, so the counts are statistics only: no verdict depends on them. Thread-safe.
 public final class Census {
-  private static final int MAX = 20_000_000;
+  private static final int MAX_STEPS = 20_000_000;
 
   private final PairTable states = new PairTable();
   private final PairTable steps = new PairTable();
@@ -19,7 +19,7 @@ public final class Census {
       if (steps.find(taken) == PairTable.ABSENT) {
         states.number(from);
         states.number(fingerprint(after));
-        if (steps.add(taken) >= MAX) {
+        if (steps.add(taken) >= MAX_STEPS) {
           close();
         }
       }

@@ -3,6 +3,7 @@ package tern.checker.engine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import tern.checker.engine.reflect.Details;
 import tern.checker.engine.reflect.JavaValueOrder;
@@ -45,20 +46,24 @@ public record Channels<T>(Function<T, ?> message) {
 
   /// Adds an entry behind all others of its sender.
   public List<T> send(Link link, List<T> contents, T entry) {
-    return insert(link, contents, entry, 0);
+    return insert(link, contents, entry, order -> order > 0);
   }
 
   /// Adds an entry ahead of all others of its sender.
   public List<T> putBack(Link link, List<T> contents, T entry) {
-    return insert(link, contents, entry, -1);
+    return insert(link, contents, entry, order -> order >= 0);
   }
 
-  private List<T> insert(Link link, List<T> contents, T entry, int behind) {
+  /// Inserts an entry in the canonical order.
+  ///
+  /// @param overtakes receives the result of comparing an existing entry with the new one, and
+  ///   returns whether the new one goes ahead of it
+  private List<T> insert(Link link, List<T> contents, T entry, IntPredicate overtakes) {
     int at = contents.size();
-    while (at > 0 && compare(link, contents.get(at - 1), entry) > behind) {
+    while (at > 0 && overtakes.test(compare(link, contents.get(at - 1), entry))) {
       at--;
     }
-    if (link.kind() == Link.Kind.SET && contents.stream().anyMatch(it -> isSame(it, entry))) {
+    if (link.kind() == Link.Kind.SET && contents.stream().anyMatch(it -> haveEqualMessages(it, entry))) {
       return contents;
     }
     var longer = new ArrayList<>(contents);
@@ -77,7 +82,7 @@ public record Channels<T>(Function<T, ?> message) {
     return link.isInbox() ? link.sender(message.apply(entry)) : link.from();
   }
 
-  private boolean isSame(T a, T b) {
+  private boolean haveEqualMessages(T a, T b) {
     return Details.areEqual(message.apply(a), message.apply(b));
   }
 
@@ -88,6 +93,8 @@ public record Channels<T>(Function<T, ?> message) {
         .toArray();
   }
 
+  /// Whether an entry is the first of its sender in a FIFO channel, or the first of several
+  /// identical ones in any other channel.
   private boolean isFirst(Link link, T entry, T previous) {
     return link.kind() == Link.Kind.FIFO
         ? sender(link, entry) != sender(link, previous)
@@ -112,7 +119,7 @@ public record Channels<T>(Function<T, ?> message) {
   /// Applies [Effect.Lose] to the contents that remain after the delivery of `entry`.
   public List<T> lose(Link link, List<T> rest, T entry) {
     return link.kind() == Link.Kind.SET
-        ? rest.stream().filter(it -> !isSame(it, entry)).toList()
+        ? rest.stream().filter(it -> !haveEqualMessages(it, entry)).toList()
         : rest;
   }
 

@@ -44,15 +44,15 @@ import org.jspecify.annotations.Nullable;
 public final class CheckpointFile implements AutoCloseable {
   private static final long MAGIC = ByteBuffer.wrap("TernCkpt".getBytes(US_ASCII)).getLong();
   private static final int FORMAT = 1;
-  private static final int FIRST_SLOT = 12;
-  private static final int DATA = FIRST_SLOT + 2 * CheckpointSlot.SIZE;
-  private static final int BUFFER = 1 << 16;
+  private static final int SLOTS_OFFSET = 12;
+  private static final int DATA_OFFSET = SLOTS_OFFSET + 2 * CheckpointSlot.SIZE;
+  private static final int BUFFER_BYTES = 1 << 16;
 
   private final Path path;
   private final FileChannel channel;
   private final SortedMap<String, String> identity;
   private int commits;
-  private long end = DATA;
+  private long end = DATA_OFFSET;
 
   /// The running checksum of all committed data, or null if it must be recomputed from the file.
   private @Nullable CRC32C sum = new CRC32C();
@@ -73,9 +73,9 @@ public final class CheckpointFile implements AutoCloseable {
   }
 
   static CheckpointFile create(Path path, SortedMap<String, String> identity, DiskSync sync) {
-    var channel = open(path, "write", CREATE_NEW, READ, WRITE);
+    var channel = openLocked(path, "write", CREATE_NEW, READ, WRITE);
     try {
-      var head = ByteBuffer.allocate(DATA).putLong(MAGIC).putInt(FORMAT).rewind();
+      var head = ByteBuffer.allocate(DATA_OFFSET).putLong(MAGIC).putInt(FORMAT).rewind();
       channel.write(head, 0);
       sync.forceName(path);
       return new CheckpointFile(path, channel, identity);
@@ -89,9 +89,9 @@ public final class CheckpointFile implements AutoCloseable {
   ///
   /// @throws CheckpointException if the file is missing, locked, damaged or has no commit
   public static CheckpointFile open(Path path) {
-    var channel = open(path, "resume from", READ, WRITE);
+    var channel = openLocked(path, "resume from", READ, WRITE);
     try {
-      return read(path, channel);
+      return atLastCommit(path, channel);
     } catch (IOException e) {
       close(channel);
       throw failed("read", path, e);
@@ -101,7 +101,10 @@ public final class CheckpointFile implements AutoCloseable {
     }
   }
 
-  private static FileChannel open(Path path, String what, OpenOption... options) {
+  /// Opens and locks a file.
+  ///
+  /// @param what the verb for an error message, such as `write`
+  private static FileChannel openLocked(Path path, String what, OpenOption... options) {
     if (Files.isDirectory(path)) {
       throw new CheckpointException("cannot " + what + " " + path + ": it is a directory");
     }
@@ -128,11 +131,12 @@ public final class CheckpointFile implements AutoCloseable {
     }
   }
 
-  private static CheckpointFile read(Path path, FileChannel channel) throws IOException {
-    var head = ByteBuffer.allocate(DATA);
+  /// Validates the header and the checksum, and returns the file as of its last commit.
+  private static CheckpointFile atLastCommit(Path path, FileChannel channel) throws IOException {
+    var head = ByteBuffer.allocate(DATA_OFFSET);
     while (head.hasRemaining() && channel.read(head, head.position()) >= 0) {}
     head.flip();
-    if (head.remaining() < FIRST_SLOT || head.getLong() != MAGIC) {
+    if (head.remaining() < SLOTS_OFFSET || head.getLong() != MAGIC) {
       throw new CheckpointException(path + " is not a Tern checkpoint");
     }
     int format = head.getInt();
@@ -144,17 +148,17 @@ public final class CheckpointFile implements AutoCloseable {
     var one = CheckpointSlot.read(head);
     var other = CheckpointSlot.read(head);
     var latest = one.number() > other.number() ? one : other;
-    if (latest.number() == 0) {
+    if (latest.equals(CheckpointSlot.NONE)) {
       throw new CheckpointException(
           path
               + " is damaged, or its run ended before saving anything; delete it and explore again");
     }
-    var sum = CheckpointSlot.sum(channel, DATA, latest.end());
+    var sum = CheckpointSlot.checksumOf(channel, DATA_OFFSET, latest.end());
     if (sum == null || (int) sum.getValue() != latest.sum()) {
       throw new CheckpointException(
           path + " is damaged (wrong length or checksum); delete it and explore again");
     }
-    var file = new CheckpointFile(path, channel, readIdentity(input(channel.position(DATA))));
+    var file = new CheckpointFile(path, channel, readIdentity(input(channel.position(DATA_OFFSET))));
     file.commits = latest.number();
     file.end = latest.end();
     file.sum = sum;
@@ -162,7 +166,7 @@ public final class CheckpointFile implements AutoCloseable {
   }
 
   private static DataInputStream input(FileChannel channel) {
-    return new DataInputStream(new BufferedInputStream(Channels.newInputStream(channel), BUFFER));
+    return new DataInputStream(new BufferedInputStream(Channels.newInputStream(channel), BUFFER_BYTES));
   }
 
   private static SortedMap<String, String> readIdentity(DataInputStream in) throws IOException {
@@ -206,8 +210,8 @@ public final class CheckpointFile implements AutoCloseable {
   }
 
   /// Returns a stream of the data of all commits, oldest first.
-  DataInputStream read() throws IOException {
-    var in = input(channel.position(DATA));
+  DataInputStream readCommits() throws IOException {
+    var in = input(channel.position(DATA_OFFSET));
     readIdentity(in);
     return in;
   }
@@ -219,7 +223,7 @@ public final class CheckpointFile implements AutoCloseable {
 
   /// Appends a commit. If this throws, the previous commit remains valid.
   void commit(Content content) throws IOException {
-    var checksum = sum != null ? sum : CheckpointSlot.sum(channel, DATA, end);
+    var checksum = sum != null ? sum : CheckpointSlot.checksumOf(channel, DATA_OFFSET, end);
     if (checksum == null) {
       throw new IOException("the file was truncated during the run");
     }
@@ -228,7 +232,7 @@ public final class CheckpointFile implements AutoCloseable {
     var out =
         new DataOutputStream(
             new BufferedOutputStream(
-                new CheckedOutputStream(Channels.newOutputStream(channel), checksum), BUFFER));
+                new CheckedOutputStream(Channels.newOutputStream(channel), checksum), BUFFER_BYTES));
     if (commits == 0) {
       writeIdentity(out);
     }
@@ -236,7 +240,8 @@ public final class CheckpointFile implements AutoCloseable {
     out.flush();
     var slot = new CheckpointSlot(channel.position(), commits + 1, (int) checksum.getValue());
     channel.force(false);
-    channel.write(slot.toBytes(), FIRST_SLOT + (slot.number() & 1) * (long) CheckpointSlot.SIZE);
+    long olderSlot = slot.number() % 2; // the commits use the two slots in turn
+    channel.write(slot.toBytes(), SLOTS_OFFSET + olderSlot * CheckpointSlot.SIZE);
     channel.force(false);
     commits = slot.number();
     end = slot.end();

@@ -18,7 +18,7 @@ record CheckpointSlot(long end, int number, int sum) {
   /// The placeholder for a header entry that describes no commit.
   static final CheckpointSlot NONE = new CheckpointSlot(0, 0, 0);
 
-  private static final int BUFFER = 1 << 16;
+  private static final int BUFFER_BYTES = 1 << 16;
 
   /// Reads a header entry from a buffer. Returns [#NONE] if the entry was never written or is
   /// damaged.
@@ -45,11 +45,11 @@ record CheckpointSlot(long end, int number, int sum) {
   }
 
   /// Returns the checksum of a range of a file, or null if the file ends before `end`.
-  static @Nullable CRC32C sum(FileChannel channel, long from, long end) throws IOException {
+  static @Nullable CRC32C checksumOf(FileChannel channel, long from, long end) throws IOException {
     var sum = new CRC32C();
-    var buffer = ByteBuffer.allocate(BUFFER);
+    var buffer = ByteBuffer.allocate(BUFFER_BYTES);
     for (long at = from; at < end; ) {
-      int read = channel.read(buffer.clear().limit((int) Math.min(BUFFER, end - at)), at);
+      int read = channel.read(buffer.clear().limit((int) Math.min(BUFFER_BYTES, end - at)), at);
       if (read < 0) {
         return null;
       }

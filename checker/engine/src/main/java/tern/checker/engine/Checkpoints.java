@@ -19,9 +19,12 @@ import tern.checker.engine.store.VectorTree;
 /// later failure only causes a warning: the previous checkpoint remains valid, and the next one is
 /// tried after the interval.
 public final class Checkpoints<N, M, E> {
+  /// The index of the table of states in the result of [#tablesOf].
+  private static final int STATES_TABLE = 0;
+
   private final CheckpointFile file;
   private final Encoding<N, M, E> encoding;
-  private final long interval;
+  private final long intervalNanos;
   private final Consumer<String> warnings;
 
   private List<AppendOnlyTable> tables = List.of();
@@ -29,11 +32,20 @@ public final class Checkpoints<N, M, E> {
   private CheckpointSummary saved = CheckpointSummary.none(List.of());
 
   // The following fields are guarded by `this`.
+
+  /// The numbers of background writes that have begun, and of writes that have ended.
   private long begun;
+
   private long ended;
+
+  /// The value that `ended` must reach before [#saveNow] returns.
   private long wanted;
-  private boolean open;
-  private long next;
+
+  /// Whether the exploration is running.
+  private boolean running;
+
+  /// The value of [System#nanoTime] at which the next checkpoint is due.
+  private long nextDueNanos;
 
   /// Creates the checkpoint writer for one exploration.
   ///
@@ -48,13 +60,13 @@ public final class Checkpoints<N, M, E> {
       Consumer<String> warnings) {
     this.file = file;
     this.encoding = encoding;
-    this.interval = interval.toNanos();
+    this.intervalNanos = interval.toNanos();
     this.warnings = warnings;
   }
 
   /// Returns the number of states in the last saved checkpoint, or 0 before the file has been read.
   public synchronized int states() {
-    return saved.sizes().length == 0 ? 0 : saved.sizes()[0];
+    return saved.sizes().length == 0 ? 0 : saved.sizes()[STATES_TABLE];
   }
 
   /// Returns the size of the checkpoint file in bytes.
@@ -77,8 +89,8 @@ public final class Checkpoints<N, M, E> {
       saveFirst(graph.totals());
     }
     synchronized (this) {
-      open = true;
-      next = System.nanoTime() + interval;
+      running = true;
+      nextDueNanos = System.nanoTime() + intervalNanos;
     }
   }
 
@@ -88,7 +100,7 @@ public final class Checkpoints<N, M, E> {
       StateGraph<?, E> graph, VectorTree tree, IdTables<N, M, E> ids) {
     var all = new ArrayList<AppendOnlyTable>();
     all.add(new SavedStates(graph));
-    for (int inner = VectorTree.ROOT + 1; inner < tree.places - 1; inner++) {
+    for (int inner = VectorTree.ROOT + 1; inner < tree.innerCells(); inner++) {
       all.add(new SavedPairs(tree.table(inner)));
     }
     all.add(ids.contents.savedTable());
@@ -101,7 +113,7 @@ public final class Checkpoints<N, M, E> {
 
   private void restore(ExplorationTotals totals) {
     try {
-      var in = file.read();
+      var in = file.readCommits();
       var read = saved;
       for (int i = 0; i < file.commits(); i++) {
         read = CheckpointSummary.read(read, tables, totals, in);
@@ -128,7 +140,7 @@ public final class Checkpoints<N, M, E> {
   void afterChunk() {
     CheckpointSummary snapshot;
     synchronized (this) {
-      boolean due = wanted > begun || System.nanoTime() - next >= 0;
+      boolean due = wanted > begun || System.nanoTime() - nextDueNanos >= 0;
       if (!due || begun > ended || totals == null) {
         return;
       }
@@ -151,7 +163,7 @@ public final class Checkpoints<N, M, E> {
   }
 
   private synchronized void close() {
-    open = false;
+    running = false;
     tables = List.of(); // release the tables, which may fill the heap
     file.close();
     notifyAll();
@@ -171,7 +183,7 @@ public final class Checkpoints<N, M, E> {
     } finally {
       synchronized (this) {
         ended++;
-        next = System.nanoTime() + interval;
+        nextDueNanos = System.nanoTime() + intervalNanos;
         notifyAll();
       }
     }
@@ -197,7 +209,7 @@ public final class Checkpoints<N, M, E> {
   /// Saves a checkpoint and waits until it is written. Does nothing unless an exploration is
   /// running.
   public synchronized void saveNow() {
-    if (open) {
+    if (running) {
       wanted = begun + 1;
       awaitEnd(wanted);
     }
@@ -205,7 +217,7 @@ public final class Checkpoints<N, M, E> {
 
   private synchronized void awaitEnd(long number) {
     try {
-      while (ended < number && (open || begun >= number)) {
+      while (ended < number && (running || begun >= number)) {
         wait();
       }
     } catch (InterruptedException ignored) {

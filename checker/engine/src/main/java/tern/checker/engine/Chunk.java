@@ -15,21 +15,40 @@ import tern.checker.engine.store.RecentRoots;
 /// A range of consecutive states that one worker expands, with the results: successors, step
 /// counts, property values and failures.
 final class Chunk {
-  /// The value of `found` when no state of the chunk satisfies the search goal.
+  /// The value of `goalState` when no state of the chunk satisfies the search goal.
   static final int NONE = -1;
 
+  /// The chunk's position in the order in which chunks are merged into the graph.
   final int sequence;
+
+  /// The number of the chunk's first state.
   final int from;
-  final ResultCounts tally = new ResultCounts();
+
+  final ResultCounts resultCounts = new ResultCounts();
+
+  /// The first state with each fatal failure, by the failure's name.
   final SortedMap<String, Integer> failures = new TreeMap<>();
+
+  /// The first occurrence of each exception, by [Thrown#key].
   final Map<String, Caught> caught = new LinkedHashMap<>();
-  private long[] unknown = new long[0];
-  private long[] asleep = new long[0];
+
+  /// The compressed successors that may be new, each with its [note][Successors#add].
+  private long[] successorRoots = new long[0];
+
+  private long[] successorNotes = new long[0];
+
+  /// For each state, the index at which its successors end.
   private final int[] ends;
-  private int states;
-  private int followed;
-  private long[] events = new long[64];
-  int found = NONE;
+
+  private int expanded;
+
+  /// The number of steps so far whose successors the worker has collected.
+  private int collected;
+
+  private long[] stepsByEvent = new long[64];
+
+  /// The number of the state that satisfies the search goal, or [#NONE].
+  int goalState = NONE;
 
   /// The number of states that are outside the [bound][Bounded].
   int outside;
@@ -41,65 +60,67 @@ final class Chunk {
   }
 
   /// Returns the number of states assigned to this chunk.
-  int count() {
+  int assigned() {
     return ends.length;
   }
 
   /// Returns the number of states that have been expanded so far.
-  int states() {
-    return states;
+  int expanded() {
+    return expanded;
   }
 
-  /// Counts one step of the state being expanded. `event` is the id of the step's event.
-  ///
-  /// @param follow true if the worker collects the step's successor; false if it skips the
-  ///   successor as already known (see `SleepSets`)
-  void countStep(int event, boolean follow) {
-    if (event >= events.length) {
-      events = Arrays.copyOf(events, Math.max(2 * events.length, event + 1));
+  /// Counts a step whose successor the worker has collected. `event` is the id of its event.
+  void countStep(int event) {
+    countSkippedStep(event);
+    collected++;
+  }
+
+  /// Counts a step whose successor the worker has skipped as already known; see [SleepSets].
+  void countSkippedStep(int event) {
+    if (event >= stepsByEvent.length) {
+      stepsByEvent = Arrays.copyOf(stepsByEvent, Math.max(2 * stepsByEvent.length, event + 1));
     }
-    events[event]++;
-    followed += follow ? 1 : 0;
+    stepsByEvent[event]++;
   }
 
   /// Copies the successor states that a worker has just computed into this chunk. Omits the states
   /// in `recent`, the worker's cache of recently seen states. Those are already in this chunk, or
   /// in a chunk that is merged into the graph before this one.
   void addSuccessors(Successors successors, RecentRoots recent) {
-    unknown = new long[followed];
-    asleep = new long[followed];
-    int left = 0;
+    successorRoots = new long[collected];
+    successorNotes = new long[collected];
+    int kept = 0;
     int next = 0;
-    for (int state = 0; state < states; state++) {
+    for (int state = 0; state < expanded; state++) {
       for (; next < ends[state]; next++) {
         long root = successors.root(next);
         if (recent.add(root)) {
-          asleep[left] = successors.asleep(next);
-          unknown[left++] = root;
+          successorNotes[kept] = successors.note(next);
+          successorRoots[kept++] = root;
         }
       }
-      ends[state] = left;
+      ends[state] = kept;
     }
   }
 
   /// Removes the successors that are already in `roots`, the table of visited states.
   void dropKnown(PairTable roots, PairBatch batch) {
-    int left = 0;
+    int kept = 0;
     int next = 0;
-    int last = states == 0 ? 0 : ends[states - 1];
-    for (int state = 0; state < states; state++) {
+    int last = expanded == 0 ? 0 : ends[expanded - 1];
+    for (int state = 0; state < expanded; state++) {
       for (; next < ends[state]; next++) {
-        int place = next % PairBatch.MAX;
-        if (place == 0) {
-          batch.set(unknown, next, Math.min(next + PairBatch.MAX, last));
+        int inBatch = next % PairBatch.MAX;
+        if (inBatch == 0) {
+          batch.set(successorRoots, next, Math.min(next + PairBatch.MAX, last));
           roots.find(batch);
         }
-        if (batch.found[place] == PairTable.ABSENT) {
-          asleep[left] = asleep[next];
-          unknown[left++] = unknown[next];
+        if (batch.found[inBatch] == PairTable.ABSENT) {
+          successorNotes[kept] = successorNotes[next];
+          successorRoots[kept++] = successorRoots[next];
         }
       }
-      ends[state] = left;
+      ends[state] = kept;
     }
   }
 
@@ -109,15 +130,15 @@ final class Chunk {
   /// @param falses the [Question]s that are false in the state
   /// @param failure the name of the state's fatal failure, or null
   void endState(int number, BitSet falses, @Nullable String failure) {
-    tally.add(falses, number);
+    resultCounts.add(falses, number);
     if (failure != null) {
       failures.putIfAbsent(failure, number);
     }
-    ends[states++] = followed;
+    ends[expanded++] = collected;
   }
 
   /// Records an exception, unless an earlier state of this chunk has the same violation.
-  void add(Caught exception) {
+  void addException(Caught exception) {
     caught.putIfAbsent(exception.thrown().key(), exception);
   }
 
@@ -131,17 +152,23 @@ final class Chunk {
     return ends[state];
   }
 
-  long unknown(int index) {
-    return unknown[index];
+  /// Returns the successor at `index`, in compressed form.
+  long successor(int index) {
+    return successorRoots[index];
   }
 
-  /// Returns the sleep set (the steps to skip; see [SleepSets]) of the successor state at `index`.
-  long asleep(int index) {
-    return asleep[index];
+  /// Returns the [sleep set][SleepSets] of the successor at `index`. Not for a state machine.
+  long sleepSet(int index) {
+    return successorNotes[index];
+  }
+
+  /// Returns the id of the event that leads to the successor at `index`. Only for a state machine.
+  int arrivalEvent(int index) {
+    return (int) successorNotes[index];
   }
 
   /// Returns the number of steps for each event, indexed by event id.
-  long[] events() {
-    return events;
+  long[] stepsByEvent() {
+    return stepsByEvent;
   }
 }

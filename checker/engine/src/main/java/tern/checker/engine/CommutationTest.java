@@ -25,23 +25,31 @@ final class CommutationTest {
     return classes & PackedMoves.commuting(packed, at);
   }
 
+  /// Records whether `move` commutes with the node's move of a transition class, provided that the
+  /// moves after both are cached.
   private static void decide(int transitionClass, Trigger trigger, PackedMove move) {
-    var now = trigger.known(trigger.value);
-    var ownNow = trigger.known(transitionClass, trigger.value);
-    if (now == null || ownNow == null) {
+    var movesBefore = trigger.cachedMoves(trigger.value);
+    var classMovesBefore = trigger.cachedMovesOfClass(transitionClass, trigger.value);
+    if (movesBefore == null || classMovesBefore == null) {
       return;
     }
-    var own = ownNow.ofClass(transitionClass);
-    if (own == null) {
-      move.decide(transitionClass, false);
+    var other = classMovesBefore.ofClass(transitionClass);
+    if (other == null) {
+      move.decide(transitionClass, /* commutes= */ false);
       return;
     }
-    var later = trigger.known(own.next());
-    var ownLater = trigger.known(transitionClass, move.next());
-    if (later != null && ownLater != null) {
-      boolean same = !move.meets(own) && isOfferedTheSame(trigger, now, later, move.event());
-      move.decide(
-          transitionClass, same && commute(move, own, later, ownLater.ofClass(transitionClass)));
+    var movesAfterOther = trigger.cachedMoves(other.next());
+    var classMovesAfterMove = trigger.cachedMovesOfClass(transitionClass, move.next());
+    if (movesAfterOther != null && classMovesAfterMove != null) {
+      boolean commutes =
+          !move.sharesPlaceWith(other)
+              && isOfferedTheSame(trigger, movesBefore, movesAfterOther, move.event())
+              && haveSameResult(
+                  move,
+                  other,
+                  movesAfterOther.ofEvent(move.event()),
+                  classMovesAfterMove.ofClass(transitionClass));
+      move.decide(transitionClass, commutes);
     }
   }
 
@@ -56,16 +64,20 @@ final class CommutationTest {
   /// @param later the moves that handle the message afterwards
   private static boolean isOfferedTheSame(
       Trigger trigger, PackedMoves now, PackedMoves later, int event) {
-    return !trigger.hasMessage() || (now.locals() == later.locals() && now.ofEvent(event) != null);
+    return !trigger.hasMessage() || (now.localCount() == later.localCount() && now.ofEvent(event) != null);
   }
 
-  private static boolean commute(
-      PackedMove move, PackedMove own, PackedMoves later, @Nullable PackedMove ownSecond) {
-    var second = later.ofEvent(move.event());
-    return second != null
-        && ownSecond != null
-        && second.doesTheSame(move)
-        && ownSecond.doesTheSame(own)
-        && second.next() == ownSecond.next();
+  /// Whether the sequences `move, otherSecond` and `other, moveSecond` both exist, and have the
+  /// same effects and the same final value.
+  private static boolean haveSameResult(
+      PackedMove move,
+      PackedMove other,
+      @Nullable PackedMove moveSecond,
+      @Nullable PackedMove otherSecond) {
+    return moveSecond != null
+        && otherSecond != null
+        && moveSecond.doesTheSame(move)
+        && otherSecond.doesTheSame(other)
+        && moveSecond.next() == otherSecond.next();
   }
 }

@@ -1,9 +1,9 @@
 package tern.checker.engine;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import tern.checker.engine.store.IntArray;
+import tern.checker.engine.store.PairTable;
 
 /// Maps the states and events of a source [StateGraph] to the equal ones in a target graph with the
 /// same nodes and links. Lookups of the parts that states share are cached. Not thread-safe.
@@ -15,12 +15,14 @@ public final class Counterparts {
   /// can be cached.
   private static final int OFFSET = 2;
 
+  private static final int NOT_CACHED = 0;
+
   private final TransitionCache<?, ?, ?, ?> from;
   private final TransitionCache<?, ?, ?, ?> to;
   private final List<IntArray> known = new ArrayList<>();
   private final IntArray knownEvents = new IntArray();
-  private final int[] cells;
-  private final int[] found;
+  private final int[] sourceCells;
+  private final int[] targetCells;
 
   Counterparts(TransitionCache<?, ?, ?, ?> from, TransitionCache<?, ?, ?, ?> to) {
     if (from.nodeCount() != to.nodeCount() || !from.links().equals(to.links())) {
@@ -29,9 +31,9 @@ public final class Counterparts {
     }
     this.from = from;
     this.to = to;
-    this.cells = new int[from.tree.cells()];
-    this.found = new int[to.tree.cells()];
-    Arrays.fill(cells, -1);
+    this.sourceCells = from.tree.unsetCells();
+    this.targetCells = new int[to.tree.cells()];
+
     for (int place = 0; place < from.tree.places; place++) {
       known.add(new IntArray());
     }
@@ -40,17 +42,17 @@ public final class Counterparts {
   /// Translates a state's number in the source graph to the number of the equal state in the target
   /// graph. Returns [#ABSENT] if there is no equal state.
   public int state(int number) {
-    from.tree.read(from.tree.root().get(number + 1), cells);
-    if (from.components != null || to.components != null) {
-      return ofMachine(from.nodes(cells).getFirst());
+    from.tree.read(from.tree.root().get(PairTable.FIRST_ID + number), sourceCells);
+    if (from.isMachine() || to.isMachine()) {
+      return ofMachine(from.nodes(sourceCells).getFirst());
     }
     for (int place = 0; place < from.tree.places; place++) {
-      found[place] = at(place, cells[place]);
-      if (found[place] == ABSENT) {
+      targetCells[place] = translate(place, sourceCells[place]);
+      if (targetCells[place] == ABSENT) {
         return ABSENT;
       }
     }
-    return to.tree.find(found) - 1;
+    return findInTarget();
   }
 
   /// Looks up a state machine's state as a whole, since the graphs may split it differently.
@@ -58,34 +60,41 @@ public final class Counterparts {
     if (!from.system.purse().equals(to.system.purse())) {
       return ABSENT;
     }
-    if (to.components != null) {
-      to.components.write(value, found, to.components.noParts());
+    if (to.machineCodec != null) {
+      to.machineCodec.write(value, targetCells, to.machineCodec.noParts());
     } else {
-      found[0] = to.ids.find(0, value);
-      found[1] = to.ids.find(1, List.of());
+      int budgetPlace = to.ids.budgetPlace();
+      targetCells[0] = to.ids.find(0, value); // the only node
+      targetCells[budgetPlace] = to.ids.find(budgetPlace, List.of());
     }
-    return to.tree.find(found) - 1;
+    return findInTarget();
   }
 
-  private int at(int place, int number) {
-    int before = known.get(place).get(number);
-    if (before != 0) {
-      return before - OFFSET;
+  private int findInTarget() {
+    int id = to.tree.find(targetCells);
+    return id == PairTable.ABSENT ? ABSENT : id - PairTable.FIRST_ID;
+  }
+
+  /// Translates the id in one place of a source vector to the target's id of the equal value.
+  private int translate(int place, int number) {
+    int cached = known.get(place).get(number);
+    if (cached != NOT_CACHED) {
+      return cached - OFFSET;
     }
-    int now = to.ids.find(place, from.ids.valueAt(place, number));
-    known.get(place).set(number, now + OFFSET);
-    return now;
+    int translated = to.ids.find(place, from.ids.valueAt(place, number));
+    known.get(place).set(number, translated + OFFSET);
+    return translated;
   }
 
   /// Translates an event's number in the source graph to the number of the equal event in the
   /// target graph. Returns [#ABSENT] if there is no equal event.
   public int event(int number) {
-    int before = knownEvents.get(number);
-    if (before != 0) {
-      return before - OFFSET;
+    int cached = knownEvents.get(number);
+    if (cached != NOT_CACHED) {
+      return cached - OFFSET;
     }
-    int now = to.ids.events.find(from.event(number));
-    knownEvents.set(number, now + OFFSET);
-    return now;
+    int translated = to.ids.events.find(from.event(number));
+    knownEvents.set(number, translated + OFFSET);
+    return translated;
   }
 }

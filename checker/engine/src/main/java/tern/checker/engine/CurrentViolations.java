@@ -31,15 +31,20 @@ public final class CurrentViolations {
   /// Adds an exception from a user's code, and returns the violation's name, such as `Small throws
   /// AssertionError at Server.java:25`. Rethrows an exception that is no violation.
   ///
-  /// @param source the property or method that threw, or an empty string for a step
+  /// @param source the property or method that threw, or [Thrown#NO_PROPERTY]
   public String add(String source, Throwable e) {
     requireViolation(e);
     return add(Thrown.of(source.replace(GOAL, ""), e));
   }
 
+  /// Like [#add(String, Throwable)], for an exception that no single property has thrown.
+  public String addOfProtocol(Throwable e) {
+    return add(Thrown.NO_PROPERTY, e);
+  }
+
   /// Adds an exception from a step, and returns true, since the walk goes on.
   boolean recover(Throwable e) {
-    add("", e);
+    addOfProtocol(e);
     return true;
   }
 

@@ -44,26 +44,26 @@ public final class Cursor<S, E> {
 
   /// Calls `visitor` with each step from the current state.
   public void forEachStep(StepVisitor visitor) {
-    expander.forEachStep((event, owed, next, changed) ->
-        visitor.step(event, owed, graph.successor(state, expander.root(next, changed))));
+    expander.forEachStep((event, fair, next, changed) ->
+        visitor.step(event, fair, graph.successor(state, expander.root(next, changed))));
   }
 
   /// Whether the current state is quiescent: no node has work in progress and no message is in
   /// flight.
   public boolean isQuiet() {
-    return ask(evaluator::isQuiet);
+    return testState(evaluator::isQuiet);
   }
 
   /// Whether the unfinished work in the current state is allowed to wait forever. This is so if
   /// some node is permanently down and all work waits for that node, or if [NodeSystem#isHeldUp] is
   /// true of some node.
   public boolean isSettled() {
-    return ask(evaluator::isSettled);
+    return testState(evaluator::isSettled);
   }
 
   /// Tests the current state. The answer is false if the test meets an exception that the search
   /// has already recorded as a violation.
-  private boolean ask(Predicate<StateView<S>> test) {
+  private boolean testState(Predicate<StateView<S>> test) {
     try {
       return test.test(expander);
     } catch (Throwable e) {

@@ -27,7 +27,7 @@ public final class DistributedSystem<S, N, M, E> {
   /// Prepares a system. As with [Explorer#catching], an exception of a user's code is a violation.
   public DistributedSystem(
       NodeSystem<S, N, M, E> system, List<Question<S, N>> questions, Encoding<N, M, E> encoding) {
-    this.cache = TransitionCache.forQuestions(Guard.of(system), questions, true);
+    this.cache = TransitionCache.forQuestions(Guard.of(system), questions, OnException.RECORD);
     this.evaluator = new PropertyEvaluator<>(questions, cache);
     this.ids = new GlobalIds<>(cache, encoding);
     this.questions = questions;
@@ -52,7 +52,7 @@ public final class DistributedSystem<S, N, M, E> {
 
   /// Returns the initial states. Their values must have been added.
   public List<int[]> initialStates() {
-    return localStarts().stream().map(this::shared).toList();
+    return localStarts().stream().map(this::sharedVector).toList();
   }
 
   private List<int[]> localStarts() {
@@ -64,11 +64,12 @@ public final class DistributedSystem<S, N, M, E> {
     return starts;
   }
 
-  private int[] shared(int[] cells) {
-    return IntStream.range(0, places()).map(place -> shared(place, cells[place])).toArray();
+  private int[] sharedVector(int[] cells) {
+    return IntStream.range(0, places()).map(place -> sharedId(place, cells[place])).toArray();
   }
 
-  int shared(int place, int localId) {
+  /// Returns the shared id of a value that must have been added.
+  int sharedId(int place, int localId) {
     int id = ids.shared(place, localId);
     if (id == GlobalIds.ABSENT) {
       throw differs();
@@ -110,7 +111,7 @@ public final class DistributedSystem<S, N, M, E> {
         number = graph.add(writer.write(cells), number);
       }
       var chunk = new Chunk(0, number, 1);
-      worker.expand(chunk, graph.sleepSets(), false, () -> false);
+      worker.expand(chunk, graph.sleepSets(), SearchTask.Until.EXHAUSTED, () -> false);
       graph.addCounts(chunk);
     }
     graph.setOverall(overall);

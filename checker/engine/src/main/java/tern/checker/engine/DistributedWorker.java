@@ -29,12 +29,18 @@ public final class DistributedWorker<S, N, M, E> {
   private final BitSet[] unshared;
 
   /// The number of states for each set of false questions.
-  private final Map<BitSet, long[]> groups = new HashMap<>();
+  private final Map<BitSet, Group> groups = new HashMap<>();
 
+  /// The first witness of each result. A key only has to be the same in every process.
   private final Map<String, Witness> witnesses = new TreeMap<>();
-  private long[] events = new long[64];
+  private long[] stepsByEvent = new long[64];
   private long states;
   private long outside;
+
+  /// The states that have one set of false questions.
+  private static final class Group {
+    private long states;
+  }
 
   DistributedWorker(DistributedSystem<S, N, M, E> system) {
     this.system = system;
@@ -50,16 +56,16 @@ public final class DistributedWorker<S, N, M, E> {
     for (int place = 0; place < cells.length; place++) {
       cells[place] = system.ids.local(place, state[place]);
     }
-    expander.load(cells);
+    expander.loadVector(cells);
   }
 
   /// Calls `visitor` with each successor of a state. The array is valid only during the call.
   public void expand(int[] state, Consumer<int[]> visitor) {
     load(state);
-    expander.forEachStep((event, owed, next, changed) -> {
+    expander.forEachStep((event, fair, next, changed) -> {
       for (int place = 0; place < cells.length; place++) {
         successor[place] =
-            next[place] == cells[place] ? state[place] : system.shared(place, next[place]);
+            next[place] == cells[place] ? state[place] : system.sharedId(place, next[place]);
       }
       visitor.accept(successor);
     });
@@ -70,21 +76,16 @@ public final class DistributedWorker<S, N, M, E> {
   /// @param depth the state's breadth-first level, which is 1 for an initial state
   public void check(int[] state, int depth) {
     load(state);
-    var falses = worker.checkLoaded(depth == 1, this::count);
+    var falses = worker.checkLoaded(depth == 1, this::countStep);
     states++;
     outside += expander.isOutside() ? 1 : 0;
-    long[] group = groups.get(falses);
+    var group = groups.get(falses);
     if (group == null) {
-      group = new long[1];
+      group = new Group();
       groups.put((BitSet) falses.clone(), group);
-      for (int i = 0; i < system.questions.size(); i++) {
-        boolean isGoal = system.questions.get(i).kind() == Question.Kind.REACH;
-        if (falses.get(i) != isGoal) {
-          witnesses.putIfAbsent("question " + i, new Witness(depth, state.clone(), isGoal));
-        }
-      }
+      noteWitnesses(falses, state, depth);
     }
-    group[0]++;
+    group.states++;
     if (expander.failure() != null) {
       noteViolation("failure " + expander.failure(), state, depth);
     }
@@ -93,15 +94,27 @@ public final class DistributedWorker<S, N, M, E> {
     }
   }
 
-  private void noteViolation(String key, int[] state, int depth) {
-    witnesses.putIfAbsent(key, new Witness(depth, state.clone(), false));
+  /// Records a state as the witness of each question that it violates, and each goal that it
+  /// reaches.
+  private void noteWitnesses(BitSet falses, int[] state, int depth) {
+    for (int i = 0; i < system.questions.size(); i++) {
+      boolean isGoal = system.questions.get(i).kind() == Question.Kind.REACH;
+      boolean isWitness = isGoal ? !falses.get(i) : falses.get(i);
+      if (isWitness) {
+        witnesses.putIfAbsent("question " + i, new Witness(depth, state.clone(), isGoal));
+      }
+    }
   }
 
-  private void count(int event, boolean owed, int[] next, long changed) {
-    if (event >= events.length) {
-      events = Arrays.copyOf(events, 2 * event);
+  private void noteViolation(String key, int[] state, int depth) {
+    witnesses.putIfAbsent(key, new Witness(depth, state.clone(), /* isGoal= */ false));
+  }
+
+  private void countStep(int event, boolean fair, int[] next, long changed) {
+    if (event >= stepsByEvent.length) {
+      stepsByEvent = Arrays.copyOf(stepsByEvent, 2 * event);
     }
-    events[event]++;
+    stepsByEvent[event]++;
     for (int place = 0; place < cells.length; place++) {
       if (next[place] != cells[place]) {
         noteValue(place, next[place]);
@@ -125,8 +138,7 @@ public final class DistributedWorker<S, N, M, E> {
   ///
   /// @throws InvalidProtocolException if a value cannot be encoded
   public List<Value> newValues() {
-    var components = system.cache.components;
-    if (components != null && components.hasLostOrder()) {
+    if (system.cache.hasLostOrder()) {
       throw new InvalidProtocolException(
           "a state cannot be sent to another process, because it holds a set or map whose order equals() ignores",
           "use a List, or a set or map without an order of insertion or a comparator");
@@ -143,15 +155,15 @@ public final class DistributedWorker<S, N, M, E> {
   /// Returns the results for the checked states.
   public SharedCounts counts() {
     var actions = new TreeMap<String, Long>();
-    for (int event = 0; event < events.length; event++) {
-      if (events[event] > 0) {
-        actions.merge(system.cache.action(event), events[event], Long::sum);
+    for (int event = 0; event < stepsByEvent.length; event++) {
+      if (stepsByEvent[event] > 0) {
+        actions.merge(system.cache.action(event), stepsByEvent[event], Long::sum);
       }
     }
     var truths = new TreeMap<String, Long>();
-    groups.forEach((falses, count) -> {
+    groups.forEach((falses, group) -> {
       for (int i = 0; i < system.questions.size(); i++) {
-        truths.merge(system.questions.get(i).name(), falses.get(i) ? 0 : count[0], Long::sum);
+        truths.merge(system.questions.get(i).name(), falses.get(i) ? 0 : group.states, Long::sum);
       }
     });
     return new SharedCounts(states, outside, actions, truths, new TreeMap<>(witnesses));

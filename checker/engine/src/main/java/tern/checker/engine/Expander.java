@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.store.Interner;
 import tern.checker.engine.store.VectorTree;
 import tern.checker.engine.store.VectorWriter;
 
@@ -16,7 +17,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
   private final VectorTree tree;
   private final VectorWriter writer;
   private final int nodes;
-  private final int budget;
+  private final int budgetPlace;
   private final boolean hasInboxes;
 
   /// The vector of the current state.
@@ -27,26 +28,32 @@ final class Expander<S, N, M, E> implements StateView<S> {
   private final int[] next;
 
   /// The moves that each node takes without a message, and the id of the value that they belong to.
-  private final PackedMoves[] own;
+  private final PackedMoves[] ownMoves;
 
-  private final int[] ownValues;
-  private final int[][] into;
+  private final int[] ownValueIds;
+
+  /// The incoming channels of each node.
+  private final int[][] incomingLinks;
+
   private final SleepTracker sleep;
+
+  /// The helper that enumerates the steps of a state machine, or null for any other system.
   private final @Nullable MachineExpander<S, N, M, E> machine;
-  private long asleep;
+
+  /// The steps to skip in the current state; see [SleepSets].
+  private long sleepSet;
+
+  // The facts about the current state that `forEachStep` establishes.
   private @Nullable String failure;
   private final List<Thrown> thrown = new ArrayList<>();
   private long affordable;
   private boolean outside;
   private boolean hasStep;
 
-  /// The node that takes the current step, and the message that it receives, if any. The next three
-  /// fields also describe this step: `rest` is the id of the messages left in the channel, and the
-  /// move is at `offset` in `packed`.
+  // The step that is being visited. It is kept in fields, so that no step allocates an object.
   private final Trigger trigger;
-
-  private int rest;
-  private int[] packed = new int[0];
+  private int rest; // the id of the messages that remain in the trigger's channel
+  private int[] packed = new int[0]; // holds the step's move, at `offset`
   private int offset;
 
   /// A callback for the steps of a state.
@@ -55,16 +62,16 @@ final class Expander<S, N, M, E> implements StateView<S> {
     /// Visits one step.
     ///
     /// @param event the id of the step's event
-    /// @param owed whether the step is weakly fair
+    /// @param fair whether the step is weakly fair
     /// @param next the successor's vector, which is only valid during this call
     /// @param changed the inner cells of the [VectorTree] that must be recomputed, as a bit set
-    void step(int event, boolean owed, int[] next, long changed);
+    void step(int event, boolean fair, int[] next, long changed);
 
     /// Visits a step without computing its whole successor, because the exploration has already
     /// found that successor; see [SleepSets].
     ///
     /// @param next the successor's state vector, in which only the node values are valid
-    default void asleep(int event, int[] next) {
+    default void skippedStep(int event, int[] next) {
       throw new IllegalStateException("a step is asleep, but this visitor expects no sleep set");
     }
   }
@@ -75,21 +82,20 @@ final class Expander<S, N, M, E> implements StateView<S> {
     this.tree = cache.tree;
     this.writer = new VectorWriter(tree);
     this.nodes = cache.nodeCount();
-    this.budget = tree.places - 1;
+    this.budgetPlace = tree.places - 1;
     this.hasInboxes = cache.links().stream().anyMatch(Link::isInbox);
-    this.cells = new int[tree.cells()];
+    this.cells = tree.unsetCells();
     this.next = new int[tree.cells()];
-    this.own = new PackedMoves[nodes];
-    this.ownValues = IntStream.generate(() -> -1).limit(nodes).toArray();
-    this.into = new int[nodes][];
+    this.ownMoves = new PackedMoves[nodes];
+    this.ownValueIds = IntStream.generate(() -> Interner.ABSENT).limit(nodes).toArray();
+    this.incomingLinks = new int[nodes][];
     this.sleep = new SleepTracker(cache, threadCache);
     this.trigger = new Trigger(cache);
     this.machine =
-        cache.components == null
+        cache.machineCodec == null
             ? null
-            : new MachineExpander<>(cache, cache.components, cells, e -> recover("", e));
-    Arrays.setAll(into, node -> linksInto(cache.links(), node));
-    Arrays.fill(cells, -1);
+            : new MachineExpander<>(cache, cache.machineCodec, cells, e -> recover(Thrown.NO_PROPERTY, e));
+    Arrays.setAll(incomingLinks, node -> linksInto(cache.links(), node));
   }
 
   private static int[] linksInto(List<Link> links, int node) {
@@ -102,7 +108,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
     cache.initial(start, cells);
     long root = writer.write(cells);
     System.arraycopy(cells, 0, next, 0, cells.length);
-    asleep = 0;
+    sleepSet = SleepSets.EMPTY;
     return root;
   }
 
@@ -111,24 +117,27 @@ final class Expander<S, N, M, E> implements StateView<S> {
   void load(long root) {
     tree.read(root, cells);
     System.arraycopy(cells, 0, next, 0, cells.length);
-    asleep = 0;
+    sleepSet = SleepSets.EMPTY;
   }
 
   /// Makes a state that is not stored the current state. Call [#identifyNodes] before evaluating
   /// properties in it.
-  void load(int[] vector) {
+  void loadVector(int[] vector) {
     System.arraycopy(vector, 0, cells, 0, vector.length);
     System.arraycopy(vector, 0, next, 0, vector.length);
-    asleep = 0;
+    sleepSet = SleepSets.EMPTY;
   }
 
-  /// Computes [#together] for a state that is not stored, without storing the rest of the state.
+  /// Computes [#nodesId] for a state that is not stored, without storing the rest of the state.
   void identifyNodes() {
-    long above = 0;
-    for (int node = 0; node < nodes && !hasInboxes && machine == null; node++) {
-      above |= tree.ancestors(node);
+    if (hasInboxes || machine != null) {
+      return;
     }
-    var unused = writer.write(cells, above);
+    long aboveNodes = 0;
+    for (int node = 0; node < nodes; node++) {
+      aboveNodes |= tree.ancestors(node);
+    }
+    var unused = writer.write(cells, aboveNodes);
   }
 
   /// Compresses the state vector of a successor with the [VectorTree], and returns the compressed
@@ -141,10 +150,9 @@ final class Expander<S, N, M, E> implements StateView<S> {
   }
 
   /// Makes the state at `index` in a prefetched batch the current state.
-  ///
-  /// @param asleep the state's sleep set
-  void load(StateBatch batch, int index, long asleep) {
-    this.asleep = asleep;
+  /// @param sleepSet the steps to skip in that state
+  void loadFromBatch(StateBatch batch, int index, long sleepSet) {
+    this.sleepSet = sleepSet;
     System.arraycopy(batch.cells(index), 0, cells, 0, cells.length);
     System.arraycopy(cells, 0, next, 0, cells.length);
   }
@@ -168,7 +176,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
   }
 
   @Override
-  public int together() {
+  public int nodesId() {
     return hasInboxes ? NO_ID : cells[tree.left()];
   }
 
@@ -199,11 +207,12 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return outside;
   }
 
-  private boolean testBound() {
+  /// Whether the current state is outside the bound, as it is taken to be if the bound throws.
+  private boolean evaluateBound() {
     try {
       return cache.isOutside(cells);
     } catch (Throwable e) {
-      if (!recover("", e)) {
+      if (!recover(Thrown.NO_PROPERTY, e)) {
         throw e;
       }
       return true;
@@ -223,17 +232,16 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return trigger.node;
   }
 
-  private PackedMoves noting(PackedMoves moves) {
+   private void recordException(PackedMoves moves) {
     if (moves.thrown() != null) {
       thrown.add(moves.thrown());
     }
-    return moves;
   }
 
-  /// Returns the sleep set (the steps to skip; see [SleepSets]) for the state that the current step
-  /// leads to. A state machine skips no steps, and passes on the id of the step's event instead.
-  long asleepNext() {
-    return machine != null ? machine.event() : sleep.after(cells, trigger, packed, offset);
+  /// Returns the [sleep set][SleepSets] of the state that the step being visited leads to. Not for
+  /// a state machine, which skips no steps.
+  long successorSleepSet() {
+    return sleep.after(cells, trigger, packed, offset);
   }
 
   /// Calls `visitor` with every step from the current state. Returns whether any is weakly fair. A
@@ -242,99 +250,112 @@ final class Expander<S, N, M, E> implements StateView<S> {
     failure = null;
     thrown.clear();
     hasStep = false;
-    outside = cache.isBounded() && testBound();
+    outside = cache.isBounded() && evaluateBound();
     if (outside) {
       failure = cache.failure(cells);
       return true;
     }
-    if (machine != null) {
-      failure = cache.system.failure(machine.value()).orElse(null);
-      var moves = failure == null ? machine.forEachStep(next, visitor) : List.<Move<N, M, E>>of();
-      hasStep = !moves.isEmpty();
-      return hasStep && moves.getFirst().owed();
+    return machine != null ? forEachMachineStep(machine, visitor) : forEachNodeStep(visitor);
+  }
+
+  private boolean forEachMachineStep(MachineExpander<S, N, M, E> machine, Visitor visitor) {
+    failure = cache.system.failure(machine.value()).orElse(null);
+    if (failure != null) {
+      return false;
     }
+    var moves = machine.forEachStep(next, visitor);
+    hasStep = !moves.isEmpty();
+    return hasStep && moves.getFirst().owed(); // the weakly fair moves come first
+  }
+
+  private boolean forEachNodeStep(Visitor visitor) {
     for (int node = 0; node < nodes; node++) {
-      if (ownValues[node] != cells[node]) {
-        own[node] = cache.moves(node, cells[node]);
-        ownValues[node] = cells[node];
+      if (ownValueIds[node] != cells[node]) {
+        ownMoves[node] = cache.moves(node, cells[node]);
+        ownValueIds[node] = cells[node];
       }
-      failure = failure == null ? own[node].failure() : failure;
+      failure = failure == null ? ownMoves[node].failure() : failure;
     }
     if (failure != null) {
       return false;
     }
-    affordable = cache.affordable(cells[budget]);
-    sleep.begin(asleep);
-    boolean owed = false;
+    affordable = cache.affordable(cells[budgetPlace]);
+    sleep.begin(sleepSet);
+    boolean anyFair = false;
     for (int node = 0; node < nodes; node++) {
-      owed |= takeOwn(node, noting(own[node]).owed(), true, visitor);
-      for (int link : into[node]) {
-        owed |= receive(link, visitor);
+      recordException(ownMoves[node]);
+      anyFair |= takeOwn(node, ownMoves[node].fair(), /* fair= */ true, visitor);
+      for (int link : incomingLinks[node]) {
+        anyFair |= receive(link, visitor);
       }
-      takeOwn(node, own[node].others(), false, visitor);
+      takeOwn(node, ownMoves[node].optional(), /* fair= */ false, visitor);
     }
-    return owed;
+    return anyFair;
   }
 
-  private boolean takeOwn(int node, int[] all, boolean owed, Visitor visitor) {
+  /// Makes `node` the trigger, and [takes][#takeAll] moves that receive no message.
+  private boolean takeOwn(int node, int[] moves, boolean fair, Visitor visitor) {
     trigger.node = node;
     trigger.value = cells[node];
     trigger.link = Trigger.NO_LINK;
-    return takeAll(all, owed, visitor);
+    return takeAll(moves, fair, visitor);
   }
 
+  /// Visits the steps in which the trigger's node receives from one of its channels. Returns
+  /// whether any is weakly fair.
   private boolean receive(int link, Visitor visitor) {
     int content = cells[nodes + link];
     if (cache.isEmpty(content)) {
       return false;
     }
-    boolean owed = false;
+    boolean anyFair = false;
     var inbox = threadCache.inbox(link, trigger.value, content);
     trigger.link = link;
     for (int i = 0; i < inbox.offers().length; i++) {
       trigger.offer = inbox.offers()[i];
       rest = inbox.rests()[i];
-      var receipts = noting(threadCache.receive(link, trigger.value, trigger.offer));
-      owed |= takeAll(receipts.owed(), true, visitor);
-      takeAll(receipts.others(), false, visitor);
+      var receipts = threadCache.receive(link, trigger.value, trigger.offer);
+      recordException(receipts);
+      anyFair |= takeAll(receipts.fair(), /* fair= */ true, visitor);
+      takeAll(receipts.optional(), /* fair= */ false, visitor);
     }
-    return owed;
+    return anyFair;
   }
 
   /// Passes to `visitor` each move for which enough budget is left, and returns whether there was
-  /// such a move. `all` holds the moves in the encoding of `PackedMoves`.
-  private boolean takeAll(int[] all, boolean owed, Visitor visitor) {
-    boolean some = false;
-    packed = all;
-    for (offset = 0; offset < all.length; offset = PackedMoves.end(all, offset)) {
-      if ((BudgetTable.need(all[offset + PackedMoves.COST]) & affordable) != 0) {
-        if (sleep.has(all, offset)) {
-          leaveOut(visitor);
+  /// such a move. `moves` holds the moves in the encoding of `PackedMoves`.
+  private boolean takeAll(int[] moves, boolean fair, Visitor visitor) {
+    boolean anyAffordable = false;
+    packed = moves;
+    for (offset = 0; offset < moves.length; offset = PackedMoves.end(moves, offset)) {
+      if (BudgetTable.canPay(moves[offset + PackedMoves.COST], affordable)) {
+        if (sleep.skips(moves, offset)) {
+          skip(visitor);
         } else {
-          take(owed, visitor);
+          take(fair, visitor);
         }
-        sleep.note(trigger, all, offset);
-        some = true;
+        sleep.note(trigger, moves, offset);
+        anyAffordable = true;
       }
     }
-    hasStep |= some;
-    return some;
+    hasStep |= anyAffordable;
+    return anyAffordable;
   }
 
-  private void leaveOut(Visitor visitor) {
+  private void skip(Visitor visitor) {
     int node = trigger.node;
     next[node] = packed[offset + PackedMoves.NEXT];
-    visitor.asleep(packed[offset + PackedMoves.EVENT], next);
+    visitor.skippedStep(packed[offset + PackedMoves.EVENT], next);
     next[node] = cells[node];
   }
 
-  private void take(boolean owed, Visitor visitor) {
+  private void take(boolean fair, Visitor visitor) {
     int node = trigger.node;
     long changed = tree.ancestors(node);
     int cost = packed[offset + PackedMoves.COST];
     if (cost != Move.FREE) {
-      next[budget] = cache.pay(cells[budget], cost);
-      changed |= tree.ancestors(budget);
+      next[budgetPlace] = cache.pay(cells[budgetPlace], cost);
+      changed |= tree.ancestors(budgetPlace);
     }
     next[node] = packed[offset + PackedMoves.NEXT];
     if (trigger.hasMessage()) {
@@ -343,19 +364,19 @@ final class Expander<S, N, M, E> implements StateView<S> {
     }
     int end = PackedMoves.end(packed, offset);
     try {
-      for (int effect = PackedMoves.effects(offset); effect < end; effect += 2) {
-        int place = packed[effect];
-        next[place] = threadCache.after(place, next[place], packed[effect + 1]);
+      for (int effect = PackedMoves.effects(offset); effect < end; effect += PackedMoves.EFFECT_SIZE) {
+        int place = packed[effect + PackedMoves.EFFECT_PLACE];
+        next[place] = threadCache.after(place, next[place], packed[effect + PackedMoves.EFFECT_ID]);
         changed |= tree.ancestors(place);
       }
     } catch (Throwable e) { // from NodeSystem.told
-      if (!recover("", e)) {
+      if (!recover(Thrown.NO_PROPERTY, e)) {
         throw e;
       }
       System.arraycopy(cells, 0, next, 0, next.length);
       return;
     }
-    visitor.step(packed[offset + PackedMoves.EVENT], owed, next, changed);
+    visitor.step(packed[offset + PackedMoves.EVENT], fair, next, changed);
     System.arraycopy(cells, 0, next, 0, next.length);
   }
 }

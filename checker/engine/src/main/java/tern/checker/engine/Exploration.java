@@ -14,7 +14,9 @@ import tern.checker.engine.guard.Watchdog;
 /// merged in chunk order, by whichever worker is free, so that state numbers, parents and counts do
 /// not depend on thread timing.
 final class Exploration<S, N, M, E> {
-  private static final int CHUNK = 512;
+  private static final int MAX_CHUNK_STATES = 512;
+
+  /// The number of chunks for each thread that may be claimed but not yet merged.
   private static final int CHUNKS_AHEAD = 8;
 
   private final TransitionCache<S, N, M, E> cache;
@@ -22,7 +24,7 @@ final class Exploration<S, N, M, E> {
   private final StateGraph<S, E> graph;
   private final ExploreProgress progress;
   private final int threads;
-  private final boolean untilTrue;
+  private final SearchTask.Until until;
   private final LimitMonitor limitMonitor;
   private final Watchdog watchdog;
   private final EarlyStop earlyStop;
@@ -32,47 +34,43 @@ final class Exploration<S, N, M, E> {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
 
-  // Guarded by `lock`. The chunks from `nextToAdd` up to `nextSequence` are claimed but not merged.
-  // There are at most `done.length`, and each waits in `done` once it is expanded.
-  private final @Nullable Chunk[] done;
+  // Guarded by `lock`. The chunks from `nextToMerge` up to `nextSequence` are claimed but not
+  // merged. There are at most `done.length`, and each waits in `expandedChunks` once it is
+  // expanded.
+  private final @Nullable Chunk[] expandedChunks;
   private int nextSequence;
-  private int nextToAdd;
+  private int nextToMerge;
   private int nextState; // the first state that no chunk has claimed; at most `known`
   private int known; // the graph's size after the latest merge
-  private boolean adding; // one worker is merging, without the lock; only it may change the graph
+  private boolean merging; // one worker is merging, without the lock; only it may change the graph
   private boolean over;
   private @Nullable Throwable thrown;
 
-  /// Prepares an exploration. If `untilTrue` is set, it stops at the first state in which the first
-  /// [Question] is true.
   Exploration(
       TransitionCache<S, N, M, E> cache,
       PropertyEvaluator<S, N> evaluator,
       StateGraph<S, E> graph,
-      Limits limits,
+      SearchTask<S, N, M, E> task,
       EarlyStop earlyStop,
-      ExploreProgress progress,
-      int threads,
-      boolean untilTrue,
-      @Nullable Checkpoints<N, M, E> checkpoints) {
+      int threads) {
     this.cache = cache;
     this.evaluator = evaluator;
     this.graph = graph;
-    this.limitMonitor = new LimitMonitor(limits, cache.tree);
-    this.watchdog = new Watchdog(limits.time());
+    this.limitMonitor = new LimitMonitor(task.limits(), cache.tree);
+    this.watchdog = new Watchdog(task.limits().time());
     this.earlyStop = earlyStop;
     this.violations = new ViolationWatch(graph.questions());
-    this.progress = progress;
+    this.progress = task.progress();
     this.threads = threads;
-    this.untilTrue = untilTrue;
-    this.checkpoints = checkpoints;
-    this.done = new Chunk[CHUNKS_AHEAD * threads];
+    this.until = task.until();
+    this.checkpoints = task.checkpoints();
+    this.expandedChunks = new Chunk[CHUNKS_AHEAD * threads];
     this.nextState = graph.expanded();
     this.known = graph.size();
   }
 
   void run() {
-    violations.scan(graph.totals().tally, graph.failures(), List.of()); // from a checkpoint
+    violations.scan(graph.totals().resultCounts, graph.failures(), List.of()); // from a checkpoint
     reportViolations();
     var early = reasonToStop();
     if (early != null) {
@@ -88,19 +86,19 @@ final class Exploration<S, N, M, E> {
     } catch (IllegalStateException interrupted) {
       end(interrupted);
     }
-    if (thrown instanceof ExplorationException e) {
-      throw e.after(graph.eventsTo(e.state()));
-    }
-    if (thrown instanceof TooLargeException e) {
-      throw e;
-    }
-    if (thrown instanceof Error error) {
-      throw error;
-    }
     if (thrown != null) {
-      throw new IllegalStateException(thrown);
+      rethrow(thrown);
     }
     cache.requireUnchanged();
+  }
+
+  private void rethrow(Throwable ofWorker) {
+    switch (ofWorker) {
+      case ExplorationException e -> throw e.after(graph.eventsTo(e.state()));
+      case TooLargeException e -> throw e;
+      case Error e -> throw e;
+      default -> throw new IllegalStateException(ofWorker);
+    }
   }
 
   /// Ends a search in which a call hangs, and throws unless the graph has a violation to show.
@@ -108,16 +106,16 @@ final class Exploration<S, N, M, E> {
     var hang =
         Stream.concat(Stream.of(first), Stream.of(first.getSuppressed()))
             .map(HangException.class::cast)
-            .min(Comparator.comparingInt(it -> ((Chunk) it.way).sequence))
+            .min(Comparator.comparingInt(it -> chunkOf(it).sequence))
             .orElseThrow();
-    var chunk = (Chunk) hang.way;
+    var chunk = chunkOf(hang);
     // Naming the steps runs the user's code, which may need a lock that the hanging call holds.
     graph.hang = hang.after("unknown"); // stands if the attempt hangs before it has the steps
     boolean ended =
         Watchdog.attempt(() -> {
-          graph.hang = hang.after(graph.eventsTo(chunk.from + chunk.states()));
-          if (chunk.sequence == nextToAdd) {
-            var unused = add(expandPrefix(chunk, chunk.states()));
+          graph.hang = hang.after(graph.eventsTo(chunk.from + chunk.expanded()));
+          if (chunk.sequence == nextToMerge) {
+            var unused = merge(expandPrefix(chunk, chunk.expanded()));
           }
         });
     if (!ended || !violations.anyBelow(graph.expanded())) {
@@ -126,12 +124,17 @@ final class Exploration<S, N, M, E> {
     graph.stop(Stop.TIME);
   }
 
+  /// Returns the chunk in which a call hangs, which a [Worker] reports to the watchdog.
+  private static Chunk chunkOf(HangException hang) {
+    return (Chunk) hang.way;
+  }
+
   private void work() {
     try {
       Watchdog.inOwnCode();
       var worker = new Worker<>(cache, evaluator);
       for (var chunk = claim(); chunk != null; chunk = claim()) {
-        worker.expand(chunk, graph.sleepSets(), untilTrue, Watchdog::isOverdue);
+        worker.expand(chunk, graph.sleepSets(), until, Watchdog::isOverdue);
         deliver(chunk);
       }
     } catch (InterruptedException | RuntimeException | Error e) {
@@ -146,13 +149,13 @@ final class Exploration<S, N, M, E> {
     try {
       while (!over) {
         int available = known - nextState;
-        if (available > 0 && nextSequence - nextToAdd < done.length) {
-          int count = Math.clamp(available / (2 * threads), 1, CHUNK);
+        if (available > 0 && nextSequence - nextToMerge < expandedChunks.length) {
+          int count = Math.clamp(available / (2 * threads), 1, MAX_CHUNK_STATES);
           var chunk = new Chunk(nextSequence++, nextState, count);
           nextState += count;
           return chunk;
         }
-        if (available == 0 && nextSequence == nextToAdd) {
+        if (available == 0 && nextSequence == nextToMerge) {
           over = true;
           changed.signalAll();
         } else {
@@ -170,21 +173,21 @@ final class Exploration<S, N, M, E> {
   private void deliver(Chunk chunk) {
     lock.lock();
     try {
-      done[chunk.sequence % done.length] = chunk;
-      for (var next = next(); next != null && !adding && !over; next = next()) {
-        adding = true;
+      expandedChunks[chunk.sequence % expandedChunks.length] = chunk;
+      for (var next = nextInOrder(); next != null && !merging && !over; next = nextInOrder()) {
+        merging = true;
         lock.unlock();
-        boolean enough;
+        boolean mustStop;
         try {
-          enough = add(next);
+          mustStop = merge(next);
         } finally {
           lock.lock();
-          adding = false;
+          merging = false;
         }
-        done[nextToAdd % done.length] = null;
-        nextToAdd++;
+        expandedChunks[nextToMerge % expandedChunks.length] = null;
+        nextToMerge++;
         known = graph.size();
-        over |= enough;
+        over |= mustStop;
         changed.signalAll();
       }
     } finally {
@@ -192,19 +195,20 @@ final class Exploration<S, N, M, E> {
     }
   }
 
-  private @Nullable Chunk next() {
-    return done[nextToAdd % done.length];
+  /// Returns the chunk that must be merged next, or null if it is still being expanded.
+  private @Nullable Chunk nextInOrder() {
+    return expandedChunks[nextToMerge % expandedChunks.length];
   }
 
   /// Adds the results of an expanded chunk to the state graph. Returns true if the exploration must
   /// stop, because it has reached a limit or found the state that it searches for.
-  private boolean add(Chunk chunk) {
-    violations.scan(chunk.tally, chunk.failures, chunk.caught.values());
-    for (int state = 0; state < chunk.states(); state++) {
+  private boolean merge(Chunk chunk) {
+    violations.scan(chunk.resultCounts, chunk.failures, chunk.caught.values());
+    for (int state = 0; state < chunk.expanded(); state++) {
       graph.addSteps(chunk, state);
       var reason = reasonToStop();
       if (reason != null) {
-        addCounts(state + 1 == chunk.states() ? chunk : expandPrefix(chunk, state + 1));
+        addCounts(state + 1 == chunk.expanded() ? chunk : expandPrefix(chunk, state + 1));
         graph.stop(reason);
         return true;
       }
@@ -215,7 +219,7 @@ final class Exploration<S, N, M, E> {
     if (checkpoints != null) {
       checkpoints.afterChunk();
     }
-    return chunk.found != Chunk.NONE || graph.stopped().isPresent();
+    return chunk.goalState != Chunk.NONE || graph.stopped().isPresent();
   }
 
   private void addCounts(Chunk chunk) {
@@ -227,13 +231,13 @@ final class Exploration<S, N, M, E> {
     violations.report(graph.expanded(), this::report);
   }
 
-  /// Reports a violation. If [twins][MergedTwins] have been merged, the protocol may be unable to
-  /// take its path. The search that keeps them apart then reports it.
+  /// Reports a violation. If equal but distinguishable values have been [merged][MergedTwins], the
+  /// protocol may be unable to take its path. The search that keeps them apart then reports it.
   private void report(String violation) {
     try {
       progress.found(violation, graph);
     } catch (RuntimeException e) {
-      if (cache.twins.fields().isEmpty()) {
+      if (cache.mergedValues.fields().isEmpty()) {
         throw e;
       }
     }
@@ -260,7 +264,7 @@ final class Exploration<S, N, M, E> {
   /// @param states the number of states to expand
   private Chunk expandPrefix(Chunk chunk, int states) {
     var shorter = new Chunk(chunk.sequence, chunk.from, states);
-    new Worker<>(cache, evaluator).expand(shorter, graph.sleepSets(), untilTrue, () -> false);
+    new Worker<>(cache, evaluator).expand(shorter, graph.sleepSets(), until, () -> false);
     return shorter;
   }
 

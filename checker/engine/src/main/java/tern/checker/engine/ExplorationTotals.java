@@ -12,13 +12,13 @@ import java.util.TreeMap;
 /// The running counts of an exploration: transitions, levels, failures and question results. Their
 /// size does not grow with the number of states.
 final class ExplorationTotals {
-  final ResultCounts tally = new ResultCounts();
+  final ResultCounts resultCounts = new ResultCounts();
 
   /// The lowest number of a state with each failure, by the failure's name.
   final SortedMap<String, Integer> firstFailures = new TreeMap<>();
 
   /// The number of transitions of each event, by the event's id.
-  long[] events = new long[64];
+  long[] stepsByEvent = new long[64];
 
   long transitions;
   int expanded; // states are expanded in the order of their numbers, so this is also the next one
@@ -54,14 +54,14 @@ final class ExplorationTotals {
   /// Adds the transition counts, failures and property results of a chunk of expanded states to
   /// these totals.
   void add(Chunk chunk) {
-    tally.addAll(chunk.tally);
+    resultCounts.addAll(chunk.resultCounts);
     chunk.failures.forEach((name, state) -> firstFailures.merge(name, state, Math::min));
-    long[] counts = chunk.events();
-    if (counts.length > events.length) {
-      events = Arrays.copyOf(events, counts.length);
+    long[] counts = chunk.stepsByEvent();
+    if (counts.length > stepsByEvent.length) {
+      stepsByEvent = Arrays.copyOf(stepsByEvent, counts.length);
     }
     for (int event = 0; event < counts.length; event++) {
-      events[event] += counts[event];
+      stepsByEvent[event] += counts[event];
       transitions += counts[event];
     }
   }
@@ -71,14 +71,14 @@ final class ExplorationTotals {
     try {
       var bytes = new ByteArrayOutputStream();
       var out = new DataOutputStream(bytes);
-      tally.write(out, questions);
+      resultCounts.write(out, questions);
       out.writeInt(firstFailures.size());
       for (var failure : firstFailures.entrySet()) {
         out.writeUTF(failure.getKey());
         out.writeInt(failure.getValue());
       }
-      out.writeInt(events.length);
-      for (long count : events) {
+      out.writeInt(stepsByEvent.length);
+      for (long count : stepsByEvent) {
         out.writeLong(count);
       }
       out.writeLong(transitions);
@@ -93,14 +93,14 @@ final class ExplorationTotals {
 
   /// Replaces the counts with those read from a checkpoint.
   void read(DataInputStream in) throws IOException {
-    tally.read(in, questions);
+    resultCounts.read(in, questions);
     firstFailures.clear();
     for (int i = in.readInt(); i > 0; i--) {
       firstFailures.put(in.readUTF(), in.readInt());
     }
-    events = new long[in.readInt()];
-    for (int event = 0; event < events.length; event++) {
-      events[event] = in.readLong();
+    stepsByEvent = new long[in.readInt()];
+    for (int event = 0; event < stepsByEvent.length; event++) {
+      stepsByEvent[event] = in.readLong();
     }
     transitions = in.readLong();
     expanded = in.readInt();

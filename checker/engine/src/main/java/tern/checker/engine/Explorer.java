@@ -1,24 +1,23 @@
 package tern.checker.engine;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import tern.checker.engine.guard.Watchdog;
 
 /// Explores the reachable states of a [NodeSystem] breadth first. It stores every state exactly,
 /// and its result does not depend on the number of threads.
 public final class Explorer {
   private final int threads;
-  private final boolean catching;
+  private final OnException onException;
   private final EarlyStop earlyStop;
 
   /// Creates an explorer that uses `threads` worker threads, which must be at least 1.
   public Explorer(int threads) {
-    this(threads, false, EarlyStop.NEVER);
+    this(threads, OnException.RETHROW, EarlyStop.NEVER);
   }
 
-  private Explorer(int threads, boolean catching, EarlyStop earlyStop) {
+  private Explorer(int threads, OnException onException, EarlyStop earlyStop) {
     this.threads = threads;
-    this.catching = catching;
+    this.onException = onException;
     this.earlyStop = earlyStop;
   }
 
@@ -26,13 +25,13 @@ public final class Explorer {
   /// [StateGraph#caught], and goes on. A call that throws contributes no steps to the graph.
   @Internal
   public Explorer catching() {
-    return new Explorer(threads, true, earlyStop);
+    return new Explorer(threads, OnException.RECORD, earlyStop);
   }
 
   /// Returns an explorer that also stops under the given conditions.
   @Internal
   public Explorer stopping(EarlyStop conditions) {
-    return new Explorer(threads, catching, conditions);
+    return new Explorer(threads, onException, conditions);
   }
 
   /// Explores the states of `system` until all have been visited or a limit is reached. Evaluates
@@ -47,7 +46,7 @@ public final class Explorer {
       List<Question<S, N>> questions,
       Limits limits,
       ExploreProgress progress) {
-    return explore(system, questions, limits, progress, false, null);
+    return run(system, SearchTask.exhaustive(questions, limits, progress, /* checkpoints= */ null));
   }
 
   /// Explores `system` and saves checkpoints along the way. If the checkpoint file already has
@@ -59,7 +58,7 @@ public final class Explorer {
       Limits limits,
       ExploreProgress progress,
       Checkpoints<N, M, E> checkpoints) {
-    return explore(system, questions, limits, progress, false, checkpoints);
+    return run(system, SearchTask.exhaustive(questions, limits, progress, checkpoints));
   }
 
   /// Explores `system` until it finds a state in which `goal` is true. No other such state is
@@ -67,66 +66,68 @@ public final class Explorer {
   /// - 1`.
   public <S, N, M, E> StateGraph<S, E> search(
       NodeSystem<S, N, M, E> system, Question<S, N> goal, Limits limits, ExploreProgress progress) {
-    return explore(system, List.of(goal), limits, progress, true, null);
+    return run(
+        system,
+        new SearchTask<>(
+            List.of(goal), limits, progress, SearchTask.Until.GOAL, /* checkpoints= */ null));
   }
 
-  private <S, N, M, E> StateGraph<S, E> explore(
-      NodeSystem<S, N, M, E> system,
-      List<Question<S, N>> questions,
-      Limits limits,
-      ExploreProgress progress,
-      boolean untilTrue,
-      @Nullable Checkpoints<N, M, E> checkpoints) {
+  /// Searches with the most compact storage that suits the system. Repeats the search if that
+  /// storage turns out to have merged states that the protocol can tell apart.
+  private <S, N, M, E> StateGraph<S, E> run(
+      NodeSystem<S, N, M, E> system, SearchTask<S, N, M, E> task) {
     long begin = System.nanoTime();
-    // A checkpoint's encoding is one of whole node values.
-    var cache =
-        new Watchdog(limits.time())
-            .call(() ->
-                checkpoints == null
-                    ? TransitionCache.forQuestions(system, questions, catching)
-                    : TransitionCache.byNode(system, false));
-    var graph = explore(cache, questions, limits, progress, untilTrue, checkpoints);
-    if (graph.hang == null && cache.components != null && cache.components.hasLostOrder()) {
-      cache = TransitionCache.byNode(system, catching);
-      graph = explore(cache, questions, limits, progress, untilTrue, null);
+    var limits = task.limits();
+    var cache = new Watchdog(limits.time()).call(() -> compactCache(system, task));
+    var graph = runOnce(cache, task);
+    if (graph.hang == null && cache.hasLostOrder()) {
+      cache = TransitionCache.byNode(system, onException);
+      graph = runOnce(cache, task.again(limits));
     }
-    int expanded = graph.hang == null ? graph.expanded() : 0;
     var left =
         new Limits(
             limits.states(), limits.time().minusNanos(System.nanoTime() - begin), limits.heap());
-    var tables = cache;
-    var merged = graph;
-    graph.twins =
-        new Watchdog(left.time())
-            .call(() -> new TwinSearch<>(tables, questions, merged, it -> it < expanded, left));
-    if (graph.twins.witness().isEmpty()) {
+    graph.mergeCheck = checkMerges(cache, task.questions(), graph, left);
+    if (graph.mergeCheck.witness().isEmpty()) {
       return graph;
     }
-    var apart =
-        explore(
-            TransitionCache.apart(system, catching), questions, left, progress, untilTrue, null);
+    var apart = runOnce(TransitionCache.apart(system, onException), task.again(left));
     // The merged graph warns that it may be inexact, which is better than losing its violation.
     return apart.complete() || apart.hasViolation() || !graph.hasViolation() ? apart : graph;
   }
 
-  <S, N, M, E> StateGraph<S, E> explore(
-      TransitionCache<S, N, M, E> cache,
+  private <S, N, M, E> TransitionCache<S, N, M, E> compactCache(
+      NodeSystem<S, N, M, E> system, SearchTask<S, N, M, E> task) {
+    // A checkpoint's encoding is one of whole node values.
+    return task.checkpoints() == null
+        ? TransitionCache.forQuestions(system, task.questions(), onException)
+        : TransitionCache.byNode(system, OnException.RETHROW);
+  }
+
+  private static <S, N, E> TwinSearch<S, E> checkMerges(
+      TransitionCache<S, N, ?, E> cache,
       List<Question<S, N>> questions,
-      Limits limits,
-      ExploreProgress progress,
-      boolean untilTrue,
-      @Nullable Checkpoints<N, M, E> checkpoints) {
-    var evaluator = new PropertyEvaluator<>(questions, cache);
+      StateGraph<S, E> graph,
+      Limits limits) {
+    int expanded = graph.hang == null ? graph.expanded() : 0;
+    return new Watchdog(limits.time())
+        .call(() -> new TwinSearch<>(cache, questions, graph, it -> it < expanded, limits));
+  }
+
+  /// Runs one search with the given, unused cache.
+  <S, N, M, E> StateGraph<S, E> runOnce(
+      TransitionCache<S, N, M, E> cache, SearchTask<S, N, M, E> task) {
+    var evaluator = new PropertyEvaluator<>(task.questions(), cache);
     var graph =
-        new Watchdog(limits.time()).call(() -> new StateGraph<>(cache, evaluator, questions));
+        new Watchdog(task.limits().time())
+            .call(() -> new StateGraph<>(cache, evaluator, task.questions()));
+    var checkpoints = task.checkpoints();
     boolean done = false;
     try {
       if (checkpoints != null) {
         checkpoints.begin(graph, cache);
       }
-      new Exploration<>(
-              cache, evaluator, graph, limits, earlyStop, progress, threads, untilTrue, checkpoints)
-          .run();
+      new Exploration<>(cache, evaluator, graph, task, earlyStop, threads).run();
       done = true;
     } finally {
       if (checkpoints != null) {

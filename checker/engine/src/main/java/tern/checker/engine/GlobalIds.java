@@ -12,7 +12,7 @@ import tern.checker.engine.store.IntArray;
 /// its own shared ids, which count the values in the order in which they were [added][#add].
 final class GlobalIds<N, M> {
   /// The result of [#shared] for a value that has not been added.
-  static final int ABSENT = -1;
+  static final int ABSENT = IntArray.NO_ID;
 
   /// The value with the id 0 in each place of a state machine, whose unused places hold that id.
   private enum Unused {
@@ -21,9 +21,10 @@ final class GlobalIds<N, M> {
 
   private final TransitionCache<?, N, M, ?> cache;
   private final Encoding<N, M, ?> encoding;
+  /// The number of shared ids of each place.
   private final int[] sizes;
 
-  // For each place, 1 plus the other kind of id.
+  // For each place, the shared id of each local id, and the local id of each shared id.
   private final IntArray[] shared;
   private final IntArray[] local;
 
@@ -35,8 +36,8 @@ final class GlobalIds<N, M> {
     this.local = new IntArray[sizes.length];
     Arrays.setAll(shared, place -> new IntArray());
     Arrays.setAll(local, place -> new IntArray());
-    if (cache.components != null) {
-      cache.components.values.forEach(values -> values.number(Unused.PLACE));
+    if (cache.machineCodec != null) {
+      cache.machineCodec.values.forEach(values -> values.number(Unused.PLACE));
       for (int place = 0; place < sizes.length; place++) {
         add(place, 0);
       }
@@ -44,11 +45,11 @@ final class GlobalIds<N, M> {
   }
 
   int shared(int place, int localId) {
-    return shared[place].get(localId) - 1;
+    return shared[place].getId(localId);
   }
 
   int local(int place, int sharedId) {
-    return local[place].get(sharedId) - 1;
+    return local[place].getId(sharedId);
   }
 
   /// Gives a value the next shared id of its place, and returns true, unless it already has one.
@@ -56,8 +57,9 @@ final class GlobalIds<N, M> {
     if (shared(place, localId) != ABSENT) {
       return false;
     }
-    local[place].set(sizes[place], localId + 1);
-    shared[place].set(localId, ++sizes[place]);
+    int sharedId = sizes[place]++;
+    local[place].setId(sharedId, localId);
+    shared[place].setId(localId, sharedId);
     return true;
   }
 
@@ -68,9 +70,9 @@ final class GlobalIds<N, M> {
   byte[] encode(int place, int localId) {
     var bytes = new ByteArrayOutputStream();
     var value =
-        cache.components == null
+        cache.machineCodec == null
             ? cache.ids.valueAt(place, localId)
-            : cache.components.values.get(place).value(localId);
+            : cache.machineCodec.values.get(place).value(localId);
     if (holdsNode(place)) {
       bytes.writeBytes(encoding.ofNode((N) value));
     } else if (holdsBudget(place)) {
@@ -93,8 +95,8 @@ final class GlobalIds<N, M> {
 
   /// Returns the local id of a value that [#encode] has encoded in any process.
   int decode(int place, byte[] bytes) {
-    if (cache.components != null) {
-      return cache.components.values.get(place).number(encoding.node(bytes));
+    if (cache.machineCodec != null) {
+      return cache.machineCodec.values.get(place).number(encoding.node(bytes));
     }
     if (holdsNode(place)) {
       return cache.ids.intern(place, encoding.node(bytes));
@@ -113,7 +115,7 @@ final class GlobalIds<N, M> {
   }
 
   private boolean holdsNode(int place) {
-    return cache.components != null || place < cache.nodeCount();
+    return cache.isMachine() || place < cache.nodeCount();
   }
 
   private boolean holdsBudget(int place) {

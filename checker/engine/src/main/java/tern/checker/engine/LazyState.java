@@ -26,12 +26,12 @@ final class LazyState<S> {
 
   private <N, M> S decode(TransitionCache<S, N, M, ?> cache, int[] cells, int first) {
     int nodes = cache.nodeCount();
-    int budget = cache.tree.places - 1;
+    int budgetPlace = cache.tree.places - 1;
     return cache.system.state(
-        new Parts<>(nodes, i -> cache.value(i, cells[note(first + i)])),
-        new Parts<>(budget - nodes, i -> cache.cachedMessages(cells[note(first + nodes + i)])),
+        new Parts<>(nodes, i -> cache.value(i, cells[markRead(first + i)])),
+        new Parts<>(budgetPlace - nodes, i -> cache.cachedMessages(cells[markRead(first + nodes + i)])),
         new Parts<>(
-            cache.system.purse().size(), i -> cache.budget(cells[note(first + budget)]).get(i)));
+            cache.system.purse().size(), i -> cache.budget(cells[markRead(first + budgetPlace)]).get(i)));
   }
 
   /// Whether a system's [NodeSystem#state] keeps the lists that it is given without reading them.
@@ -49,7 +49,8 @@ final class LazyState<S> {
     return states.get(index);
   }
 
-  private int note(int place) {
+  /// Records that a place has been read, and returns it.
+  private int markRead(int place) {
     read[place] = true;
     return place;
   }

@@ -19,7 +19,7 @@ public final class LazyStateGraph<S, N, E> {
   public LazyStateGraph(
       NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
     // Storage by component may lose the order of a collection, and this search cannot start again.
-    this(TransitionCache.byNode(Guard.of(system), false), questions, limits);
+    this(TransitionCache.byNode(Guard.of(system), OnException.RETHROW), questions, limits);
   }
 
   LazyStateGraph(TransitionCache<S, N, ?, E> cache, List<Question<S, N>> questions, Limits limits) {
@@ -46,8 +46,10 @@ public final class LazyStateGraph<S, N, E> {
     }
     Watchdog.at((Supplier<String>) () -> graph.eventsWithoutLock(number));
     try {
-      worker.forEachStep(graph.root(number), (event, root) -> graph.add(root, number, event));
-      var unused = graph.questions().isEmpty() || graph.isTrue(0, number); // evaluates them all
+      worker.forEachStep(graph.root(number), (event, root) -> graph.addWithEvent(root, number, event));
+      if (!graph.questions().isEmpty()) {
+        var unused = graph.isTrue(0, number); // evaluates all questions, any of which may throw
+      }
     } catch (RuntimeException | Error e) {
       if (e instanceof Error && !Thrown.isViolation(e)) {
         throw e;
@@ -57,7 +59,8 @@ public final class LazyStateGraph<S, N, E> {
     return true;
   }
 
-  /// Tests whether the system can tell apart the twins of the states that have been `expanded`.
+  /// Tests whether the system can tell the states that have been `expanded` from the equal but
+  /// distinguishable ones that were merged with them.
   public TwinSearch<S, E> searchTwins(IntPredicate expanded, Limits limits) {
     return new TwinSearch<>(cache, questions, graph, expanded, limits);
   }

@@ -9,14 +9,14 @@ final class LimitMonitor {
   private static final long INTERVAL_NANOS = 50_000_000;
 
   /// An upper bound on the number of entries that a `PairTable` gains between two heap checks.
-  private static final int SOON = 1 << 20;
+  private static final int MAX_GROWTH = 1 << 20;
 
   private final Limits limits;
   private final VectorTree tree;
   private final HeapMonitor heap;
   private final int maxStates;
   private final long begin = System.nanoTime();
-  private long next = begin;
+  private long nextHeapCheck = begin;
 
   LimitMonitor(Limits limits, VectorTree tree) {
     this.limits = limits;
@@ -36,14 +36,14 @@ final class LimitMonitor {
     if (now - begin >= limits.time().toNanos()) {
       return Optional.of(Stop.TIME);
     }
-    if (now - next < 0) {
+    if (now - nextHeapCheck < 0) {
       return Optional.empty();
     }
-    next = now + INTERVAL_NANOS;
-    return heap.isTooSmallFor(tree.growth(SOON)) ? Optional.of(full()) : Optional.empty();
+    nextHeapCheck = now + INTERVAL_NANOS;
+    return heap.isTooSmallFor(tree.growth(MAX_GROWTH)) ? Optional.of(onFullHeap()) : Optional.empty();
   }
 
-  private Stop full() {
+  private Stop onFullHeap() {
     if (limits.heap() == Limits.WHOLE_HEAP) {
       throw new OutOfMemoryError("the explored states fill the heap");
     }

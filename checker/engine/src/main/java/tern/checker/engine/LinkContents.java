@@ -27,9 +27,16 @@ final class LinkContents {
 
   private final Interner<List<Integer>> contents = new Interner<>();
   private final Interner<Edit> effects = new Interner<>();
+  /// The pairs of a sequence and an edit that have been applied, and the resulting sequence of
+  /// each.
   private final PairTable applied = new PairTable();
+
   private final IntArray results = new IntArray();
+
+  /// The pairs of a message and its position; see [Inbox#offers].
   private final PairTable offers = new PairTable();
+
+  /// For each channel, the messages that each sequence offers.
   private final List<PagedArray<Inbox>> inboxes = new ArrayList<>();
 
   /// The id of the empty sequence.
@@ -115,11 +122,11 @@ final class LinkContents {
   /// sequence's id.
   int after(int number, int effect) {
     int pair = applied.number(number, effect);
-    if (results.get(pair) == 0) {
-      results.set(
-          pair, 1 + SlowPath.call(() -> number(changed(value(number), effects.value(effect)))));
+    if (results.getId(pair) == IntArray.NO_ID) {
+      results.setId(
+          pair, SlowPath.call(() -> number(changed(value(number), effects.value(effect)))));
     }
-    return results.get(pair) - 1;
+    return results.getId(pair);
   }
 
   private List<Integer> changed(List<Integer> messages, Edit edit) {
@@ -138,10 +145,10 @@ final class LinkContents {
   Inbox inbox(int link, int number) {
     var column = inboxes.get(link);
     var known = column.get(number);
-    return known != null ? known : column.get(number, () -> inbox(links.get(link), value(number)));
+    return known != null ? known : column.get(number, () -> computeInbox(links.get(link), value(number)));
   }
 
-  private Inbox inbox(Link link, List<Integer> messages) {
+  private Inbox computeInbox(Link link, List<Integer> messages) {
     int[] offered = channels.offered(link, messages);
     var inbox = new Inbox(new int[offered.length], new int[offered.length]);
     for (int i = 0; i < offered.length; i++) {
@@ -180,7 +187,7 @@ final class LinkContents {
       bytes.add(length * ObjectSizes.INTEGER);
     }
     for (var column : new HashSet<>(inboxes)) {
-      column.forEach(inbox -> bytes.add(bytes(inbox)));
+      column.forEach(inbox -> bytes.add(bytesOf(inbox)));
       bytes.add(column.bytes());
     }
     return bytes.sum()
@@ -191,7 +198,7 @@ final class LinkContents {
         + offers.bytes();
   }
 
-  private static long bytes(Inbox inbox) {
+  private static long bytesOf(Inbox inbox) {
     return ObjectSizes.object(2 * ObjectSizes.REFERENCE)
         + 2 * ObjectSizes.array(inbox.offers().length, Integer.BYTES);
   }

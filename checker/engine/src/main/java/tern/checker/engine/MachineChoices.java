@@ -17,21 +17,24 @@ import tern.checker.engine.reflect.MutationFingerprint;
 /// The name of each event is computed once. Not thread-safe.
 final class MachineChoices<N, E> {
   /// The number of events whose names are kept from one walk to the next.
-  private static final int MOST_EVENTS = 100_000;
+  private static final int MAX_EVENTS = 100_000;
+
+  /// The outcome number of the only step of an event. Several outcomes are numbered from 1.
+  private static final int ONLY_OUTCOME = 0;
 
   private final Function<E, String> nameOf;
   private final StepTexts<E> texts;
   private final ChangeWatch watch;
   private final int firstKey;
   private final Map<E, Label> labels = new HashMap<>();
-  private int keys;
+  private int nextKey;
 
   /// An event's name, with the choices that have been made from it.
   private static final class Label {
     private final String name;
     private final String action;
 
-    /// The choices by [MachineChoices#choice]'s slot.
+    /// The choices for this event: an optional and a weakly fair one for each outcome.
     private Choice[] choices = new Choice[2];
 
     Label(String name, String action) {
@@ -44,8 +47,10 @@ final class MachineChoices<N, E> {
   static final class Option<N, E> {
     final Move<N, ?, E> move;
     Choice choice;
+    /// The state after the step, or null until the step is first taken.
     MachineWalker.@Nullable Saved<N> next;
     private final Label label;
+    /// The result of [#leadsBackTo], or null until it is first needed.
     private @Nullable Boolean stutters;
 
     /// The step's position in the order in which the system lists its steps.
@@ -79,15 +84,15 @@ final class MachineChoices<N, E> {
     this.texts = texts;
     this.watch = watch;
     this.firstKey = firstKey;
-    this.keys = firstKey;
+    this.nextKey = firstKey;
   }
 
   /// Forgets all names if there are too many, and returns whether it did. Call this between walks.
   boolean tidy() {
-    boolean full = labels.size() > MOST_EVENTS;
+    boolean full = labels.size() > MAX_EVENTS;
     if (full) {
       labels.clear();
-      keys = firstKey;
+      nextKey = firstKey;
     }
     return full;
   }
@@ -97,7 +102,7 @@ final class MachineChoices<N, E> {
     var options = new ArrayList<Option<N, E>>(moves.size());
     for (var move : moves) {
       var label = label(move.event());
-      options.add(new Option<>(move, choice(label, 0, move.owed()), label, options.size()));
+      options.add(new Option<>(move, choice(label, ONLY_OUTCOME, move.owed()), label, options.size()));
     }
     options.sort((a, b) -> a.label.name.compareTo(b.label.name));
     int from = 0;
@@ -135,16 +140,16 @@ final class MachineChoices<N, E> {
     return label;
   }
 
-  /// Returns the choice for an event's outcome, counted from 1, or 0 if it has only one.
-  private Choice choice(Label label, int outcome, boolean owed) {
-    int slot = 2 * outcome + (owed ? 1 : 0);
+  /// Returns the choice for an event's outcome, which is counted from 1 or is [#ONLY_OUTCOME].
+  private Choice choice(Label label, int outcome, boolean fair) {
+    int slot = 2 * outcome + (fair ? 1 : 0);
     if (slot >= label.choices.length) {
       label.choices = Arrays.copyOf(label.choices, 2 * slot);
     }
     if (label.choices[slot] == null) {
-      var name = outcome == 0 ? label.name : StepOrder.outcome(label.name, outcome - 1);
-      label.choices[slot] = new Choice(name, label.action, keys, keys, 0, Move.FREE, owed);
-      keys++;
+      var name = outcome == ONLY_OUTCOME ? label.name : StepOrder.outcome(label.name, outcome - 1);
+      label.choices[slot] = new Choice(name, label.action, nextKey, nextKey, StateMachines.ONLY_NODE, Move.FREE, fair);
+      nextKey++;
     }
     return label.choices[slot];
   }
@@ -155,7 +160,7 @@ final class MachineChoices<N, E> {
     var counts = new HashMap<String, Integer>();
     for (var option : options.stream().sorted(Comparator.comparingInt(it -> it.listed)).toList()) {
       var name = texts.formerName(option.move.event());
-      names.put(option, WalkCache.numbered(name, counts.merge(name, 1, Integer::sum) - 1));
+      names.put(option, StepOrder.numbered(name, counts.merge(name, 1, Integer::sum) - 1));
     }
     return options.stream().map(it -> names.getOrDefault(it, "")).toList();
   }

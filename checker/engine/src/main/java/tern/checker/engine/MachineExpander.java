@@ -13,7 +13,7 @@ final class MachineExpander<S, N, M, E> {
   private static final int[] NO_VIEWS = {};
 
   private final TransitionCache<S, N, M, E> cache;
-  private final StateVectorCodec<N> components;
+  private final StateVectorCodec<N> codec;
   private final Predicate<Throwable> recover;
   private final int places;
 
@@ -29,23 +29,21 @@ final class MachineExpander<S, N, M, E> {
   /// The vector of each successor, followed by the id of its event.
   private int[][] successors = {};
 
-  private int event;
-
   /// Creates the helper of one expander.
   ///
   /// @param recover records an exception, and returns whether the search goes on
   MachineExpander(
       TransitionCache<S, N, M, E> cache,
-      StateVectorCodec<N> components,
+      StateVectorCodec<N> codec,
       int[] cells,
       Predicate<Throwable> recover) {
     this.cache = cache;
-    this.components = components;
+    this.codec = codec;
     this.cells = cells;
     this.recover = recover;
-    this.places = components.places();
+    this.places = codec.places();
     this.decoded = new int[places];
-    this.parts = components.noParts();
+    this.parts = codec.noParts();
   }
 
   /// Returns the node's value in the current state.
@@ -53,7 +51,7 @@ final class MachineExpander<S, N, M, E> {
     var known = value;
     if (known == null || !Arrays.equals(cells, 0, places, decoded, 0, places)) {
       value = null;
-      known = components.read(cells, parts);
+      known = codec.read(cells, parts);
       System.arraycopy(cells, 0, decoded, 0, places);
       value = known;
     }
@@ -73,11 +71,6 @@ final class MachineExpander<S, N, M, E> {
         List.of());
   }
 
-  /// Returns the id of the event of the step that is being visited.
-  int event() {
-    return event;
-  }
-
   /// Calls `visitor` with every step from the current state, and returns their moves.
   ///
   /// @param next a copy of the current vector, which holds each successor in turn
@@ -90,7 +83,7 @@ final class MachineExpander<S, N, M, E> {
         next[place] = successor[place];
         changed |= successor[place] == cells[place] ? 0 : cache.tree.ancestors(place);
       }
-      event = successor[places];
+      int event = successor[places];
       visitor.step(event, moves.get(step).owed(), next, changed);
       System.arraycopy(cells, 0, next, 0, next.length);
     }
@@ -105,7 +98,7 @@ final class MachineExpander<S, N, M, E> {
     try {
       for (int step = 0; step < moves.size(); step++) {
         System.arraycopy(cells, 0, successors[step], 0, places);
-        components.write(moves.get(step).next(), successors[step], parts);
+        codec.write(moves.get(step).next(), successors[step], parts);
         successors[step][places] = cache.eventId(moves.get(step).event());
       }
       return moves;

@@ -21,9 +21,10 @@ import tern.checker.engine.store.CacheSlots;
 /// walks as a [Walker], but hashes only the states that it visits, and remembers only the latest.
 @Internal
 public final class MachineWalker<S, N, M, E> implements Subject {
-  private static final String INIT = "Init";
+  /// The name of a state in error messages.
   private static final String STATE = "a state";
   private static final int RECENT_BITS = 12;
+  private static final long NOT_COMPUTED = 0;
 
   /// The snapshot of a walker that has yet to choose an initial state.
   private static final Object NOT_BEGUN = new Object();
@@ -59,6 +60,11 @@ public final class MachineWalker<S, N, M, E> implements Subject {
           value, MutationFingerprint.of(value), StructuralHash.hash(value), Details.of(value));
     }
 
+    /// Returns a snapshot of a value whose `hashCode` or `equals` throws.
+    static <N> Saved<N> ofUnreadable(N value) {
+      return new Saved<>(value, MutationFingerprint.CONSTANT, /* hash= */ 0, /* details= */ "");
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
       return other instanceof Saved<?> saved
@@ -77,12 +83,13 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   private static final class Position<N, E> {
     private final Saved<N> saved;
     private final CurrentViolations violated = new CurrentViolations();
+    /// The result of `violated.names()`, which is asked for after every step.
     private List<String> names = List.of();
     private List<Option<N, E>> enabled = List.of();
     private boolean failed;
 
-    /// The result of [Subject#outline], or 0 until it is needed.
-    private long outline;
+    /// The result of [Subject#outline], once it has been needed.
+    private long outline = NOT_COMPUTED;
 
     Position(Saved<N> saved) {
       this.saved = saved;
@@ -157,19 +164,19 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   @Override
   public Choice choice(int step) {
     return at == null
-        ? new Choice(StepOrder.outcome(INIT, step), INIT, step, step, 0, Move.FREE, true)
+        ? StepOrder.startChoice(StepOrder.sortedStart(step), step)
         : at.enabled.get(step).choice;
   }
 
   @Override
   public int resolve(String stored) {
     int step = Subject.super.resolve(stored);
-    if (step >= 0) {
+    if (step != NO_STEP) {
       return step;
     }
     var former =
         at == null
-            ? shared.starts.stream().map(it -> INIT + " #" + (it.listed + 1)).toList()
+            ? shared.starts.stream().map(it -> StepOrder.listedStart(it.listed)).toList()
             : choices.formerNames(at.enabled);
     return former.indexOf(stored);
   }
@@ -193,12 +200,13 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       visit(at == null ? Saved.of(value) : at.after(step));
     } catch (Throwable e) { // from the state's hashCode or equals
       CurrentViolations.requireViolation(e);
-      at = new Position<>(new Saved<>(value, MutationFingerprint.CONSTANT, 0, ""));
-      at.names = List.of(at.violated.add("", e));
+      at = new Position<>(Saved.ofUnreadable(value));
+      at.names = List.of(at.violated.addOfProtocol(e));
       at.failed = true;
     }
   }
 
+  /// Makes `state` the current state, and examines it unless it has been visited recently.
   @SuppressWarnings("unchecked")
   private void visit(Saved<N> state) {
     var table = recent.get();
@@ -235,17 +243,19 @@ public final class MachineWalker<S, N, M, E> implements Subject {
             choices.sorted(StateMachines.moves(system, state.value, violated::recover));
       }
     } catch (Throwable e) {
-      violated.add("", e);
+      violated.addOfProtocol(e);
     }
     position.failed = position.enabled.isEmpty() && !violated.names().isEmpty();
     if (!shared.questions.isEmpty()) {
-      check(state.value, position.enabled.isEmpty() && !position.failed && !outside, violated);
+      boolean isDeadEnd = position.enabled.isEmpty() && !position.failed && !outside;
+      checkQuestions(state.value, isDeadEnd, violated);
     }
     position.names = violated.names();
     return position;
   }
 
-  private void check(N value, boolean isDeadEnd, CurrentViolations violated) {
+  /// Adds the exceptions of the questions to `violated`, and then the questions that are false.
+  private void checkQuestions(N value, boolean isDeadEnd, CurrentViolations violated) {
     var falses = new ArrayList<String>(0);
     try {
       var state = StateMachines.state(shared.system, value);
@@ -261,7 +271,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
         }
       }
     } catch (Throwable e) {
-      violated.add("", e);
+      violated.addOfProtocol(e);
     }
     falses.forEach(violated::add);
   }
@@ -283,7 +293,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
 
   @Override
   public long outline() {
-    if (at != null && at.outline == 0) {
+    if (at != null && at.outline == NOT_COMPUTED) {
       at.outline = Hashes.mix(0, shared.outline.node().apply(at.saved.value).hashCode());
     }
     return at == null ? 0 : at.outline;
@@ -293,7 +303,8 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   @Override
   public long detail(int node) {
     int detail = at == null ? 0 : shared.outline.detail().apply(at.saved.value).hashCode();
-    return Hashes.mix(Hashes.mix(node, detail), List.of().hashCode());
+    int emptyBudget = List.of().hashCode();
+    return Hashes.mix(Hashes.mix(node, detail), emptyBudget);
   }
 
   @Override
@@ -331,7 +342,8 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       var move = Objects.requireNonNull(at).enabled.get(step).move;
       take(step);
       try {
-        if (steps.size() == i - first) {
+        boolean isUnbroken = steps.size() == i - first;
+        if (isUnbroken) {
           steps.add(new Step<>(move.event(), StateMachines.state(shared.system, move.next())));
         }
       } catch (Throwable e) {

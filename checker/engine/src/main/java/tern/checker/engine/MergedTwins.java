@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import tern.checker.engine.reflect.Details.Detail;
 
-/// The fields in which the [twins][tern.checker.engine.reflect.Details] differ that a search has
-/// taken for one value. Thread-safe.
+/// The record of the equal but [distinguishable][tern.checker.engine.reflect.Details] values that a
+/// search has taken for one value: the fields in which they differ. Thread-safe.
 @Internal
 public final class MergedTwins {
   private final SortedSet<String> fields = new TreeSet<>();
@@ -28,14 +28,14 @@ public final class MergedTwins {
     if (differ) {
       Stream.concat(a.stream(), b.stream())
           .filter(it -> a.contains(it) != b.contains(it))
-          .forEach(it -> add(it.field().isEmpty() ? name : it.field(), it.isOrder()));
+          .forEach(it -> addField(it.field().equals(Detail.NO_FIELD) ? name : it.field(), it));
     }
     return differ;
   }
 
-  private synchronized void add(String field, boolean isOrder) {
+  private synchronized void addField(String field, Detail detail) {
     fields.add(field);
-    onlyOrder &= isOrder;
+    onlyOrder &= detail.isOrder();
   }
 
   synchronized SortedSet<String> fields() {

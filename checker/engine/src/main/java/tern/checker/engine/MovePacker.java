@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.LinkContents.Change;
@@ -14,22 +15,30 @@ record MovePacker<N, M, E>(
     TransitionClasses classes) {
 
   /// The node that moves and the message that it receives, as in a [Trigger].
-  record Cause(int node, int link, int offer) {}
-
-  PackedMoves pack(Cause cause, @Nullable String failure, List<Move<N, M, E>> moves) {
-    return moves.isEmpty() && failure == null
-        ? PackedMoves.NONE
-        : new PackedMoves(failure, null, packAll(cause, moves, true), packAll(cause, moves, false));
+  record Cause(int node, int link, int offer) {
+    /// Returns the cause of the moves that `node` takes without receiving a message.
+    static Cause ofOwnMoves(int node) {
+      return new Cause(node, Trigger.NO_LINK, /* offer= */ 0);
+    }
   }
 
-  private int[] packAll(Cause cause, List<Move<N, M, E>> moves, boolean owed) {
+  PackedMoves pack(Cause cause, @Nullable String failure, List<Move<N, M, E>> moves) {
+    if (moves.isEmpty() && failure == null) {
+      return PackedMoves.NONE;
+    }
+    int[] fair = packAll(cause, moves, Move::owed);
+    int[] optional = packAll(cause, moves, move -> !move.owed());
+    return new PackedMoves(failure, /* thrown= */ null, fair, optional);
+  }
+
+  private int[] packAll(Cause cause, List<Move<N, M, E>> moves, Predicate<Move<N, M, E>> wanted) {
     var packed = IntStream.builder();
     for (var move : moves) {
-      if (move.owed() == owed) {
+      if (wanted.test(move)) {
         for (int field : head(cause, move)) {
           packed.add(field);
         }
-        move.effects().forEach(effect -> add(cause, effect, packed));
+        move.effects().forEach(effect -> addEffect(cause, effect, packed));
       }
     }
     return packed.build().toArray();
@@ -42,8 +51,7 @@ record MovePacker<N, M, E>(
         system.failure(move.next()).isEmpty()
             && move.effects().stream().allMatch(effect -> isLocal(cause, effect));
     int transitionClass = local ? transitionClass(cause, event) : TransitionClasses.NONE;
-    return PackedMoves.head(
-        move.cost(), event, next, local, transitionClass, move.effects().size());
+    return PackedMoves.head(move, event, next, local, transitionClass);
   }
 
   private int transitionClass(Cause cause, int event) {
@@ -62,22 +70,23 @@ record MovePacker<N, M, E>(
     return effect instanceof Effect.Lose && links.get(cause.link).kind() != Link.Kind.SET;
   }
 
-  private void add(Cause cause, Effect<M> effect, IntStream.Builder packed) {
+  private void addEffect(Cause cause, Effect<M> effect, IntStream.Builder packed) {
     switch (effect) {
       case Effect.Send<M>(int link, M it) ->
-          add(link, Change.SEND, ids.messages.number(it), packed);
-      case Effect.Empty<M>(int link) -> add(link, Change.EMPTY, 0, packed);
+          addChange(link, Change.SEND, ids.messages.number(it), packed);
+      case Effect.Empty<M>(int link) -> addChange(link, Change.EMPTY, /* argument= */ 0, packed);
       case Effect.Tell<M>(int other, Object note) -> packed.add(other).add(ids.notes.number(note));
       case Effect.Lose<M>() ->
-          add(cause.link, Change.LOSE, ids.contents.message(cause.offer), packed);
+          addChange(cause.link, Change.LOSE, ids.contents.message(cause.offer), packed);
       case Effect.Duplicate<M>() ->
-          add(cause.link, Change.DUPLICATE, ids.contents.message(cause.offer), packed);
+          addChange(cause.link, Change.DUPLICATE, ids.contents.message(cause.offer), packed);
       case Effect.Disconnect<M>(int link, int sender) ->
-          add(link, Change.DISCONNECT, sender, packed);
+          addChange(link, Change.DISCONNECT, sender, packed);
     }
   }
 
-  private void add(int link, Change change, int argument, IntStream.Builder packed) {
-    packed.add(ids.values.size() + link).add(ids.contents.effect(link, change, argument));
+  private void addChange(int link, Change change, int argument, IntStream.Builder packed) {
+    int place = ids.values.size() + link;
+    packed.add(place).add(ids.contents.effect(link, change, argument));
   }
 }

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param <T> a summary of the value in one place
 @Internal
 public interface NodeSymmetry<T> {
+  /// Returns the facts about the value in a place by which [#toRepresentative] orders the nodes.
   T summary(int place, Object value);
 
   /// Returns the renaming that turns a state into its representative.

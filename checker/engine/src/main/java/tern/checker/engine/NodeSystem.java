@@ -36,8 +36,9 @@ public interface NodeSystem<S, N, M, E> {
   /// channels are explored in this order.
   List<Link> links();
 
-  /// Returns the initial budget for optional moves, such as faults: one counter for each kind.
-  /// [Move#cost] is an index into this list, which may have up to 63 counters.
+  /// Returns the initial budget: the counters that limit how often optional moves, such as faults,
+  /// occur. There is one counter for each kind of such move, and all nodes share them. [Move#cost]
+  /// is an index into this list, which may have up to 63 counters.
   List<Integer> purse();
 
   /// Returns the moves that a node can take without receiving a message. Their order may differ

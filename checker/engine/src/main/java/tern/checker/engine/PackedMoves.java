@@ -17,12 +17,13 @@ import tern.checker.engine.store.PairTable;
 ///
 /// @param failure the name of the node's fatal failure, or null
 /// @param thrown what the protocol threw instead of returning its moves, or null
-/// @param owed the weakly fair moves
-/// @param others the optional moves
+/// @param fair the weakly fair moves
+/// @param optional the optional moves
 @SuppressWarnings("ArrayRecordComponent") // instances are never compared
-record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] owed, int[] others) {
+record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] fair, int[] optional) {
   static final PackedMoves NONE = new PackedMoves(null, null, new int[0], new int[0]);
 
+  // The offsets of a move's fields. Each of the two bit sets takes two ints, the high half first.
   static final int COST = 0;
   static final int EVENT = 1;
   static final int NEXT = 2;
@@ -32,6 +33,11 @@ record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] owed
   private static final int COMMUTING = 7;
   private static final int LENGTH = 9;
   private static final int EFFECTS = 10;
+
+  // The offsets of an effect's fields, and their number.
+  static final int EFFECT_PLACE = 0;
+  static final int EFFECT_ID = 1;
+  static final int EFFECT_SIZE = 2;
 
   /// One move, identified by its offset `at` in a packed array.
   record PackedMove(int[] packed, int at) {
@@ -71,9 +77,9 @@ record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] owed
     }
 
     /// Whether both moves have an effect on the same node or channel.
-    boolean meets(PackedMove other) {
-      for (int effect = effects(at); effect < end(packed, at); effect += 2) {
-        if (other.hasEffectOn(packed[effect])) {
+    boolean sharesPlaceWith(PackedMove other) {
+      for (int effect = effects(at); effect < end(packed, at); effect += EFFECT_SIZE) {
+        if (other.hasEffectOn(packed[effect + EFFECT_PLACE])) {
           return true;
         }
       }
@@ -81,8 +87,8 @@ record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] owed
     }
 
     private boolean hasEffectOn(int place) {
-      for (int effect = effects(at); effect < end(packed, at); effect += 2) {
-        if (packed[effect] == place) {
+      for (int effect = effects(at); effect < end(packed, at); effect += EFFECT_SIZE) {
+        if (packed[effect + EFFECT_PLACE] == place) {
           return true;
         }
       }
@@ -90,10 +96,21 @@ record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] owed
     }
   }
 
-  /// Returns the ints with which a move begins. Two more follow for each of its effects.
-  static int[] head(
-      int cost, int event, int next, boolean local, int transitionClass, int effects) {
-    return new int[] {cost, event, next, local ? 1 : 0, transitionClass, 0, 0, 0, 0, 2 * effects};
+  /// Returns the result for a call of the protocol that has thrown.
+  static PackedMoves ofException(@Nullable String failure, Thrown thrown) {
+    return new PackedMoves(failure, thrown, new int[0], new int[0]);
+  }
+
+  /// Returns the fields that precede a move's effects.
+  static int[] head(Move<?, ?, ?> move, int event, int next, boolean local, int transitionClass) {
+    var head = new int[EFFECTS];
+    head[COST] = move.cost();
+    head[EVENT] = event;
+    head[NEXT] = next;
+    head[LOCAL] = local ? 1 : 0;
+    head[CLASS] = transitionClass;
+    head[LENGTH] = EFFECT_SIZE * move.effects().size();
+    return head;
   }
 
   static boolean isLocal(int[] packed, int offset) {
@@ -129,7 +146,7 @@ record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] owed
   /// there is no such move, or more than one.
   private @Nullable PackedMove only(int field, int number) {
     PackedMove only = null;
-    for (int[] packed : new int[][] {owed, others}) {
+    for (int[] packed : new int[][] {fair, optional}) {
       for (int offset = 0; offset < packed.length; offset = end(packed, offset)) {
         if (packed[offset + field] == number) {
           if (only != null) {
@@ -155,24 +172,32 @@ record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] owed
 
   /// Whether the protocol has returned no move, and has not thrown.
   boolean isEmpty() {
-    return owed.length == 0 && others.length == 0 && thrown == null;
+    return fair.length == 0 && optional.length == 0 && thrown == null;
   }
 
   /// Returns the number of moves.
   int count() {
-    return count(owed, 0) + count(others, 0);
+    return count(fair) + count(optional);
   }
 
   /// Returns the number of local moves. A move is local if it does no more than change its own
   /// node, send messages and use budget.
-  int locals() {
-    return count(owed, 1) + count(others, 1);
+  int localCount() {
+    return localCount(fair) + localCount(optional);
   }
 
-  private static int count(int[] packed, int leastLocal) {
+  private static int count(int[] packed) {
     int count = 0;
     for (int offset = 0; offset < packed.length; offset = end(packed, offset)) {
-      count += packed[offset + LOCAL] >= leastLocal ? 1 : 0;
+      count++;
+    }
+    return count;
+  }
+
+  private static int localCount(int[] packed) {
+    int count = 0;
+    for (int offset = 0; offset < packed.length; offset = end(packed, offset)) {
+      count += isLocal(packed, offset) ? 1 : 0;
     }
     return count;
   }
@@ -180,7 +205,7 @@ record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] owed
   /// Returns the heap usage of these moves in bytes.
   long bytes() {
     return ObjectSizes.object(3 * ObjectSizes.REFERENCE)
-        + ObjectSizes.array(owed.length, Integer.BYTES)
-        + ObjectSizes.array(others.length, Integer.BYTES);
+        + ObjectSizes.array(fair.length, Integer.BYTES)
+        + ObjectSizes.array(optional.length, Integer.BYTES);
   }
 }

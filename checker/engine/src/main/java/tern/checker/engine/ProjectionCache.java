@@ -13,41 +13,49 @@ import tern.checker.engine.store.PairTable;
 /// Caches the results of one question over views (projections of node values), so that each
 /// combination of views is evaluated once.
 final class ProjectionCache<N> {
+  // The cached results. An `IntArray` holds `UNKNOWN` until another is set.
+  private static final int UNKNOWN = 0;
   private static final int TRUE = 1;
   private static final int FALSE = 2;
 
   private final Question.View<N, Boolean> view;
+  /// The test on steps, or null if the question is about states.
   private final Question.@Nullable Allows allows;
   private final Interner<Object> views;
+  /// The ids of combinations of views, and the views and the result of each combination.
   private final PairTable combined = new PairTable();
+
   private final PagedArray<List<Object>> combinations = new PagedArray<>();
   private final IntArray answers = new IntArray();
+
+  /// The ids of steps between two combinations, and the result of each step.
   private final PairTable steps = new PairTable();
+
   private final IntArray allowed = new IntArray();
 
   ProjectionCache(
-      Question.View<N, Boolean> view, Question.@Nullable Allows allows, boolean ofUser) {
-    this.views = ofUser ? new Interner<>().separating() : new Interner<>();
+      Question.View<N, Boolean> view, Question.@Nullable Allows allows, boolean runsUserCode) {
+    this.views = runsUserCode ? new Interner<>().separating() : new Interner<>();
     this.view = view;
     this.allows = allows;
   }
 
   /// Projects a node's value to the part that the question reads (its view), and returns the view's
   /// id.
-  int number(N value) {
+  int viewId(N value) {
     return views.number(view.of().apply(value));
   }
 
   /// Returns whether the property is true in a state, given each node's view: the part of its local
   /// state that the property reads.
   ///
-  /// @param numbers the id of each node's view
-  boolean answer(int[] numbers) {
-    int combination = combination(numbers);
-    int known = answers.get(combination);
-    if (known == 0) {
-      known = view.then().apply(combinations(combination, numbers)) ? TRUE : FALSE;
-      answers.set(combination, known);
+  /// @param viewIds the id of each node's view
+  boolean answer(int[] viewIds) {
+    int combinationId = combinationId(viewIds);
+    int known = answers.get(combinationId);
+    if (known == UNKNOWN) {
+      known = view.then().apply(viewsOf(combinationId, viewIds)) ? TRUE : FALSE;
+      answers.set(combinationId, known);
     }
     return known == TRUE;
   }
@@ -55,15 +63,15 @@ final class ProjectionCache<N> {
   /// Whether the question allows a step. The arrays hold the id of each node's view (projected
   /// value) before and after the step.
   boolean allows(int[] before, int[] after) {
-    int from = combination(before);
-    int to = combination(after);
+    int from = combinationId(before);
+    int to = combinationId(after);
     if (from == to || allows == null) {
       return true;
     }
     int step = steps.number(from, to);
     int known = allowed.get(step);
-    if (known == 0) {
-      known = allows.test(combinations(from, before), combinations(to, after)) ? TRUE : FALSE;
+    if (known == UNKNOWN) {
+      known = allows.test(viewsOf(from, before), viewsOf(to, after)) ? TRUE : FALSE;
       allowed.set(step, known);
     }
     return known == TRUE;
@@ -95,21 +103,21 @@ final class ProjectionCache<N> {
   /// The id is computed node by node: a table maps the id so far and the next view's id to a new
   /// id. That table therefore also assigns ids to partial combinations. This is harmless, because
   /// results are stored only for complete combinations.
-  private int combination(int[] numbers) {
-    int combination = numbers[0];
-    for (int node = 1; node < numbers.length; node++) {
-      combination = combined.number(combination, numbers[node]);
+  private int combinationId(int[] viewIds) {
+    int combinationId = viewIds[0];
+    for (int node = 1; node < viewIds.length; node++) {
+      combinationId = combined.number(combinationId, viewIds[node]);
     }
-    return combination;
+    return combinationId;
   }
 
-  private List<Object> combinations(int combination, int[] numbers) {
+  private List<Object> viewsOf(int combinationId, int[] viewIds) {
     return combinations.get(
-        combination,
+        combinationId,
         () -> {
           var list = new ArrayList<Object>();
-          for (int number : numbers) {
-            list.add(views.value(number));
+          for (int id : viewIds) {
+            list.add(views.value(id));
           }
           return list;
         });

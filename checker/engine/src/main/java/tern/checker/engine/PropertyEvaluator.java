@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Question.Kind;
 import tern.checker.engine.reflect.MutationFingerprint;
 import tern.checker.engine.store.IntArray;
@@ -19,34 +20,40 @@ final class PropertyEvaluator<S, N> {
   private final List<Question<S, N>> questions;
   private final TransitionCache<S, N, ?, ?> cache;
   private final int nodes;
+  /// For each node, the facts about each of its values.
   private final List<PagedArray<NodeFacts>> facts = new ArrayList<>();
-  private final List<ProjectionCache<N>> viewed = new ArrayList<>();
+
+  /// The cached results of each question that reads views.
+  private final List<ProjectionCache<N>> projections = new ArrayList<>();
 
   /// A cache that shows quickly whether a step is invisible to all properties of kind `STEP`. For
-  /// each node, it maps the id of a local state to a number, or to 0 if none is computed yet. Two
-  /// local states get the same number if none of those properties can tell them apart.
+  /// each node, it maps the id of a local state to an id in `distinctStepViews`. Two local states
+  /// get the same id if none of those properties can tell them apart.
   private final List<IntArray> stepViews = new ArrayList<>();
 
   private final Interner<List<Integer>> distinctStepViews = new Interner<>();
-  private final Interner<BitSet> answers = new Interner<>();
-  private final IntArray answersOfNodes = new IntArray();
+
+  /// The distinct sets of false questions, and the id of that set for each [StateView#nodesId].
+  private final Interner<BitSet> falseSets = new Interner<>();
+
+  private final IntArray falseSetOfNodes = new IntArray();
 
   // The questions, grouped by their Question.Scope. Scopes that read projections of node values
   // (views) have a list; each other scope has a bit set.
-  private final List<Asked> ofNodes = new ArrayList<>();
-  private final List<Asked> whenQuiet = new ArrayList<>();
-  private final List<Asked> ofSteps = new ArrayList<>();
+  private final List<ViewQuestion> ofNodes = new ArrayList<>();
+  private final List<ViewQuestion> whenQuiet = new ArrayList<>();
+  private final List<ViewQuestion> ofSteps = new ArrayList<>();
   private final List<StatePairTest<S>> ofStatePairs = new ArrayList<>();
-  private final BitSet ofSome = new BitSet();
+  private final BitSet goalsOfNode = new BitSet(); // the reachability goals of the scope OfNode
   private final BitSet atRest = new BitSet();
-  private final BitSet ofEachAtRest = new BitSet();
+  private final BitSet ofNodeAtRest = new BitSet();
   private final BitSet ofState = new BitSet();
   private final BitSet atEnd = new BitSet();
 
-  /// For each question, its test on the global state, if it has one.
+  /// For each question, its test on the global state, and the cached form of that test.
   private final List<Predicate<S>> tests;
 
-  private final List<CachedPredicate<S>> whole;
+  private final List<CachedPredicate<S>> cachedTests;
 
   /// Whether any question reads the values of nodes, rather than the global state.
   private final boolean readsNodes;
@@ -57,8 +64,8 @@ final class PropertyEvaluator<S, N> {
   /// A reference to a [Question] that reads only a projection of each node's value.
   ///
   /// @param question the question's index
-  /// @param views the index in `viewed` of the question's cached results
-  private record Asked(int question, int views) {}
+  /// @param projection the index in `projections` of the question's cached results
+  private record ViewQuestion(int question, int projection) {}
 
   PropertyEvaluator(List<Question<S, N>> questions, TransitionCache<S, N, ?, ?> cache) {
     PropertyGuard.requireDistinct(questions.stream().map(Question::name).toList());
@@ -66,7 +73,7 @@ final class PropertyEvaluator<S, N> {
     this.cache = cache;
     this.nodes = cache.nodeCount();
     this.tests = questions.stream().map(Question::ofWholeState).toList();
-    this.whole =
+    this.cachedTests =
         questions.stream()
             .map(it -> CachedPredicate.of(cache, it.name(), it.ofWholeState()))
             .toList();
@@ -74,34 +81,35 @@ final class PropertyEvaluator<S, N> {
       facts.add(new PagedArray<>());
       stepViews.add(new IntArray());
     }
-    for (int place = 0; place < questions.size(); place++) {
-      sort(questions.get(place), place);
+    for (int index = 0; index < questions.size(); index++) {
+      addToGroup(questions.get(index), index);
     }
     this.readsNodes =
         ofState.cardinality() + atEnd.cardinality() + ofStatePairs.size() < questions.size();
   }
 
-  private void sort(Question<S, N> question, int place) {
+  private void addToGroup(Question<S, N> question, int index) {
     switch (question.scope()) {
-      case Question.OfNode<S, N> unused -> ofSome.set(place, question.kind() == Kind.REACH);
+      case Question.OfNode<S, N> unused -> goalsOfNode.set(index, question.kind() == Kind.REACH);
       case Question.OfNodes<S, N>(var view) ->
-          ofNodes.add(asked(place, new ProjectionCache<>(view, null, cache.runsUserCode)));
+          ofNodes.add(addViewQuestion(index, view, /* allows= */ null));
       case Question.WhenQuiet<S, N>(var view) ->
-          whenQuiet.add(asked(place, new ProjectionCache<>(view, null, cache.runsUserCode)));
+          whenQuiet.add(addViewQuestion(index, view, /* allows= */ null));
       case Question.OfSteps<S, N>(var start, var allows) ->
-          ofSteps.add(asked(place, new ProjectionCache<>(start, allows, cache.runsUserCode)));
-      case Question.AtRest<S, N> unused -> atRest.set(place);
-      case Question.OfNodeAtRest<S, N> unused -> ofEachAtRest.set(place);
-      case Question.OfState<S, N> unused -> ofState.set(place);
+          ofSteps.add(addViewQuestion(index, start, allows));
+      case Question.AtRest<S, N> unused -> atRest.set(index);
+      case Question.OfNodeAtRest<S, N> unused -> ofNodeAtRest.set(index);
+      case Question.OfState<S, N> unused -> ofState.set(index);
       case Question.OfStatePair<S, N>(var test) ->
-          ofStatePairs.add(new StatePairTest<>(place, question.name(), test, cache));
-      case Question.AtEnd<S, N> unused -> atEnd.set(place);
+          ofStatePairs.add(new StatePairTest<>(index, question.name(), test, cache));
+      case Question.AtEnd<S, N> unused -> atEnd.set(index);
     }
   }
 
-  private Asked asked(int place, ProjectionCache<N> views) {
-    viewed.add(views);
-    return new Asked(place, viewed.size() - 1);
+  private ViewQuestion addViewQuestion(
+      int index, Question.View<N, Boolean> view, Question.@Nullable Allows allows) {
+    projections.add(new ProjectionCache<>(view, allows, cache.runsUserCode));
+    return new ViewQuestion(index, projections.size() - 1);
   }
 
   /// Returns the number of questions.
@@ -126,9 +134,9 @@ final class PropertyEvaluator<S, N> {
     if (ofSteps.isEmpty() || hasSameStepViews(cells, next)) {
       return;
     }
-    for (var asked : ofSteps) {
-      if (!viewed.get(asked.views).allows(views(asked, cells), views(asked, next))) {
-        falses.set(asked.question);
+    for (var viewQuestion : ofSteps) {
+      if (!projections.get(viewQuestion.projection).allows(views(viewQuestion, cells), views(viewQuestion, next))) {
+        falses.set(viewQuestion.question);
       }
     }
   }
@@ -142,67 +150,68 @@ final class PropertyEvaluator<S, N> {
     return true;
   }
 
-  private int stepView(int node, int number) {
-    int known = stepViews.get(node).get(number);
-    return known != 0 ? known : firstStepView(node, number);
+  private int stepView(int node, int valueId) {
+    int known = stepViews.get(node).getId(valueId);
+    return known != IntArray.NO_ID ? known : computeStepView(node, valueId);
   }
 
-  private int firstStepView(int node, int number) {
-    var views = facts(node, number).views();
-    var seen = ofSteps.stream().map(asked -> views[asked.views]).toList();
-    int stepView = 1 + distinctStepViews.number(seen);
-    stepViews.get(node).set(number, stepView);
+  private int computeStepView(int node, int valueId) {
+    var views = facts(node, valueId).views();
+    var seen = ofSteps.stream().map(viewQuestion -> views[viewQuestion.projection]).toList();
+    int stepView = distinctStepViews.number(seen);
+    stepViews.get(node).setId(valueId, stepView);
     return stepView;
   }
 
   /// Checks an initial state against the [Question]s of kind `STEP`, each of which also has a
   /// condition on initial states.
   void checkStart(int[] cells, BitSet falses) {
-    check(ofSteps, cells, falses);
+    checkViews(ofSteps, cells, falses);
   }
 
   /// Evaluates the [Question]s about a state. Questions of kind `STEP` are not evaluated.
   ///
   /// @param at the state
-  /// @param owed whether a weakly fair move is enabled in the state
-  void checkState(StateView<S> at, boolean owed, BitSet falses) {
+  /// @param hasFairStep whether a weakly fair move is enabled in the state
+  void checkState(StateView<S> at, boolean hasFairStep, BitSet falses) {
     try {
       if (at.machineFacts() == null) { // a state machine has no questions about its node
-        checkNodes(at, owed, falses);
+        checkNodes(at, hasFairStep, falses);
       }
     } catch (Throwable e) {
-      if (!at.recover("", e)) {
+      if (!at.recover(Thrown.NO_PROPERTY, e)) {
         throw e;
       }
-      falses.andNot(ofEachAtRest);
+      falses.andNot(ofNodeAtRest);
     }
     if (!ofState.isEmpty()) {
-      checkWhole(ofState, at, falses);
+      checkGlobal(ofState, at, falses);
     }
     if (!atEnd.isEmpty() && at.isDeadEnd()) {
-      checkWhole(atEnd, at, falses);
+      checkGlobal(atEnd, at, falses);
     }
   }
 
-  private void checkNodes(StateView<S> at, boolean owed, BitSet falses) {
+  private void checkNodes(StateView<S> at, boolean hasFairStep, BitSet falses) {
     if (readsNodes) {
-      falses.or(ofNodes(at.cells(), at.together()));
+      falses.or(falsesOfNodes(at.cells(), at.nodesId()));
     }
     for (int node = 0; someThrew && node < nodes; node++) {
       facts(node, at.cells()[node])
           .thrown()
           .forEach(it -> at.recover(it.property(), it.exception()));
     }
-    boolean stops = !owed && at.failure() == null && !(atRest.isEmpty() && ofEachAtRest.isEmpty());
+    boolean asksAtRest = !atRest.isEmpty() || !ofNodeAtRest.isEmpty();
+    boolean stops = !hasFairStep && at.failure() == null && asksAtRest;
     boolean quiet = (stops || !whenQuiet.isEmpty()) && isQuiet(at);
     if (quiet) {
-      check(whenQuiet, at.cells(), falses);
+      checkViews(whenQuiet, at.cells(), falses);
     }
     if (stops && !quiet && !isSettled(at)) {
       falses.or(atRest);
     }
     if (!stops || !quiet) {
-      falses.andNot(ofEachAtRest);
+      falses.andNot(ofNodeAtRest);
     }
   }
 
@@ -212,7 +221,7 @@ final class PropertyEvaluator<S, N> {
       return false;
     }
     for (int node = 0; node < nodes; node++) {
-      if (!facts(at, node).quiet()) {
+      if (!factsIn(at, node).quiet()) {
         return false;
       }
     }
@@ -226,7 +235,7 @@ final class PropertyEvaluator<S, N> {
     boolean down = false;
     boolean settled = true;
     for (int node = 0; node < nodes; node++) {
-      var known = facts(at, node);
+      var known = factsIn(at, node);
       if (known.heldUp()) {
         return true;
       }
@@ -236,103 +245,103 @@ final class PropertyEvaluator<S, N> {
     return settled && down;
   }
 
-  private void checkWhole(BitSet asked, StateView<S> at, BitSet falses) {
-    var state = cache.lazy ? null : at.state();
+  private void checkGlobal(BitSet indices, StateView<S> at, BitSet falses) {
+    var state = cache.cachesPredicates ? null : at.state();
     long fingerprint =
         cache.runsUserCode ? MutationFingerprint.of(state) : MutationFingerprint.CONSTANT;
-    for (int place = asked.nextSetBit(0); place >= 0; place = asked.nextSetBit(place + 1)) {
-      var question = questions.get(place);
+    for (int index = indices.nextSetBit(0); index >= 0; index = indices.nextSetBit(index + 1)) {
+      var question = questions.get(index);
       try {
-        falses.set(
-            place,
+        boolean isTrue =
             state == null
-                ? !whole.get(place).test(at.cells())
-                : !PropertyGuard.test(question.name(), tests.get(place), state, fingerprint));
+                ? cachedTests.get(index).test(at.cells())
+                : PropertyGuard.test(question.name(), tests.get(index), state, fingerprint);
+        falses.set(index, !isTrue);
       } catch (Throwable e) {
         if (!at.recover(question.name(), e)) {
           throw e;
         }
-        falses.set(place, question.kind() == Kind.REACH); // the state is no witness
+        falses.set(index, question.kind() == Kind.REACH); // the state is no witness
       }
     }
   }
 
   /// Evaluates the questions that read only node values, and returns those that are false.
   ///
-  /// @param together the cache key: an id for the combination of all node values in `cells`
-  private BitSet ofNodes(int[] cells, int together) {
-    if (together == StateView.NO_ID) {
-      return firstOfNodes(cells);
+  /// @param nodesId the cache key: an id for the combination of all node values in `cells`
+  private BitSet falsesOfNodes(int[] cells, int nodesId) {
+    if (nodesId == StateView.NO_ID) {
+      return computeFalsesOfNodes(cells);
     }
-    int known = answersOfNodes.get(together);
-    if (known == 0) {
-      known = 1 + answers.number(firstOfNodes(cells));
-      answersOfNodes.set(together, known);
+    int known = falseSetOfNodes.getId(nodesId);
+    if (known == IntArray.NO_ID) {
+      known = falseSets.number(computeFalsesOfNodes(cells));
+      falseSetOfNodes.setId(nodesId, known);
     }
-    return answers.value(known - 1);
+    return falseSets.value(known);
   }
 
-  private BitSet firstOfNodes(int[] cells) {
+  private BitSet computeFalsesOfNodes(int[] cells) {
     var falses = new BitSet();
-    var ofNone = new BitSet();
-    ofNone.or(ofSome);
+    var unreached = new BitSet(); // the goals that are true of no node
+    unreached.or(goalsOfNode);
     for (int node = 0; node < nodes; node++) {
       var own = facts(node, cells[node]).falses();
       falses.or(own);
-      ofNone.and(own);
+      unreached.and(own);
     }
-    falses.andNot(ofSome);
-    falses.or(ofNone);
-    check(ofNodes, cells, falses);
+    falses.andNot(goalsOfNode);
+    falses.or(unreached);
+    checkViews(ofNodes, cells, falses);
     return falses;
   }
 
-  private void check(List<Asked> list, int[] cells, BitSet falses) {
-    for (var asked : list) {
-      if (!viewed.get(asked.views).answer(views(asked, cells))) {
-        falses.set(asked.question);
+  private void checkViews(List<ViewQuestion> list, int[] cells, BitSet falses) {
+    for (var viewQuestion : list) {
+      if (!projections.get(viewQuestion.projection).answer(views(viewQuestion, cells))) {
+        falses.set(viewQuestion.question);
       }
     }
   }
 
-  private int[] views(Asked asked, int[] cells) {
+  private int[] views(ViewQuestion viewQuestion, int[] cells) {
     var views = new int[nodes];
     for (int node = 0; node < nodes; node++) {
-      views[node] = facts(node, cells[node]).views()[asked.views];
+      views[node] = facts(node, cells[node]).views()[viewQuestion.projection];
     }
     return views;
   }
 
-  private NodeFacts facts(StateView<S> at, int node) {
+  private NodeFacts factsIn(StateView<S> at, int node) {
     var computed = at.machineFacts();
     return computed != null ? computed : facts(node, at.cells()[node]);
   }
 
-  private NodeFacts facts(int node, int number) {
-    var known = facts.get(node).get(number);
-    return known != null ? known : facts.get(node).get(number, () -> firstFacts(node, number));
+  private NodeFacts facts(int node, int valueId) {
+    var known = facts.get(node).get(valueId);
+    return known != null ? known : facts.get(node).get(valueId, () -> computeFacts(node, valueId));
   }
 
-  private NodeFacts firstFacts(int node, int number) {
-    var value = cache.value(node, number);
+  private NodeFacts computeFacts(int node, int valueId) {
+    var value = cache.value(node, valueId);
     var falses = new BitSet();
     var thrown = new ArrayList<Thrown>();
-    for (int place = 0; place < questions.size(); place++) {
-      var question = questions.get(place);
+    for (int index = 0; index < questions.size(); index++) {
+      var question = questions.get(index);
       try {
-        falses.set(place, !isTrue(question, value));
+        falses.set(index, !isTrueOfNode(question, value));
       } catch (Throwable e) {
         if (!cache.catches(e)) {
           throw e;
         }
         someThrew = true;
         thrown.add(Thrown.of(question.name(), e));
-        falses.set(place, question.kind() == Kind.REACH); // the value is no witness
+        falses.set(index, question.kind() == Kind.REACH); // the value is no witness
       }
     }
-    int[] views = viewed.stream().mapToInt(each -> each.number(value)).toArray();
+    int[] views = projections.stream().mapToInt(each -> each.viewId(value)).toArray();
     return new NodeFacts(
-        answers.value(answers.number(falses)),
+        falseSets.value(falseSets.number(falses)),
         cache.system.isQuiet(value),
         cache.system.isDown(value),
         cache.system.isSettled(value),
@@ -341,7 +350,7 @@ final class PropertyEvaluator<S, N> {
         List.copyOf(thrown));
   }
 
-  private boolean isTrue(Question<S, N> question, N value) {
+  private boolean isTrueOfNode(Question<S, N> question, N value) {
     return switch (question.scope()) {
       case Question.OfNode<S, N>(var test) -> test.test(value);
       case Question.OfNodeAtRest<S, N>(var test) -> test.test(value);
@@ -359,12 +368,12 @@ final class PropertyEvaluator<S, N> {
               ObjectSizes.object(Integer.BYTES + 3 * ObjectSizes.REFERENCE)
                   + ObjectSizes.array(each.views().length, Integer.BYTES)));
     }
-    whole.forEach(each -> bytes.add(each.bytes()));
+    cachedTests.forEach(each -> bytes.add(each.bytes()));
     ofStatePairs.forEach(each -> bytes.add(each.bytes()));
     stepViews.forEach(each -> bytes.add(each.bytes()));
-    viewed.forEach(each -> bytes.add(each.bytes()));
-    bytes.add(answers.bytes() + answersOfNodes.bytes());
-    long combinations = viewed.stream().mapToLong(ProjectionCache::size).sum();
+    projections.forEach(each -> bytes.add(each.bytes()));
+    bytes.add(falseSets.bytes() + falseSetOfNodes.bytes());
+    long combinations = projections.stream().mapToLong(ProjectionCache::size).sum();
     return new Footprint("judged combinations", combinations, bytes.sum());
   }
 }

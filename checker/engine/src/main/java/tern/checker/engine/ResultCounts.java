@@ -16,11 +16,14 @@ import org.jspecify.annotations.Nullable;
 /// Counts states by their combination of question results, and records the first state that has
 /// each combination.
 final class ResultCounts {
+  /// A number above that of every state.
+  private static final int NO_STATE = Integer.MAX_VALUE;
+
   /// The states that have one combination of results.
   private static final class Group {
     private final BitSet falses = new BitSet();
     private long count;
-    private int first = Integer.MAX_VALUE;
+    private int first = NO_STATE;
   }
 
   private final Map<BitSet, Group> groups = new LinkedHashMap<>();
@@ -97,27 +100,30 @@ final class ResultCounts {
   /// Returns a verdict for each property in `questions`, based on the states counted so far.
   List<Verdict> verdicts(List<? extends Question<?, ?>> questions) {
     var verdicts = new ArrayList<Verdict>();
-    for (int place = 0; place < questions.size(); place++) {
-      verdicts.add(verdict(questions.get(place), place));
+    for (int index = 0; index < questions.size(); index++) {
+      verdicts.add(verdict(questions.get(index), index));
     }
     return verdicts;
   }
 
-  private Verdict verdict(Question<?, ?> question, int place) {
+  private Verdict verdict(Question<?, ?> question, int index) {
     boolean reach = question.kind() == Question.Kind.REACH;
     long states = 0;
-    int witness = Integer.MAX_VALUE;
+    int witness = NO_STATE;
     for (var group : groups.values()) {
-      boolean isTrue = !group.falses.get(place);
+      boolean isTrue = !group.falses.get(index);
       states += isTrue ? group.count : 0;
-      witness = isTrue == reach ? Math.min(witness, group.first) : witness;
+      boolean isWitness = reach ? isTrue : !isTrue;
+      if (isWitness) {
+        witness = Math.min(witness, group.first);
+      }
     }
-    boolean decided = witness < Integer.MAX_VALUE;
+    boolean hasWitness = witness != NO_STATE;
     return new Verdict(
         question.name(),
         question.kind(),
-        reach == decided,
+        /* holds= */ reach == hasWitness,
         states,
-        decided ? OptionalInt.of(witness) : OptionalInt.empty());
+        hasWitness ? OptionalInt.of(witness) : OptionalInt.empty());
   }
 }

@@ -16,14 +16,14 @@ record SavedPairs(PairTable pairs) implements AppendOnlyTable {
   @Override
   public void write(int from, int to, DataOutputStream out) throws IOException {
     for (int entry = from; entry < to; entry++) {
-      out.writeLong(pairs.get(entry + 1));
+      out.writeLong(pairs.get(PairTable.FIRST_ID + entry));
     }
   }
 
   @Override
   public void read(int from, int to, DataInputStream in) throws IOException {
     for (int entry = from; entry < to; entry++) {
-      AppendOnlyTable.expect(entry, pairs.number(in.readLong()) - 1);
+      AppendOnlyTable.expect(entry, pairs.number(in.readLong()) - PairTable.FIRST_ID);
     }
   }
 }

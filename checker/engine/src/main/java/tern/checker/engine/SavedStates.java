@@ -9,6 +9,7 @@ import tern.checker.engine.store.AppendOnlyTable;
 /// order makes parent numbers non-decreasing, so each parent is stored as a small difference from
 /// the previous state's parent.
 record SavedStates(StateGraph<?, ?> graph) implements AppendOnlyTable {
+  /// The byte that announces a difference too large for one byte, which then follows as an int.
   private static final int FAR = 0xFF;
 
   @Override

@@ -18,12 +18,15 @@ import tern.checker.engine.store.ObjectSizes;
 /// parents and all counts are the same as without sleep sets. Skipped steps are still counted and
 /// checked against the properties.
 final class SleepSets {
+  /// The sleep set that skips no step.
+  static final long EMPTY = 0;
+
   private static final int PAGE_BITS = 12;
   private static final int PAGE = 1 << PAGE_BITS;
   private static final long[] FORGOTTEN = {};
 
   private volatile long[][] pages = new long[4][];
-  private int used;
+  private int usedPages;
 
   /// Returns the steps to skip in a state (its sleep set), as a bit set of [TransitionClasses]. The
   /// set is empty if it was discarded or never stored.
@@ -31,7 +34,7 @@ final class SleepSets {
     long[][] pages = this.pages;
     int page = state >>> PAGE_BITS;
     long[] sets = page < pages.length ? pages[page] : null;
-    return sets == null || sets.length == 0 ? 0 : sets[state & (PAGE - 1)];
+    return sets == null || sets.length == 0 ? EMPTY : sets[state & (PAGE - 1)];
   }
 
   synchronized void set(int state, long set) {
@@ -41,7 +44,7 @@ final class SleepSets {
     }
     if (pages[page] == null) {
       pages[page] = new long[PAGE];
-      used++;
+      usedPages++;
     }
     pages[page][state & (PAGE - 1)] = set;
   }
@@ -53,13 +56,13 @@ final class SleepSets {
     int page = (before >>> PAGE_BITS) - 1;
     if ((before & (PAGE - 1)) == 0 && page >= 0 && page < pages.length && pages[page] != null) {
       pages[page] = FORGOTTEN;
-      used--;
+      usedPages--;
     }
   }
 
   /// Returns the heap usage of the stored sets in bytes.
   synchronized long bytes() {
-    return used * ObjectSizes.array(PAGE, Long.BYTES)
+    return usedPages * ObjectSizes.array(PAGE, Long.BYTES)
         + ObjectSizes.array(pages.length, ObjectSizes.REFERENCE);
   }
 }

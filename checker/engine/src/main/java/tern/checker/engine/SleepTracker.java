@@ -19,10 +19,10 @@ final class SleepTracker {
 
   /// A scratch [Trigger] that describes the delivery of a channel's first message. It is used to
   /// test whether that delivery commutes with the current move.
-  private final Trigger other;
+  private final Trigger delivery;
 
   /// The steps to skip in the current state (its sleep set), as a bit set of [TransitionClasses].
-  private long asleep;
+  private long sleepSet;
 
   /// A bit set of the [TransitionClasses] whose steps have already been taken or skipped in the
   /// current state.
@@ -36,19 +36,19 @@ final class SleepTracker {
     this.cache = cache;
     this.classes = cache.classes;
     this.threadCache = threadCache;
-    this.other = new Trigger(cache);
+    this.delivery = new Trigger(cache);
   }
 
-  /// Prepares for the steps of the next state to be expanded. `asleep` is that state's sleep set:
+  /// Prepares for the steps of the next state to be expanded. `sleepSet` is that state's sleep set:
   /// the steps to skip.
-  void begin(long asleep) {
-    this.asleep = asleep;
+  void begin(long sleepSet) {
+    this.sleepSet = sleepSet;
     done = 0;
   }
 
   /// Whether the move at `offset` is to be skipped, because it is in the current state's sleep set.
-  boolean has(int[] packed, int offset) {
-    return (asleep >>> packed[offset + PackedMoves.CLASS] & 1) != 0;
+  boolean skips(int[] packed, int offset) {
+    return (sleepSet >>> packed[offset + PackedMoves.CLASS] & 1) != 0;
   }
 
   /// Records that the exploration has taken or skipped a move from the current state. The move may
@@ -72,8 +72,8 @@ final class SleepTracker {
       places |= 1L << trigger.place();
     }
     int end = PackedMoves.end(packed, offset);
-    for (int effect = PackedMoves.effects(offset); effect < end; effect += 2) {
-      places |= 1L << packed[effect];
+    for (int effect = PackedMoves.effects(offset); effect < end; effect += PackedMoves.EFFECT_SIZE) {
+      places |= 1L << packed[effect + PackedMoves.EFFECT_PLACE];
     }
     return places;
   }
@@ -84,7 +84,7 @@ final class SleepTracker {
   long after(int[] cells, Trigger trigger, int[] packed, int offset) {
     return PackedMoves.isLocal(packed, offset)
         ? afterLocal(cells, trigger, packed, offset)
-        : apart(places(trigger, packed, offset));
+        : independentOf(places(trigger, packed, offset));
   }
 
   /// Returns the transition classes that are independent of a move, as a bit set. A class qualifies
@@ -92,7 +92,7 @@ final class SleepTracker {
   /// channel that the move uses.
   ///
   /// @param touched the nodes and channels that the move reads or changes, as a bit set
-  private long apart(long touched) {
+  private long independentOf(long touched) {
     long next = 0;
     for (long rest = done; rest != 0; rest &= rest - 1) {
       int transitionClass = Long.numberOfTrailingZeros(rest);
@@ -101,18 +101,19 @@ final class SleepTracker {
     return next;
   }
 
+  /// Returns the sleep set of the state that a local move leads to.
   private long afterLocal(int[] cells, Trigger trigger, int[] packed, int offset) {
-    long all = asleep | done;
-    long mine = all & classes.of(trigger.node);
-    long next = all & ~mine;
-    if (mine == 0) {
+    long candidates = sleepSet | done;
+    long ofSameNode = candidates & classes.ofNode(trigger.node);
+    long next = candidates & ~ofSameNode;
+    if (ofSameNode == 0) {
       return next;
     }
-    long links = mine & classes.links();
+    long links = ofSameNode & classes.links();
     if (links != 0 && !trigger.hasMessage()) {
-      next |= commuting(links, cells, trigger, packed[offset + PackedMoves.CLASS]);
+      next |= commutingLinks(links, cells, trigger, packed[offset + PackedMoves.CLASS]);
     }
-    return next | CommutationTest.among(mine & ~links, trigger, packed, offset);
+    return next | CommutationTest.among(ofSameNode & ~links, trigger, packed, offset);
   }
 
   /// Returns the channels whose next delivery commutes with a given move of their receiver, as a
@@ -121,11 +122,12 @@ final class SleepTracker {
   ///
   /// @param links the channels to test, as a bit set; the result is a subset of it
   /// @param transitionClass the transition class of the given move
-  private long commuting(long links, int[] cells, Trigger trigger, int transitionClass) {
+  private long commutingLinks(long links, int[] cells, Trigger trigger, int transitionClass) {
+    if (transitionClass == TransitionClasses.NONE) {
+      return 0;
+    }
     long commuting = 0;
-    for (long rest = links;
-        rest != 0 && transitionClass != TransitionClasses.NONE;
-        rest &= rest - 1) {
+    for (long rest = links; rest != 0; rest &= rest - 1) {
       int link = Long.numberOfTrailingZeros(rest);
       boolean commutes = !cache.skips(link) && commutes(link, cells, trigger, transitionClass);
       commuting |= commutes ? 1L << link : 0;
@@ -134,19 +136,19 @@ final class SleepTracker {
   }
 
   private boolean commutes(int link, int[] cells, Trigger trigger, int transitionClass) {
-    other.node = trigger.node;
-    other.value = trigger.value;
-    other.link = link;
-    other.offer = cache.inbox(link, cells[other.place()]).offers()[0];
-    var receipts = threadCache.receive(link, other.value, other.offer);
-    return allCommute(receipts.owed(), transitionClass)
-        && allCommute(receipts.others(), transitionClass);
+    delivery.node = trigger.node;
+    delivery.value = trigger.value;
+    delivery.link = link;
+    delivery.offer = cache.inbox(link, cells[delivery.place()]).offers()[0];
+    var receipts = threadCache.receive(link, delivery.value, delivery.offer);
+    return allCommute(receipts.fair(), transitionClass)
+        && allCommute(receipts.optional(), transitionClass);
   }
 
   private boolean allCommute(int[] receipts, int transitionClass) {
     for (int offset = 0; offset < receipts.length; offset = PackedMoves.end(receipts, offset)) {
       if (PackedMoves.isLocal(receipts, offset)
-          && CommutationTest.among(1L << transitionClass, other, receipts, offset) == 0) {
+          && CommutationTest.among(1L << transitionClass, delivery, receipts, offset) == 0) {
         return false;
       }
     }

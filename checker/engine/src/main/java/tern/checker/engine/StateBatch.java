@@ -1,5 +1,6 @@
 package tern.checker.engine;
 
+import tern.checker.engine.store.PairTable;
 import tern.checker.engine.store.VectorTree;
 
 /// Decompresses the next states that a worker will expand. It processes all of them together, one
@@ -15,13 +16,12 @@ final class StateBatch {
     this.vectors = new int[MAX][tree.cells()];
   }
 
-  /// Decompresses `count` consecutive states. `from` is the first state's id in the [VectorTree]'s
-  /// root table.
+  /// Decompresses `count` consecutive states, of which the first has the number `from`.
   void read(int from, int count) {
     for (int i = 0; i < count; i++) {
-      tree.put(VectorTree.ROOT, tree.root().get(from + i), vectors[i]);
+      tree.put(VectorTree.ROOT, tree.root().get(PairTable.FIRST_ID + from + i), vectors[i]);
     }
-    for (int inner = VectorTree.ROOT + 1; inner < tree.places - 1; inner++) {
+    for (int inner = VectorTree.ROOT + 1; inner < tree.innerCells(); inner++) {
       var table = tree.table(inner);
       int cell = tree.places + inner;
       for (int i = 0; i < count; i++) {

@@ -25,6 +25,8 @@ public final class StateGraph<S, E> {
   /// The number of the initial state, or of the first one if there are several.
   public static final int INITIAL = 0;
 
+  private static final int NO_STATE = -1;
+
   private final TransitionCache<S, ?, ?, E> cache;
   private final PropertyEvaluator<S, ?> evaluator;
   private final Worker<S, ?, ?, E> worker;
@@ -32,7 +34,7 @@ public final class StateGraph<S, E> {
   private final PairTable roots;
   private final IntArray parents = new IntArray();
 
-  /// For a state machine, 1 plus the id of the event that first led to each state. Its steps cannot
+  /// For a state machine, the id of the event that first led to each state. Its steps cannot
   /// be recomputed for a report once it has changed a state in place.
   private final IntArray arrivals = new IntArray();
 
@@ -44,9 +46,11 @@ public final class StateGraph<S, E> {
   private int outside;
   private @Nullable Stop stop;
 
-  /// The test of the [twins][Details] that this graph has merged, or null if it was not run.
-  @Nullable TwinSearch<S, E> twins;
+  /// The test of the equal but [distinguishable][Details] values that this graph has merged, or
+  /// null if it was not run.
+  @Nullable TwinSearch<S, E> mergeCheck;
 
+  /// The error for the call that has ended the exploration by not returning, or null.
   @Nullable HangException hang;
 
   /// The results of the whole search if this graph is an [excerpt][#isExcerpt], or else null.
@@ -54,7 +58,7 @@ public final class StateGraph<S, E> {
 
   // Caches the last state evaluated by `isTrue`, because callers ask all questions about one state
   // in a row.
-  private int answeredState = -1;
+  private int answeredState = NO_STATE;
   private BitSet falses = new BitSet();
 
   <N> StateGraph(
@@ -81,14 +85,11 @@ public final class StateGraph<S, E> {
   void addSteps(Chunk chunk, int state) {
     totals.beginState(size);
     for (int i = chunk.begin(state); i < chunk.end(state); i++) {
-      if (cache.components != null) {
-        add(chunk.unknown(i), totals.expanded, (int) chunk.asleep(i)); // see Expander.asleepNext
-        continue;
-      }
-      int before = size;
-      int number = add(chunk.unknown(i), totals.expanded);
-      if (number == before) {
-        sleepSets.set(number, chunk.asleep(i));
+      int newNumber = size;
+      if (cache.isMachine()) {
+        addWithEvent(chunk.successor(i), totals.expanded, chunk.arrivalEvent(i));
+      } else if (add(chunk.successor(i), totals.expanded) == newNumber) {
+        sleepSets.set(newNumber, chunk.sleepSet(i));
       }
     }
     totals.expanded++;
@@ -97,7 +98,7 @@ public final class StateGraph<S, E> {
 
   /// Adds a state unless it is already present, and returns its number.
   int add(long root, int parent) {
-    int number = roots.add(root) - 1;
+    int number = roots.add(root) - PairTable.FIRST_ID;
     if (number == size) {
       parents.set(number, parent);
       size++;
@@ -106,10 +107,10 @@ public final class StateGraph<S, E> {
   }
 
   /// Adds a state unless it is already present, with the id of the event that leads to it.
-  void add(long root, int parent, int event) {
-    int before = size;
-    if (add(root, parent) == before) {
-      arrivals.set(before, 1 + event);
+  void addWithEvent(long root, int parent, int event) {
+    int newNumber = size;
+    if (add(root, parent) == newNumber) {
+      arrivals.setId(newNumber, event);
     }
   }
 
@@ -148,8 +149,9 @@ public final class StateGraph<S, E> {
     return totals;
   }
 
+  /// Returns a state in compressed form.
   long root(int number) {
-    return roots.get(number + 1);
+    return roots.get(PairTable.FIRST_ID + number);
   }
 
   /// Returns the state from which the search first reached state `number`, or `number` itself for
@@ -229,11 +231,11 @@ public final class StateGraph<S, E> {
   }
 
   /// Returns a warning if one state stands for equal ones that may behave differently.
-  ///
-  /// @param more whether the caller evaluates predicates that are not among the [#questions]
+  /// @param hasOtherPredicates whether the caller evaluates predicates that are not among the
+  ///   [#questions]
   @Internal
-  public Optional<String> twinWarning(boolean more) {
-    return twins == null ? Optional.empty() : twins.warning(more);
+  public Optional<String> twinWarning(boolean hasOtherPredicates) {
+    return mergeCheck == null ? Optional.empty() : mergeCheck.warning(hasOtherPredicates);
   }
 
   /// Whether the search was reduced by a [NodeSymmetry], and has tested it in full.
@@ -275,9 +277,9 @@ public final class StateGraph<S, E> {
       return new TreeMap<>(overall.counts().actions());
     }
     var counts = new TreeMap<String, Long>();
-    for (int event = 0; event < totals.events.length; event++) {
-      if (totals.events[event] > 0) {
-        counts.merge(cache.action(event), totals.events[event], Long::sum);
+    for (int event = 0; event < totals.stepsByEvent.length; event++) {
+      if (totals.stepsByEvent[event] > 0) {
+        counts.merge(cache.action(event), totals.stepsByEvent[event], Long::sum);
       }
     }
     return counts;
@@ -325,8 +327,8 @@ public final class StateGraph<S, E> {
 
   /// Returns the number of a successor of state `from`, or -1 if the search has not come that far.
   int successor(int from, long root) {
-    int number = roots.find(root) - 1;
-    if (number < 0 && from < expanded()) {
+    int number = roots.find(root) - PairTable.FIRST_ID;
+    if (number == NO_STATE && from < expanded()) {
       throw new InvalidProtocolException(
               "the protocol returns different steps on each call", "keep its methods pure")
           .after(eventsTo(from));
@@ -374,8 +376,9 @@ public final class StateGraph<S, E> {
 
   /// Returns the event that first led to a state.
   private E arrival(int number) {
-    return arrivals.get(number) > 0
-        ? cache.event(arrivals.get(number) - 1)
+    int event = arrivals.getId(number);
+    return event != IntArray.NO_ID
+        ? cache.event(event)
         : worker.eventBetween(root(parents.get(number)), root(number));
   }
 
@@ -427,7 +430,7 @@ public final class StateGraph<S, E> {
 
   /// Returns the verdict of each question, in the order of [#questions].
   public List<Verdict> verdicts() {
-    var verdicts = totals.tally.verdicts(questions);
+    var verdicts = totals.resultCounts.verdicts(questions);
     if (overall != null) {
       var truths = overall.counts().truths();
       verdicts.replaceAll(it ->
@@ -451,8 +454,8 @@ public final class StateGraph<S, E> {
     if (questions.get(question).isOfStates()) {
       return Optional.of(path);
     }
-    var wrongStep = worker.firstWrong(question, root(witness.getAsInt()));
-    return Optional.of(path.then(wrongStep.stream().toList()));
+    var violatingStep = worker.firstViolatingStep(question, root(witness.getAsInt()));
+    return Optional.of(path.then(violatingStep.stream().toList()));
   }
 
   /// Returns the names of the fatal failures that were reached, each with the number of the first

@@ -9,6 +9,9 @@ import tern.checker.engine.guard.Guard;
 /// value is then the whole state, so it does not pay to remember the node's moves.
 @Internal
 public final class StateMachines {
+  /// The index of a state machine's node.
+  static final int ONLY_NODE = 0;
+
   private StateMachines() {}
 
   /// Whether `system` is a state machine, and all `questions` are about its global state.
@@ -39,7 +42,7 @@ public final class StateMachines {
       NodeSystem<?, N, M, E> system, N value, Predicate<Throwable> recover) {
     List<Move<N, M, E>> listed;
     try {
-      listed = system.moves(0, value);
+      listed = system.moves(ONLY_NODE, value);
     } catch (Throwable e) {
       if (!recover.test(e)) {
         throw e;
@@ -47,11 +50,11 @@ public final class StateMachines {
       return List.of();
     }
     var moves = new ArrayList<Move<N, M, E>>(listed.size());
-    int owed = 0;
+    int fairMoves = 0;
     for (var move : listed) {
       try {
-        var whole = move.effects().isEmpty() ? move : told(system, move);
-        moves.add(move.owed() ? owed++ : moves.size(), whole);
+        var whole = move.effects().isEmpty() ? move : withNotesApplied(system, move);
+        moves.add(move.owed() ? fairMoves++ : moves.size(), whole);
       } catch (Throwable e) {
         if (!recover.test(e)) {
           throw e;
@@ -61,10 +64,12 @@ public final class StateMachines {
     return moves;
   }
 
-  private static <N, M, E> Move<N, M, E> told(NodeSystem<?, N, M, E> system, Move<N, M, E> move) {
+  /// Returns a move without effects, whose next state has been told the notes of `move`.
+  private static <N, M, E> Move<N, M, E> withNotesApplied(
+      NodeSystem<?, N, M, E> system, Move<N, M, E> move) {
     var next = move.next();
     for (var effect : move.effects()) {
-      next = system.told(0, next, ((Effect.Tell<M>) effect).note()); // the others need a channel
+      next = system.told(ONLY_NODE, next, ((Effect.Tell<M>) effect).note()); // others need a channel
     }
     return new Move<>(move.event(), next, List.of(), Move.FREE, move.owed());
   }

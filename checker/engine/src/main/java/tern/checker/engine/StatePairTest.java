@@ -38,7 +38,7 @@ final class StatePairTest<S> {
   }
 
   private boolean allows(int[] cells, int[] next, int places) {
-    if (cache.lazy) {
+    if (cache.cachesPredicates) {
       int[] both = Arrays.copyOf(cells, 2 * places);
       System.arraycopy(next, 0, both, places, places);
       return cached.test(both);

@@ -27,23 +27,31 @@ import tern.checker.engine.store.RecentCollections;
 /// components. Any other state is stored whole, in the first place.
 final class StateVectorCodec<N> {
   /// The limits up to which records inside the state's record are split too.
-  private static final int NESTED_PLACES = 32;
+  private static final int MAX_NESTED_PLACES = 32;
 
-  private static final int NESTED_DEPTH = 3;
+  private static final int MAX_NESTED_DEPTH = 3;
+
+  /// The id in a place that a state does not use.
+  private static final int UNUSED = 0;
 
   private enum Mark {
     /// The stored form of a component that is null.
     NULL,
-    /// The absence of a value.
-    NONE
+    /// The placeholder for a part that is not known.
+    UNKNOWN,
+    /// The result for a part that prevents its state from being split.
+    UNSPLITTABLE
   }
 
+  /// The stored form of a state that is not split.
   private record Whole(Object state) {}
 
   /// A part of the state: the state itself, a record in it, or a component that is not split.
   private sealed interface Part {}
 
   /// A part with a place of its own.
+  ///
+  /// @param index the part's position in an array from [#noParts]
   ///
   /// @param constantOnly whether a constructor receives the part, and might change it
   /// @param splits for each value, whether a state that has it may be split
@@ -58,7 +66,7 @@ final class StateVectorCodec<N> {
       implements Part {}
 
   /// A record that is split.
-  ///
+  /// @param index the part's position in an array from [#noParts]
   /// @param tested whether each state must be built to see that it is the same, because this
   ///   record's constructor or an outer one runs code
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
@@ -70,23 +78,26 @@ final class StateVectorCodec<N> {
   final List<Interner<Object>> values = new ArrayList<>();
 
   private final RecentCollections recent = new RecentCollections();
-  private final MergedTwins twins;
+  private final MergedTwins mergedValues;
   private final Part root;
-  private int parts;
+  private int partCount;
   private volatile boolean lostOrder;
 
-  StateVectorCodec(N initial, MergedTwins twins) {
-    this.twins = twins;
-    root = layOut(initial, "the state", 0, false);
+  StateVectorCodec(N initial, MergedTwins mergedValues) {
+    this.mergedValues = mergedValues;
+    root = layOut(initial, "the state", /* depth= */ 0, /* constantOnly= */ false);
   }
 
+  /// Divides a part of the initial state into leaves, and gives each leaf a place.
+  ///
+  /// @param name the part's name in warnings
   private Part layOut(@Nullable Object value, String name, int depth, boolean constantOnly) {
     if (value == null || !ValueType.of(value).isPlainRecord()) {
       return leaf(name, constantOnly);
     }
     var type = value.getClass();
     var fields = ValueType.of(value).fields();
-    boolean fits = depth < NESTED_DEPTH && values.size() + fields.size() <= NESTED_PLACES;
+    boolean fits = depth < MAX_NESTED_DEPTH && values.size() + fields.size() <= MAX_NESTED_PLACES;
     if (fields.isEmpty() || (depth > 0 && !fits)) {
       return leaf(name, constantOnly);
     }
@@ -105,7 +116,7 @@ final class StateVectorCodec<N> {
         inner.add(layOut(part, FieldReader.of(field).name(name), depth + 1, runsCode));
       }
       return new Split(
-          parts++,
+          partCount++,
           RecordType.of(type).constructor(),
           ordered.stream().map(FieldReader::of).toArray(FieldReader[]::new),
           inner.toArray(Part[]::new),
@@ -116,9 +127,9 @@ final class StateVectorCodec<N> {
   }
 
   private Leaf leaf(String name, boolean constantOnly) {
-    values.add(Interner.ofStates().merging(name, twins));
+    values.add(Interner.ofStates().merging(name, mergedValues));
     return new Leaf(
-        parts++, values.size() - 1, constantOnly, new PagedArray<>(), new PagedArray<>());
+        partCount++, values.size() - 1, constantOnly, new PagedArray<>(), new PagedArray<>());
   }
 
   /// Returns the length of a vector. A `VectorTree` needs at least two places.
@@ -134,8 +145,8 @@ final class StateVectorCodec<N> {
 
   /// Returns an array for the parts of one state, which holds none yet.
   @Nullable Object[] noParts() {
-    var none = new Object[parts];
-    Arrays.fill(none, Mark.NONE);
+    var none = new Object[partCount];
+    Arrays.fill(none, Mark.UNKNOWN);
     return none;
   }
 
@@ -143,13 +154,13 @@ final class StateVectorCodec<N> {
   @SuppressWarnings("unchecked")
   N read(int[] cells, @Nullable Object[] known) {
     if (values.getFirst().value(cells[0]) instanceof Whole(var state)) {
-      Arrays.fill(known, Mark.NONE);
+      Arrays.fill(known, Mark.UNKNOWN);
       return (N) state;
     }
-    return (N) Objects.requireNonNull(read(root, cells, known));
+    return (N) Objects.requireNonNull(readPart(root, cells, known));
   }
 
-  private @Nullable Object read(Part part, int[] cells, @Nullable Object[] known) {
+  private @Nullable Object readPart(Part part, int[] cells, @Nullable Object[] known) {
     if (part instanceof Leaf leaf) {
       known[leaf.index] = value(leaf, cells[leaf.place]);
       return known[leaf.index];
@@ -157,10 +168,10 @@ final class StateVectorCodec<N> {
     var split = (Split) part;
     @Nullable Object[] given = new Object[split.parts.length];
     for (int i = 0; i < given.length; i++) {
-      given[i] = read(split.parts[i], cells, known);
+      given[i] = readPart(split.parts[i], cells, known);
     }
     known[split.index] = build(split, given);
-    if (known[split.index] == Mark.NONE) {
+    if (known[split.index] == Mark.UNSPLITTABLE) {
       throw new InvalidProtocolException(
           "the constructor of %s has different results for equal arguments"
               .formatted(split.constructor.getDeclaringClass().getSimpleName()),
@@ -182,35 +193,35 @@ final class StateVectorCodec<N> {
   void write(Object state, int[] cells, @Nullable Object[] known) {
     if (!(root instanceof Split split)) {
       cells[0] = values.getFirst().number(state);
-      cells[1] = 0;
-    } else if (write(split, state, cells, known) == Mark.NONE) {
-      Arrays.fill(cells, 0, places(), 0);
+      cells[1] = UNUSED;
+    } else if (writeSplit(split, state, cells, known) == Mark.UNSPLITTABLE) {
+      Arrays.fill(cells, 0, places(), UNUSED);
       cells[0] = values.getFirst().number(new Whole(state));
     } else if (values.size() == 1) {
-      cells[1] = 0;
+      cells[1] = UNUSED;
     }
   }
 
-  /// Encodes a part. Returns `NONE` if the state must be stored whole, and otherwise the part: as
-  /// [#read] will return it, if a constructor is to be tested with it.
+  /// Encodes a part. Returns `UNSPLITTABLE` if the state must be stored whole, and otherwise the
+  /// part: as [#read] will return it, if a constructor is to be tested with it.
   @SuppressWarnings("ReferenceEquality") // a step leaves most parts alone
-  private @Nullable Object write(
+  private @Nullable Object writeSplit(
       Split split, @Nullable Object value, int[] cells, @Nullable Object[] known) {
     if (value == known[split.index]) {
       return value;
     }
     if (value == null || value.getClass() != split.constructor.getDeclaringClass()) {
-      return Mark.NONE;
+      return Mark.UNSPLITTABLE;
     }
     @Nullable Object[] given = new Object[split.tested ? split.parts.length : 0];
     for (int i = 0; i < split.parts.length; i++) {
       var part = split.fields[i].read(value);
       if (split.parts[i] instanceof Leaf leaf) {
-        part = part == known[leaf.index] ? part : write(leaf, part, cells);
+        part = part == known[leaf.index] ? part : writeLeaf(leaf, part, cells);
       } else {
-        part = write((Split) split.parts[i], part, cells, known);
+        part = writeSplit((Split) split.parts[i], part, cells, known);
       }
-      if (part == Mark.NONE) {
+      if (part == Mark.UNSPLITTABLE) {
         return part;
       } else if (split.tested) {
         given[i] = part;
@@ -219,7 +230,8 @@ final class StateVectorCodec<N> {
     return split.tested ? build(split, given) : value;
   }
 
-  private @Nullable Object write(Leaf leaf, @Nullable Object value, int[] cells) {
+  /// Like [#writeSplit], for a leaf. Small collections are first looked up among the recent ones.
+  private @Nullable Object writeLeaf(Leaf leaf, @Nullable Object value, int[] cells) {
     var elements = RecentCollections.elements(value);
     if (value == null || elements == null) {
       return intern(leaf, value, cells);
@@ -229,12 +241,14 @@ final class StateVectorCodec<N> {
       return leaf.constantOnly ? value(leaf, cells[leaf.place]) : value;
     }
     var stored = intern(leaf, value, cells);
-    if (stored != Mark.NONE && Immutability.isConstant(value) && Details.of(value).isEmpty()) {
+    if (stored != Mark.UNSPLITTABLE && Immutability.isConstant(value) && Details.of(value).isEmpty()) {
       recent.put(leaf.place, value.getClass(), elements, cells[leaf.place]);
     }
     return stored;
   }
 
+  /// Writes the id of a leaf's value to `cells`. Returns the value as [#read] will return it, or
+  /// `UNSPLITTABLE`.
   private @Nullable Object intern(Leaf leaf, @Nullable Object value, int[] cells) {
     int number = values.get(leaf.place).number(value == null ? Mark.NULL : value);
     cells[leaf.place] = number;
@@ -245,31 +259,32 @@ final class StateVectorCodec<N> {
             () ->
                 StructuralHash.isInterchangeable(stored)
                     && (!leaf.constantOnly || Immutability.isConstant(stored)));
-    if (splits && values.get(leaf.place).hasMerged() && !StructuralHash.isInterchangeable(value)) {
+    if (!splits) {
+      return Mark.UNSPLITTABLE;
+    }
+    var interner = values.get(leaf.place);
+    if (interner.hasMerged() && !StructuralHash.isInterchangeable(value)) {
       lostOrder = true;
     }
-    if (splits
-        && value != null
-        && values.get(leaf.place).isModifiable(number)
-        && Immutability.isConstant(value)) {
+    if (value != null && interner.isModifiable(number) && Immutability.isConstant(value)) {
       return leaf.constants.get(number, () -> value);
     }
-    return splits ? stored : Mark.NONE;
+    return stored;
   }
 
-  /// Returns the record with the given components, or `NONE` if its constructor refuses or alters
-  /// them.
+  /// Returns the record with the given components, or `UNSPLITTABLE` if its constructor refuses or
+  /// alters them.
   private static Object build(Split split, @Nullable Object[] given) {
     Object built;
     try {
       built = split.constructor.newInstance(given);
     } catch (ReflectiveOperationException e) {
       CurrentViolations.requireViolation(Objects.requireNonNullElse(e.getCause(), e));
-      return Mark.NONE;
+      return Mark.UNSPLITTABLE;
     }
     for (int i = 0; i < given.length; i++) {
       if (!Objects.equals(given[i], split.fields[i].read(built))) {
-        return Mark.NONE;
+        return Mark.UNSPLITTABLE;
       }
     }
     return built;

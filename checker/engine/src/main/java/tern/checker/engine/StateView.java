@@ -4,13 +4,14 @@ import org.jspecify.annotations.Nullable;
 
 /// The parts of a state that a [PropertyEvaluator] reads.
 interface StateView<S> {
+  /// The result of [#nodesId] if the node values have no common id.
   int NO_ID = -1;
 
   /// Returns the state vector, which begins with the ids of the node values.
   int[] cells();
 
-  /// Returns an id for the combination of all node values, or `NO_ID` if none is at hand.
-  int together();
+  /// Returns an id for the combination of all node values, or [#NO_ID].
+  int nodesId();
 
   /// Whether no channel holds a message, apart from channels that their receiver ignores.
   boolean linksAreEmpty();
@@ -24,8 +25,8 @@ interface StateView<S> {
 
   S state();
 
-  /// Computes the facts of the only node if its value has no id, as it is stored in
-  /// [StateVectorCodec]. Otherwise returns null.
+  /// Returns the facts of a state machine's only node, or null for any other system. These facts
+  /// cannot be cached, as a [StateVectorCodec] gives the node's value no id.
   default @Nullable NodeFacts machineFacts() {
     return null;
   }
@@ -33,7 +34,7 @@ interface StateView<S> {
   /// Records an exception as a violation in this state. Returns false if the caller must rethrow it
   /// instead.
   ///
-  /// @param property the name of the property that threw, or an empty string
+  /// @param property the name of the property that threw, or [Thrown#NO_PROPERTY]
   default boolean recover(String property, Throwable e) {
     return false;
   }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import tern.checker.engine.Subject.Choice;
 import tern.checker.engine.store.PagedArray;
 
 /// Sorts a system's enabled steps by name, and the outcomes of one event by the states that they
@@ -15,19 +16,22 @@ import tern.checker.engine.store.PagedArray;
 /// and `Elect #2` count in the order in which the system lists its steps, because stored schedules
 /// use them in that sense.
 final class StepOrder<E> {
+  /// The action of a walk's first step, if that chooses one of several initial states.
+  private static final String INIT = "Init";
+
   final StepTexts<E> texts;
-  private final WalkCache<?, ?, ?, E> tables;
+  private final WalkCache<?, ?, ?, E> walkCache;
   private final TransitionCache<?, ?, ?, E> cache;
   private final Comparator<EnabledMove> byName;
 
   /// The text of each value that has been compared, by its index in the state vector and its id.
   private final List<PagedArray<String>> contents = new ArrayList<>();
 
-  StepOrder(StepTexts<E> texts, WalkCache<?, ?, ?, E> tables) {
+  StepOrder(StepTexts<E> texts, WalkCache<?, ?, ?, E> walkCache) {
     this.texts = texts;
-    this.tables = tables;
-    this.cache = tables.cache;
-    this.byName = Comparator.comparing(it -> tables.text(it.name()));
+    this.walkCache = walkCache;
+    this.cache = walkCache.cache;
+    this.byName = Comparator.comparing(it -> walkCache.text(it.name()));
     for (int place = 0; place < cache.tree.places; place++) {
       contents.add(new PagedArray<>());
     }
@@ -36,6 +40,26 @@ final class StepOrder<E> {
   /// Returns the name of one of an event's outcomes. `index` counts from 0.
   static String outcome(String event, int index) {
     return event + " [outcome " + (index + 1) + "]";
+  }
+
+  /// Returns the name of a step that the system lists after `earlier` steps of the same name.
+  static String numbered(String name, int earlier) {
+    return earlier == 0 ? name : name + " #" + (earlier + 1);
+  }
+
+  /// Returns the name of the step to an initial state, given its index among the sorted ones.
+  static String sortedStart(int index) {
+    return outcome(INIT, index);
+  }
+
+  /// Returns the name of the step to an initial state, given its index in the system's own list.
+  static String listedStart(int index) {
+    return INIT + " #" + (index + 1);
+  }
+
+  /// Describes the step with the given name and index that chooses an initial state.
+  static Choice startChoice(String name, int step) {
+    return new Choice(name, INIT, step, step, /* node= */ 0, Move.FREE, /* owed= */ true);
   }
 
   /// Returns the indices of the initial states, sorted by those states.
@@ -75,7 +99,7 @@ final class StepOrder<E> {
             .thenComparing(it -> texts.contents(cache.event(it.getKey().event()))));
     for (int i = 0; i < sorted.size(); i++) {
       var step = sorted.get(i).getKey();
-      outcomes.set(i, step.with(tables.outcome(step, index + i)));
+      outcomes.set(i, step.with(walkCache.outcome(step, index + i)));
     }
   }
 
@@ -100,7 +124,7 @@ final class StepOrder<E> {
         .sorted(Comparator.comparingInt(step -> enabled.get(step).listed()))
         .forEachOrdered(step -> {
           var name = texts.formerName(cache.event(enabled.get(step).event()));
-          names[step] = WalkCache.numbered(name, counts.merge(name, 1, Integer::sum) - 1);
+          names[step] = numbered(name, counts.merge(name, 1, Integer::sum) - 1);
         });
     return List.of(names);
   }

@@ -30,15 +30,16 @@ final class Successors {
 
   private final int[] owners = new int[PairBatch.MAX];
 
-  private final long[] asleepWaiting = new long[PairBatch.MAX];
+  private final long[] waitingNotes = new long[PairBatch.MAX];
 
+  /// The successors that have been compressed, and their notes.
   private long[] roots = new long[1 << 12];
-  private long[] asleep = new long[roots.length];
+  private long[] notes = new long[roots.length];
   private int size;
 
   Successors(VectorTree tree) {
     this.tree = tree;
-    this.pairCaches = new PairCache[tree.places - 1];
+    this.pairCaches = new PairCache[tree.innerCells()];
     Arrays.setAll(pairCaches, unused -> new PairCache(tree));
     this.vectors = new int[PairBatch.MAX][tree.cells()];
   }
@@ -52,27 +53,29 @@ final class Successors {
   ///
   /// @param changed a bit set of the [VectorTree] cells to recompute: the ancestors of the changed
   ///   elements
-  /// @param asleep the steps to skip in the successor; see [SleepSets]
-  void add(int[] cells, long changed, long asleep) {
-    asleepWaiting[waiting] = asleep;
+  /// @param note a value that the graph stores with the successor if that is new. A state machine
+  ///   skips no steps, so its note is the id of the step's event. For any other system, it is the
+  ///   successor's [sleep set][SleepSets].
+  void add(int[] cells, long changed, long note) {
+    waitingNotes[waiting] = note;
     System.arraycopy(cells, 0, vectors[waiting], 0, cells.length);
     this.changed[waiting++] = changed;
     if (waiting == PairBatch.MAX) {
-      lookUp();
+      compressWaiting();
     }
   }
 
   /// Compresses all waiting vectors. Call this before [#root].
-  void lookUp() {
-    for (int inner = tree.places - 2; inner > VectorTree.ROOT; inner--) {
-      number(inner);
+  void compressWaiting() {
+    for (int inner = tree.innerCells() - 1; inner > VectorTree.ROOT; inner--) {
+      computeCell(inner);
     }
     if (roots.length - size < waiting) {
       roots = Arrays.copyOf(roots, 2 * roots.length);
-      asleep = Arrays.copyOf(asleep, roots.length);
+      notes = Arrays.copyOf(notes, roots.length);
     }
     for (int i = 0; i < waiting; i++) {
-      asleep[size] = asleepWaiting[i];
+      notes[size] = waitingNotes[i];
       roots[size++] = tree.childPair(VectorTree.ROOT, vectors[i]);
     }
     waiting = 0;
@@ -80,15 +83,15 @@ final class Successors {
 
   /// Computes one inner cell of the [VectorTree] for all queued vectors. The cell's children must
   /// already be computed.
-  private void number(int inner) {
-    var latest = pairCaches[inner];
+  private void computeCell(int inner) {
+    var pairCache = pairCaches[inner];
     int cell = tree.places + inner;
     long bit = tree.bit(inner);
     batch.size = 0;
     for (int i = 0; i < waiting; i++) {
       if ((changed[i] & bit) != 0) {
         long pair = tree.childPair(inner, vectors[i]);
-        int known = latest.get(pair);
+        int known = pairCache.get(pair);
         if (known == PairTable.ABSENT) {
           owners[batch.size] = i;
           batch.add(pair);
@@ -99,13 +102,13 @@ final class Successors {
     tree.table(inner).number(batch);
     for (int i = 0; i < batch.size; i++) {
       vectors[owners[i]][cell] = batch.found[i];
-      latest.put(batch.wanted[i], batch.found[i]);
+      pairCache.put(batch.wanted[i], batch.found[i]);
     }
   }
 
-  /// Returns the sleep set (the steps to skip; see [SleepSets]) of the successor at `index`.
-  long asleep(int index) {
-    return asleep[index];
+  /// Returns the [note][#add] of the successor at `index`.
+  long note(int index) {
+    return notes[index];
   }
 
   long root(int index) {

@@ -14,7 +14,7 @@ final class ThreadCache {
   private final TransitionCache<?, ?, ?, ?> cache;
   private final int nodes;
   private final ResultCache<PackedMoves>[] receipts;
-  private final PairCache extended;
+  private final PairCache linkEffects;
 
   /// The recent results of [#inbox] for each channel, or null for a FIFO channel from one sender.
   private final @Nullable ResultCache<Inbox>[] inboxes;
@@ -23,7 +23,7 @@ final class ThreadCache {
   ThreadCache(TransitionCache<?, ?, ?, ?> cache) {
     this.cache = cache;
     this.nodes = cache.nodeCount();
-    this.extended = new PairCache(cache.tree);
+    this.linkEffects = new PairCache(cache.tree);
     var links = cache.links();
     this.receipts = (ResultCache<PackedMoves>[]) new ResultCache<?>[links.size()];
     this.inboxes = (ResultCache<Inbox>[]) new ResultCache<?>[links.size()];
@@ -38,16 +38,16 @@ final class ThreadCache {
   ///
   /// @param id the id of the receiver's value
   Inbox inbox(int link, int id, int content) {
-    var latest = inboxes[link];
-    if (latest == null) {
+    var recent = inboxes[link];
+    if (recent == null) {
       return cache.inbox(link, content);
     }
     long pair = PairTable.pair(id, content);
-    var known = latest.get(pair);
+    var known = recent.get(pair);
     if (known == null) {
       IntPredicate handled = offer -> !receive(link, id, offer).isEmpty();
       known = SlowPath.call(() -> cache.inbox(link, content).only(handled));
-      latest.put(pair, known);
+      recent.put(pair, known);
     }
     return known;
   }
@@ -55,12 +55,12 @@ final class ThreadCache {
   /// Returns the transitions that a channel's receiver can take when it receives a given message.
   /// This is a cached form of [TransitionCache#receive].
   PackedMoves receive(int link, int id, int offer) {
-    var latest = receipts[link];
+    var recent = receipts[link];
     long pair = PairTable.pair(id, offer);
-    var known = latest.get(pair);
+    var known = recent.get(pair);
     if (known == null) {
       known = cache.receive(link, id, offer);
-      latest.put(pair, known);
+      recent.put(pair, known);
     }
     return known;
   }
@@ -74,10 +74,10 @@ final class ThreadCache {
 
   private int afterLink(int place, int id, int effect) {
     long pair = PairTable.pair(id, effect);
-    int known = extended.get(pair);
+    int known = linkEffects.get(pair);
     if (known == PairTable.ABSENT) { // also the id of an empty channel, which is cheap to look up
       known = cache.after(place, id, effect);
-      extended.put(pair, known);
+      linkEffects.put(pair, known);
     }
     return known;
   }

@@ -4,30 +4,33 @@ import tern.checker.engine.guard.ThrowSite;
 
 /// An exception or error that a user's step or property has thrown, and that counts as a violation.
 ///
-/// @param property the name of the property that threw; empty if it was the protocol, or a question
-///   about several nodes or about steps
+/// @param property the name of the property that threw; [#NO_PROPERTY] if it was the protocol, or a
+///   question about several nodes or about steps
 /// @param origin the place in the user's code; see [ThrowSite#of]
 @Internal
 public record Thrown(String property, Throwable exception, String origin) {
 
+  /// The `property` of an exception that no single property has thrown.
+  public static final String NO_PROPERTY = "";
+
   /// Describes an exception. A class whose initialiser has failed gives the same violation on each
   /// use, although the JVM throws another error after the first.
   public static Thrown of(String property, Throwable e) {
-    var first =
-        e instanceof NoClassDefFoundError && e.getCause() instanceof ExceptionInInitializerError it
-            ? it
-            : e;
-    return new Thrown(property, first, ThrowSite.of(first));
+    if (e instanceof NoClassDefFoundError
+        && e.getCause() instanceof ExceptionInInitializerError first) {
+      return new Thrown(property, first, ThrowSite.of(first));
+    }
+    return new Thrown(property, e, ThrowSite.of(e));
   }
 
   /// Describes an exception that no single property has thrown.
   public static Thrown ofProtocol(Throwable e) {
-    return of("", e);
+    return of(NO_PROPERTY, e);
   }
 
   /// Whether the exception comes from the protocol, and not from a single property.
   public boolean isOfProtocol() {
-    return property.isEmpty();
+    return property.equals(NO_PROPERTY);
   }
 
   /// Whether an exception from a user's code is a violation. It is not if the protocol is invalid

@@ -31,11 +31,12 @@ final class TransitionCache<S, N, M, E> {
   /// Whether the system is a user's, whose values must be watched for changes in place.
   final boolean runsUserCode;
 
+  /// Whether an exception from the system becomes a violation.
   private final boolean catching;
   private final List<Predicate<S>> bounds;
 
   /// Whether predicates on the global state are evaluated as [CachedPredicate]s.
-  final boolean lazy;
+  final boolean cachesPredicates;
 
   private final List<CachedPredicate<S>> cachedBounds;
   private final List<Channels.Start<N, M>> starts;
@@ -43,20 +44,27 @@ final class TransitionCache<S, N, M, E> {
   private final List<Link> links;
   final IdTables<N, M, E> ids;
   private final LinkContents contents;
+  /// The messages of each channel content that has been decoded.
   private final PagedArray<List<M>> decoded = new PagedArray<>();
   private final MovePacker<N, M, E> packer;
   private final BudgetTable budgets;
+  /// For each node, its own moves by the id of its value.
   private final List<PagedArray<PackedMoves>> moves = new ArrayList<>();
+
+  /// For each channel, the receiver's moves by the ids of its value and of an offer.
   private final List<Table<PackedMoves>> receipts = new ArrayList<>();
+
+  /// For each node, the id of its next value by the ids of its value and of a note.
   private final List<Table<Integer>> told = new ArrayList<>();
   final VectorTree tree;
   final TransitionClasses classes;
 
   /// The encoding of a state machine's states, or null if each node has one place.
-  final @Nullable StateVectorCodec<N> components;
+  final @Nullable StateVectorCodec<N> machineCodec;
 
-  /// The [twins][tern.checker.engine.reflect.Details] that this cache has given one id.
-  final MergedTwins twins = new MergedTwins();
+  /// The equal but [distinguishable][tern.checker.engine.reflect.Details] values that this cache
+  /// has given one id.
+  final MergedTwins mergedValues = new MergedTwins();
 
   /// The renamings of a search under symmetry reduction, or null.
   final @Nullable RenamingCache<?> renamings;
@@ -75,46 +83,47 @@ final class TransitionCache<S, N, M, E> {
     }
   }
 
-  /// How states are stored; see the factory methods.
+  /// The way in which states are stored; see the factory methods.
   private enum Storage {
     BY_NODE,
     BY_COMPONENT,
-    TWINS_APART
+    DISTINGUISHABLE_APART
   }
 
-  /// Returns an empty cache with one place for each node. If `catching` is set, a call of a user's
-  /// protocol that throws yields no moves, and the exception becomes a violation.
+  /// Returns an empty cache with one place for each node.
   static <S, N, M, E> TransitionCache<S, N, M, E> byNode(
-      NodeSystem<S, N, M, E> protocol, boolean catching) {
-    return new TransitionCache<>(protocol, catching, Storage.BY_NODE);
+      NodeSystem<S, N, M, E> protocol, OnException onException) {
+    return new TransitionCache<>(protocol, onException, Storage.BY_NODE);
   }
 
   /// Like [#byNode], but stores states by component where [StateMachines#applyTo] allows it.
   static <S, N, M, E> TransitionCache<S, N, M, E> forQuestions(
-      NodeSystem<S, N, M, E> protocol, List<Question<S, N>> questions, boolean catching) {
+      NodeSystem<S, N, M, E> protocol, List<Question<S, N>> questions, OnException onException) {
     var storage =
         StateMachines.applyTo(protocol, questions) ? Storage.BY_COMPONENT : Storage.BY_NODE;
-    return new TransitionCache<>(protocol, catching, storage);
+    return new TransitionCache<>(protocol, onException, storage);
   }
 
-  /// Like [#byNode], but gives different ids to [twins][Details].
+  /// Like [#byNode], but gives different ids to equal but distinguishable values.
   static <S, N, M, E> TransitionCache<S, N, M, E> apart(
-      NodeSystem<S, N, M, E> protocol, boolean catching) {
-    return new TransitionCache<>(protocol, catching, Storage.TWINS_APART);
+      NodeSystem<S, N, M, E> protocol, OnException onException) {
+    return new TransitionCache<>(protocol, onException, Storage.DISTINGUISHABLE_APART);
   }
 
-  private TransitionCache(NodeSystem<S, N, M, E> protocol, boolean catching, Storage storage) {
+  private TransitionCache(NodeSystem<S, N, M, E> protocol, OnException onException, Storage storage) {
     this.system = Guard.withForeignSends(protocol);
     this.runsUserCode = Guard.runsUserCode(system);
-    this.catching =
-        catching && (runsUserCode || (system instanceof Trusted it && it.throwsViolations()));
+    boolean throwsViolations =
+        runsUserCode || (system instanceof Trusted it && it.throwsViolations());
+    this.catching = onException == OnException.RECORD && throwsViolations;
     this.bounds = Bounded.of(system);
     var all = Channels.starts(system);
-    var unequal = storage == Storage.TWINS_APART ? all : merge(all);
+    boolean merges = storage != Storage.DISTINGUISHABLE_APART;
+    var unequal = merges ? mergeEqual(all) : all;
     var firstNodes = unequal.getFirst().nodes();
     this.nodeCount = firstNodes.size();
     this.links = List.copyOf(system.links());
-    ids = new IdTables<>(system, nodeCount, links, storage == Storage.TWINS_APART ? null : twins);
+    ids = new IdTables<>(system, nodeCount, links, merges ? mergedValues : null);
     contents = ids.contents;
     budgets = ids.budgets;
     for (int node = 0; node < nodeCount; node++) {
@@ -125,10 +134,10 @@ final class TransitionCache<S, N, M, E> {
     classes = new TransitionClasses(nodeCount, links);
     packer = new MovePacker<>(system, links, ids, classes);
     if (storage == Storage.BY_COMPONENT) {
-      components = new StateVectorCodec<>(firstNodes.getFirst(), twins);
-      tree = new VectorTree(components.places() / 2, components.places());
+      machineCodec = new StateVectorCodec<>(firstNodes.getFirst(), mergedValues);
+      tree = new VectorTree(machineCodec.places() / 2, machineCodec.places());
     } else {
-      components = null;
+      machineCodec = null;
       tree = treeByNode(nodeCount, links);
     }
     renamings =
@@ -136,7 +145,7 @@ final class TransitionCache<S, N, M, E> {
             ? new RenamingCache<>(it.symmetry, this)
             : null;
     starts = renamings == null ? unequal : inequivalent(unequal);
-    lazy = runsUserCode && nodeCount > 1 && LazyState.suits(this);
+    cachesPredicates = runsUserCode && nodeCount > 1 && LazyState.suits(this);
     cachedBounds =
         bounds.stream().map(bound -> CachedPredicate.of(this, "a bound", bound)).toList();
   }
@@ -161,9 +170,16 @@ final class TransitionCache<S, N, M, E> {
   }
 
   /// Returns the first of each group of equal initial states.
-  private List<Channels.Start<N, M>> merge(List<Channels.Start<N, M>> all) {
-    var unequal = new Interner<Object>().merging("an initial state", twins);
-    return all.stream().filter(it -> unequal.size() == unequal.number(it)).toList();
+  private List<Channels.Start<N, M>> mergeEqual(List<Channels.Start<N, M>> all) {
+    var unequal = new Interner<Object>().merging("an initial state", mergedValues);
+    var firsts = new ArrayList<Channels.Start<N, M>>();
+    for (var start : all) {
+      boolean isNew = unequal.number(start) == firsts.size();
+      if (isNew) {
+        firsts.add(start);
+      }
+    }
+    return firsts;
   }
 
   /// Returns the first of the initial states that share each representative.
@@ -172,8 +188,20 @@ final class TransitionCache<S, N, M, E> {
     return all.stream().filter(it -> seen.add(IntStream.of(vector(it)).boxed().toList())).toList();
   }
 
-  /// Whether a channel that is a set may have dropped a message because it held its twin.
-  boolean dropsTwins() {
+  /// Whether states are those of a state machine, and are stored by component.
+  boolean isMachine() {
+    return machineCodec != null;
+  }
+
+  /// Whether storage by component has [lost the order][StateVectorCodec#hasLostOrder] of a
+  /// collection.
+  boolean hasLostOrder() {
+    return machineCodec != null && machineCodec.hasLostOrder();
+  }
+
+  /// Whether a channel that is a set may have dropped a message because it held an equal but
+  /// distinguishable one.
+  boolean mayHaveDroppedMessages() {
     return ids.messages.hasMerged() && links.stream().anyMatch(it -> it.kind() == Link.Kind.SET);
   }
 
@@ -185,7 +213,7 @@ final class TransitionCache<S, N, M, E> {
 
   /// Returns the id table of each node, or of each component of a state machine.
   List<? extends Interner<?>> nodeValues() {
-    return components == null ? ids.values : components.values;
+    return machineCodec == null ? ids.values : machineCodec.values;
   }
 
   /// Whether an exception is to be recorded as a violation, rather than end the search.
@@ -199,10 +227,12 @@ final class TransitionCache<S, N, M, E> {
 
   /// Whether a state is outside the system's [bounds][Bounded].
   boolean isOutside(int[] cells) {
-    return isBounded()
-        && (lazy
-            ? !cachedBounds.stream().allMatch(bound -> bound.test(cells))
-            : Bounded.excludes(bounds, state(cells)));
+    if (!isBounded()) {
+      return false;
+    }
+    return cachesPredicates
+        ? !cachedBounds.stream().allMatch(bound -> bound.test(cells))
+        : Bounded.excludes(bounds, state(cells));
   }
 
   /// Returns the name of a state's fatal failure, or null, without computing any move.
@@ -228,8 +258,8 @@ final class TransitionCache<S, N, M, E> {
 
   /// Writes the vector of the initial state with index `start` to the beginning of `cells`.
   void initial(int start, int[] cells) {
-    if (components != null) {
-      components.write(starts.get(start).nodes().getFirst(), cells, components.noParts());
+    if (machineCodec != null) {
+      machineCodec.write(starts.get(start).nodes().getFirst(), cells, machineCodec.noParts());
     } else {
       System.arraycopy(vector(starts.get(start)), 0, cells, 0, tree.places);
     }
@@ -251,7 +281,7 @@ final class TransitionCache<S, N, M, E> {
 
   /// Decodes a state vector to the system's global state.
   S state(int[] cells) {
-    if (components != null) {
+    if (machineCodec != null) {
       return StateMachines.state(system, nodes(cells).getFirst());
     }
     var contentOfLinks = new ArrayList<List<M>>();
@@ -272,8 +302,8 @@ final class TransitionCache<S, N, M, E> {
   }
 
   List<N> nodes(int[] cells) {
-    if (components != null) {
-      return List.of(components.read(cells, components.noParts()));
+    if (machineCodec != null) {
+      return List.of(machineCodec.read(cells, machineCodec.noParts()));
     }
     var nodes = new ArrayList<N>();
     for (int node = 0; node < nodeCount; node++) {
@@ -297,12 +327,13 @@ final class TransitionCache<S, N, M, E> {
     return true;
   }
 
+  /// Whether the messages in a channel do not count as in flight.
   private boolean ignores(int link, int[] cells) {
     int node = links.get(link).to();
     return system.ignores(link, value(node, cells[node]))
         || (links.get(link).kind() == Link.Kind.SET
             && IntStream.of(inbox(link, cells[nodeCount + link]).offers())
-                .allMatch(offer -> receive(link, cells[node], offer).owed().length == 0));
+                .allMatch(offer -> receive(link, cells[node], offer).fair().length == 0));
   }
 
   E event(int id) {
@@ -341,7 +372,7 @@ final class TransitionCache<S, N, M, E> {
   /// Returns the moves that a node can take without receiving a message.
   PackedMoves moves(int node, int valueId) {
     var known = moves.get(node).get(valueId);
-    return known != null ? known : moves.get(node).get(valueId, () -> firstMoves(node, valueId));
+    return known != null ? known : moves.get(node).get(valueId, () -> computeMoves(node, valueId));
   }
 
   /// Returns the node's spontaneous moves if they are already cached, or else null.
@@ -349,10 +380,10 @@ final class TransitionCache<S, N, M, E> {
     return moves.get(node).get(valueId);
   }
 
-  private PackedMoves firstMoves(int node, int valueId) {
+  private PackedMoves computeMoves(int node, int valueId) {
     var value = value(node, valueId);
     var failure = system.failure(value).orElse(null);
-    return packAll(new Cause(node, Trigger.NO_LINK, 0), failure, () -> system.moves(node, value));
+    return packAll(Cause.ofOwnMoves(node), failure, () -> system.moves(node, value));
   }
 
   /// Returns the moves that a channel's receiver can take when it receives an offered message.
@@ -362,7 +393,7 @@ final class TransitionCache<S, N, M, E> {
     var known = table.results.get(pair);
     return known != null
         ? known
-        : table.results.get(pair, () -> firstReceipt(link, valueId, offer));
+        : table.results.get(pair, () -> computeReceipt(link, valueId, offer));
   }
 
   /// Returns the result of [#receive] if it is already cached, or else null.
@@ -372,13 +403,13 @@ final class TransitionCache<S, N, M, E> {
     return pair == PairTable.ABSENT ? null : table.results.get(pair);
   }
 
-  private PackedMoves firstReceipt(int link, int valueId, int offer) {
+  private PackedMoves computeReceipt(int link, int valueId, int offer) {
     int node = links.get(link).to();
     var message = ids.messages.value(contents.message(offer));
     int position = contents.position(offer);
     return packAll(
         new Cause(node, link, offer),
-        null,
+        /* failure= */ null,
         () -> system.receive(link, value(node, valueId), message, position));
   }
 
@@ -390,7 +421,7 @@ final class TransitionCache<S, N, M, E> {
       if (!catches(e)) {
         throw e;
       }
-      return new PackedMoves(failure, Thrown.ofProtocol(e), new int[0], new int[0]);
+      return PackedMoves.ofException(failure, Thrown.ofProtocol(e));
     }
   }
 
@@ -408,10 +439,10 @@ final class TransitionCache<S, N, M, E> {
   private int told(int node, int valueId, int note) {
     var table = told.get(node);
     return table.results.get(
-        table.pairs.number(valueId, note), () -> firstTold(node, valueId, note));
+        table.pairs.number(valueId, note), () -> computeTold(node, valueId, note));
   }
 
-  private int firstTold(int node, int valueId, int note) {
+  private int computeTold(int node, int valueId, int note) {
     var next = system.told(node, value(node, valueId), ids.notes.value(note));
     return ids.values.get(node).number(next);
   }

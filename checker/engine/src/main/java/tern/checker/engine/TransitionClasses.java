@@ -57,17 +57,21 @@ final class TransitionClasses {
   /// Returns the channel from which the moves of a class receive, or [Trigger#NO_LINK]. The class
   /// must not be among [#links].
   int link(int transitionClass) {
-    int first = PairTable.first(assigned.get(transitionClass - firstAssigned + 1));
+    int first = PairTable.first(assignedPair(transitionClass));
     return first < 0 ? ~first : Trigger.NO_LINK;
   }
 
   /// Returns the message that the moves of a class receive, if they have a [#link].
   int offer(int transitionClass) {
-    return PairTable.second(assigned.get(transitionClass - firstAssigned + 1));
+    return PairTable.second(assignedPair(transitionClass));
+  }
+
+  private long assignedPair(int transitionClass) {
+    return assigned.get(PairTable.FIRST_ID + transitionClass - firstAssigned);
   }
 
   private int assign(int node, long pair) {
-    int transitionClass = firstAssigned + assigned.number(pair) - 1;
+    int transitionClass = firstAssigned + assigned.number(pair) - PairTable.FIRST_ID;
     if (transitionClass >= NONE) {
       return NONE;
     }
@@ -76,7 +80,7 @@ final class TransitionClasses {
   }
 
   /// Returns the transition classes assigned so far to the moves of `node`, as a bit set.
-  long of(int node) {
+  long ofNode(int node) {
     return ofNodes.get(node);
   }
 

@@ -11,16 +11,16 @@ final class Trigger {
 
   private final TransitionCache<?, ?, ?, ?> cache;
 
-  /// The index of the node that moves. The next field, `value`, is the id of that node's local
-  /// state.
+  /// The index of the node that moves.
   int node;
 
+  /// The id of the node's local state.
   int value;
 
-  /// The channel that the message comes from, or [#NO_LINK]. The next field, `offer`, is an id that
-  /// encodes the message and its position in the channel.
+  /// The channel that the message comes from, or [#NO_LINK].
   int link;
 
+  /// The id of the message and its position in the channel; see [LinkContents.Inbox].
   int offer;
 
   Trigger(TransitionCache<?, ?, ?, ?> cache) {
@@ -36,21 +36,21 @@ final class Trigger {
     return cache.nodeCount() + link;
   }
 
-  /// Returns the moves that this trigger enables, or null if they are not cached yet. `number` is
+  /// Returns the moves that this trigger enables, or null if they are not cached yet. `valueId` is
   /// the id of the node value to start from.
-  @Nullable PackedMoves known(int number) {
-    return known(link, offer, number);
+  @Nullable PackedMoves cachedMoves(int valueId) {
+    return cached(link, offer, valueId);
   }
 
-  /// Like [#known], but for the trigger of one of the node's [TransitionClasses].
-  @Nullable PackedMoves known(int transitionClass, int number) {
+  /// Like [#cachedMoves], but for the trigger of one of the node's [TransitionClasses].
+  @Nullable PackedMoves cachedMovesOfClass(int transitionClass, int valueId) {
     var classes = cache.classes;
-    return known(classes.link(transitionClass), classes.offer(transitionClass), number);
+    return cached(classes.link(transitionClass), classes.offer(transitionClass), valueId);
   }
 
-  private @Nullable PackedMoves known(int link, int offer, int number) {
+  private @Nullable PackedMoves cached(int link, int offer, int valueId) {
     return link == NO_LINK
-        ? cache.knownMoves(node, number)
-        : cache.knownReceipt(link, number, offer);
+        ? cache.knownMoves(node, valueId)
+        : cache.knownReceipt(link, valueId, offer);
   }
 }

@@ -7,25 +7,28 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.guard.Watchdog;
 
-/// Finds out whether a protocol can tell [twins][tern.checker.engine.reflect.Details] apart, after
-/// a search has merged some. It explores the protocol with twins kept apart, and compares each
-/// state with the merged one. If all of them behave alike, the merged graph is exact.
+/// Finds out whether a protocol can tell apart the equal but
+/// [distinguishable][tern.checker.engine.reflect.Details] values that a search has merged. It
+/// explores the protocol with such values kept apart, and compares each state with the merged one.
+/// If all of them behave alike, the merged graph is exact.
 @Internal
 public final class TwinSearch<S, E> {
   /// The number of states at which this search gives up, as a set of n elements has n! orders.
-  private static final int MOST_STATES = 100_000;
+  private static final int MAX_STATES = 100_000;
 
   private final SortedSet<String> fields;
   private @Nullable Witness<S, E> witness;
-  private boolean exact;
+  /// Whether the merged graph is known to be exact.
+  private final boolean exact;
 
   /// The state `twin` of the graph `apart`, which behaves unlike the equal state `merged`.
   public record Witness<S, E>(StateGraph<S, E> apart, int twin, int merged) {}
 
-  /// Runs the search, unless `graph` has merged no twins.
+  /// Runs the search, unless `graph` has merged no distinguishable values.
   ///
   /// @param expanded whether a state of `graph` has been expanded
   <N> TwinSearch(
@@ -34,41 +37,42 @@ public final class TwinSearch<S, E> {
       StateGraph<S, E> graph,
       IntPredicate expanded,
       Limits limits) {
-    fields = cache.twins.fields();
-    exact = fields.isEmpty();
-    // A field that equals ignores may be meant to make an infinite graph finite.
-    if (!exact && cache.twins.differOnlyInOrder()) {
-      var small = new Limits(Math.min(MOST_STATES, limits.states()), limits.time(), limits.heap());
-      exact =
-          new Watchdog(limits.time())
-              .call(() ->
-                  search(
-                      new LazyStateGraph<>(
-                          TransitionCache.apart(cache.system, false), questions, small),
-                      graph,
-                      expanded));
-      exact &= !cache.dropsTwins();
+    fields = cache.mergedValues.fields();
+    if (fields.isEmpty()) {
+      exact = true;
+    } else if (!cache.mergedValues.differOnlyInOrder()) {
+      exact = false; // a field that equals ignores may be meant to make an infinite graph finite
+    } else {
+      var small = new Limits(Math.min(MAX_STATES, limits.states()), limits.time(), limits.heap());
+      Supplier<Boolean> comparison =
+          () -> {
+            var apart = TransitionCache.apart(cache.system, OnException.RETHROW);
+            return behavesAlike(new LazyStateGraph<>(apart, questions, small), graph, expanded);
+          };
+      exact = new Watchdog(limits.time()).call(comparison) && !cache.mayHaveDroppedMessages();
     }
   }
 
-  private boolean search(
+  /// Expands `search`, and returns whether each of its states behaves like the equal one in
+  /// `graph`. Records the first state that does not as the witness. Also returns false at a limit.
+  private boolean behavesAlike(
       LazyStateGraph<S, ?, E> search, StateGraph<S, E> graph, IntPredicate expanded) {
     var apart = search.graph();
     var counterparts = apart.counterparts(graph);
-    var ours = apart.cursor();
-    var theirs = graph.cursor();
+    var apartCursor = apart.cursor();
+    var mergedCursor = graph.cursor();
     for (int twin = 0; twin < apart.size(); twin++) {
       int merged = counterparts.state(twin);
       if (merged != Counterparts.ABSENT && expanded.test(merged)) {
         try {
           if (!search.expand(twin)) {
             return false;
-          } else if (behaviour(apart, ours, twin, counterparts::state)
-              .equals(behaviour(graph, theirs, merged, it -> it))) {
+          } else if (behaviour(apart, apartCursor, twin, counterparts::state)
+              .equals(behaviour(graph, mergedCursor, merged, it -> it))) {
             continue;
           }
         } catch (ExplorationException | InvalidProtocolException ignored) {
-          // A search with twins kept apart reports it.
+          // The search that keeps distinguishable values apart reports it.
         }
         witness = new Witness<>(apart, twin, merged);
         return false;
@@ -77,13 +81,13 @@ public final class TwinSearch<S, E> {
     return true;
   }
 
-  /// Returns all that a verdict on safety can depend on in one state.
+  /// Returns the facts that a verdict on safety can depend on in one state.
   private Set<Object> behaviour(
       StateGraph<S, E> graph, Cursor<S, E> cursor, int state, IntUnaryOperator merged) {
     var all = new HashSet<Object>();
     cursor.go(state);
-    cursor.forEachStep((event, owed, next) ->
-        all.add(List.of(cursor.event(event), owed, merged.applyAsInt(next))));
+    cursor.forEachStep((event, fair, next) ->
+        all.add(List.of(cursor.event(event), fair, merged.applyAsInt(next))));
     all.add(List.of(Optional.ofNullable(cursor.failure()), cursor.isQuiet(), cursor.lacksSteps()));
     for (int question = 0; question < graph.questions().size(); question++) {
       all.add(List.of(question, graph.isTrue(question, state)));
@@ -91,16 +95,17 @@ public final class TwinSearch<S, E> {
     return all;
   }
 
-  /// Returns a state that shows that the protocol tells twins apart.
+  /// Returns a state that shows that the protocol tells merged values apart.
   public Optional<Witness<S, E>> witness() {
     return Optional.ofNullable(witness);
   }
 
-  /// Returns a warning if twins were merged that may behave differently.
+  /// Returns a warning if values were merged that may behave differently.
   ///
-  /// @param more whether the verdicts depend on predicates that this search has not evaluated
-  public Optional<String> warning(boolean more) {
-    return fields.isEmpty() || (exact && !more)
+  /// @param hasOtherPredicates whether the verdicts depend on predicates that this search has not
+  ///   evaluated
+  public Optional<String> warning(boolean hasOtherPredicates) {
+    return fields.isEmpty() || (exact && !hasOtherPredicates)
         ? Optional.empty()
         : Optional.of(
             "equal values differ in %s, but only one of them was explored, which may hide a violation: use a List if the order matters, Set.copyOf or Map.copyOf if it does not, and mark a field that is only a cache as transient"

@@ -17,9 +17,12 @@ import tern.checker.engine.reflect.ValueType;
 @Internal
 public final class Variables {
   /// The deepest nesting of records that is split. A linked list must not add variables forever.
-  private static final int DEPTH = 5;
+  private static final int MAX_DEPTH = 5;
 
-  private static final int CACHED_NODES = 10_000;
+  private static final int MAX_CACHED_NODES = 10_000;
+
+  /// The number of the variable that holds a node's whole value. Components are numbered from 1.
+  private static final int WHOLE_NODE = 0;
 
   /// A component of the record that the variable `parent` holds.
   private record Component(int parent, String name) {}
@@ -28,7 +31,8 @@ public final class Variables {
   private final Map<@Nullable Object, Integer> values = new HashMap<>();
   private final Map<Field, FieldReader> readers = new HashMap<>();
 
-  /// The numbers of the variables and values of recent node values, in pairs.
+  /// For each recent node value, the number of each of its variables, followed by that of its
+  /// value.
   private final IdentityHashMap<Object, int[]> cache = new IdentityHashMap<>();
 
   /// Returns a hash of each variable that ignores the order of the nodes; 0 if no node has it.
@@ -37,7 +41,9 @@ public final class Variables {
     var hashes = new long[variables.size() + 1];
     for (var pairs : all) {
       for (int i = 0; i < pairs.length; i += 2) {
-        hashes[pairs[i]] += Hashes.mix(Hashes.mix(0, pairs[i + 1]), pairs[i]);
+        int variable = pairs[i];
+        int value = pairs[i + 1];
+        hashes[variable] += Hashes.mix(Hashes.mix(0, value), variable);
       }
     }
     return hashes;
@@ -60,7 +66,7 @@ public final class Variables {
   }
 
   private int[] cachedPairs(Object node) {
-    if (cache.size() > CACHED_NODES) {
+    if (cache.size() > MAX_CACHED_NODES) {
       cache.clear();
     }
     return cache.computeIfAbsent(node, this::pairs);
@@ -68,7 +74,7 @@ public final class Variables {
 
   private int[] pairs(Object node) {
     var pairs = IntStream.builder();
-    split(0, node, DEPTH, pairs);
+    split(WHOLE_NODE, node, MAX_DEPTH, pairs);
     return pairs.build().toArray();
   }
 

@@ -16,38 +16,47 @@ final class ViolationWatch {
   private final List<? extends Question<?, ?>> questions;
 
   /// The questions that a single state can violate, and that none has violated so far.
-  private final BitSet open = new BitSet();
+  private final BitSet unviolated = new BitSet();
 
+  /// The names of the violations so far.
   private final Set<String> seen = new HashSet<>();
+
+  /// The [keys][Thrown#key] of the exceptions so far.
+  private final Set<String> seenExceptions = new HashSet<>();
+
+  /// The names that have not been reported yet, by the first state that shows them.
   private final TreeMap<Integer, List<String>> unreported = new TreeMap<>();
+
+  /// The first state with any violation.
   private int first = Integer.MAX_VALUE;
 
-  /// The number of violated questions, and the last state that is the first to violate one.
-  private int violated;
+  private int violatedQuestions;
 
+  /// The last state that is the first to violate some question.
   private int last;
 
   ViolationWatch(List<? extends Question<?, ?>> questions) {
     this.questions = questions;
     for (int i = 0; i < questions.size(); i++) {
-      open.set(i, questions.get(i).kind() != Question.Kind.REACH);
+      unviolated.set(i, questions.get(i).kind() != Question.Kind.REACH);
     }
   }
 
   /// Looks for new violations in the results of further states.
-  void scan(ResultCounts tally, Map<String, Integer> failures, Collection<Caught> caught) {
+  void scan(ResultCounts resultCounts, Map<String, Integer> failures, Collection<Caught> caught) {
     failures.forEach(this::add);
     for (var it : caught) {
       var thrown = it.thrown();
-      if (seen.add("at " + thrown.key())) {
+      if (seenExceptions.add(thrown.key())) {
+        // Only a second exception of the same name is told apart by its origin.
         add(seen.contains(thrown.name()) ? thrown.key() : thrown.name(), it.state());
       }
     }
-    tally
-        .firstFalse(open)
+    resultCounts
+        .firstFalse(unviolated)
         .forEach((question, state) -> {
-          open.clear(question);
-          violated++;
+          unviolated.clear(question);
+          violatedQuestions++;
           last = Math.max(last, state);
           add(questions.get(question).name(), state);
         });
@@ -67,7 +76,7 @@ final class ViolationWatch {
 
   /// Whether each question is violated in a state whose number is below `states`.
   boolean allBelow(int states) {
-    return violated > 0 && violated == questions.size() && last < states;
+    return violatedQuestions > 0 && violatedQuestions == questions.size() && last < states;
   }
 
   /// Passes on the names of the new violations in the states whose numbers are below `states`.

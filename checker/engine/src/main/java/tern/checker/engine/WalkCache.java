@@ -16,6 +16,9 @@ final class WalkCache<S, N, M, E> {
   /// The flag that marks a step's number among its namesakes as that of a sorted outcome.
   private static final int OUTCOME = 1 << 30;
 
+  /// The bits of a step's signature below its source: one for fairness, and seven for its cost.
+  private static final int SOURCE_SHIFT = 8;
+
   final TransitionCache<S, N, M, E> cache;
   final PropertyEvaluator<S, N> evaluator;
 
@@ -30,27 +33,55 @@ final class WalkCache<S, N, M, E> {
   final int[] starts;
 
   private final Outline<N, M, E> outline;
-  private final PairTable together = new PairTable();
+  private final PairTable nodeCombinations = new PairTable();
+
+  /// For each place of a state vector, the results of [#outline] by the id in that place.
   private final List<PagedArray<Integer>> outlines = new ArrayList<>();
+
+  /// For each node, and then for the budget, the results of [#detail].
   private final List<PagedArray<Integer>> details = new ArrayList<>();
+
   private final Interner<String> names = new Interner<>();
   private final IntArray nameOfEvent = new IntArray();
+
+  /// Numbers the pairs from which [Choice#key] and [Choice#strand] are derived. The range of the
+  /// first element tells the kinds of pair apart.
   private final PairTable keys = new PairTable();
+
   private final PagedArray<Choice> choices = new PagedArray<>();
+
+  /// The node that takes some steps, and the message that they receive.
+  ///
+  /// @param link the message's channel, or [Trigger#NO_LINK]
+  /// @param sender the message's sender, or [Choice#NO_SENDER]
+  /// @param rest the id of the messages that remain in the channel
+  record Source(int node, int link, int sender, int rest) {
+    /// Returns the source of the steps that `node` takes without receiving a message.
+    static Source ofOwnMoves(int node) {
+      return new Source(node, Trigger.NO_LINK, Choice.NO_SENDER, /* rest= */ 0);
+    }
+  }
+
+  /// Creates empty caches.
+  ///
+  /// @param texts the texts by which a user's steps are sorted, or null for a system of Tern's own
 
   WalkCache(
       NodeSystem<S, N, M, E> system,
       List<Question<S, N>> questions,
       Outline<N, M, E> outline,
       @Nullable StepTexts<E> texts) {
-    this.cache = TransitionCache.apart(system, texts != null);
+    this.cache =
+        TransitionCache.apart(system, texts != null ? OnException.RECORD : OnException.RETHROW);
     this.evaluator = new PropertyEvaluator<>(questions, cache);
     this.outline = outline;
-    for (int place = 0; place <= cache.nodeCount(); place++) {
+    for (int node = 0; node < cache.nodeCount(); node++) {
       details.add(new PagedArray<>());
-      outlines.add(new PagedArray<>()); // the last array serves all FIFO channels
+      outlines.add(new PagedArray<>());
     }
-    var ordered = outlines.removeLast();
+    details.add(new PagedArray<>()); // for the budget
+    // Contents have the same id in every channel, so channels of one kind share their results.
+    var ordered = new PagedArray<Integer>();
     var unordered = new PagedArray<Integer>();
     cache.links().forEach(it -> outlines.add(it.kind() == Link.Kind.FIFO ? ordered : unordered));
     this.order = texts == null ? null : new StepOrder<>(texts, this);
@@ -58,10 +89,10 @@ final class WalkCache<S, N, M, E> {
   }
 
   /// Returns an id for the combination of all node values in a state vector.
-  int together(int[] cells) {
+  int nodesId(int[] cells) {
     int number = 0;
     for (int node = 0; node < cache.nodeCount(); node++) {
-      number = together.number(number, cells[node]);
+      number = nodeCombinations.number(number, cells[node]);
     }
     return number;
   }
@@ -74,28 +105,25 @@ final class WalkCache<S, N, M, E> {
   int outline(int place, int number) {
     var column = outlines.get(place);
     var known = column.get(number);
-    return known != null ? known : column.get(number, () -> firstOutline(place, number));
+    return known != null ? known : column.get(number, () -> computeOutline(place, number));
   }
 
   /// Returns the hash by which the fuzzer measures the detailed coverage of one node or of the
   /// budget. For a node, it is computed from the [Outline#detail] summary of the node's local
   /// state. The budget is hashed directly.
   int detail(int place, int number) {
-    boolean node = place < cache.nodeCount();
-    var column = details.get(node ? place : cache.nodeCount());
+    var column = details.get(Math.min(place, cache.nodeCount()));
     var known = column.get(number);
-    return known != null
-        ? known
-        : column.get(
-            number,
-            () ->
-                (node
-                        ? outline.detail().apply(cache.value(place, number))
-                        : cache.ids.valueAt(place, number))
-                    .hashCode());
+    return known != null ? known : column.get(number, () -> computeDetail(place, number));
   }
 
-  private int firstOutline(int place, int number) {
+  private int computeDetail(int place, int number) {
+    return place < cache.nodeCount()
+        ? outline.detail().apply(cache.value(place, number)).hashCode()
+        : cache.ids.valueAt(place, number).hashCode();
+  }
+
+  private int computeOutline(int place, int number) {
     if (place < cache.nodeCount()) {
       return outline.node().apply(cache.value(place, number)).hashCode();
     }
@@ -106,10 +134,10 @@ final class WalkCache<S, N, M, E> {
 
   /// Returns the id of an event's name. Different events may have the same name.
   int name(int event) {
-    if (nameOfEvent.get(event) == 0) {
-      nameOfEvent.set(event, 1 + names.number(outline.event().apply(cache.event(event))));
+    if (nameOfEvent.getId(event) == IntArray.NO_ID) {
+      nameOfEvent.setId(event, names.number(outline.event().apply(cache.event(event))));
     }
-    return nameOfEvent.get(event) - 1;
+    return nameOfEvent.getId(event);
   }
 
   /// Returns the text of an event's name, given the id from [#name].
@@ -117,40 +145,46 @@ final class WalkCache<S, N, M, E> {
     return names.value(name);
   }
 
-  /// Returns the name of a step that has `twins` namesakes before it.
-  static String numbered(String name, int twins) {
-    return twins == 0 ? name : name + " #" + (twins + 1);
-  }
-
   /// Returns the `Choice` for a step as the outcome with the given index; see [StepOrder].
   Choice outcome(EnabledMove step, int index) {
     var it = step.choice();
-    return choice(
-        it.node(), step.link(), step.sender(), step.event(), OUTCOME + index, it.cost(), it.owed());
+    var source = new Source(it.node(), step.link(), step.sender(), step.rest());
+    return choice(source, step.event(), OUTCOME + index, it.cost(), it.owed());
   }
 
   /// Returns the `Choice` that describes an enabled step to the fuzzer's scheduler.
   ///
-  /// @param twins the number of earlier steps, in the list of enabled steps, that have the same
+  /// @param namesakes the number of earlier steps, in the list of enabled steps, that have the same
   ///   name as this one. If there are any, this step's name gets a numeric suffix to make it
   ///   unique.
-  Choice choice(int node, int link, int sender, int event, int twins, int cost, boolean owed) {
-    int source = link == Trigger.NO_LINK ? node : cache.nodeCount() * (link + 1) + sender;
-    int named = twins == 0 ? event : -keys.number(event, -twins);
+  Choice choice(Source source, int event, int namesakes, int cost, boolean fair) {
+    int sourceId =
+        source.link == Trigger.NO_LINK
+            ? source.node
+            : cache.nodeCount() * (source.link + 1) + source.sender;
+    int signature = (sourceId << SOURCE_SHIFT) | ((cost - Move.FREE) << 1) | (fair ? 1 : 0);
+    // A negative id cannot be taken for that of an event.
+    int nameId = namesakes == 0 ? event : -keys.number(event, -namesakes);
     // The lowest keys belong to the choices of an initial state.
-    int key =
-        starts.length + keys.number(named, (source << 8) | ((cost + 1) << 1) | (owed ? 1 : 0));
+    int key = starts.length + keys.number(nameId, signature);
     var known = choices.get(key);
     if (known == null) {
-      var text = text(name(event));
-      var name = twins < OUTCOME ? numbered(text, twins) : StepOrder.outcome(text, twins - OUTCOME);
+      var name = stepName(event, namesakes);
       var action = order == null ? cache.action(event) : order.texts.action(cache.event(event));
-      int strand = strand(link, sender, key);
-      int from = link == Trigger.NO_LINK ? Choice.NO_SENDER : sender;
-      known = new Choice(name, action, key, strand, node, cost, owed, from, Choice.Kind.PLAIN);
+      int strand = strand(source.link, source.sender, key);
+      known =
+          new Choice(
+              name, action, key, strand, source.node, cost, fair, source.sender, Choice.Kind.PLAIN);
       choices.set(key, known);
     }
     return known;
+  }
+
+  private String stepName(int event, int namesakes) {
+    var text = text(name(event));
+    return namesakes < OUTCOME
+        ? StepOrder.numbered(text, namesakes)
+        : StepOrder.outcome(text, namesakes - OUTCOME);
   }
 
   /// Returns a step's strand. Deliveries share one if they must happen in the order of sending.

@@ -18,50 +18,47 @@ import tern.checker.engine.store.HeapMonitor;
 /// states, the first step chooses one.
 @Internal
 public final class Walker<S, N, M, E> implements Subject {
-  private static final String INIT = "Init";
+  /// The heap usage at which the caches are discarded, unless half of the heap is less.
+  private static final long MAX_CACHE_BYTES = 2L << 30;
+
+  /// The state vector of a walker that has yet to choose an initial state.
+  private static final int[] NOT_BEGUN = {};
 
   private final Shared<S, N, M, E> shared;
-  private final List<EnabledMove> enabled = new ArrayList<>();
   private final BitSet falses = new BitSet();
   private final CurrentViolations violated = new CurrentViolations();
-
-  /// While the steps of a state are listed, the number of steps so far with each name.
-  private int[] namesakes = new int[0];
+  private final EnabledMoves enabled = new EnabledMoves(violated);
 
   /// The state that was last restored. A search returns to it before each of its steps.
   private @Nullable Restored restored;
 
   private Saved at;
-  private boolean owed;
-  private boolean failed;
-  private boolean outside;
-  private @Nullable String failure;
 
   /// The data that a walker shares with its forks.
   private static final class Shared<S, N, M, E> {
     private final List<Question<S, N>> questions;
-    private final Supplier<WalkCache<S, N, M, E>> newTables;
+    private final Supplier<WalkCache<S, N, M, E>> newWalkCache;
     private final @Nullable Census census;
     private final HeapMonitor heap =
-        new HeapMonitor(Math.min(Runtime.getRuntime().maxMemory() / 2, 2L << 30));
-    private WalkCache<S, N, M, E> tables;
+        new HeapMonitor(Math.min(Runtime.getRuntime().maxMemory() / 2, MAX_CACHE_BYTES));
+    private WalkCache<S, N, M, E> walkCache;
 
     /// Returns a walker at the given nodes that uses the former names, if the system is [Renamed].
     private Function<List<N>, Optional<Walker<S, N, M, E>>> former = nodes -> Optional.empty();
 
     Shared(
         List<Question<S, N>> questions,
-        Supplier<WalkCache<S, N, M, E>> newTables,
+        Supplier<WalkCache<S, N, M, E>> newWalkCache,
         @Nullable Census census) {
       this.questions = questions;
-      this.newTables = newTables;
+      this.newWalkCache = newWalkCache;
       this.census = census;
-      this.tables = newTables.get();
+      this.walkCache = newWalkCache.get();
     }
   }
 
   /// A snapshot of a walker: its state vector, and the names of the properties that are violated
-  /// there. The vector is empty until an initial state is chosen.
+  /// there. The vector is [#NOT_BEGUN] until an initial state is chosen.
   @SuppressWarnings("ArrayRecordComponent") // compared by content
   private record Saved(Object stamp, int[] cells, List<String> violated) {
     @Override
@@ -75,8 +72,8 @@ public final class Walker<S, N, M, E> implements Subject {
     }
   }
 
-  /// A state within the bound in which nothing fails or throws, with its steps.
-  private record Restored(Saved state, List<EnabledMove> enabled, boolean owed) {}
+  /// A state with its steps.
+  private record Restored(Saved state, EnabledMoves.Snapshot steps) {}
 
   /// Creates a walker in the initial state, for a system that lists its steps in the same order in
   /// every JVM.
@@ -88,7 +85,11 @@ public final class Walker<S, N, M, E> implements Subject {
       List<Question<S, N>> questions,
       Outline<N, M, E> outline,
       @Nullable Census census) {
-    this(new Shared<>(questions, () -> new WalkCache<>(system, questions, outline, null), census));
+    this(
+        new Shared<>(
+            questions,
+            () -> new WalkCache<>(system, questions, outline, /* texts= */ null),
+            census));
   }
 
   /// Returns a walker in the initial state, for a user's system. It sorts the steps by `texts`, and
@@ -100,7 +101,9 @@ public final class Walker<S, N, M, E> implements Subject {
       StepTexts<E> texts) {
     var shared =
         new Shared<S, N, M, E>(
-            questions, () -> new WalkCache<>(Guard.of(system), questions, outline, texts), null);
+            questions,
+            () -> new WalkCache<>(Guard.of(system), questions, outline, texts),
+            /* census= */ null);
     shared.former =
         nodes ->
             Renamed.former(system)
@@ -111,7 +114,7 @@ public final class Walker<S, N, M, E> implements Subject {
 
   private Walker(Shared<S, N, M, E> shared) {
     this.shared = shared;
-    this.at = new Saved(shared.tables.stamp, new int[0], List.of());
+    this.at = new Saved(shared.walkCache.stamp, NOT_BEGUN, List.of());
     reset();
   }
 
@@ -130,7 +133,7 @@ public final class Walker<S, N, M, E> implements Subject {
   /// Discards all cached data. This does not change the course of any walk.
   void forget() {
     requireUnchanged();
-    shared.tables = shared.newTables.get();
+    shared.walkCache = shared.newWalkCache.get();
     if (shared.census != null) {
       shared.census.close();
     }
@@ -138,23 +141,23 @@ public final class Walker<S, N, M, E> implements Subject {
 
   @Override
   public void requireUnchanged() {
-    shared.tables.cache.requireUnchanged();
+    shared.walkCache.cache.requireUnchanged();
   }
 
   @Override
   public void reset() {
-    if (shared.tables.cache.starts() == 1) {
+    if (shared.walkCache.cache.starts() == 1) {
       begin(0);
     } else {
-      restore(new Saved(shared.tables.stamp, new int[0], List.of()));
+      restore(new Saved(shared.walkCache.stamp, NOT_BEGUN, List.of()));
     }
   }
 
   private void begin(int start) {
-    var cache = shared.tables.cache;
+    var cache = shared.walkCache.cache;
     var cells = new int[cache.tree.places];
     cache.initial(start, cells);
-    arrive(null, cells);
+    arrive(/* before= */ null, cells);
   }
 
   private boolean hasBegun() {
@@ -163,232 +166,102 @@ public final class Walker<S, N, M, E> implements Subject {
 
   @Override
   public int steps() {
-    return hasBegun() ? enabled.size() : shared.tables.cache.starts();
+    return hasBegun() ? enabled.steps().size() : shared.walkCache.cache.starts();
   }
 
   @Override
   public Choice choice(int step) {
     if (hasBegun()) {
-      return enabled.get(step).choice();
+      return enabled.steps().get(step).choice();
     }
-    var name = shared.tables.order == null ? listedStart(step) : StepOrder.outcome(INIT, step);
-    return new Choice(name, INIT, step, step, 0, Move.FREE, true);
+    var name = shared.walkCache.order == null ? listedStart(step) : StepOrder.sortedStart(step);
+    return StepOrder.startChoice(name, step);
   }
 
   private String listedStart(int step) {
-    return INIT + " #" + (shared.tables.starts[step] + 1);
+    return StepOrder.listedStart(shared.walkCache.starts[step]);
   }
 
   @Override
   public int resolve(String stored) {
     int step = Subject.super.resolve(stored);
-    var order = shared.tables.order;
-    if (step >= 0 || order == null) {
+    var order = shared.walkCache.order;
+    if (step != NO_STEP || order == null) {
       return step;
     }
-    var former =
-        hasBegun()
-            ? order.formerNames(enabled)
-            : IntStream.range(0, steps()).mapToObj(this::listedStart).toList();
-    return former.contains(stored) || !hasBegun() ? former.indexOf(stored) : renamed(stored);
+    if (!hasBegun()) {
+      return IntStream.range(0, steps()).mapToObj(this::listedStart).toList().indexOf(stored);
+    }
+    var former = order.formerNames(enabled.steps());
+    return former.contains(stored) ? former.indexOf(stored) : renamed(stored);
   }
 
   /// Returns the index of a step that has the effect of the one that was once called `stored`.
   private int renamed(String stored) {
     var former = shared.former.apply(nodes()).orElse(null);
-    int step = former == null ? -1 : former.resolve(stored);
-    if (former == null || step < 0) {
-      return -1;
+    if (former == null) {
+      return NO_STEP;
+    }
+    int step = former.resolve(stored);
+    if (step == NO_STEP) {
+      return NO_STEP;
     }
     former.take(step);
-    var cache = shared.tables.cache;
-    var successors = enabled.stream().map(it -> cache.nodes(it.next(cache, at.cells)));
+    var cache = shared.walkCache.cache;
+    var successors = enabled.steps().stream().map(it -> cache.nodes(it.next(cache, at.cells)));
     return successors.toList().indexOf(former.nodes());
   }
 
   @Override
   public boolean stutters(int step) {
-    if (!hasBegun()) {
-      return false;
-    }
-    var it = enabled.get(step);
-    return it.packed()[it.offset() + PackedMoves.NEXT] == at.cells[it.choice().node()]
-        && (it.link() == Trigger.NO_LINK
-            || it.rest() == at.cells[shared.tables.cache.nodeCount() + it.link()])
-        && it.choice().cost() == Move.FREE
-        && PackedMoves.effects(it.offset()) == PackedMoves.end(it.packed(), it.offset());
+    return hasBegun()
+        && enabled.steps().get(step).stutters(shared.walkCache.cache.nodeCount(), at.cells);
   }
 
   @Override
   public void take(int step) {
     if (!hasBegun()) {
-      begin(shared.tables.starts[step]);
+      begin(shared.walkCache.starts[step]);
       return;
     }
-    int[] next = enabled.get(step).next(shared.tables.cache, at.cells);
+    int[] next = enabled.steps().get(step).next(shared.walkCache.cache, at.cells);
     if (shared.census != null) {
       shared.census.add(at.cells, step, next);
     }
     arrive(at.cells, next);
   }
 
+  /// Makes `cells` the current state, and evaluates the questions on it and on the step to it.
+  ///
+  /// @param before the previous state, or null if `cells` is an initial state
   private void arrive(int @Nullable [] before, int[] cells) {
-    list(cells);
-    var evaluator = shared.tables.evaluator;
+    enabled.list(shared.walkCache, cells);
+    var evaluator = shared.walkCache.evaluator;
     falses.clear();
     try {
       var position = new Position(cells);
-      evaluator.checkState(position, owed, falses);
+      evaluator.checkState(position, enabled.hasFairStep(), falses);
       if (before == null) {
         evaluator.checkStart(cells, falses);
       } else {
         evaluator.checkStep(before, cells, position, falses);
       }
     } catch (Throwable e) {
-      violated.add("", e);
+      violated.addOfProtocol(e);
     }
     for (int i = falses.nextSetBit(0); i >= 0; i = falses.nextSetBit(i + 1)) {
       violated.add(shared.questions.get(i).name());
     }
-    at = new Saved(shared.tables.stamp, cells, violated.names());
+    at = new Saved(shared.walkCache.stamp, cells, violated.names());
   }
 
   /// Decodes a state vector. Empty if [NodeSystem#state] throws.
   private Optional<S> stateOf(int[] cells) {
     try {
-      return Optional.of(shared.tables.cache.state(cells));
+      return Optional.of(shared.walkCache.cache.state(cells));
     } catch (Throwable e) {
       CurrentViolations.requireViolation(e);
       return Optional.empty();
-    }
-  }
-
-  private void clear() {
-    enabled.clear();
-    violated.clear();
-    owed = false;
-    failed = false;
-    outside = false;
-    failure = null;
-  }
-
-  private void list(int[] cells) {
-    clear();
-    try {
-      outside = cells.length > 0 && isOutside(cells);
-      if (outside) {
-        owed = true; // the state is not known to be stuck
-        failure = shared.tables.cache.failure(cells);
-      } else if (cells.length > 0) {
-        listMoves(cells);
-      }
-      if (failure != null) {
-        violated.add(failure);
-      }
-    } catch (Throwable e) {
-      failure = violated.add("", e);
-    }
-    enabled.forEach(step -> namesakes[step.name()] = 0);
-    if (failure != null) {
-      Arrays.fill(namesakes, 0);
-      enabled.clear();
-    }
-    failed = enabled.isEmpty() && !violated.names().isEmpty();
-  }
-
-  /// Whether a state is outside the bound, as it is taken to be if the bound throws.
-  private boolean isOutside(int[] cells) {
-    try {
-      return shared.tables.cache.isOutside(cells);
-    } catch (Throwable e) {
-      return violated.recover(e);
-    }
-  }
-
-  private void listMoves(int[] cells) {
-    var cache = shared.tables.cache;
-    int nodes = cache.nodeCount();
-    long affordable = cache.affordable(cells[cells.length - 1]);
-    for (int node = 0; node < nodes && failure == null; node++) {
-      var own = cache.moves(node, cells[node]);
-      failure = own.failure();
-      add(own, new Source(node, Trigger.NO_LINK, -1, 0), affordable, cells);
-    }
-    if (failure != null) {
-      violated.clear(); // a step that cannot be taken throws nothing
-    }
-    for (int link = 0; link < cache.links().size() && failure == null; link++) {
-      if (!cache.isEmpty(cells[nodes + link])) {
-        int node = cache.links().get(link).to();
-        var inbox = cache.inbox(link, cells[nodes + link]);
-        for (int i = 0; i < inbox.offers().length; i++) {
-          int offer = inbox.offers()[i];
-          var source = new Source(node, link, cache.sender(link, offer), inbox.rests()[i]);
-          add(cache.receive(link, cells[node], offer), source, affordable, cells);
-        }
-      }
-    }
-  }
-
-  /// The node that moves and the message that it receives, as in a [EnabledMove].
-  private record Source(int node, int link, int sender, int rest) {}
-
-  private void add(PackedMoves packed, Source source, long affordable, int[] cells) {
-    if (packed.thrown() != null) {
-      violated.add(packed.thrown());
-    }
-    int first = enabled.size();
-    add(packed.owed(), true, source, affordable);
-    add(packed.others(), false, source, affordable);
-    var order = shared.tables.order;
-    for (int step = first; order != null && step < enabled.size(); step++) {
-      if (throwsInTold(enabled.get(step), cells)) {
-        enabled.remove(step--);
-      }
-    }
-    if (order != null && enabled.size() > first + 1) {
-      order.sort(enabled, first, cells);
-    }
-  }
-
-  /// Whether [NodeSystem#told] throws for a step. The violation then belongs to the state before
-  /// the step, as it does if [NodeSystem#moves] throws.
-  private boolean throwsInTold(EnabledMove step, int[] cells) {
-    try {
-      if (step.tells(shared.tables.cache.nodeCount())) {
-        var unused = step.next(shared.tables.cache, cells);
-      }
-      return false;
-    } catch (Throwable e) {
-      violated.add("", e);
-      namesakes[step.name()]--;
-      return true;
-    }
-  }
-
-  private void add(int[] packed, boolean fair, Source source, long affordable) {
-    for (int offset = 0; offset < packed.length; offset = PackedMoves.end(packed, offset)) {
-      int cost = packed[offset + PackedMoves.COST];
-      if ((BudgetTable.need(cost) & affordable) != 0) {
-        int event = packed[offset + PackedMoves.EVENT];
-        int name = shared.tables.name(event);
-        if (name >= namesakes.length) {
-          namesakes = Arrays.copyOf(namesakes, 2 * name + 1);
-        }
-        int twins = namesakes[name]++;
-        enabled.add(
-            new EnabledMove(
-                shared.tables.choice(
-                    source.node, source.link, source.sender, event, twins, cost, fair),
-                name,
-                enabled.size(),
-                packed,
-                offset,
-                source.link,
-                source.sender,
-                source.rest));
-        owed |= fair;
-      }
     }
   }
 
@@ -404,29 +277,30 @@ public final class Walker<S, N, M, E> implements Subject {
 
   @Override
   public boolean hasFailed() {
-    return failed;
+    return enabled.hasFailed();
   }
 
   @Override
   public long outline() {
     long hash = 0;
-    for (int place = 0; place < at.cells.length - 1; place++) {
-      hash = Hashes.mix(hash, shared.tables.outline(place, at.cells[place]));
+    int budgetPlace = at.cells.length - 1;
+    for (int place = 0; place < budgetPlace; place++) {
+      hash = Hashes.mix(hash, shared.walkCache.outline(place, at.cells[place]));
     }
     return hash;
   }
 
   @Override
   public long detail(int node) {
-    int budget = at.cells.length - 1;
+    int budgetPlace = at.cells.length - 1;
     return Hashes.mix(
-        Hashes.mix(node, shared.tables.detail(node, at.cells[node])),
-        shared.tables.detail(budget, at.cells[budget]));
+        Hashes.mix(node, shared.walkCache.detail(node, at.cells[node])),
+        shared.walkCache.detail(budgetPlace, at.cells[budgetPlace]));
   }
 
   @Override
   public List<N> nodes() {
-    var cache = shared.tables.cache;
+    var cache = shared.walkCache.cache;
     return IntStream.range(0, hasBegun() ? cache.nodeCount() : 0)
         .mapToObj(node -> cache.value(node, at.cells[node]))
         .toList();
@@ -439,20 +313,22 @@ public final class Walker<S, N, M, E> implements Subject {
 
   @Override
   public boolean restore(Object saved) {
-    if (!(saved instanceof Saved state && state.stamp.equals(shared.tables.stamp))) {
+    if (!(saved instanceof Saved state && state.stamp.equals(shared.walkCache.stamp))) {
       return false;
     }
     at = state;
     if (restored != null
         && restored.state.stamp.equals(state.stamp)
         && restored.state.equals(state)) {
-      clear();
-      enabled.addAll(restored.enabled);
-      owed = restored.owed;
+      enabled.restore(restored.steps);
     } else {
-      list(state.cells);
-      boolean plain = !outside && violated.names().isEmpty();
-      restored = plain ? new Restored(state, List.copyOf(enabled), owed) : null;
+      if (hasBegun()) {
+        enabled.list(shared.walkCache, state.cells);
+      } else {
+        enabled.clear();
+      }
+      var steps = enabled.snapshot();
+      restored = steps == null ? null : new Restored(state, steps);
     }
     return true;
   }
@@ -463,24 +339,26 @@ public final class Walker<S, N, M, E> implements Subject {
   /// @throws IllegalArgumentException if a step is not enabled
   public Path<S, E> path(List<String> schedule) {
     reset();
-    var cache = shared.tables.cache;
+    var cache = shared.walkCache.cache;
     int first = hasBegun() ? 0 : 1;
     if (!hasBegun()) {
-      begin(schedule.isEmpty() ? 0 : shared.tables.starts[require(schedule, 0)]);
+      begin(schedule.isEmpty() ? 0 : shared.walkCache.starts[require(schedule, 0)]);
     }
     var initial = cache.state(at.cells);
     var steps = new ArrayList<Step<S, E>>();
     for (int i = first; i < schedule.size(); i++) {
       int step = require(schedule, i);
-      var event = cache.event(enabled.get(step).event());
+      var event = cache.event(enabled.steps().get(step).event());
       take(step);
-      if (steps.size() == i - first) {
+      boolean isUnbroken = steps.size() == i - first;
+      if (isUnbroken) {
         stateOf(at.cells).ifPresent(state -> steps.add(new Step<>(event, state)));
       }
     }
     return new Path<>(initial, steps);
   }
 
+  /// The state at which the walker is arriving, as the [PropertyEvaluator] reads it.
   private final class Position implements StateView<S> {
     private final int[] cells;
 
@@ -494,23 +372,23 @@ public final class Walker<S, N, M, E> implements Subject {
     }
 
     @Override
-    public int together() {
-      return shared.tables.together(cells);
+    public int nodesId() {
+      return shared.walkCache.nodesId(cells);
     }
 
     @Override
     public boolean linksAreEmpty() {
-      return shared.tables.cache.linksAreEmpty(cells);
+      return shared.walkCache.cache.linksAreEmpty(cells);
     }
 
     @Override
     public @Nullable String failure() {
-      return failure;
+      return enabled.failure();
     }
 
     @Override
     public boolean isDeadEnd() {
-      return enabled.isEmpty() && !failed && !outside;
+      return enabled.isDeadEnd();
     }
 
     @Override
@@ -521,7 +399,7 @@ public final class Walker<S, N, M, E> implements Subject {
 
     @Override
     public S state() {
-      return shared.tables.cache.state(cells);
+      return shared.walkCache.cache.state(cells);
     }
   }
 }

@@ -11,6 +11,7 @@ import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.store.PairBatch;
 import tern.checker.engine.store.PairTable;
 import tern.checker.engine.store.RecentRoots;
+import tern.checker.engine.store.VectorTree;
 
 /// The per-thread part of an exploration, which computes the successors of states and evaluates the
 /// properties (`Question`s) on them. Not thread-safe.
@@ -45,13 +46,11 @@ final class Worker<S, N, M, E> {
   }
 
   /// Expands the states of a chunk and evaluates the questions on them.
-  ///
-  /// @param untilTrue whether to stop at the first state that satisfies the first question
   /// @param late whether to leave the rest of the chunk, if the protocol is a user's
-  void expand(Chunk chunk, SleepSets sleepSets, boolean untilTrue, BooleanSupplier late) {
-    var add = new Following(chunk);
+  void expand(Chunk chunk, SleepSets sleepSets, SearchTask.Until until, BooleanSupplier late) {
+    var collector = new Collector(chunk);
     successors.clear();
-    for (int state = 0; state < chunk.count() && chunk.found == Chunk.NONE; state++) {
+    for (int state = 0; state < chunk.assigned() && chunk.goalState == Chunk.NONE; state++) {
       int number = chunk.from + state;
       if (cache.runsUserCode) {
         Watchdog.at(chunk);
@@ -61,19 +60,14 @@ final class Worker<S, N, M, E> {
       }
       try {
         if (state % StateBatch.MAX == 0) {
-          readBatch(number, Math.min(StateBatch.MAX, chunk.count() - state));
+          readBatch(number, Math.min(StateBatch.MAX, chunk.assigned() - state));
         }
-        // Of two orders of independent steps, only one may stay within a bound. A step that is
-        // asleep has no whole successor to test.
-        long asleep = cache.isBounded() || evaluator.readsWholeSteps() ? 0 : sleepSets.get(number);
-        expander.load(stateBatch, state % StateBatch.MAX, asleep);
-        check(number < cache.starts(), add);
-        chunk.outside += expander.isOutside() ? 1 : 0;
-        chunk.endState(number, falses, expander.failure());
-        for (int i = 0; i < expander.thrown().size(); i++) {
-          chunk.add(new Caught(expander.thrown().get(i), number));
+        expander.loadFromBatch(stateBatch, state % StateBatch.MAX, sleepSet(sleepSets, number));
+        check(number < cache.starts(), collector);
+        addResults(chunk, number);
+        if (until == SearchTask.Until.GOAL && !falses.get(0)) {
+          chunk.goalState = number;
         }
-        chunk.found = untilTrue && !falses.get(0) ? number : Chunk.NONE;
       } catch (RuntimeException e) {
         throw new ExplorationException(number, e);
       } catch (Error e) {
@@ -84,15 +78,32 @@ final class Worker<S, N, M, E> {
       }
     }
     Watchdog.inOwnCode();
-    successors.lookUp();
+    successors.compressWaiting();
     chunk.addSuccessors(successors, recent);
     chunk.dropKnown(roots, batch);
+  }
+
+  /// Returns the steps that may be skipped in a state.
+  private long sleepSet(SleepSets sleepSets, int number) {
+    // Of two orders of independent steps, only one may stay within a bound. A skipped step has no
+    // whole successor to test.
+    boolean needsAllSteps = cache.isBounded() || evaluator.readsWholeSteps();
+    return needsAllSteps ? SleepSets.EMPTY : sleepSets.get(number);
+  }
+
+  /// Adds the results of the state that has just been checked to its chunk.
+  private void addResults(Chunk chunk, int number) {
+    chunk.outside += expander.isOutside() ? 1 : 0;
+    chunk.endState(number, falses, expander.failure());
+    for (int i = 0; i < expander.thrown().size(); i++) {
+      chunk.addException(new Caught(expander.thrown().get(i), number));
+    }
   }
 
   /// Decompresses `count` states, of which the first has this number.
   @SuppressWarnings("unchecked") // a system prefetches its own state type
   private void readBatch(int number, int count) {
-    stateBatch.read(number + 1, count);
+    stateBatch.read(number, count);
     if (cache.system instanceof Prefetching<?> system) {
       var states = IntStream.range(0, count).mapToObj(it -> cache.state(stateBatch.cells(it)));
       ((Prefetching<S>) system).prefetch(states.toList());
@@ -102,7 +113,7 @@ final class Worker<S, N, M, E> {
   /// Returns the questions that are false in a state.
   BitSet falses(long root, boolean initial) {
     expander.load(root);
-    check(initial, (event, owed, next, changed) -> judgeStep(next));
+    check(initial, (event, fair, next, changed) -> checkStep(next));
     return falses.get(0, evaluator.size());
   }
 
@@ -116,30 +127,30 @@ final class Worker<S, N, M, E> {
     expander.identifyNodes();
     check(
         initial,
-        (event, owed, next, changed) -> {
-          judgeStep(next);
-          visitor.step(event, owed, next, changed);
+        (event, fair, next, changed) -> {
+          checkStep(next);
+          visitor.step(event, fair, next, changed);
         });
     return falses;
   }
 
   /// Evaluates all properties in the expander's current state, and leaves the results in `falses`.
-  /// Each step from the state is passed to `visitor`, which must call [#judgeStep] so that the
+  /// Each step from the state is passed to `visitor`, which must call [#checkStep] so that the
   /// properties of steps are checked.
   private void check(boolean initial, Expander.Visitor visitor) {
     falses.clear();
-    boolean owed = expander.forEachStep(visitor);
+    boolean hasFairStep = expander.forEachStep(visitor);
     if (initial) {
       evaluator.checkStart(expander.cells(), falses);
     }
-    evaluator.checkState(expander, owed, falses);
+    evaluator.checkState(expander, hasFairStep, falses);
   }
 
-  private void judgeStep(int[] next) {
+  private void checkStep(int[] next) {
     try {
       evaluator.checkStep(expander.cells(), next, expander, falses);
     } catch (Throwable e) {
-      if (!expander.recover("", e)) {
+      if (!expander.recover(Thrown.NO_PROPERTY, e)) {
         throw e;
       }
     }
@@ -147,28 +158,28 @@ final class Worker<S, N, M, E> {
 
   /// A visitor that checks each step against the properties and counts it. It also collects the
   /// step's successor, unless the step is skipped because that successor is already known.
-  private final class Following implements Expander.Visitor {
+  private final class Collector implements Expander.Visitor {
     private final Chunk chunk;
 
-    Following(Chunk chunk) {
+    Collector(Chunk chunk) {
       this.chunk = chunk;
     }
 
     @Override
-    public void step(int event, boolean owed, int[] next, long changed) {
-      judgeStep(next);
-      chunk.countStep(event, true);
+    public void step(int event, boolean fair, int[] next, long changed) {
+      checkStep(next);
+      chunk.countStep(event);
       if (cache.renamings == null) {
-        successors.add(next, changed, expander.asleepNext());
+        successors.add(next, changed, cache.isMachine() ? event : expander.successorSleepSet());
       } else { // every cell may change, and a sleep set would name the steps of other nodes
-        successors.add(cache.renamings.representative(next), -1L, 0);
+        successors.add(cache.renamings.representative(next), VectorTree.ALL_CELLS, SleepSets.EMPTY);
       }
     }
 
     @Override
-    public void asleep(int event, int[] next) {
-      judgeStep(next);
-      chunk.countStep(event, false);
+    public void skippedStep(int event, int[] next) {
+      checkStep(next);
+      chunk.countSkippedStep(event);
     }
   }
 
@@ -187,7 +198,7 @@ final class Worker<S, N, M, E> {
   void forEachStep(long root, StepVisitor visitor) {
     expander.load(root);
     expander.forEachStep(
-        (event, owed, next, changed) -> visitor.step(event, expander.root(next, changed)));
+        (event, fair, next, changed) -> visitor.step(event, expander.root(next, changed)));
   }
 
   /// Returns the first event that leads from one state to another. Both states are in compressed
@@ -209,25 +220,26 @@ final class Worker<S, N, M, E> {
   ///
   /// @param question the property's index
   /// @param root the state in compressed form
-  Optional<Step<S, E>> firstWrong(int question, long root) {
-    var wrong = new FirstWrong(question);
+  Optional<Step<S, E>> firstViolatingStep(int question, long root) {
+    var finder = new ViolatingStepFinder(question);
     falses.clear();
     expander.load(root);
-    expander.forEachStep(wrong);
-    return Optional.ofNullable(wrong.step);
+    expander.forEachStep(finder);
+    return Optional.ofNullable(finder.step);
   }
 
-  private final class FirstWrong implements Expander.Visitor {
+  /// A visitor that keeps the first step that violates one property.
+  private final class ViolatingStepFinder implements Expander.Visitor {
     private final int question;
     private @Nullable Step<S, E> step;
 
-    FirstWrong(int question) {
+    ViolatingStepFinder(int question) {
       this.question = question;
     }
 
     @Override
-    public void step(int event, boolean owed, int[] next, long changed) {
-      judgeStep(next);
+    public void step(int event, boolean fair, int[] next, long changed) {
+      checkStep(next);
       if (step == null && falses.get(question)) {
         step = new Step<>(cache.event(event), cache.state(next));
       }

@@ -1,0 +1,37 @@
+package tern.checker.engine;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The arguments of one search by an [Explorer].
+///
+/// @param until the state at which the search stops, apart from its limits
+/// @param checkpoints the writer of checkpoints, or null to save none
+record SearchTask<S, N, M, E>(
+    List<Question<S, N>> questions,
+    Limits limits,
+    ExploreProgress progress,
+    Until until,
+    @Nullable Checkpoints<N, M, E> checkpoints) {
+  /// The state at which a search stops.
+  enum Until {
+    /// The last reachable state.
+    EXHAUSTED,
+    /// The first state in which the first question is true.
+    GOAL
+  }
+
+  /// Returns the task of searching all states.
+  static <S, N, M, E> SearchTask<S, N, M, E> exhaustive(
+      List<Question<S, N>> questions,
+      Limits limits,
+      ExploreProgress progress,
+      @Nullable Checkpoints<N, M, E> checkpoints) {
+    return new SearchTask<>(questions, limits, progress, Until.EXHAUSTED, checkpoints);
+  }
+
+  /// Returns the task of repeating this search within other limits, without checkpoints.
+  SearchTask<S, N, M, E> again(Limits others) {
+    return new SearchTask<>(questions, others, progress, until, /* checkpoints= */ null);
+  }
+}
