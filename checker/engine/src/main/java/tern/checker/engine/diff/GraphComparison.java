@@ -33,9 +33,10 @@ final class GraphComparison<S, E> {
 
   private final SuccessorList leftSteps = new SuccessorList();
   private final SuccessorList rightSteps = new SuccessorList();
+  // The numbers of steps that only one graph has, by action.
   private final Map<String, Long> leftAlone = new TreeMap<>();
   private final Map<String, Long> rightAlone = new TreeMap<>();
-  private final Map<Difference, Found> found =
+  private final Map<Difference, Occurrence> found =
       new TreeMap<>(Comparator.comparing(Difference::action).thenComparing(Difference::kind));
 
   /// The key by which differences are grouped: the action and the kind of change.
@@ -46,11 +47,11 @@ final class GraphComparison<S, E> {
   /// right graph; otherwise they are those of the left graph.
   ///
   /// @param instead the step's successor in the right graph if both graphs have the step, or else
-  ///   -1
-  private record Found(int state, int event, int successor, int instead, long times) {
-    Found and(Found other) {
+  ///   [SuccessorList#NONE]
+  private record Occurrence(int state, int event, int successor, int instead, long times) {
+    Occurrence and(Occurrence other) {
       var first = other.state < state ? other : this;
-      return new Found(
+      return new Occurrence(
           first.state, first.event, first.successor, first.instead, times + other.times);
     }
   }
@@ -101,37 +102,37 @@ final class GraphComparison<S, E> {
 
   /// Compares the steps from a state that both graphs have.
   private void compare(int state) {
-    rightSteps.cancel(leftSteps, counterparts::event, successor -> inRight[successor]);
+    rightSteps.removeCommon(leftSteps, counterparts::event, successor -> inRight[successor]);
     count(leftSteps, leftCursor, leftAlone);
     count(rightSteps, rightCursor, rightAlone);
     for (int step = 0; step < leftSteps.size(); step++) {
       int event = leftSteps.event(step);
-      int instead = rightSteps.take(counterparts.event(event));
+      int instead = rightSteps.removeEvent(counterparts.event(event));
       note(
           leftCursor.action(event),
-          instead < 0 ? Kind.GONE : Kind.OTHER,
-          new Found(state, event, leftSteps.successor(step), instead, 1));
+          instead == SuccessorList.NONE ? Kind.GONE : Kind.OTHER,
+          new Occurrence(state, event, leftSteps.successor(step), instead, /* times= */ 1));
     }
     for (int step = 0; step < rightSteps.size(); step++) {
       int event = rightSteps.event(step);
       note(
           rightCursor.action(event),
           Kind.NEW,
-          new Found(inRight[state], event, rightSteps.successor(step), -1, 1));
+          new Occurrence(inRight[state], event, rightSteps.successor(step), SuccessorList.NONE, /* times= */ 1));
     }
   }
 
-  private void note(String action, Kind kind, Found one) {
-    found.merge(new Difference(action, kind), one, Found::and);
+  private void note(String action, Kind kind, Occurrence one) {
+    found.merge(new Difference(action, kind), one, Occurrence::and);
   }
 
   private List<Change<S, E>> changes() {
     var changes = new ArrayList<Change<S, E>>();
     addStarts(changes, left, Kind.GONE, start -> inRight[start] >= right.starts());
-    var later = new BitSet();
-    Arrays.stream(inRight, left.starts(), inRight.length).filter(it -> it >= 0).forEach(later::set);
-    addStarts(changes, right, Kind.NEW, later::get);
-    found.forEach((difference, where) -> changes.add(change(difference, where)));
+    var reachedLaterByLeft = new BitSet();
+    Arrays.stream(inRight, left.starts(), inRight.length).filter(it -> it != Counterparts.ABSENT).forEach(reachedLaterByLeft::set);
+    addStarts(changes, right, Kind.NEW, reachedLaterByLeft::get);
+    found.forEach((difference, occurrence) -> changes.add(change(difference, occurrence)));
     changes.sort(Comparator.comparingInt(change -> change.way().length()));
     return changes;
   }
@@ -146,18 +147,18 @@ final class GraphComparison<S, E> {
     }
   }
 
-  private Change<S, E> change(Difference difference, Found where) {
+  private Change<S, E> change(Difference difference, Occurrence occurrence) {
     boolean isNew = difference.kind() == Kind.NEW;
     var graph = isNew ? right : left;
-    var event = (isNew ? rightCursor : leftCursor).event(where.event());
+    var event = (isNew ? rightCursor : leftCursor).event(occurrence.event());
 
     return new Change<>(
         difference.action(),
         difference.kind(),
-        where.times(),
-        graph.path(where.state()).then(List.of(new Step<>(event, graph.state(where.successor())))),
-        where.instead() < 0
+        occurrence.times(),
+        graph.path(occurrence.state()).then(List.of(new Step<>(event, graph.state(occurrence.successor())))),
+        occurrence.instead() == SuccessorList.NONE
             ? Optional.empty()
-            : Optional.of(new Step<>(event, right.state(where.instead()))));
+            : Optional.of(new Step<>(event, right.state(occurrence.instead()))));
   }
 }

@@ -6,6 +6,9 @@ import tern.checker.engine.Cursor;
 
 /// A reusable list of the steps from one state, each as an event number and a successor number.
 final class SuccessorList {
+  /// The result of [#removeEvent] if there is no such step.
+  static final int NONE = -1;
+
   private int[] events = new int[16];
   private int[] successors = new int[16];
   private int size;
@@ -17,7 +20,7 @@ final class SuccessorList {
     cursor.forEachStep(this::add);
   }
 
-  private void add(int event, boolean owed, int successor) {
+  private void add(int event, boolean fair, int successor) {
     if (size == events.length) {
       events = Arrays.copyOf(events, 2 * size);
       successors = Arrays.copyOf(successors, 2 * size);
@@ -43,7 +46,7 @@ final class SuccessorList {
   ///
   /// @param event translates an event number from the other graph to this list's graph
   /// @param state translates a state number in the same way
-  void cancel(SuccessorList others, IntUnaryOperator event, IntUnaryOperator state) {
+  void removeCommon(SuccessorList others, IntUnaryOperator event, IntUnaryOperator state) {
     for (int other = others.size - 1; other >= 0; other--) {
       int same =
           find(event.applyAsInt(others.events[other]), state.applyAsInt(others.successors[other]));
@@ -54,6 +57,7 @@ final class SuccessorList {
     }
   }
 
+  /// Returns the index of a step, or `size` if there is none.
   private int find(int event, int successor) {
     int step = 0;
     while (step < size && (events[step] != event || successors[step] != successor)) {
@@ -64,8 +68,8 @@ final class SuccessorList {
 
   /// Removes the first step with this event.
   ///
-  /// @return the step's successor, or -1 if there is no such step
-  int take(int event) {
+  /// @return the step's successor, or [#NONE] if there is no such step
+  int removeEvent(int event) {
     for (int step = 0; step < size; step++) {
       if (events[step] == event) {
         int successor = successors[step];
@@ -73,7 +77,7 @@ final class SuccessorList {
         return successor;
       }
     }
-    return -1;
+    return NONE;
   }
 
   private void remove(int step) {

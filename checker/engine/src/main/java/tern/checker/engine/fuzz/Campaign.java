@@ -19,19 +19,22 @@ import tern.checker.engine.guard.Watchdog;
 /// the states that gave new coverage only between rounds and in a fixed order, so the result does
 /// not depend on thread timing.
 public final class Campaign {
-  private static final int FIRST_ROUND = 250;
-  static final int ROUND = 8_000;
-  private static final int RESERVE = 4 << 20;
+  /// The steps of each thread in the first round. The number doubles up to [#ROUND_STEPS].
+  private static final int FIRST_ROUND_STEPS = 250;
+
+  static final int ROUND_STEPS = 8_000;
+  private static final int RESERVE_BYTES = 4 << 20;
 
   /// The number of stored steps that are replayed before the first walk. The rest of a larger
   /// corpus is replayed between the rounds, so that a long campaign resumes quickly.
-  private static final int FIRST_REPLAY = 100_000;
+  private static final int FIRST_REPLAY_STEPS = 100_000;
 
   private final Subject subject;
-  private final CampaignSettings plan;
+  private final CampaignSettings settings;
   private final List<Fuzzer> fuzzers = new ArrayList<>();
   private final @Nullable CorpusDirectory directory;
   private final CorpusReplay replay;
+  /// The rounds in other JVMs, or null if this JVM takes the walks.
   private final @Nullable RemoteRounds remote;
 
   private final Watchdog watchdog;
@@ -45,7 +48,7 @@ public final class Campaign {
   private final List<RawViolation> pending = Collections.synchronizedList(new ArrayList<>());
 
   /// Memory that is set aside for reporting violations. Null once the heap has been full.
-  private byte @Nullable [] reserve = new byte[RESERVE];
+  private byte @Nullable [] reserve = new byte[RESERVE_BYTES];
 
   /// The total number of steps taken, as of the end of the last round that found new coverage.
   private long eventsAtLastNovelty;
@@ -54,34 +57,34 @@ public final class Campaign {
   ///
   /// @param directory the corpus on disk, from which the campaign loads earlier results and to
   ///   which it saves the states that give new coverage; null for none
-  public Campaign(Subject subject, CampaignSettings plan, @Nullable CorpusDirectory directory) {
-    this(subject, plan, directory, null);
+  public Campaign(Subject subject, CampaignSettings settings, @Nullable CorpusDirectory directory) {
+    this(subject, settings, directory, /* workers= */ null);
   }
 
-  /// Creates a campaign that leaves the walks to `workers`, unless that is null. Each of the plan's
-  /// threads is then a batch in every round.
+  /// Creates a campaign that leaves the walks to `workers`, unless that is null. Each of the
+  /// settings' threads is then a batch in every round.
   public Campaign(
       Subject subject,
-      CampaignSettings plan,
+      CampaignSettings settings,
       @Nullable CorpusDirectory directory,
       RemoteBatch.@Nullable Workers workers) {
-    this.remote = workers == null ? null : new RemoteRounds(workers, subject, plan);
+    this.remote = workers == null ? null : new RemoteRounds(workers, subject, settings);
     this.subject = subject;
-    this.plan = plan;
-    this.watchdog = new Watchdog(plan.time());
+    this.settings = settings;
+    this.watchdog = new Watchdog(settings.time());
     this.directory = directory;
     // Each thread's generator is split off, rather than seeded with seed + i, so that runs with
     // neighbouring seeds share no walks.
-    var random = new SplittableRandom(plan.seed());
-    for (int thread = 0; thread < (workers == null ? plan.threads() : 1); thread++) {
-      long share =
-          plan.events() / plan.threads() + (thread < plan.events() % plan.threads() ? 1 : 0);
-      fuzzers.add(new Fuzzer(subject.fork(), plan, share, random.split()));
+    var random = new SplittableRandom(settings.seed());
+    int localThreads = workers == null ? settings.threads() : 1;
+    for (int thread = 0; thread < localThreads; thread++) {
+      long quota = settings.shareOf(settings.events(), thread);
+      fuzzers.add(new Fuzzer(subject.fork(), settings, quota, random.split()));
     }
     this.replay = new CorpusReplay(subject, fuzzers.getFirst().corpus, this::share);
   }
 
-  /// Fuzzes until the plan's event or time limit is reached. If memory runs out or a call hangs,
+  /// Fuzzes until the limit on events or on time is reached. If memory runs out or a call hangs,
   /// `enough` receives the violations of the unfinished round before the error is rethrown.
   ///
   /// @param enough receives the violations of each round, and returns true to stop early. Its first
@@ -95,11 +98,11 @@ public final class Campaign {
       fuzzers.forEach(Fuzzer::clear);
       replay.clear();
       subject.tidy();
-      var unused = handOver(enough);
+      var unused = reportViolations(enough);
       throw e;
     } catch (HangException e) {
       hangs = true;
-      var unused = handOver(enough);
+      var unused = reportViolations(enough);
       throw e;
     } finally {
       if (!hangs) {
@@ -113,39 +116,49 @@ public final class Campaign {
 
   private void fuzz(Predicate<List<RawViolation>> enough) {
     watchdog.run(subject::reset);
-    boolean varies = subject.seeding(new SplittableRandom(0)) >= 0;
-    boolean stuck = subject.steps() == 0 && subject.calm() < 0 && !subject.canWait() && !varies;
-    watchdog.run(() -> addHits(List.of()));
-    var late = plan.clock();
+    boolean stuck = hasNothingToDo();
+    watchdog.run(() -> addViolations(List.of()));
+    var isTimeUp = settings.clock();
     long begin = System.nanoTime();
     if (directory != null) {
       load(directory);
-      replayMore(FIRST_REPLAY, late);
+      replayMore(FIRST_REPLAY_STEPS, isTimeUp);
     }
-    boolean done = handOver(enough) || stuck;
-    for (int size = FIRST_ROUND; !done; size = Math.min(2 * size, ROUND)) {
+    boolean done = reportViolations(enough) || stuck;
+    for (int size = FIRST_ROUND_STEPS; !done; size = Math.min(2 * size, ROUND_STEPS)) {
       subject.tidy();
-      int replayed = ROUND;
       if (remote == null) {
-        int steps = size;
-        var rounds = fuzzers.stream().<Runnable>map(it -> () -> it.round(steps, late)).toList();
-        if (rounds.size() == 1) {
-          watchdog.run(rounds.getFirst());
-        } else {
-          watchdog.runAll(rounds);
-        }
+        runLocalRound(size, isTimeUp);
       } else {
-        replayed = remote.run(fuzzers.getFirst(), begin);
+        remote.run(fuzzers.getFirst(), begin);
       }
       shareNovelStates();
-      boolean last = events() >= plan.events();
+      boolean last = events() >= settings.events();
       if (!last) {
-        replayMore(replayed, late);
+        replayMore(remote == null ? ROUND_STEPS : remote.batchSteps(), isTimeUp);
       }
-      done = handOver(enough) || last || late.getAsBoolean();
+      done = reportViolations(enough) || last || isTimeUp.getAsBoolean();
     }
     if (!replay.isDone()) {
       notes.addAll(replay.notes());
+    }
+  }
+
+  /// Whether the subject, in its initial state, offers no step of any kind.
+  private boolean hasNothingToDo() {
+    boolean hasSeeding = subject.seeding(new SplittableRandom(0)) != Subject.NO_STEP;
+    return subject.steps() == 0
+        && subject.calm() == Subject.NO_STEP
+        && !subject.canWait()
+        && !hasSeeding;
+  }
+
+  private void runLocalRound(int steps, BooleanSupplier isTimeUp) {
+    var rounds = fuzzers.stream().<Runnable>map(it -> () -> it.round(steps, isTimeUp)).toList();
+    if (rounds.size() == 1) {
+      watchdog.run(rounds.getFirst());
+    } else {
+      watchdog.runAll(rounds);
     }
   }
 
@@ -158,33 +171,33 @@ public final class Campaign {
       for (var schedule : contents.violations()) {
         watchdog.run(() -> {
           Watchdog.at(schedule);
-          addHits(subject.replay(schedule));
+          addViolations(subject.replay(schedule));
         });
       }
       // An entry beyond the length of a walk would keep its coverage from states within reach.
       replay.add(
-          contents.entries().stream().filter(it -> it.trail.length <= plan.steps()).toList());
+          contents.entries().stream().filter(it -> it.prefix.length <= settings.steps()).toList());
     }
   }
 
-  private void replayMore(int steps, BooleanSupplier late) {
+  private void replayMore(int steps, BooleanSupplier isTimeUp) {
     if (replay.isDone()) {
       return;
     }
-    watchdog.run(() -> replay.advance(steps, late));
-    var hits = fuzzers.getFirst().hits;
-    var known = hits.stream().map(RawViolation::name).toList();
-    replay.newHits().stream().filter(it -> !known.contains(it.name())).forEach(hits::add);
+    watchdog.run(() -> replay.advance(steps, isTimeUp));
+    var violations = fuzzers.getFirst().violations;
+    var known = violations.stream().map(RawViolation::name).toList();
+    replay.newViolations().stream().filter(it -> !known.contains(it.name())).forEach(violations::add);
     if (replay.isDone()) {
       notes.addAll(replay.notes());
     }
   }
 
   /// Ends the subject's walk, which has taken the steps `taken`, and records its violations.
-  private void addHits(List<String> taken) {
+  private void addViolations(List<String> taken) {
     subject.end();
     for (var name : subject.violated()) {
-      fuzzers.getFirst().hits.add(new RawViolation(name, taken, 0, subject.exception(name)));
+      fuzzers.getFirst().violations.add(RawViolation.beforeWalks(name, taken, subject));
     }
   }
 
@@ -200,26 +213,28 @@ public final class Campaign {
     if (events() == 0) {
       return Optional.of("no walk took a step, so only the start was checked");
     }
-    if (fuzzers.stream().anyMatch(it -> it.hasEnded) || longest().size() < plan.steps()) {
+    if (fuzzers.stream().anyMatch(it -> it.hasEnded) || longest().size() < settings.steps()) {
       return Optional.empty();
     }
     return Optional.of(
         Text.format(
             "every walk ended at the limit on its steps (%,d), so no later state was checked",
-            plan.steps()));
+            settings.steps()));
   }
 
   /// Fuzzes until a violation satisfies `wanted`, and returns it. Empty if a limit is reached
   /// first.
   public Optional<RawViolation> first(Predicate<RawViolation> wanted) {
     var found = new ArrayList<RawViolation>();
-    run(hits -> found.addAll(hits.stream().filter(wanted).limit(1).toList()));
+    run(violations -> found.addAll(violations.stream().filter(wanted).limit(1).toList()));
     return found.stream().findFirst();
   }
 
   private void shareNovelStates() {
     for (var fuzzer : fuzzers) {
-      eventsAtLastNovelty = fuzzer.novel.isEmpty() ? eventsAtLastNovelty : events();
+      if (!fuzzer.novel.isEmpty()) {
+        eventsAtLastNovelty = events();
+      }
       fuzzer.novel.forEach(this::share);
       if (directory != null) {
         directory.add(fuzzer.novel);
@@ -228,10 +243,11 @@ public final class Campaign {
     }
   }
 
-  private boolean handOver(Predicate<List<RawViolation>> enough) {
+  /// Passes the violations that have been collected to `enough`, and returns its answer.
+  private boolean reportViolations(Predicate<List<RawViolation>> enough) {
     for (var fuzzer : fuzzers) {
-      pending.addAll(fuzzer.hits);
-      fuzzer.hits.clear();
+      pending.addAll(fuzzer.violations);
+      fuzzer.violations.clear();
     }
     pending.sort(Comparator.comparingLong(RawViolation::events));
     boolean done = enough.test(List.copyOf(pending));
@@ -239,17 +255,18 @@ public final class Campaign {
     return done;
   }
 
+  /// Adds an entry to the corpus of every thread.
   private void share(Corpus.Entry entry) {
     fuzzers.forEach(fuzzer -> fuzzer.corpus.add(entry));
   }
 
   /// Passes a violation to `triage`, and if it is new, saves it in the corpus directory and returns
   /// it. The schedule is shrunk unless the campaign [is broken][#isBroken].
-  public Optional<ShrunkViolation> examine(RawViolation hit, Triage triage) {
+  public Optional<ShrunkViolation> examine(RawViolation violation, Triage triage) {
     var found =
-        isBroken() || !triage.mayBeNew(hit)
-            ? triage.addAsItIs(hit)
-            : watchdog.call(() -> triage.add(hit));
+        isBroken() || !triage.mayBeNew(violation)
+            ? triage.addUnshrunk(violation)
+            : watchdog.call(() -> triage.add(violation));
     if (directory != null && found.isPresent()) {
       directory.keep(found.get().schedule());
     }
@@ -274,7 +291,7 @@ public final class Campaign {
   /// Returns the violations that the caller of [#run] has not finished with. Thread-safe.
   public List<RawViolation> unfinished() {
     var all = new ArrayList<>(pending);
-    fuzzers.forEach(it -> all.addAll(it.hits));
+    fuzzers.forEach(it -> all.addAll(it.violations));
     return all;
   }
 
@@ -296,7 +313,7 @@ public final class Campaign {
   /// Whether coverage has stopped growing: the run is long, and the last 90 % of its steps have
   /// found no new coverage.
   public boolean isSaturated() {
-    return events() > 10 * Math.max(eventsAtLastNovelty, ROUND);
+    return events() > 10 * Math.max(eventsAtLastNovelty, ROUND_STEPS);
   }
 
   /// Whether any walk has taken a step of the named action.

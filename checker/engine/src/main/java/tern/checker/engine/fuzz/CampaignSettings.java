@@ -34,7 +34,7 @@ public record CampaignSettings(
     }
   }
 
-  /// Returns a plan with one thread and no time limit.
+  /// Returns settings with one thread and no time limit.
   public static CampaignSettings of(long seed, long events, Strategy strategy) {
     return new CampaignSettings(seed, events, Limits.NONE.time(), 1, STEPS, strategy);
   }
@@ -43,6 +43,11 @@ public record CampaignSettings(
   /// number holds it exactly.
   public static long drawSeed() {
     return new SecureRandom().nextLong(1L << 48);
+  }
+
+  /// Returns one thread's part of a number of events that are divided as evenly as possible.
+  long shareOf(long total, int thread) {
+    return total / threads + (thread < total % threads ? 1 : 0);
   }
 
   /// Starts a timer, and returns a test for whether the time limit has passed.

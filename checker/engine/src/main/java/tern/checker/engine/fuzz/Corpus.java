@@ -12,42 +12,61 @@ import tern.checker.engine.reflect.Hashes;
 /// One thread's fuzzing corpus: the states that gave new coverage, each with the steps that first
 /// reached it.
 final class Corpus {
-  /// The maximum size of each of the two lists in `kinds`. In a full list, a new entry replaces a
-  /// random old one.
-  private static final int MAX = 250_000;
+  /// The maximum number of entries for each [Measure]. A further entry replaces a random old one.
+  private static final int MAX_ENTRIES = 250_000;
 
+  /// The number of random entries of which [#draw] returns the least used.
   private static final int CONTESTANTS = 6;
 
   private final Map<Long, Entry> features = new HashMap<>();
 
-  /// The corpus entries, in two lists: one for each measure of coverage. The first list has the
-  /// states that gave a new coarse summary of all nodes together. The second has the states that
-  /// gave a new detailed summary of a single node. Entries of the second kind are rarer, but `draw`
-  /// picks both lists equally often.
-  private final List<List<Entry>> kinds = List.of(new ArrayList<>(), new ArrayList<>());
+  /// The entries, by the [Measure] under which they are new. Entries of the second measure are
+  /// rarer, but [#draw] picks both lists equally often.
+  private final List<Entry> byOutline = new ArrayList<>();
 
+  private final List<Entry> byDetail = new ArrayList<>();
   private final SplittableRandom random;
+
+  /// A measure of coverage.
+  enum Measure {
+    /// A coarse summary of all nodes together.
+    OUTLINE,
+    /// A detailed summary of the node that has moved.
+    DETAIL
+  }
 
   /// A state with new coverage, from which later walks can resume.
   static final class Entry {
     /// The hash that identifies this entry's coverage. It is computed from a summary of the state
     /// and, unless the system has timers, from the action that led to that state. The hash's lowest
-    /// bit says which of the two lists in `kinds` holds the entry.
+    /// bit is set if the measure is [Measure#DETAIL].
     final long feature;
 
-    SchedulePrefix trail;
+    /// The steps that lead to the state.
+    SchedulePrefix prefix;
+
+    /// A snapshot of the state, or null if the steps must be replayed.
     @Nullable Object state;
     private long uses;
 
-    Entry(long feature, SchedulePrefix trail, @Nullable Object state) {
+    Entry(long feature, SchedulePrefix prefix, @Nullable Object state) {
       this.feature = feature;
-      this.trail = trail;
+      this.prefix = prefix;
       this.state = state;
     }
 
-    /// Returns the index of the list in `kinds` that holds this entry.
-    int kind() {
-      return (int) (feature & 1);
+    /// Returns an entry whose state has not been reached in this JVM.
+    static Entry withoutSnapshot(long feature, SchedulePrefix prefix) {
+      return new Entry(feature, prefix, /* state= */ null);
+    }
+
+    /// Returns an entry that only marks a state to resume from, and that no corpus offers.
+    static Entry withoutCoverage(SchedulePrefix prefix, @Nullable Object state) {
+      return new Entry(/* feature= */ 0, prefix, state);
+    }
+
+    Measure measure() {
+      return (feature & 1) == 0 ? Measure.OUTLINE : Measure.DETAIL;
     }
   }
 
@@ -55,16 +74,18 @@ final class Corpus {
     this.random = random;
   }
 
-  /// Returns the coverage hash of a subject that has just taken `step`, for the list in `kinds`
-  /// with the index `kind`.
-  static long feature(Subject subject, Subject.Choice step, int kind) {
-    long summary = kind == 0 ? subject.outline() : subject.detail(step.node());
-    return Hashes.mix(summary, subject.hasTimers() ? 0 : step.action().hashCode()) << 1 | kind;
+  /// Returns the coverage hash of a subject that has just taken `step`.
+  static long feature(Subject subject, Subject.Choice step, Measure measure) {
+    boolean isDetail = measure == Measure.DETAIL;
+    long summary = isDetail ? subject.detail(step.node()) : subject.outline();
+    long hash = Hashes.mix(summary, subject.hasTimers() ? 0 : step.action().hashCode());
+    return hash << 1 | (isDetail ? 1 : 0);
   }
 
   void clear() {
     features.clear();
-    kinds.forEach(List::clear);
+    byOutline.clear();
+    byDetail.clear();
   }
 
   int size() {
@@ -81,7 +102,7 @@ final class Corpus {
 
   /// Marks coverage as known, without an entry that could be drawn.
   void exclude(long[] known) {
-    var absent = new Entry(0, SchedulePrefix.START, null);
+    var absent = Entry.withoutCoverage(SchedulePrefix.START, /* state= */ null);
     for (long feature : known) {
       features.putIfAbsent(feature, absent);
     }
@@ -90,31 +111,32 @@ final class Corpus {
   /// Adds a copy of an entry, unless the corpus already has an entry with the same coverage hash.
   void add(Entry entry) {
     if (!has(entry.feature)) {
-      var copy = new Entry(entry.feature, entry.trail, entry.state);
+      var copy = new Entry(entry.feature, entry.prefix, entry.state);
       features.put(entry.feature, copy);
-      var entries = kinds.get(entry.kind());
-      if (entries.size() < MAX) {
+      var entries = entry.measure() == Measure.OUTLINE ? byOutline : byDetail;
+      if (entries.size() < MAX_ENTRIES) {
         entries.add(copy);
       } else {
-        features.remove(entries.set(random.nextInt(MAX), copy).feature);
+        var replaced = entries.set(random.nextInt(MAX_ENTRIES), copy);
+        features.remove(replaced.feature);
       }
     }
   }
 
   /// Counts another visit to known coverage as a use of its entry, so that rare coverage is drawn
-  /// more often. Keeps `trail` if it is a shorter way there. For entries without a snapshot only.
-  void visit(long feature, SchedulePrefix trail) {
+  /// more often. Keeps `prefix` if it is a shorter way there. For entries without a snapshot only.
+  void visit(long feature, SchedulePrefix prefix) {
     var entry = features.get(feature);
     if (entry != null) {
       entry.uses++;
-      entry.trail = trail.length < entry.trail.length ? trail : entry.trail;
+      entry.prefix = prefix.length < entry.prefix.length ? prefix : entry.prefix;
     }
   }
 
   /// Draws a few random entries and returns the least used one.
   Entry draw() {
-    int kind = random.nextInt(2);
-    var entries = kinds.get(kinds.get(kind).isEmpty() ? 1 - kind : kind);
+    boolean prefersOutline = random.nextInt(2) == 0;
+    var entries = byDetail.isEmpty() || (prefersOutline && !byOutline.isEmpty()) ? byOutline : byDetail;
     var best = entries.get(random.nextInt(entries.size()));
     for (int i = 1; i < CONTESTANTS; i++) {
       var other = entries.get(random.nextInt(entries.size()));

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -24,15 +23,19 @@ import tern.checker.engine.Subject;
 /// leaves a valid directory, and two directories can be merged by copying files.
 public final class CorpusDirectory {
   private static final String SUFFIX = ".corpus";
-  private static final Duration INTERVAL = Duration.ofSeconds(5);
+  private static final Duration FLUSH_INTERVAL = Duration.ofSeconds(5);
 
   /// The notes about this corpus that a campaign reports before it reads the files.
   final List<String> notes = new ArrayList<>();
 
   private final Path directory;
   private final DiskSync sync;
+  /// The lines of the next file, and the line number of each step among them.
   private final List<String> lines = new ArrayList<>(List.of(CorpusFile.HEAD));
+
   private final Map<SchedulePrefix, Integer> written = new HashMap<>();
+
+  /// The value of [System#nanoTime] at the last write.
   private long flushed = System.nanoTime();
 
   /// Opens a corpus, and creates the directory if it is missing. On an I/O error, every method
@@ -100,8 +103,8 @@ public final class CorpusDirectory {
   /// Queues corpus entries for writing. Writes all queued entries to disk if the last write was
   /// more than a few seconds ago.
   void add(List<Corpus.Entry> entries) {
-    entries.forEach(entry -> append(entry.trail, HexFormat.of().toHexDigits(entry.feature)));
-    if (System.nanoTime() - flushed > INTERVAL.toNanos()) {
+    entries.forEach(entry -> append(entry.prefix, HexFormat.of().toHexDigits(entry.feature)));
+    if (System.nanoTime() - flushed > FLUSH_INTERVAL.toNanos()) {
       flush();
     }
   }
@@ -110,23 +113,17 @@ public final class CorpusDirectory {
   void keep(List<String> schedule) {
     if (!schedule.isEmpty()) {
       var single = new CorpusDirectory(directory, sync);
-      single.append(SchedulePrefix.of(schedule), "!");
+      single.append(SchedulePrefix.of(schedule), CorpusFile.VIOLATION_MARK);
       single.flush();
     }
   }
 
-  private void append(SchedulePrefix trail, String mark) {
-    var missing = new ArrayDeque<>(List.of(trail));
-    for (var at = trail.before; at.length > 0 && !written.containsKey(at); at = at.before) {
-      missing.push(at);
-    }
-    for (var at : missing) {
-      lines.add(
-          written.getOrDefault(at.before, 1)
-              + " "
-              + (at.length == trail.length ? mark : "-")
-              + " "
-              + Subject.written(at.step));
+  /// Queues a line for the last step of `prefix`, and for each earlier step that has none yet.
+  private void append(SchedulePrefix prefix, String mark) {
+    for (var at : prefix.since(written::containsKey)) {
+      int lineBefore = written.getOrDefault(at.before, CorpusFile.HEAD_LINE);
+      var ownMark = at.length == prefix.length ? mark : CorpusFile.NO_MARK;
+      lines.add(lineBefore + " " + ownMark + " " + Subject.written(at.step));
       written.put(at, lines.size());
     }
   }

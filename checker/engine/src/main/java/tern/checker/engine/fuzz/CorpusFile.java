@@ -25,9 +25,15 @@ record CorpusFile(
     List<Corpus.Entry> entries, List<List<String>> violations, Optional<String> problem) {
   static final String HEAD = "tern corpus 1";
 
+  /// The number of the header line, which stands for the empty schedule.
+  static final int HEAD_LINE = 1;
+
+  static final String NO_MARK = "-";
+  static final String VIOLATION_MARK = "!";
+
   private static final Pattern NEWER = Pattern.compile("tern corpus ([2-9]|[1-9]\\d+)");
   private static final Pattern LINE =
-      Pattern.compile("([1-9]\\d{0,8}) (-|!|[0-9a-f]{16}) (.*)", Pattern.DOTALL);
+      Pattern.compile("(?<before>[1-9]\\d{0,8}) (?<mark>-|!|[0-9a-f]{16}) (?<step>.*)", Pattern.DOTALL);
 
   static CorpusFile read(Path file) {
     var lines = text(file).lines().toList();
@@ -42,35 +48,34 @@ record CorpusFile(
     }
     var entries = new ArrayList<Corpus.Entry>();
     var violations = new ArrayList<List<String>>();
-    var trails = new ArrayList<>(List.of(SchedulePrefix.START));
+    var prefixOfLine = new ArrayList<>(List.of(SchedulePrefix.START));
     for (var line : lines.subList(1, lines.size())) {
       var parts = LINE.matcher(line);
-      if (!parts.matches() || Integer.parseInt(parts.group(1)) > trails.size()) {
+      if (!parts.matches() || Integer.parseInt(parts.group("before")) > prefixOfLine.size()) {
         break;
       }
-      var trail =
-          new SchedulePrefix(
-              trails.get(Integer.parseInt(parts.group(1)) - 1), parts.group(3).intern());
-      trails.add(trail);
-      switch (parts.group(2)) {
-        case "-" -> {}
-        case "!" -> violations.add(trail.schedule());
+      var before = prefixOfLine.get(Integer.parseInt(parts.group("before")) - HEAD_LINE);
+      var prefix = new SchedulePrefix(before, parts.group("step").intern());
+      prefixOfLine.add(prefix);
+      var mark = parts.group("mark");
+      switch (mark) {
+        case NO_MARK -> {}
+        case VIOLATION_MARK -> violations.add(prefix.schedule());
         default ->
-            entries.add(
-                new Corpus.Entry(HexFormat.fromHexDigitsToLong(parts.group(2)), trail, null));
+            entries.add(Corpus.Entry.withoutSnapshot(HexFormat.fromHexDigitsToLong(mark), prefix));
       }
     }
     var damage =
-        "Skipped %s from line %s on: that line is damaged.".formatted(file, trails.size() + 1);
-    boolean whole = lines.stream().skip(trails.size()).allMatch(String::isBlank);
+        "Skipped %s from line %s on: that line is damaged.".formatted(file, prefixOfLine.size() + 1);
+    boolean whole = lines.stream().skip(prefixOfLine.size()).allMatch(String::isBlank);
     return new CorpusFile(entries, violations, whole ? Optional.empty() : Optional.of(damage));
   }
 
   private static String text(Path file) {
     try {
       var bytes = Files.readAllBytes(file);
-      boolean wide = bytes.length > 0 && (bytes[0] & 0xFE) == 0xFE; // a byte order mark of UTF-16
-      return new String(bytes, wide ? UTF_16 : UTF_8).replace("\uFEFF", "");
+      boolean isUtf16 = bytes.length > 0 && (bytes[0] & 0xFE) == 0xFE; // a byte order mark of UTF-16
+      return new String(bytes, isUtf16 ? UTF_16 : UTF_8).replace("\uFEFF", "");
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + file, e);
     }

@@ -24,7 +24,7 @@ import tern.checker.engine.guard.Watchdog;
 /// The replay proceeds in portions, so that a campaign can fuzz between them.
 final class CorpusReplay {
   /// The number of steps between two checks of the heap.
-  private static final int TIDY = 8_000;
+  private static final int TIDY_STEPS = 8_000;
 
   /// The position of a stored schedule that has a step which is no longer enabled.
   private static final Position GONE =
@@ -34,7 +34,7 @@ final class CorpusReplay {
   private final Corpus corpus;
   private final Consumer<Corpus.Entry> keep;
   private final Set<Long> stale = new HashSet<>();
-  private final Map<String, RawViolation> hits = new LinkedHashMap<>();
+  private final Map<String, RawViolation> violations = new LinkedHashMap<>();
 
   /// For each file, the entries that have not been replayed yet.
   private final Queue<Queue<Corpus.Entry>> files = new ArrayDeque<>();
@@ -55,11 +55,11 @@ final class CorpusReplay {
 
   private long kept;
 
-  /// The number of `hits` that [#newHits] has returned.
+  /// The number of `violations` that [#newViolations] has returned.
   private int returned;
 
   /// A replayed schedule, under the steps' current names, and a snapshot of the state after it.
-  private record Position(SchedulePrefix trail, @Nullable Object state) {}
+  private record Position(SchedulePrefix prefix, @Nullable Object state) {}
 
   /// Prepares a replay.
   ///
@@ -78,11 +78,11 @@ final class CorpusReplay {
     }
   }
 
-  /// Replays queued entries until about `more` steps have been taken, or `late` returns true.
-  void advance(int more, BooleanSupplier late) {
+  /// Replays queued entries until about `more` steps have been taken, or `isTimeUp` returns true.
+  void advance(int more, BooleanSupplier isTimeUp) {
     current = null;
     long until = steps + more;
-    while (!files.isEmpty() && steps < until && !late.getAsBoolean()) {
+    while (!files.isEmpty() && steps < until && !isTimeUp.getAsBoolean()) {
       reached.putIfAbsent(SchedulePrefix.START, new Position(SchedulePrefix.START, null));
       var entry = files.element().remove();
       if (!corpus.has(entry.feature) && !replay(entry)) {
@@ -98,68 +98,71 @@ final class CorpusReplay {
 
   /// Keeps an entry and returns true, unless it is stale.
   private boolean replay(Corpus.Entry entry) {
-    if (steps - tidied > TIDY) {
+    if (steps - tidied > TIDY_STEPS) {
       subject.tidy();
       tidied = steps;
       current = null;
     }
-    var missing = new ArrayDeque<>(List.of(entry.trail));
-    while (!reached.containsKey(missing.element().before)) {
-      missing.push(missing.element().before);
-    }
+    var missing = entry.prefix.since(reached::containsKey);
     var at = reached.getOrDefault(missing.element().before, GONE);
     boolean applies = !at.equals(GONE) && moveTo(at);
     Subject.Choice last = null;
     for (var stored : missing) {
-      int step = applies ? subject.resolve(stored.step) : -1;
-      applies = step >= 0;
-      last = applies ? subject.choice(step) : null;
-      at = applies ? take(step, at.trail) : GONE;
+      int step = applies ? subject.resolve(stored.step) : Subject.NO_STEP;
+      applies = step != Subject.NO_STEP;
+      if (applies) {
+        last = subject.choice(step);
+        at = take(step, at.prefix);
+      } else {
+        last = null;
+        at = GONE;
+      }
       reached.put(stored, at);
     }
     if (last == null || subject.steps() == 0) {
       return false;
     }
-    long feature = Corpus.feature(subject, last, entry.kind());
+    long feature = Corpus.feature(subject, last, entry.measure());
     if (corpus.has(feature)) {
       return false;
     }
-    keep.accept(new Corpus.Entry(feature, at.trail, at.state));
+    keep.accept(new Corpus.Entry(feature, at.prefix, at.state));
     kept++;
     return true;
   }
 
-  @SuppressWarnings("ReferenceEquality") // trails are compared by identity
+  /// Puts the subject into the state of `position`, and returns whether that is still possible.
+  @SuppressWarnings("ReferenceEquality") // prefixes are compared by identity
   private boolean moveTo(Position position) {
-    if (position.trail == current || (position.state != null && subject.restore(position.state))) {
-      current = position.trail;
+    if (position.prefix == current || (position.state != null && subject.restore(position.state))) {
+      current = position.prefix;
     } else {
-      var names = position.trail.schedule();
+      var names = position.prefix.schedule();
       steps += names.size();
-      current = Shrinker.follow(subject, names, () -> false).equals(names) ? position.trail : null;
+      current = Shrinker.follow(subject, names, () -> false).equals(names) ? position.prefix : null;
     }
     return current != null;
   }
 
   private Position take(int step, SchedulePrefix before) {
-    var trail = new SchedulePrefix(before, subject.choice(step).name());
-    Watchdog.at(trail);
+    var prefix = new SchedulePrefix(before, subject.choice(step).name());
+    Watchdog.at(prefix);
     subject.take(step);
     steps++;
-    current = trail;
+    current = prefix;
     for (var name : subject.violated()) {
-      hits.computeIfAbsent(
-          name, unused -> new RawViolation(name, trail.schedule(), 0, subject.exception(name)));
+      violations.computeIfAbsent(
+          name, unused -> RawViolation.beforeWalks(name, prefix.schedule(), subject));
     }
-    return new Position(trail, subject.save());
+    return new Position(prefix, subject.save());
   }
 
   /// Returns the first occurrence of each violation on the way to the entries, unless an earlier
   /// call has returned it. A walk that goes on from an entry reports only the violations that begin
   /// later.
-  List<RawViolation> newHits() {
-    var fresh = hits.values().stream().skip(returned).toList();
-    returned = hits.size();
+  List<RawViolation> newViolations() {
+    var fresh = violations.values().stream().skip(returned).toList();
+    returned = violations.size();
     return fresh;
   }
 

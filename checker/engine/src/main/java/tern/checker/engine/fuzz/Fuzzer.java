@@ -25,16 +25,24 @@ final class Fuzzer {
 
   /// The number of walks over which the length of a timed system's walks grows to its maximum. Such
   /// walks never end by themselves, and short ones find shallow bugs sooner.
-  private static final int GROWTH = 32;
+  private static final int GROWTH_WALKS = 32;
 
-  private static final int LEAST_STEPS = 20;
+  private static final int MIN_STEPS = 20;
+
+  /// One in this many guided walks starts in the initial state, rather than from the corpus.
+  private static final int FRESH_ODDS = 4;
+
+  private static final int FRESH_ODDS_WITH_TIMERS = 2;
+
+  /// The coverage hash for a violation that no step has caused.
+  private static final long NO_FEATURE = 0;
 
   /// The number of events after which a [StallSearch] gets half of the work. Ordinary walks find
   /// shallow bugs sooner.
-  private static final int SHALLOW = 20_000;
+  private static final int SHALLOW_EVENTS = 20_000;
 
   private final Subject subject;
-  private final CampaignSettings plan;
+  private final CampaignSettings settings;
   private final Strategy strategy;
 
   /// Whether the strategy measures coverage.
@@ -42,19 +50,25 @@ final class Fuzzer {
 
   private final SplittableRandom random;
   private final Scheduler scheduler;
+  /// The enabled steps that the scheduler must not pick, because they fail or change nothing.
   private final BitSet barred = new BitSet();
-  private final Map<Long, Long> violations = new HashMap<>();
-  private SchedulePrefix trail = SchedulePrefix.START;
+
+  /// The number of occurrences of each violation, by a hash of its name and its coverage.
+  private final Map<Long, Long> occurrences = new HashMap<>();
+
+  /// The steps of the current walk.
+  private SchedulePrefix prefix = SchedulePrefix.START;
 
   /// The maximum number of steps that this thread may take in the whole campaign.
-  private final long share;
+  private final long quota;
 
   final Corpus corpus;
 
   // The results of the current round, which the campaign collects and clears.
   final List<Corpus.Entry> novel = new ArrayList<>();
-  final List<RawViolation> hits = Collections.synchronizedList(new ArrayList<>());
+  final List<RawViolation> violations = Collections.synchronizedList(new ArrayList<>());
 
+  // The statistics of all rounds so far.
   final Set<String> actions = new HashSet<>();
   SchedulePrefix longest = SchedulePrefix.START;
   long events;
@@ -67,45 +81,45 @@ final class Fuzzer {
   private long calmEvents;
 
   /// The search for deep bugs. Null until a guided walk has shown a system of several nodes.
-  private @Nullable StallSearch stalls;
+  private @Nullable StallSearch stallSearch;
 
-  /// The part of `events` that `stalls` has taken.
+  /// The part of `events` that `stallSearch` has taken.
   private long stallEvents;
 
-  /// The cost of `stalls`: its events, and half an event for each step that it has reused.
+  /// The cost of `stallSearch`: its events, and half an event for each step that it has reused.
   private long stallWork;
 
   /// The maximum length of the current walk.
-  private int limit;
+  private int maxLength;
 
-  Fuzzer(Subject subject, CampaignSettings plan, long share, SplittableRandom random) {
+  Fuzzer(Subject subject, CampaignSettings settings, long quota, SplittableRandom random) {
     this.subject = subject;
-    this.plan = plan;
-    this.share = share;
+    this.settings = settings;
+    this.quota = quota;
     this.strategy =
-        plan.strategy() == Strategy.GUIDED && subject.save() == null
+        settings.strategy() == Strategy.GUIDED && subject.save() == null
             ? Strategy.REPLAY
-            : plan.strategy();
+            : settings.strategy();
     this.random = random;
-    this.scheduler = new Scheduler(random, subject, strategy, plan.steps());
+    this.scheduler = new Scheduler(random, subject, strategy, settings.steps());
     this.guided = strategy == Strategy.GUIDED || strategy == Strategy.REPLAY;
     this.corpus = new Corpus(random);
   }
 
   /// Runs random walks for one round. The round ends once it has taken at least `more` steps, once
-  /// this thread has used up its share of the campaign's steps, or when `late` reports that time is
-  /// up.
-  void round(int more, BooleanSupplier late) {
-    long until = Math.min(share, events + more);
-    while (events < until && !late.getAsBoolean()) {
+  /// this thread has used up its share of the campaign's steps, or when `isTimeUp` reports that
+  /// time is up.
+  void round(int more, BooleanSupplier isTimeUp) {
+    long until = Math.min(quota, events + more);
+    while (events < until && !isTimeUp.getAsBoolean()) {
       try {
         walk();
       } catch (InvalidProtocolException e) {
-        throw e.after(Subject.written(trail.toString()));
+        throw e.after(Subject.written(prefix.toString()));
       } finally {
         var before = subject.violated();
         subject.end();
-        report(before, 0);
+        report(before, NO_FEATURE);
       }
     }
   }
@@ -115,73 +129,91 @@ final class Fuzzer {
     return IntStream.range(0, subject.steps())
         .mapToObj(subject::choice)
         .anyMatch(
-            it -> it.kind() == Subject.Choice.Kind.TIMER && trail.schedule().contains(it.name()));
+            it -> it.kind() == Subject.Choice.Kind.TIMER && prefix.schedule().contains(it.name()));
   }
 
   private void walk() {
     walks++;
-    limit = plan.steps();
-    if (stalls != null && stalls.applies() && stallWork < events - stallEvents - SHALLOW) {
-      long before = events;
-      int reused = stalls.walk();
-      stallWork += Math.max(1, events - before + reused / 2);
-      stallEvents += events - before;
-      return;
+    maxLength = settings.steps();
+    if (stallSearch != null && stallSearch.applies() && stallWork < events - stallEvents - SHALLOW_EVENTS) {
+      stallWalk(stallSearch);
+    } else {
+      scheduledWalk();
     }
+  }
+
+  private void stallWalk(StallSearch search) {
+    long before = events;
+    int reused = search.walk();
+    stallWork += Math.max(1, events - before + reused / 2);
+    stallEvents += events - before;
+  }
+
+  /// Takes a walk whose steps the scheduler picks.
+  private void scheduledWalk() {
     scheduler.begin();
     if (guided && subject.hasTimers()) {
-      limit =
-          (int) Math.min(limit, Math.max(LEAST_STEPS, limit * Math.min(walks, GROWTH) / GROWTH));
+      long grown = maxLength * Math.min(walks, GROWTH_WALKS) / GROWTH_WALKS;
+      maxLength = (int) Math.min(maxLength, Math.max(MIN_STEPS, grown));
     }
-    if (!guided || corpus.size() == 0 || random.nextInt(subject.hasTimers() ? 2 : 4) == 0) {
+    goToStart();
+    if (subject.calm() != Subject.NO_STEP && isCalmDue()) {
+      maxLength = scheduler.calmAfter(prefix.length, maxLength);
+    }
+    while (letsTimePass() || (canContinue() && takeNext())) {
+      longest = prefix.length > longest.length ? prefix : longest;
+    }
+    hasEnded = hasEnded || subject.steps() == 0 || canContinue() || hasPeriodicTimer();
+    endInCalm();
+    if (stallSearch == null && strategy == Strategy.GUIDED && subject.nodes().size() > 1) {
+      stallSearch = new StallSearch(this, subject, settings.threads(), random);
+    }
+  }
+
+  /// Goes to the state from which a walk sets out: the initial state, or one from the corpus.
+  private void goToStart() {
+    if (!guided || corpus.size() == 0 || drawsFreshStart()) {
       reset();
       int seeding = subject.seeding(random);
-      if (seeding >= 0 && events < share) {
+      if (seeding != Subject.NO_STEP && events < quota) {
         take(seeding);
       }
     } else if (strategy == Strategy.GUIDED) {
       resume(corpus.draw());
     } else {
-      mutate(corpus.draw().trail.schedule());
+      mutate(corpus.draw().prefix.schedule());
     }
-    if (subject.calm() >= 0 && isCalmDue()) {
-      limit = scheduler.calmAfter(trail.length, limit);
-    }
-    while (waits() || (goesOn() && step())) {
-      longest = trail.length > longest.length ? trail : longest;
-    }
-    hasEnded = hasEnded || subject.steps() == 0 || goesOn() || hasPeriodicTimer();
-    endInCalm();
-    if (stalls == null && strategy == Strategy.GUIDED && subject.nodes().size() > 1) {
-      stalls = new StallSearch(this, subject, plan.threads(), random);
-    }
+  }
+
+  private boolean drawsFreshStart() {
+    return random.nextInt(subject.hasTimers() ? FRESH_ODDS_WITH_TIMERS : FRESH_ODDS) == 0;
   }
 
   /// Frees the saved states.
   void clear() {
     corpus.clear();
-    stalls = null;
+    stallSearch = null;
   }
 
   /// Returns the current state, for [#resume].
   Corpus.Entry position() {
-    return new Corpus.Entry(0, trail, subject.save());
+    return Corpus.Entry.withoutCoverage(prefix, subject.save());
   }
 
   /// Lets time pass if the subject chooses to, which may enable a step, and returns whether it did.
-  private boolean waits() {
-    int step = events < share && trail.length < limit ? subject.waiting(random) : -1;
-    if (step >= 0) {
+  private boolean letsTimePass() {
+    int step = events < quota && prefix.length < maxLength ? subject.waiting(random) : Subject.NO_STEP;
+    if (step != Subject.NO_STEP) {
       take(step);
     }
-    return step >= 0;
+    return step != Subject.NO_STEP;
   }
 
   /// Runs the calm phase, if there is one, unless such phases have had their share of the events.
   private void endInCalm() {
     int calm = subject.calm();
     boolean isFree = subject.steps() == 0; // or short walks would leave no share for early phases
-    if (calm >= 0 && (isCalmDue() || isFree)) {
+    if (calm != Subject.NO_STEP && (isCalmDue() || isFree)) {
       take(calm);
       calmEvents += isFree ? 0 : subject.work();
     }
@@ -192,15 +224,15 @@ final class Fuzzer {
   }
 
   /// Whether a step is enabled, and the limits allow it.
-  boolean goesOn() {
-    return events < share && trail.length < limit && subject.steps() > 0 && !Watchdog.isOverdue();
+  boolean canContinue() {
+    return events < quota && prefix.length < maxLength && subject.steps() > 0 && !Watchdog.isOverdue();
   }
 
   private void reset() {
-    trail = SchedulePrefix.START;
-    Watchdog.at(trail);
+    prefix = SchedulePrefix.START;
+    Watchdog.at(prefix);
     subject.reset();
-    report(List.of(), 0);
+    report(List.of(), NO_FEATURE);
     if (subject.steps() == 0) {
       events++; // a simulation that no longer starts must not keep the campaign from ending
     }
@@ -210,35 +242,37 @@ final class Fuzzer {
   /// it is still valid, and otherwise replays the entry's steps. Replayed steps do not count
   /// towards the step limit, so that a run does not depend on which snapshots fit in the heap.
   void resume(Corpus.Entry entry) {
-    trail = entry.trail;
-    Watchdog.at(trail);
+    prefix = entry.prefix;
+    Watchdog.at(prefix);
     if (entry.state != null && subject.restore(entry.state)) {
       return;
     }
     subject.reset();
-    for (var name : trail.schedule()) {
+    for (var name : prefix.schedule()) {
       int step = subject.find(name);
-      if (step < 0) { // the protocol is not deterministic
+      if (step == Subject.NO_STEP) { // the protocol is not deterministic
         reset();
         return;
       }
-      Watchdog.at(trail);
+      Watchdog.at(prefix);
       subject.take(step);
     }
     entry.state = subject.save();
   }
 
+  /// Replays a schedule. Unless the system has timers, half of the replays omit one step and insert
+  /// another.
   private void mutate(List<String> schedule) {
     reset();
     boolean changed = !subject.hasTimers() && random.nextBoolean();
-    int out = changed ? random.nextInt(schedule.size()) : -1;
-    int in = changed ? random.nextInt(schedule.size()) : -1;
-    for (int i = 0; i < schedule.size() && goesOn(); i++) {
-      if (i == in) {
-        step();
+    int omitted = changed ? random.nextInt(schedule.size()) : Subject.NO_STEP;
+    int inserted = changed ? random.nextInt(schedule.size()) : Subject.NO_STEP;
+    for (int i = 0; i < schedule.size() && canContinue(); i++) {
+      if (i == inserted) {
+        takeNext();
       }
-      int step = i == out ? -1 : subject.find(schedule.get(i));
-      if (step >= 0 && goesOn()) {
+      int step = i == omitted ? Subject.NO_STEP : subject.find(schedule.get(i));
+      if (step != Subject.NO_STEP && canContinue()) {
         take(step);
       }
     }
@@ -249,20 +283,20 @@ final class Fuzzer {
   /// With the `GUIDED` strategy, two kinds of step are undone and replaced by another. One is a
   /// step that fails fatally, because early failures would hide later ones. The other is a step
   /// that changes nothing, because the scheduler would pick it forever.
-  private boolean step() {
+  private boolean takeNext() {
     var before = strategy == Strategy.GUIDED ? subject.save() : null;
     barred.clear();
-    for (int step = 0; step < subject.steps() && trail.length > 0; step++) {
+    for (int step = 0; step < subject.steps() && prefix.length > 0; step++) {
       if (subject.stutters(step)) {
         barred.set(step);
       }
     }
-    while (events < share) {
+    while (events < quota) {
       int step =
           strategy == Strategy.UNIFORM
               ? random.nextInt(subject.steps())
               : scheduler.pick(subject, barred);
-      if (step < 0) {
+      if (step == Subject.NO_STEP) {
         break;
       }
       take(step);
@@ -270,7 +304,7 @@ final class Fuzzer {
         return true;
       }
       subject.restore(before);
-      trail = trail.before;
+      prefix = prefix.before;
       barred.set(step);
     }
     return false;
@@ -280,19 +314,19 @@ final class Fuzzer {
   void take(int step) {
     var choice = subject.choice(step);
     var before = subject.violated();
-    trail = new SchedulePrefix(trail, choice.name());
-    Watchdog.at(trail);
+    prefix = new SchedulePrefix(prefix, choice.name());
+    Watchdog.at(prefix);
     subject.take(step);
     events += subject.work();
     actions.add(choice.action());
     if (!guided && subject.violated().isEmpty()) {
       return;
     }
-    long feature = Corpus.feature(subject, choice, 0);
+    long feature = Corpus.feature(subject, choice, Corpus.Measure.OUTLINE);
     report(before, feature);
     if (guided && subject.steps() > 0) {
       remember(feature);
-      remember(Corpus.feature(subject, choice, 1));
+      remember(Corpus.feature(subject, choice, Corpus.Measure.DETAIL));
     }
   }
 
@@ -300,19 +334,20 @@ final class Fuzzer {
   private void report(List<String> before, long feature) {
     for (var name : subject.violated()) {
       if (!before.contains(name) && isNotable(name, feature)) {
-        long total = Math.min(plan.events(), events * plan.threads());
-        hits.add(new RawViolation(name, trail.schedule(), total, subject.exception(name)));
+        long total = Math.min(settings.events(), events * settings.threads());
+        violations.add(new RawViolation(name, prefix.schedule(), total, subject.exception(name)));
       }
     }
   }
 
+  /// Adds the current state to the corpus if its coverage is new.
   private void remember(long feature) {
     if (!corpus.has(feature)) {
-      var entry = new Corpus.Entry(feature, trail, subject.save());
+      var entry = new Corpus.Entry(feature, prefix, subject.save());
       corpus.add(entry);
       novel.add(entry);
     } else if (subject.hasTimers()) {
-      corpus.visit(feature, trail);
+      corpus.visit(feature, prefix);
     }
   }
 
@@ -320,7 +355,7 @@ final class Fuzzer {
   /// the same name and coverage hash (`feature`), the 1st, 2nd, 4th, 8th and so on are reported.
   /// The first alone is not enough, because later occurrences may have a different cause.
   private boolean isNotable(String name, long feature) {
-    return Long.bitCount(violations.merge(Hashes.mix(feature, name.hashCode()), 1L, Long::sum))
-        == 1;
+    long count = occurrences.merge(Hashes.mix(feature, name.hashCode()), 1L, Long::sum);
+    return Long.bitCount(count) == 1;
   }
 }

@@ -43,7 +43,14 @@ final class PhasedScheduler {
           Condition.SPLIT);
 
   /// The least length of a phase, in steps.
-  private static final int SHORTEST = 4;
+  private static final int MIN_PHASE_STEPS = 4;
+
+  // The bounds of the random parts of a weight's binary logarithm; see `exponent`.
+  private static final int DELIVERY_RANGE = 7;
+  private static final int CHANNEL_RANGE = 3;
+  private static final int FAULT_RANGE = 12;
+  private static final int TIMER_RANGE = 3;
+  private static final int OPTIONAL_RANGE = 7;
 
   private final SplittableRandom random;
   private final List<Condition> conditions;
@@ -51,10 +58,10 @@ final class PhasedScheduler {
   private Condition condition = Condition.NORMAL;
 
   /// The greatest length of a phase in this walk.
-  private double longest;
+  private double maxPhaseSteps;
 
   /// The number of steps until the next phase.
-  private int left;
+  private int stepsLeft;
 
   /// The node that the condition concerns.
   private int victim;
@@ -63,7 +70,7 @@ final class PhasedScheduler {
   private long salt;
 
   /// The binary logarithm of the factor by which deliveries are preferred to timers.
-  private int haste;
+  private int deliveryBias;
 
   /// Creates a scheduler for walks of up to `steps` steps.
   PhasedScheduler(SplittableRandom random, Strategy strategy, int steps) {
@@ -79,20 +86,21 @@ final class PhasedScheduler {
 
   /// Starts a new walk.
   void begin() {
-    left = 0;
-    longest = Math.max(SHORTEST, steps >> random.nextInt(2, 5));
+    stepsLeft = 0;
+    maxPhaseSteps = Math.max(MIN_PHASE_STEPS, steps >> random.nextInt(2, 5)); // 1/4, 1/8 or 1/16 of a walk
   }
 
-  /// Returns the index of the next step to take, or -1 if every enabled step is in `barred`.
+  /// Returns the index of the next step to take, or [Subject#NO_STEP] if every enabled step is in
+  /// `barred`.
   int pick(Subject subject, BitSet barred) {
     if (barred.nextClearBit(0) >= subject.steps()) {
-      return -1;
+      return Subject.NO_STEP;
     }
-    if (left-- <= 0) {
+    if (stepsLeft-- <= 0) {
       beginPhase(subject);
     }
     int step = draw(subject, barred);
-    if (step < 0) {
+    if (step == Subject.NO_STEP) {
       condition = Condition.NORMAL;
       step = draw(subject, barred);
     }
@@ -101,21 +109,23 @@ final class PhasedScheduler {
 
   private void beginPhase(Subject subject) {
     condition = conditions.get(random.nextInt(conditions.size()));
-    left = (int) (SHORTEST * StrictMath.pow(longest / SHORTEST, random.nextDouble()));
+    // The length's logarithm is uniformly distributed.
+    stepsLeft = (int) (MIN_PHASE_STEPS * StrictMath.pow(maxPhaseSteps / MIN_PHASE_STEPS, random.nextDouble()));
     salt = random.nextLong();
-    haste = random.nextInt(7);
+    deliveryBias = random.nextInt(DELIVERY_RANGE);
     // Nodes with many steps and messages, such as a leader, are chosen more often.
     var sample = subject.choice(random.nextInt(subject.steps()));
     victim =
         sample.from() != Choice.NO_SENDER && random.nextBoolean() ? sample.from() : sample.node();
   }
 
-  /// Draws a step by weight. Returns -1 if steps are postponed, and all others are optional.
+  /// Draws a step by weight. Returns [Subject#NO_STEP] if steps are postponed, and all others are
+  /// optional.
   private int draw(Subject subject, BitSet barred) {
-    int chosen = -1;
+    int chosen = Subject.NO_STEP;
     double total = 0;
     boolean postponed = false;
-    boolean progress = false;
+    boolean hasFairStep = false;
     for (int step = barred.nextClearBit(0);
         step < subject.steps();
         step = barred.nextClearBit(step + 1)) {
@@ -126,10 +136,10 @@ final class PhasedScheduler {
         double weight = Math.scalb(1.0, exponent(choice));
         total += weight;
         chosen = random.nextDouble(total) < weight ? step : chosen;
-        progress |= choice.owed();
+        hasFairStep |= choice.owed();
       }
     }
-    return postponed && !progress ? -1 : chosen;
+    return postponed && !hasFairStep ? Subject.NO_STEP : chosen;
   }
 
   private boolean isPostponed(Choice step) {
@@ -142,9 +152,14 @@ final class PhasedScheduler {
           case ISOLATED -> step.node() == victim || step.from() == victim;
           case DEAF -> step.node() == victim;
           case MUTE -> step.from() == victim;
-          case SPLIT -> drawn(~step.from(), 2) != drawn(~step.node(), 2);
+          case SPLIT -> groupOf(step.from()) != groupOf(step.node());
           case NORMAL, PAUSED -> false;
         };
+  }
+
+  /// Returns the side of a [Condition#SPLIT] on which a node lies: 0 or 1.
+  private int groupOf(int node) {
+    return phaseRandom(~node, 2);
   }
 
   private static boolean isDelivery(Choice step) {
@@ -155,19 +170,19 @@ final class PhasedScheduler {
   /// channel. Faults are the rarest steps, and deliveries the most frequent.
   private int exponent(Choice step) {
     int action = step.action().hashCode();
-    int skew = drawn(step.node() + 1000L * step.from(), 3);
+    int channelSkew = phaseRandom(step.node() + 1000L * step.from(), CHANNEL_RANGE);
     if (step.kind() == Choice.Kind.FAULT) {
-      return -drawn(action, 12) - 1 - skew;
+      return -phaseRandom(action, FAULT_RANGE) - 1 - channelSkew;
     } else if (step.kind() == Choice.Kind.TIMER) {
-      return -drawn(action, 3) - skew;
+      return -phaseRandom(action, TIMER_RANGE) - channelSkew;
     } else if (step.owed() || isDelivery(step)) {
-      return haste - skew;
+      return deliveryBias - channelSkew;
     }
-    return 2 - drawn(action, 7) - skew;
+    return 2 - phaseRandom(action, OPTIONAL_RANGE) - channelSkew;
   }
 
   /// Returns a random number below `bound` that stays the same for `key` throughout the phase.
-  private int drawn(long key, int bound) {
+  private int phaseRandom(long key, int bound) {
     return (int) ((Hashes.mix(Hashes.mix(salt, key), 0) >>> Integer.SIZE) % bound);
   }
 }

@@ -3,6 +3,7 @@ package tern.checker.engine.fuzz;
 import java.io.Serializable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Subject;
 
 /// A random walk that ends in a violation, before shrinking.
 ///
@@ -12,4 +13,16 @@ import org.jspecify.annotations.Nullable;
 /// @param exception the exception behind the violation, or null
 public record RawViolation(
     String name, List<String> schedule, long events, @Nullable Throwable exception)
-    implements Serializable {}
+    implements Serializable {
+  private static final long BEFORE_WALKS = 0;
+
+  /// Returns a current violation of `subject` that no walk has found: the initial state has it, or
+  /// a stored schedule reproduces it.
+  static RawViolation beforeWalks(String name, List<String> schedule, Subject subject) {
+    return new RawViolation(name, schedule, BEFORE_WALKS, subject.exception(name));
+  }
+
+  boolean isBeforeWalks() {
+    return events == BEFORE_WALKS;
+  }
+}

@@ -1,7 +1,6 @@
 package tern.checker.engine.fuzz;
 
 import java.io.Serializable;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,11 +14,14 @@ import tern.checker.engine.guard.Watchdog;
 /// One worker's part in a round of a [Campaign] that is spread over several JVMs. It depends on no
 /// earlier batch, so any worker can run or repeat it.
 ///
-/// @param plan the seed and the limits of this batch, and the number of batches in the round
+/// @param settings the seed and the limits of this batch, and the number of batches in the round
 /// @param starts the corpus entries from which walks may start
-public record RemoteBatch(CampaignSettings plan, List<Line> starts) implements Serializable {
+public record RemoteBatch(CampaignSettings settings, List<Line> starts) implements Serializable {
   /// The number of occurrences of a violation that all batches of a round return together.
-  private static final int HITS = 256;
+  private static final int MAX_OCCURRENCES = 256;
+
+  /// The position that stands for the empty schedule; see [Line].
+  private static final int START = 0;
 
   /// The processes that run batches.
   public interface Workers {
@@ -39,7 +41,7 @@ public record RemoteBatch(CampaignSettings plan, List<Line> starts) implements S
   /// The new corpus entries, the violations and the statistics of a batch.
   public record Result(
       List<Line> novel,
-      List<RawViolation> hits,
+      List<RawViolation> violations,
       long events,
       long walks,
       boolean hasEnded,
@@ -51,19 +53,19 @@ public record RemoteBatch(CampaignSettings plan, List<Line> starts) implements S
   ///
   /// @param known the coverage hashes of the whole corpus
   public Result run(Subject subject, long[] known) {
-    var late = plan.clock();
-    var watchdog = new Watchdog(plan.time());
-    var fuzzer = new Fuzzer(subject, plan, plan.events(), new SplittableRandom(plan.seed()));
+    var isTimeUp = settings.clock();
+    var watchdog = new Watchdog(settings.time());
+    var fuzzer = new Fuzzer(subject, settings, settings.events(), new SplittableRandom(settings.seed()));
     entries(starts).forEach(fuzzer.corpus::add);
     fuzzer.corpus.exclude(known);
-    while (fuzzer.events < plan.events() && !late.getAsBoolean()) {
+    while (fuzzer.events < settings.events() && !isTimeUp.getAsBoolean()) {
       subject.tidy();
-      watchdog.run(() -> fuzzer.round(Campaign.ROUND, late));
+      watchdog.run(() -> fuzzer.round(Campaign.ROUND_STEPS, isTimeUp));
     }
     subject.requireUnchanged();
     return new Result(
         lines(fuzzer.novel),
-        select(fuzzer.hits),
+        select(fuzzer.violations),
         fuzzer.events,
         fuzzer.walks,
         fuzzer.hasEnded,
@@ -72,15 +74,15 @@ public record RemoteBatch(CampaignSettings plan, List<Line> starts) implements S
   }
 
   /// Keeps the first occurrence of each violation, and the last ones, which tend to be rare.
-  private List<RawViolation> select(List<RawViolation> hits) {
+  private List<RawViolation> select(List<RawViolation> violations) {
     var left = new HashMap<String, Integer>();
-    hits.forEach(hit -> left.merge(hit.name(), 1, Integer::sum));
+    violations.forEach(violation -> left.merge(violation.name(), 1, Integer::sum));
     var seen = new HashSet<String>();
     var selected = new ArrayList<RawViolation>();
-    for (var hit : hits) {
-      boolean last = left.merge(hit.name(), -1, Integer::sum) <= HITS / plan.threads();
-      if (seen.add(hit.name()) || last) {
-        selected.add(new RawViolation(hit.name(), hit.schedule(), hit.events(), null));
+    for (var violation : violations) {
+      boolean last = left.merge(violation.name(), -1, Integer::sum) <= MAX_OCCURRENCES / settings.threads();
+      if (seen.add(violation.name()) || last) {
+        selected.add(new RawViolation(violation.name(), violation.schedule(), violation.events(), /* exception= */ null));
       }
     }
     return selected;
@@ -91,15 +93,9 @@ public record RemoteBatch(CampaignSettings plan, List<Line> starts) implements S
     var lines = new ArrayList<Line>();
     var positions = new HashMap<SchedulePrefix, Integer>();
     for (var entry : entries) {
-      var missing = new ArrayDeque<>(List.of(entry.trail));
-      for (var at = entry.trail.before;
-          at.length > 0 && !positions.containsKey(at);
-          at = at.before) {
-        missing.push(at);
-      }
-      for (var at : missing) {
-        var feature = at.length == entry.trail.length ? Long.valueOf(entry.feature) : null;
-        lines.add(new Line(positions.getOrDefault(at.before, 0), at.step, feature));
+      for (var at : entry.prefix.since(positions::containsKey)) {
+        var feature = at.length == entry.prefix.length ? Long.valueOf(entry.feature) : null;
+        lines.add(new Line(positions.getOrDefault(at.before, START), at.step, feature));
         positions.put(at, lines.size());
       }
     }
@@ -108,11 +104,11 @@ public record RemoteBatch(CampaignSettings plan, List<Line> starts) implements S
 
   static List<Corpus.Entry> entries(List<Line> lines) {
     var entries = new ArrayList<Corpus.Entry>();
-    var trails = new ArrayList<>(List.of(SchedulePrefix.START));
+    var prefixes = new ArrayList<>(List.of(SchedulePrefix.START));
     for (var line : lines) {
-      trails.add(new SchedulePrefix(trails.get(line.before), line.step.intern()));
+      prefixes.add(new SchedulePrefix(prefixes.get(line.before), line.step.intern()));
       if (line.feature != null) {
-        entries.add(new Corpus.Entry(line.feature, trails.getLast(), null));
+        entries.add(Corpus.Entry.withoutSnapshot(line.feature, prefixes.getLast()));
       }
     }
     return entries;

@@ -13,45 +13,49 @@ import tern.checker.engine.Subject;
 /// Each batch has its own seed and a sample of the corpus, so the walks differ from those of a
 /// local campaign with the same seed.
 final class RemoteRounds {
-  /// The steps of a batch in the first round. The number doubles up to [#LONGEST].
-  private static final int FIRST = 4_000;
+  /// The steps of a batch in the first round. The number doubles up to [#MAX_BATCH_STEPS].
+  private static final int FIRST_BATCH_STEPS = 4_000;
 
-  private static final int LONGEST = 256_000;
+  private static final int MAX_BATCH_STEPS = 256_000;
 
   /// The steps of a batch for each corpus entry that it is given.
   private static final int STEPS_PER_START = 100;
 
   private final RemoteBatch.Workers workers;
   private final Subject subject;
-  private final CampaignSettings plan;
+  private final CampaignSettings settings;
   private final SplittableRandom seeds;
 
   /// The names of the steps that have been replayed on `subject`.
   private final Set<String> replayed = new HashSet<>();
 
-  private int size = FIRST;
+  private int batchSteps = FIRST_BATCH_STEPS;
 
-  RemoteRounds(RemoteBatch.Workers workers, Subject subject, CampaignSettings plan) {
+  RemoteRounds(RemoteBatch.Workers workers, Subject subject, CampaignSettings settings) {
     this.workers = workers;
     this.subject = subject;
-    this.plan = plan;
-    this.seeds = new SplittableRandom(plan.seed()).split();
+    this.settings = settings;
+    this.seeds = new SplittableRandom(settings.seed()).split();
   }
 
-  /// Runs a round, and adds its results to `total` as if that fuzzer had taken the steps. Returns
-  /// the number of steps in a batch of the next round.
+  /// Returns the number of steps in a batch of the next round.
+  int batchSteps() {
+    return batchSteps;
+  }
+
+  /// Runs a round, and adds its results to `total` as if that fuzzer had taken the steps.
   ///
   /// @param begin the value of [System#nanoTime] at the start of the campaign
-  int run(Fuzzer total, long begin) {
-    var time = plan.time().minus(Duration.ofNanos(System.nanoTime() - begin));
-    long events = Math.min(plan.events() - total.events, (long) size * plan.threads());
+  void run(Fuzzer total, long begin) {
+    var time = settings.time().minus(Duration.ofNanos(System.nanoTime() - begin));
+    long events = Math.min(settings.events() - total.events, (long) batchSteps * settings.threads());
     var batches = new ArrayList<RemoteBatch>();
-    for (int i = 0; i < Math.min(plan.threads(), events) && time.isPositive(); i++) {
-      long share = (events + plan.threads() - 1 - i) / plan.threads();
+    for (int i = 0; i < Math.min(settings.threads(), events) && time.isPositive(); i++) {
+      long share = settings.shareOf(events, i);
       var part =
           new CampaignSettings(
-              seeds.nextLong(), share, time, plan.threads(), plan.steps(), plan.strategy());
-      int starts = Math.min(total.corpus.size(), size / STEPS_PER_START);
+              seeds.nextLong(), share, time, settings.threads(), settings.steps(), settings.strategy());
+      int starts = Math.min(total.corpus.size(), batchSteps / STEPS_PER_START);
       var drawn = Stream.generate(total.corpus::draw).limit(starts).distinct().toList();
       batches.add(new RemoteBatch(part, RemoteBatch.lines(drawn)));
     }
@@ -59,8 +63,7 @@ final class RemoteRounds {
     if (!batches.isEmpty()) {
       workers.run(batches, total.corpus.features()).forEach(it -> merge(it, total, before));
     }
-    size = Math.min(2 * size, LONGEST);
-    return size;
+    batchSteps = Math.min(2 * batchSteps, MAX_BATCH_STEPS);
   }
 
   private void merge(RemoteBatch.Result result, Fuzzer total, long before) {
@@ -70,13 +73,14 @@ final class RemoteRounds {
         total.novel.add(entry);
       }
     }
-    for (var hit : result.hits()) {
+    for (var violation : result.violations()) {
       // A subject may be unable to interpret the name of a step that it has never listed.
-      if (replayed.addAll(hit.schedule())) {
-        var unused = subject.replay(hit.schedule());
+      if (replayed.addAll(violation.schedule())) {
+        var unused = subject.replay(violation.schedule());
         subject.end();
       }
-      total.hits.add(new RawViolation(hit.name(), hit.schedule(), before + hit.events(), null));
+      long events = before + violation.events();
+      total.violations.add(new RawViolation(violation.name(), violation.schedule(), events, /* exception= */ null));
     }
     total.events += result.events();
     total.walks += result.walks();

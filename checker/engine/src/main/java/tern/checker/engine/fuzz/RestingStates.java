@@ -19,6 +19,10 @@ final class RestingStates {
   /// The number of an additional variable: the stalled actions, with the budget spent.
   private static final int STALLED = -1;
 
+  // The numbers of random candidates of which a draw takes the least drawn.
+  private static final int VALUE_CONTESTANTS = 3;
+  private static final int STATE_CONTESTANTS = 16;
+
   /// A candidate for a draw, with the number of times that it has been drawn.
   private static final class Counted<T> {
     T value;
@@ -72,6 +76,7 @@ final class RestingStates {
     }
   }
 
+  /// Offers a state for one value of a variable, unless a cheaper state has that value.
   private void index(int variable, long hash, int cost, Counted<Point> state) {
     var group = values.get(mix(hash, variable));
     if (group == null) {
@@ -79,7 +84,9 @@ final class RestingStates {
       values.put(mix(hash, variable), group);
       var all = valuesOfVariable.computeIfAbsent(variable, unused -> new ArrayList<>());
       all.add(group);
-      if (all.size() == (variable == STALLED ? 1 : 2)) {
+      // The additional variable counts as varying from the start, so that there is one to draw.
+      int valuesToVary = variable == STALLED ? 1 : 2;
+      if (all.size() == valuesToVary) {
         varying.add(all);
       }
     } else if (cost < group.value.cost) {
@@ -93,8 +100,8 @@ final class RestingStates {
 
   /// Draws a variable, a value and a state, with a preference for those that were rarely drawn.
   Point draw() {
-    var cheapest = leastDrawn(3, () -> any(any(varying)));
-    return leastDrawn(16, () -> any(cheapest.states));
+    var cheapest = leastDrawn(VALUE_CONTESTANTS, () -> any(any(varying)));
+    return leastDrawn(STATE_CONTESTANTS, () -> any(cheapest.states));
   }
 
   private static <T> T leastDrawn(int contestants, Supplier<Counted<T>> source) {

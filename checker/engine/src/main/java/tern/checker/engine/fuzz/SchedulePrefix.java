@@ -1,10 +1,14 @@
 package tern.checker.engine.fuzz;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// A schedule stored as a linked list from its last step, so that schedules share their prefixes.
 /// Compared by identity.
 final class SchedulePrefix {
+  /// The empty schedule.
   static final SchedulePrefix START = new SchedulePrefix();
 
   final SchedulePrefix before;
@@ -24,11 +28,21 @@ final class SchedulePrefix {
   }
 
   static SchedulePrefix of(List<String> schedule) {
-    var trail = START;
+    var prefix = START;
     for (var step : schedule) {
-      trail = new SchedulePrefix(trail, step);
+      prefix = new SchedulePrefix(prefix, step);
     }
-    return trail;
+    return prefix;
+  }
+
+  /// Returns this prefix, preceded by the shorter ones since the longest that is `known` or is
+  /// [#START].
+  Deque<SchedulePrefix> since(Predicate<SchedulePrefix> known) {
+    var prefixes = new ArrayDeque<>(List.of(this));
+    for (var at = before; at.length > 0 && !known.test(at); at = at.before) {
+      prefixes.push(at);
+    }
+    return prefixes;
   }
 
   List<String> schedule() {

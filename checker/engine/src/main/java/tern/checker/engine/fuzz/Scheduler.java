@@ -25,24 +25,46 @@ import tern.checker.engine.reflect.Hashes;
 /// The strategies for partitions and slow nodes use [PhasedScheduler] instead, and so do most walks
 /// of a system with timers.
 public final class Scheduler {
+  /// The value of `changes` in a walk that uses POS rather than PCT.
   private static final int POS = -1;
+
+  /// The values from which each walk draws `changes`.
   private static final int[] CHANGES = {POS, POS, 0, 1, 2, 4, 7};
+
   private static final int RARITIES = 6;
   private static final int WALKS = 16;
 
+  /// One in this many walks postpones actions, and such a walk postpones one in this many actions.
+  private static final int SWARM_ODDS = 3;
+
+  /// The value of `swarm` in a walk that postpones no action.
+  private static final long NO_SWARM = 0;
+
+  /// The element of `drawnInWalk` for a priority that must be drawn again. Walks are numbered from
+  /// 1.
+  private static final long NOT_DRAWN = 0;
+
+  /// The number of recent walks that determine `meanLength`, roughly.
+  private static final int SMOOTHING = 20;
+
   private final SplittableRandom random;
+  /// The priorities, by [Choice#key] under POS and by [Choice#strand] under PCT.
   private double[] priorities = new double[0];
 
   /// For each element of `priorities`, the number of the walk during which that priority was chosen
   /// at random. A priority from an earlier walk is replaced by a new one before use.
-  private long[] drawn = new long[0];
+  private long[] drawnInWalk = new long[0];
 
   private long walk;
+  /// The expected number of points at which PCT lowers a priority in this walk, or [#POS].
   private int changes;
+
+  /// The number of times that the priority of an optional step, which is below 1, is squared.
   private int rarity;
+
   private int length;
 
-  /// A random value that selects the actions postponed in this walk, or 0 to postpone none.
+  /// A random value that selects the actions postponed in this walk, or [#NO_SWARM].
   private long swarm;
 
   private double meanLength = 30;
@@ -50,7 +72,7 @@ public final class Scheduler {
   private final PhasedScheduler phases;
 
   /// The number of walks out of [#WALKS] that use `phases`.
-  private final int phased;
+  private final int phasedWalks;
 
   private boolean inPhases;
 
@@ -61,7 +83,11 @@ public final class Scheduler {
     this.random = random;
     this.phases = new PhasedScheduler(random, strategy, steps);
     boolean always = strategy == Strategy.PARTITIONS || strategy == Strategy.SLOW_NODES;
-    this.phased = always ? WALKS : subject.hasTimers() ? WALKS - 1 : 0;
+    if (always) {
+      this.phasedWalks = WALKS;
+    } else {
+      this.phasedWalks = subject.hasTimers() ? WALKS - 1 : 0;
+    }
   }
 
   /// Draws the length at which a walk of `taken` steps so far enters its calm phase. It is `limit`
@@ -74,41 +100,49 @@ public final class Scheduler {
 
   /// Starts a new walk, and draws its scheduling parameters.
   public void begin() {
-    inPhases = phased > 0 && random.nextInt(WALKS) < phased;
+    inPhases = phasedWalks > 0 && random.nextInt(WALKS) < phasedWalks;
     if (inPhases) {
       phases.begin();
       return;
     }
-    meanLength += (length - meanLength) / 20;
+    meanLength += (length - meanLength) / SMOOTHING;
     length = 0;
     walk++;
     changes = CHANGES[random.nextInt(CHANGES.length)];
     rarity = random.nextInt(RARITIES);
-    swarm = random.nextInt(3) == 0 ? random.nextLong() : 0;
+    swarm = random.nextInt(SWARM_ODDS) == 0 ? random.nextLong() : NO_SWARM;
   }
 
-  /// Returns the index of the next step to take, or -1 if every enabled step is in `barred`.
+  /// Returns the index of the next step to take, or [Subject#NO_STEP] if every enabled step is in
+  /// `barred`.
   public int pick(Subject subject, BitSet barred) {
     if (inPhases) {
       return phases.pick(subject, barred);
     }
     length++;
     int best = highest(subject, barred);
-    if (best >= 0 && changes == POS) {
-      for (int step = 0; step < subject.steps(); step++) {
-        if (!barred.get(step) && subject.choice(step).node() == subject.choice(best).node()) {
-          drawn[subject.choice(step).key()] = 0;
-        }
-      }
-    } else if (best >= 0 && random.nextDouble(meanLength + 10) < changes) {
-      priorities[subject.choice(best).strand()] = -1 - length;
+    if (best == Subject.NO_STEP) {
+      return best;
+    }
+    if (changes == POS) {
+      redrawStepsOf(subject.choice(best).node(), subject, barred);
+    } else if (random.nextDouble(meanLength + 10) < changes) {
+      priorities[subject.choice(best).strand()] = -1 - length; // below every other priority
       best = highest(subject, barred);
     }
     return best;
   }
 
+  private void redrawStepsOf(int node, Subject subject, BitSet barred) {
+    for (int step = 0; step < subject.steps(); step++) {
+      if (!barred.get(step) && subject.choice(step).node() == node) {
+        drawnInWalk[subject.choice(step).key()] = NOT_DRAWN;
+      }
+    }
+  }
+
   private int highest(Subject subject, BitSet barred) {
-    int best = -1;
+    int best = Subject.NO_STEP;
     double top = Double.NEGATIVE_INFINITY;
     for (int step = barred.nextClearBit(0);
         step < subject.steps();
@@ -124,18 +158,18 @@ public final class Scheduler {
 
   private double priority(Choice choice) {
     int slot = changes == POS ? choice.key() : choice.strand();
-    if (slot >= drawn.length) {
-      drawn = Arrays.copyOf(drawn, 2 * slot + 1);
-      priorities = Arrays.copyOf(priorities, drawn.length);
+    if (slot >= drawnInWalk.length) {
+      drawnInWalk = Arrays.copyOf(drawnInWalk, 2 * slot + 1);
+      priorities = Arrays.copyOf(priorities, drawnInWalk.length);
     }
-    if (drawn[slot] != walk) {
+    if (drawnInWalk[slot] != walk) {
       double priority = random.nextDouble();
       for (int i = 0; i < rarity && !choice.owed(); i++) {
         priority *= priority;
       }
-      drawn[slot] = walk;
-      boolean putOff = swarm != 0 && Hashes.mix(swarm, choice.action().hashCode()) % 3 == 0;
-      priorities[slot] = putOff ? priority - 1 : priority;
+      drawnInWalk[slot] = walk;
+      boolean postponed = swarm != NO_SWARM && Hashes.mix(swarm, choice.action().hashCode()) % SWARM_ODDS == 0;
+      priorities[slot] = postponed ? priority - 1 : priority;
     }
     return priorities[slot];
   }

@@ -24,28 +24,52 @@ public final class Shrinker {
   /// The default limit on the number of states that one search may visit.
   public static final int STATES = 12_000;
 
-  private static final int MOVES = 3_000;
+  /// The number of mutations in a row without a shorter schedule after which reordering ends.
+  private static final int MAX_MUTATIONS = 3_000;
+
+  /// The number of shorter schedules with another cause after which a phase gives up.
   private static final int MAX_REFUSALS = 50;
+
+  /// The kinds of mutation, each listed as often as it is to be drawn.
+  private static final List<Mutation> MUTATIONS =
+      List.of(
+          Mutation.MOVE,
+          Mutation.MOVE,
+          Mutation.DROP_AND_REPLACE,
+          Mutation.DROP_AND_REPLACE,
+          Mutation.DROP);
 
   private final Subject subject;
   private final String name;
-  private final Predicate<List<String>> same;
+  private final Predicate<List<String>> hasSameCause;
   private List<String> best;
 
-  /// A state in the breadth-first search, with the path to it. `costs` is the remaining budget, as
-  /// a list of counter indices: an index occurs as many times as its counter may still be
-  /// decremented.
-  private record Node(Object state, SchedulePrefix trail, List<Integer> costs) {}
+  /// A random change of a schedule.
+  private enum Mutation {
+    /// One step changes its position.
+    MOVE,
+    /// One step is dropped, and a later one is replaced by another step of the same node, because
+    /// one step can sometimes do the work of two.
+    DROP_AND_REPLACE,
+    DROP
+  }
+
+  /// A state in the breadth-first search, with the path to it.
+  ///
+  /// @param costs the remaining budget: each counter's index occurs as many times as the counter
+  ///   may still be decremented
+  private record Node(Object state, SchedulePrefix prefix, List<Integer> costs) {}
 
   /// Creates a shrinker for a schedule that violates the property `name`.
   ///
-  /// @param same tests whether another schedule that violates the property has the same cause
+  /// @param hasSameCause tests whether another schedule that violates the property has the same
+  ///   cause
   public Shrinker(
-      Subject subject, String name, List<String> schedule, Predicate<List<String>> same) {
+      Subject subject, String name, List<String> schedule, Predicate<List<String>> hasSameCause) {
     this.subject = subject;
     this.name = name;
     this.best = schedule;
-    this.same = same;
+    this.hasSameCause = hasSameCause;
   }
 
   /// Returns the shortest violating schedule found so far.
@@ -61,7 +85,7 @@ public final class Shrinker {
     subject.reset();
     for (int i = 0; i < schedule.size() && !done.getAsBoolean(); i++) {
       int step = subject.find(schedule.get(i));
-      if (step >= 0) {
+      if (step != Subject.NO_STEP) {
         taken.add(schedule.get(i));
         Watchdog.at(taken);
         subject.take(step);
@@ -82,29 +106,42 @@ public final class Shrinker {
   }
 
   /// Replays a candidate schedule, and returns the steps taken if they reach the violation within
-  /// `most` steps; otherwise returns empty. If the schedule ends without the violation, the replay
-  /// continues with weakly fair steps, because some properties are checked only when no such step
-  /// is enabled.
-  private Optional<List<String>> violating(List<String> schedule, int most) {
+  /// `maxSteps` steps; otherwise returns empty. If the schedule ends without the violation, the
+  /// replay continues with weakly fair steps, because some properties are checked only when no such
+  /// step is enabled.
+  private Optional<List<String>> violating(List<String> schedule, int maxSteps) {
     var taken = follow(subject, schedule, this::isViolated);
     if (name.startsWith(Subject.CLOSE)) {
       subject.end();
     }
-    for (int step = 0; step < subject.steps() && taken.size() < most && !isViolated(); step++) {
-      if (subject.choice(step).owed()) {
-        taken.add(subject.choice(step).name());
-        Watchdog.at(taken);
-        subject.take(step);
-        step = -1;
+    while (taken.size() < maxSteps && !isViolated()) {
+      int step = firstFairStep();
+      if (step == Subject.NO_STEP) {
+        break;
       }
+      taken.add(subject.choice(step).name());
+      Watchdog.at(taken);
+      subject.take(step);
     }
-    return isViolated() && taken.size() <= most ? Optional.of(taken) : Optional.empty();
+    return isViolated() && taken.size() <= maxSteps ? Optional.of(taken) : Optional.empty();
   }
 
+  private int firstFairStep() {
+    for (int step = 0; step < subject.steps(); step++) {
+      if (subject.choice(step).owed()) {
+        return step;
+      }
+    }
+    return Subject.NO_STEP;
+  }
+
+  /// Makes `shorter` the best schedule if its violation has the same cause, and returns whether so.
   private boolean adopt(List<String> shorter) {
-    boolean good = same.test(shorter);
-    best = good ? List.copyOf(shorter) : best;
-    return good;
+    if (!hasSameCause.test(shorter)) {
+      return false;
+    }
+    best = List.copyOf(shorter);
+    return true;
   }
 
   private boolean isViolated() {
@@ -123,7 +160,7 @@ public final class Shrinker {
     }
     var events = Set.copyOf(best);
     search(choice -> choice.owed() || events.contains(choice.name()), costs(), states);
-    return search(unused -> true, null, states);
+    return search(unused -> true, /* costs= */ null, states);
   }
 
   /// Mutates the schedule at random, keeping variants that still violate the property, until many
@@ -132,45 +169,53 @@ public final class Shrinker {
     var random = new SplittableRandom(0);
     var current = best;
     for (int failures = 0;
-        failures < MOVES && best.size() > 1 && !Watchdog.isOverdue();
+        failures < MAX_MUTATIONS && best.size() > 1 && !Watchdog.isOverdue();
         failures++) {
-      current = violating(changed(current, random), best.size()).orElse(current);
+      current = violating(mutate(current, random), best.size()).orElse(current);
       failures += subject.work() / best.size(); // a long calm phase costs as much as many replays
       if (current.size() < best.size()) {
-        failures = adopt(current) ? 0 : failures + MOVES / MAX_REFUSALS;
+        failures = adopt(current) ? 0 : failures + MAX_MUTATIONS / MAX_REFUSALS;
         current = best;
       }
     }
   }
 
-  /// Returns a random mutation of a schedule. The mutation either moves one step or drops it. After
-  /// a drop, it may also replace a later step by another step of the same node, because one step
-  /// can sometimes do the work of two.
-  private List<String> changed(List<String> schedule, SplittableRandom random) {
-    var changed = new ArrayList<>(schedule);
-    int place = random.nextInt(changed.size());
-    var step = changed.remove(place);
-    int kind = random.nextInt(5);
-    if (kind < 2) {
-      changed.add(random.nextInt(schedule.size()), step);
-    } else if (kind < 4 && place < changed.size()) {
-      int again = changed.subList(place, changed.size()).indexOf(step);
+  /// Returns a schedule after a random [Mutation].
+  private List<String> mutate(List<String> schedule, SplittableRandom random) {
+    var mutated = new ArrayList<>(schedule);
+    int index = random.nextInt(mutated.size());
+    var step = mutated.remove(index);
+    var mutation = MUTATIONS.get(random.nextInt(MUTATIONS.size()));
+    if (mutation == Mutation.MOVE) {
+      mutated.add(random.nextInt(schedule.size()), step);
+    } else if (mutation == Mutation.DROP_AND_REPLACE && index < mutated.size()) {
+      // The next occurrence of the dropped step is the likeliest to be worth replacing.
+      int repeat = mutated.subList(index, mutated.size()).indexOf(step);
       int later =
-          again >= 0 && random.nextBoolean()
-              ? place + again
-              : random.nextInt(place, changed.size());
-      follow(subject, changed.subList(0, later), () -> false);
-      int old = subject.find(changed.get(later));
-      int[] others =
-          IntStream.range(0, subject.steps())
-              .filter(it ->
-                  it != old && (old < 0 || subject.choice(it).node() == subject.choice(old).node()))
-              .toArray();
-      if (others.length > 0) {
-        changed.set(later, subject.choice(others[random.nextInt(others.length)]).name());
-      }
+          repeat >= 0 && random.nextBoolean()
+              ? index + repeat
+              : random.nextInt(index, mutated.size());
+      replacement(mutated, later, random).ifPresent(other -> mutated.set(later, other));
     }
-    return changed;
+    return mutated;
+  }
+
+  /// Draws another step that is enabled in place of the one at `index`. It is a step of the same
+  /// node, unless the one at `index` is no longer enabled.
+  private Optional<String> replacement(List<String> schedule, int index, SplittableRandom random) {
+    follow(subject, schedule.subList(0, index), () -> false);
+    int old = subject.find(schedule.get(index));
+    int[] others =
+        IntStream.range(0, subject.steps())
+            .filter(it -> old == Subject.NO_STEP || (it != old && nodeOf(it) == nodeOf(old)))
+            .toArray();
+    return others.length == 0
+        ? Optional.empty()
+        : Optional.of(subject.choice(others[random.nextInt(others.length)]).name());
+  }
+
+  private int nodeOf(int step) {
+    return subject.choice(step).node();
   }
 
   /// Returns the budget that the shortest schedule found so far uses. For each step that decrements
@@ -200,7 +245,7 @@ public final class Shrinker {
         new ArrayDeque<>(
             List.of(new Node(state(), SchedulePrefix.START, costs == null ? List.of() : costs)));
     int refused = 0;
-    while (!queue.isEmpty() && queue.element().trail.length + 1 < best.size()) {
+    while (!queue.isEmpty() && queue.element().prefix.length + 1 < best.size()) {
       if (seen.size() > states || refused > MAX_REFUSALS || Watchdog.isOverdue()) {
         return false;
       }
@@ -208,20 +253,21 @@ public final class Shrinker {
       for (int step = 0; subject.restore(node.state) && step < subject.steps(); step++) {
         var choice = subject.choice(step);
         int paid = node.costs.indexOf(choice.cost());
-        if (!allowed.test(choice) || (costs != null && choice.cost() != Move.FREE && paid < 0)) {
+        boolean affordable = costs == null || choice.cost() == Move.FREE || paid >= 0;
+        if (!allowed.test(choice) || !affordable) {
           continue;
         }
-        var trail = new SchedulePrefix(node.trail, choice.name());
-        Watchdog.at(trail);
+        var prefix = new SchedulePrefix(node.prefix, choice.name());
+        Watchdog.at(prefix);
         subject.take(step);
         if (isViolated()) {
-          if (adopt(trail.schedule())) {
+          if (adopt(prefix.schedule())) {
             return refused == 0;
           }
           refused++;
         } else if (seen.add(state())) {
           var left = paid < 0 ? node.costs : new Cut(paid, paid + 1).apply(node.costs);
-          queue.add(new Node(state(), trail, left));
+          queue.add(new Node(state(), prefix, left));
         }
       }
     }

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Subject.Choice;
@@ -25,13 +26,24 @@ final class StallSearch {
   /// The number of states and values, over all threads, at which the search starts afresh.
   private static final int CAPACITY = 400_000;
 
-  /// Holds back a step or, if `wide`, all messages from its sender to its receiver. Steps are
-  /// compared by name, because their keys change when the subject frees its caches.
-  record Stall(Choice step, boolean wide) {
+  /// The number of threads beyond which the share of each in [#CAPACITY] no longer shrinks.
+  private static final int MAX_SHARES = 8;
+
+  private static final int STALLS_PER_WALK = 2;
+
+  // The odds of the random decisions: each is taken once in this many times.
+  private static final int RESTART_ODDS = 100;
+  private static final int END_STALL_ODDS = 3;
+  private static final int WHOLE_ACTION_ODDS = 3;
+  private static final int WHOLE_CHANNEL_ODDS = 4;
+
+  /// A stall holds back a step or, if `wholeChannel`, all messages from its sender to its receiver.
+  /// Steps are compared by name, because their keys change when the subject frees its caches.
+  record Stall(Choice step, boolean wholeChannel) {
     boolean holds(Choice other) {
       return other.node() == step.node()
           && other.from() == step.from()
-          && ((wide && step.from() != Choice.NO_SENDER) || other.name().equals(step.name()));
+          && ((wholeChannel && step.from() != Choice.NO_SENDER) || other.name().equals(step.name()));
     }
   }
 
@@ -66,7 +78,11 @@ final class StallSearch {
   private final SplittableRandom random;
   private final int capacity;
   private final Point start =
-      new Point(new Corpus.Entry(0, SchedulePrefix.START, null), 0, 0, List.of());
+      new Point(
+          Corpus.Entry.withoutCoverage(SchedulePrefix.START, /* state= */ null),
+          /* spent= */ 0,
+          /* optional= */ 0,
+          List.of());
   private RestingStates resting;
   private Point at = start;
 
@@ -77,7 +93,7 @@ final class StallSearch {
     this.fuzzer = fuzzer;
     this.subject = subject;
     this.random = random;
-    this.capacity = CAPACITY / Math.min(threads, 8);
+    this.capacity = CAPACITY / Math.min(threads, MAX_SHARES);
     this.resting = new RestingStates(random);
   }
 
@@ -97,9 +113,9 @@ final class StallSearch {
       resting = new RestingStates(random);
       runs.clear();
     }
-    if (resting.isEmpty() || random.nextInt(100) == 0) {
+    if (resting.isEmpty() || oneIn(RESTART_ODDS)) {
       resume(start);
-      if (fuzzer.goesOn()) {
+      if (fuzzer.canContinue()) {
         take(random.nextInt(subject.steps()));
       }
     } else {
@@ -109,7 +125,7 @@ final class StallSearch {
       } while (random.nextBoolean());
     }
     var run = settle();
-    for (int i = 0; i < 2 && !run.isEmpty(); i++) {
+    for (int i = 0; i < STALLS_PER_WALK && !run.isEmpty(); i++) {
       stall(byAction(run, Taken::step));
       var rest = settle();
       run = !rest.isEmpty() && random.nextBoolean() ? rest : run;
@@ -120,11 +136,11 @@ final class StallSearch {
   /// Takes an optional step or ends a stall, if there is either.
   private void disturb() {
     var optional = steps().filter(it -> !subject.choice(it).owed()).boxed().toList();
-    if (!at.stalls.isEmpty() && (optional.isEmpty() || random.nextInt(3) == 0)) {
+    if (!at.stalls.isEmpty() && (optional.isEmpty() || oneIn(END_STALL_ODDS))) {
       var stalls = new ArrayList<>(at.stalls);
       stalls.remove(random.nextInt(stalls.size()));
       at = at.with(stalls);
-    } else if (!optional.isEmpty() && fuzzer.goesOn()) {
+    } else if (!optional.isEmpty() && fuzzer.canContinue()) {
       take(byAction(optional, subject::choice));
     }
   }
@@ -133,12 +149,12 @@ final class StallSearch {
   private void stall(Taken taken) {
     resume(taken.before);
     var stalls = new ArrayList<>(at.stalls);
-    boolean all = random.nextInt(3) == 0;
+    boolean wholeAction = oneIn(WHOLE_ACTION_ODDS);
     steps()
         .mapToObj(subject::choice)
         .filter(it ->
-            all ? isDue(it) && it.action().equals(taken.step.action()) : it.equals(taken.step))
-        .forEach(it -> stalls.add(new Stall(it, random.nextInt(4) == 0)));
+            wholeAction ? isDue(it) && it.action().equals(taken.step.action()) : it.equals(taken.step))
+        .forEach(it -> stalls.add(new Stall(it, oneIn(WHOLE_CHANNEL_ODDS))));
     at = at.with(stalls);
   }
 
@@ -147,26 +163,22 @@ final class StallSearch {
   private List<Taken> settle() {
     var run = new ArrayList<Taken>();
     long key = key();
-    for (int step = 0;
-        !runs.containsKey(key) && step < subject.steps() && fuzzer.goesOn();
-        step++) {
-      if (isDue(subject.choice(step)) && !subject.stutters(step)) {
-        var taken = new Taken(at, key, subject.choice(step));
-        take(step);
-        if (subject.hasFailed() || Objects.equals(at.position.state, taken.before.position.state)) {
-          resume(taken.before);
-        } else {
-          run.add(taken);
-          key = key();
-          step = -1;
-        }
+    int step = 0;
+    while (!runs.containsKey(key) && step < subject.steps() && fuzzer.canContinue()) {
+      var taken = tryStep(step, key);
+      if (taken == null) {
+        step++;
+      } else {
+        run.add(taken);
+        key = key();
+        step = 0;
       }
     }
     int taken = run.size();
     if (runs.containsKey(key)) {
       run.addAll(runs.get(key));
       reused += run.size() - taken;
-    } else if (fuzzer.goesOn()) {
+    } else if (fuzzer.canContinue()) {
       resting.add(at, subject.nodes());
       credit++;
     } else if (subject.steps() > 0) {
@@ -179,6 +191,22 @@ final class StallSearch {
     return run;
   }
 
+  /// Takes a step if it is fair and not stalled. Returns null if it is not taken, or is undone.
+  ///
+  /// @param key the current state's [#key]
+  private @Nullable Taken tryStep(int step, long key) {
+    if (!isDue(subject.choice(step)) || subject.stutters(step)) {
+      return null;
+    }
+    var taken = new Taken(at, key, subject.choice(step));
+    take(step);
+    if (subject.hasFailed() || Objects.equals(at.position.state, taken.before.position.state)) {
+      resume(taken.before);
+      return null;
+    }
+    return taken;
+  }
+
   /// Returns a hash of the nodes, the spent budget, the enabled steps and the stalls. Unlike a
   /// saved state, it does not change when the subject frees its caches. It ignores the later
   /// messages of a channel, as [RestingStates] does.
@@ -188,7 +216,7 @@ final class StallSearch {
       key += mix(mix(0, subject.choice(step).name().hashCode()), 0);
     }
     for (var stall : at.stalls) {
-      key += mix(mix(0, stall.step.name().hashCode()), stall.wide ? 1 : 2);
+      key += mix(mix(0, stall.step.name().hashCode()), stall.wholeChannel ? 1 : 2);
     }
     return mix(key, variables.hash(subject.nodes()));
   }
@@ -216,6 +244,11 @@ final class StallSearch {
     return IntStream.range(0, subject.steps());
   }
 
+  private boolean oneIn(int odds) {
+    return random.nextInt(odds) == 0;
+  }
+
+  /// Whether a step is weakly fair, and no stall holds it back.
   private boolean isDue(Choice step) {
     return step.owed() && at.stalls.stream().noneMatch(it -> it.holds(step));
   }

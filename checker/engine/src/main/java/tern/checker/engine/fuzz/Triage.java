@@ -13,27 +13,28 @@ import tern.checker.engine.guard.ThrowSite;
 public final class Triage {
   /// The initial allowance of work for examining the violations of one property. The work is
   /// limited because violations are frequent and finding their cause is slow. Examining a violation
-  /// costs one unit, and shrinking it costs [#REDUCTION] units. The allowance grows by one unit for
-  /// every [#EVENTS] steps of the fuzzer.
-  private static final int CREDIT = 100;
+  /// costs one unit, and shrinking it costs [#SHRINKING_COST] units. The allowance grows by one
+  /// unit for every [#EVENTS_PER_CREDIT] steps of the fuzzer.
+  private static final int INITIAL_CREDIT = 100;
 
-  private static final int EVENTS = 1_000;
-  private static final int REDUCTION = 20;
+  private static final int EVENTS_PER_CREDIT = 1_000;
+  private static final int SHRINKING_COST = 20;
 
   private final Subject subject;
   private final Causes causes;
-  private final int states;
+  private final int maxStates;
   private final List<ShrunkViolation> found = new ArrayList<>();
+  /// The units of work that have been spent on each property.
   private final Map<String, Long> spent = new HashMap<>();
 
   /// Creates an instance with an empty list of violations.
   ///
-  /// @param states the maximum number of states that each search for a shorter schedule may visit;
-  ///   see [Shrinker#shrink]
-  public Triage(Subject subject, Causes causes, int states) {
+  /// @param maxStates the maximum number of states that each search for a shorter schedule may
+  ///   visit; see [Shrinker#shrink]
+  public Triage(Subject subject, Causes causes, int maxStates) {
     this.subject = subject;
     this.causes = causes;
-    this.states = states;
+    this.maxStates = maxStates;
   }
 
   /// Returns the distinct violations, each with its shrunk schedule, in the order in which they
@@ -44,79 +45,88 @@ public final class Triage {
 
   /// Examines a violation. Returns its shrunk form if no earlier violation had the same property
   /// and cause, or else empty.
-  public Optional<ShrunkViolation> add(RawViolation hit) {
+  public Optional<ShrunkViolation> add(RawViolation violation) {
     try {
-      return examine(hit);
+      return examine(violation);
     } finally {
       subject.end();
     }
   }
 
   /// Like [#add], but neither shrinks the schedule nor looks for its cause.
-  Optional<ShrunkViolation> addAsItIs(RawViolation hit) {
-    return isKnown(hit) ? Optional.empty() : keep(hit, Causes.UNKNOWN, hit.schedule(), false);
+  Optional<ShrunkViolation> addUnshrunk(RawViolation violation) {
+    return isKnown(violation)
+        ? Optional.empty()
+        : keep(violation, Causes.UNKNOWN, violation.schedule(), /* shortest= */ false);
   }
 
-  private boolean isKnown(RawViolation hit) {
-    return found.stream().anyMatch(it -> it.hit().name().equals(hit.name()));
+  private boolean isKnown(RawViolation violation) {
+    return found.stream().anyMatch(it -> it.hit().name().equals(violation.name()));
   }
 
   /// Whether [#add] would examine a violation.
-  boolean mayBeNew(RawViolation hit) {
-    return !isKnown(hit) || (!causes.equals(Causes.NONE) && hasCredit(hit));
+  boolean mayBeNew(RawViolation violation) {
+    return !isKnown(violation) || (!causes.equals(Causes.NONE) && hasCredit(violation));
   }
 
-  private Optional<ShrunkViolation> examine(RawViolation hit) {
-    var name = hit.name();
-    var known =
+  private Optional<ShrunkViolation> examine(RawViolation violation) {
+    var name = violation.name();
+    var knownCauses =
         found.stream()
             .filter(it -> it.hit().name().equals(name))
             .map(ShrunkViolation::cause)
             .toList();
-    if (!mayBeNew(hit)) {
+    if (!mayBeNew(violation)) {
       return Optional.empty();
     }
-    Predicate<List<String>> other =
+    Predicate<List<String>> avoidsKnownCauses =
         schedule ->
-            known.stream()
+            knownCauses.stream()
                 .noneMatch(it -> !it.equals(Causes.UNKNOWN) && causes.removes(it, name, schedule));
     spent.merge(name, 1L, Long::sum);
-    if (!other.test(hit.schedule())) {
+    if (!avoidsKnownCauses.test(violation.schedule())) {
       return Optional.empty();
     }
-    spent.merge(name, (long) REDUCTION, Long::sum);
+    spent.merge(name, (long) SHRINKING_COST, Long::sum);
     // First shorten the schedule without regard to the violation's cause. Otherwise, steps might be
     // kept only because they avoid a known cause, and a duplicate would look like a new violation.
-    var dropping = new Shrinker(subject, name, hit.schedule(), unused -> true);
+    var dropping = new Shrinker(subject, name, violation.schedule(), unused -> true);
     dropping.drop();
     var needed = dropping.schedule();
-    if (!other.test(needed)
-        || (known.contains(Causes.UNKNOWN) && known.contains(causes.of(name, needed)))) {
+    if (!avoidsKnownCauses.test(needed)
+        || (knownCauses.contains(Causes.UNKNOWN) && knownCauses.contains(causes.of(name, needed)))) {
       return Optional.empty();
     }
-    var shrinker = new Shrinker(subject, name, needed, other);
-    boolean shortest = shrinker.shrink(states);
+    var shrinker = new Shrinker(subject, name, needed, avoidsKnownCauses);
+    boolean shortest = shrinker.shrink(maxStates);
     var cause = causes.of(name, shrinker.schedule());
-    return known.contains(cause)
+    return knownCauses.contains(cause)
         ? Optional.empty()
-        : keep(hit, cause, shrinker.schedule(), shortest);
+        : keep(violation, cause, shrinker.schedule(), shortest);
   }
 
   private Optional<ShrunkViolation> keep(
-      RawViolation hit, String cause, List<String> schedule, boolean shortest) {
-    var name = ThrowSite.without(hit.name());
-    for (var other : found) {
-      if (other.name().equals(name) && !other.hit().name().equals(hit.name())) {
-        name = name.equals(hit.name()) ? name + " elsewhere" : hit.name();
-      }
-    }
-    found.add(new ShrunkViolation(name, hit, cause, schedule, shortest));
+      RawViolation violation, String cause, List<String> schedule, boolean shortest) {
+    found.add(new ShrunkViolation(reportedName(violation), violation, cause, schedule, shortest));
     return Optional.of(found.getLast());
   }
 
-  /// Whether `hit` may be examined without exceeding the limit on work. Each violated property has
-  /// its own limit; see [#CREDIT]. Always true for a violation from a stored corpus.
-  private boolean hasCredit(RawViolation hit) {
-    return hit.events() == 0 || spent.getOrDefault(hit.name(), 0L) < CREDIT + hit.events() / EVENTS;
+  /// Returns a violation's name without the origin of its exception, unless another violation has
+  /// already been reported under that name.
+  private String reportedName(RawViolation violation) {
+    var name = ThrowSite.without(violation.name());
+    for (var earlier : found) {
+      if (earlier.name().equals(name) && !earlier.hit().name().equals(violation.name())) {
+        name = name.equals(violation.name()) ? name + " elsewhere" : violation.name();
+      }
+    }
+    return name;
+  }
+
+  /// Whether `violation` may be examined without exceeding the limit on work. Each violated
+  /// property has its own limit; see [#INITIAL_CREDIT]. Always true for a violation from a stored
+  /// corpus.
+  private boolean hasCredit(RawViolation violation) {
+    return violation.isBeforeWalks() || spent.getOrDefault(violation.name(), 0L) < INITIAL_CREDIT + violation.events() / EVENTS_PER_CREDIT;
   }
 }

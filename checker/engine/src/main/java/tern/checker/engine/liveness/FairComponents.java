@@ -15,10 +15,16 @@ import java.util.function.Consumer;
 /// enable it are removed, and the components of the remaining nodes are examined in turn. Each such
 /// round takes linear time.
 final class FairComponents {
+  private static final int NO_EDGE = -1;
+
   private final Subgraph part;
   private final Map<Integer, Usage> usages = new HashMap<>();
+
+  /// The nodes that may still lie on a fair cycle.
   private final BitSet kept = new BitSet();
-  private final IntStack doomed = new IntStack();
+
+  /// The nodes that are known to lie on no fair cycle, and have yet to be removed.
+  private final IntStack unfair = new IntStack();
 
   /// The nodes that enable one condition, and the number of remaining edges that satisfy it.
   private static final class Usage {
@@ -33,7 +39,7 @@ final class FairComponents {
         usage(condition).enabledAt.push(node);
       }
     }
-    for (int edge = 0; edge < part.begin(part.size()); edge++) {
+    for (int edge = 0; edge < part.edges(); edge++) {
       for (int condition : part.label(edge).satisfies()) {
         usage(condition).edges++;
       }
@@ -62,55 +68,57 @@ final class FairComponents {
   /// Returns the nodes that may still lie on a fair cycle: all of them if the component is fair.
   private BitSet trim() {
     kept.set(0, part.size());
-    usages.keySet().forEach(this::doomIfStarved);
-    if (doomed.size() > 0) {
-      removeDoomed();
+    usages.keySet().forEach(this::markIfUnsatisfiable);
+    if (unfair.size() > 0) {
+      removeUnfair();
     }
     return kept;
   }
 
-  private void doomIfStarved(int condition) {
+  /// Marks the nodes that enable a condition for removal, if the condition has no edge left, and is
+  /// strong or is enabled at every node.
+  private void markIfUnsatisfiable(int condition) {
     var usage = usage(condition);
     if (usage.edges == 0
-        && (part.sources.isStrong(condition) || usage.enabledAt.size() == part.size())) {
+        && (part.fairness.isStrong(condition) || usage.enabledAt.size() == part.size())) {
       while (usage.enabledAt.size() > 0) {
-        doomed.push(usage.enabledAt.pop());
+        unfair.push(usage.enabledAt.pop());
       }
     }
   }
 
-  /// Removes the doomed nodes with their edges. A condition that thereby loses its last edge dooms
-  /// further nodes at once, so that a long chain of such conditions needs only one round.
-  private void removeDoomed() {
+  /// Removes the unfair nodes with their edges. If a condition thereby loses its last edge, further
+  /// nodes are marked at once, so that a long chain of such conditions needs only one round.
+  private void removeUnfair() {
     // The edges into each node, as linked lists.
-    var first = new int[part.size()];
-    var next = new int[part.begin(part.size())];
-    Arrays.fill(first, -1);
-    for (int edge = 0; edge < next.length; edge++) {
-      next[edge] = first[part.target(edge)];
-      first[part.target(edge)] = edge;
+    var firstInto = new int[part.size()];
+    var nextInto = new int[part.edges()];
+    Arrays.fill(firstInto, NO_EDGE);
+    for (int edge = 0; edge < nextInto.length; edge++) {
+      nextInto[edge] = firstInto[part.target(edge)];
+      firstInto[part.target(edge)] = edge;
     }
-    var gone = new boolean[next.length];
-    while (doomed.size() > 0) {
-      int node = doomed.pop();
+    var removed = new boolean[nextInto.length];
+    while (unfair.size() > 0) {
+      int node = unfair.pop();
       if (kept.get(node)) {
         kept.clear(node);
         for (int edge = part.begin(node); edge < part.begin(node + 1); edge++) {
-          remove(edge, gone);
+          remove(edge, removed);
         }
-        for (int edge = first[node]; edge >= 0; edge = next[edge]) {
-          remove(edge, gone);
+        for (int edge = firstInto[node]; edge != NO_EDGE; edge = nextInto[edge]) {
+          remove(edge, removed);
         }
       }
     }
   }
 
-  private void remove(int edge, boolean[] gone) {
-    if (!gone[edge]) {
-      gone[edge] = true;
+  private void remove(int edge, boolean[] removed) {
+    if (!removed[edge]) {
+      removed[edge] = true;
       for (int condition : part.label(edge).satisfies()) {
         usage(condition).edges--;
-        doomIfStarved(condition);
+        markIfUnsatisfiable(condition);
       }
     }
   }

@@ -32,17 +32,17 @@ final class FairCycle {
   private final Set<Integer> strong = new HashSet<>();
 
   // The edge by which, and the node from which, the current search has reached each node.
-  private final int[] by;
-  private final int[] from;
+  private final int[] reachedBy;
+  private final int[] reachedFrom;
 
   private FairCycle(Subgraph part, int start) {
     this.part = part;
     this.at = start;
-    this.by = new int[part.size()];
-    this.from = new int[part.size()];
-    Arrays.fill(by, NONE);
+    this.reachedBy = new int[part.size()];
+    this.reachedFrom = new int[part.size()];
+    Arrays.fill(reachedBy, NONE);
     for (int condition : part.enabled(start)) {
-      (part.sources.isStrong(condition) ? strong : weak).add(condition);
+      (part.fairness.isStrong(condition) ? strong : weak).add(condition);
     }
   }
 
@@ -53,7 +53,7 @@ final class FairCycle {
     int start = part.node(state);
     var cycle = new FairCycle(part, start);
     while (cycle.isUnfair() || cycle.at != start) {
-      cycle.walk(cycle.isUnfair() ? cycle::satisfiesMore : edge -> part.target(edge) == start);
+      cycle.extendTo(cycle.isUnfair() ? cycle::satisfiesMore : edge -> part.target(edge) == start);
     }
     return cycle.edges.stream()
         .map(edge ->
@@ -80,23 +80,23 @@ final class FairCycle {
   }
 
   /// Extends the cycle by a shortest path whose final edge satisfies the predicate `last`.
-  private void walk(IntPredicate last) {
+  private void extendTo(IntPredicate last) {
     var queue = new IntStack();
     queue.push(at);
     for (int head = 0; head < queue.size(); head++) {
       int node = queue.get(head);
       for (int edge = part.begin(node); edge < part.begin(node + 1); edge++) {
         if (last.test(edge)) {
-          go(node, edge);
+          takePathTo(node, edge);
           while (queue.size() > 0) {
-            by[queue.pop()] = NONE;
+            reachedBy[queue.pop()] = NONE;
           }
           return;
         }
         int target = part.target(edge);
-        if (by[target] == NONE && target != at) {
-          by[target] = edge;
-          from[target] = node;
+        if (reachedBy[target] == NONE && target != at) {
+          reachedBy[target] = edge;
+          reachedFrom[target] = node;
           queue.push(target);
         }
       }
@@ -104,12 +104,12 @@ final class FairCycle {
     throw new IllegalStateException("a fair component has no fair cycle");
   }
 
-  private void go(int node, int edge) {
-    var way = new ArrayList<>(List.of(edge));
-    for (int back = node; back != at; back = from[back]) {
-      way.add(by[back]);
+  private void takePathTo(int node, int edge) {
+    var backwards = new ArrayList<>(List.of(edge));
+    for (int back = node; back != at; back = reachedFrom[back]) {
+      backwards.add(reachedBy[back]);
     }
-    way.reversed().forEach(this::take);
+    backwards.reversed().forEach(this::take);
   }
 
   private void take(int edge) {
@@ -122,7 +122,7 @@ final class FairCycle {
     var waiting = weak;
     weak = new HashSet<>();
     for (int condition : part.enabled(at)) {
-      if (!taken.get(condition) && part.sources.isStrong(condition)) {
+      if (!taken.get(condition) && part.fairness.isStrong(condition)) {
         strong.add(condition);
       } else if (!taken.get(condition) && waiting.contains(condition)) {
         weak.add(condition);

@@ -29,10 +29,10 @@ final class FairnessConditions<E> {
 
   /// An event at a node, with the numbers of the conditions that its steps enable and satisfy.
   ///
-  /// @param older the next in the chain of this event's labels, which differ in `node` or `owed`
+  /// @param older the next in the chain of this event's labels, which differ in `node` or `fair`
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Label(
-      int event, int node, boolean owed, int[] enables, int[] satisfies, @Nullable Label older) {}
+      int event, int node, boolean fair, int[] enables, int[] satisfies, @Nullable Label older) {}
 
   FairnessConditions(Cursor<?, E> cursor, LivenessProblem.Conditions<E> fairness) {
     this.cursor = cursor;
@@ -40,23 +40,23 @@ final class FairnessConditions<E> {
   }
 
   /// Returns the label of the step that the cursor is visiting.
-  Label label(int event, boolean owed) {
+  Label label(int event, boolean fair) {
     while (labels.size() <= event) {
       labels.add(null);
     }
     int node = cursor.node();
     for (var known = labels.get(event); known != null; known = known.older) {
-      if (known.node == node && known.owed == owed) {
+      if (known.node == node && known.fair == fair) {
         return known;
       }
     }
     readsState = false;
-    var conditions = fairness.of(cursor.event(event), node, owed, this::state);
+    var conditions = fairness.of(cursor.event(event), node, fair, this::state);
     if (readsState) {
       return ofStates.computeIfAbsent(
-          List.of(event, conditions), key -> newLabel(event, owed, conditions, null));
+          List.of(event, conditions), key -> newLabel(event, fair, conditions, null));
     }
-    var label = newLabel(event, owed, conditions, labels.get(event));
+    var label = newLabel(event, fair, conditions, labels.get(event));
     labels.set(event, label);
     return label;
   }
@@ -67,9 +67,9 @@ final class FairnessConditions<E> {
   }
 
   private Label newLabel(
-      int event, boolean owed, List<Condition> conditions, @Nullable Label older) {
+      int event, boolean fair, List<Condition> conditions, @Nullable Label older) {
     int[] enables = numbers(conditions.stream().filter(Condition::enables));
-    return new Label(event, cursor.node(), owed, enables, numbers(conditions.stream()), older);
+    return new Label(event, cursor.node(), fair, enables, numbers(conditions.stream()), older);
   }
 
   private int[] numbers(Stream<Condition> conditions) {

@@ -8,7 +8,7 @@ import tern.checker.engine.TooLargeException;
 /// A growable stack of ints.
 final class IntStack {
   /// The greatest size. It exceeds the number of states, so only a stack of steps can reach it.
-  private static final int MAX = Limits.MAX_STATES + 100_000_000;
+  private static final int MAX_SIZE = Limits.MAX_STATES + 100_000_000;
 
   private int[] numbers = new int[8];
   private int size;
@@ -22,11 +22,11 @@ final class IntStack {
 
   /// Returns the length to which a full array grows.
   static int longer(int length) {
-    if (length == MAX) {
+    if (length == MAX_SIZE) {
       throw new TooLargeException(
-          Text.format("the liveness check would have to hold more than %,d steps at once", MAX));
+          Text.format("the liveness check would have to hold more than %,d steps at once", MAX_SIZE));
     }
-    return (int) Math.min(2L * length, MAX);
+    return (int) Math.min(2L * length, MAX_SIZE);
   }
 
   int pop() {
@@ -37,18 +37,18 @@ final class IntStack {
     return numbers[size - 1];
   }
 
-  int get(int place) {
-    return numbers[place];
+  int get(int index) {
+    return numbers[index];
   }
 
   int size() {
     return size;
   }
 
-  /// Removes and returns the elements from index `place` to the top.
-  int[] popFrom(int place) {
-    var popped = Arrays.copyOfRange(numbers, place, size);
-    size = place;
+  /// Removes and returns the elements from index `index` to the top.
+  int[] popFrom(int index) {
+    var popped = Arrays.copyOfRange(numbers, index, size);
+    size = index;
     return popped;
   }
 

@@ -16,19 +16,23 @@ import tern.checker.engine.Cursor;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 
-/// Finds liveness counterexamples: fair behaviours in which a [Obligation] never ends. Such a
+/// Finds liveness counterexamples: fair behaviours in which an [Obligation] never ends. Such a
 /// behaviour either stops in a state in which no fair step is enabled, or cycles forever among
 /// states in which the task is in progress; see [FairComponents]. For a task that must end for
 /// good, one such state on the cycle is enough.
 final class LassoFinder<S, E> {
   private final StateGraph<S, E> graph;
   private final Cursor<S, E> cursor;
-  private final FairnessConditions<E> sources;
+  private final FairnessConditions<E> fairness;
   private final Function<S, List<Obligation>> tasks;
+  /// The properties whose tasks must end for good.
   private final Set<String> lasting;
+
+  // By property: its search if it is a leads-to property, or else its trap nearest to the initial
+  // states and the number of failed states in which it has a task.
   private final Map<String, LeadsToSearch<S, E>> responses = new HashMap<>();
-  private final Map<String, Trap<S, E>> lowest = new HashMap<>();
-  private final Map<String, Integer> failed = new HashMap<>();
+  private final Map<String, Trap<S, E>> nearestTraps = new HashMap<>();
+  private final Map<String, Integer> failedStates = new HashMap<>();
 
   /// A single state, or a fair strongly connected component, in which a task can stay in progress
   /// forever.
@@ -41,15 +45,15 @@ final class LassoFinder<S, E> {
   LassoFinder(
       StateGraph<S, E> graph,
       Cursor<S, E> cursor,
-      FairnessConditions<E> sources,
-      LivenessProblem<S, E> demands) {
+      FairnessConditions<E> fairness,
+      LivenessProblem<S, E> problem) {
     this.graph = graph;
     this.cursor = cursor;
-    this.sources = sources;
-    this.tasks = demands.tasks();
-    this.lasting = demands.lasting();
-    for (var it : demands.responses()) {
-      responses.put(it.task().property(), new LeadsToSearch<>(it, graph, cursor, sources));
+    this.fairness = fairness;
+    this.tasks = problem.tasks();
+    this.lasting = problem.lasting();
+    for (var it : problem.responses()) {
+      responses.put(it.task().property(), new LeadsToSearch<>(it, graph, cursor, fairness));
     }
   }
 
@@ -64,9 +68,9 @@ final class LassoFinder<S, E> {
       if (response != null) {
         response.addStop(state, hasFailed);
       } else if (!hasFailed) {
-        add(new Trap<>(task, state, List::of));
+        addTrap(new Trap<>(task, state, List::of));
       } else if (counted.add(task.property())) {
-        failed.merge(task.property(), 1, Integer::sum);
+        failedStates.merge(task.property(), 1, Integer::sum);
       }
     }
   }
@@ -75,22 +79,21 @@ final class LassoFinder<S, E> {
   /// recurs.
   void component(int[] members) {
     var inProgress = new LinkedHashMap<Obligation, BitSet>();
-    var known = new BitSet();
-    IntConsumer note =
+    var withAllSteps = new BitSet();
+    IntConsumer readTasks =
         node -> {
-          known.set(node, !cursor.lacksSteps());
+          withAllSteps.set(node, !cursor.lacksSteps());
           tasks().forEach(it -> inProgress.computeIfAbsent(it, key -> new BitSet()).set(node));
         };
-    var subgraph = Subgraph.of(members, cursor, sources, note);
-    inProgress.forEach((task, nodes) ->
-        FairComponents.find(
-            subgraph,
-            lasting.contains(task.property()) ? known : nodes,
-            part ->
-                Arrays.stream(part.states())
-                    .filter(state -> nodes.get(subgraph.node(state)))
-                    .findFirst()
-                    .ifPresent(state -> add(task, part, state))));
+    var subgraph = Subgraph.of(members, cursor, fairness, readTasks);
+    inProgress.forEach((task, nodes) -> {
+      var among = lasting.contains(task.property()) ? withAllSteps : nodes;
+      FairComponents.find(subgraph, among, part -> {
+        var nearest =
+            Arrays.stream(part.states()).filter(it -> nodes.get(subgraph.node(it))).findFirst();
+        nearest.ifPresent(state -> addCycle(task, part, state));
+      });
+    });
   }
 
   /// Returns the tasks in the cursor's state. A state whose steps are not all known has none, as a
@@ -99,29 +102,29 @@ final class LassoFinder<S, E> {
     return cursor.lacksSteps() ? List.of() : tasks.apply(cursor.state());
   }
 
-  private void add(Obligation task, Subgraph part, int state) {
+  private void addCycle(Obligation task, Subgraph part, int state) {
     var response = responses.get(task.property());
     if (response != null) {
       response.addCycle(part);
     } else {
-      add(new Trap<>(task, state, () -> FairCycle.of(part, state, graph, cursor)));
+      addTrap(new Trap<>(task, state, () -> FairCycle.of(part, state, graph, cursor)));
     }
   }
 
-  private void add(Trap<S, E> trap) {
-    lowest.merge(
+  private void addTrap(Trap<S, E> trap) {
+    nearestTraps.merge(
         trap.task().property(), trap, (before, now) -> now.state() < before.state() ? now : before);
   }
 
   /// Returns the result for one liveness property.
-  TerminationResult<S, E> ends(String property) {
+  TerminationResult<S, E> result(String property) {
     var response = responses.get(property);
     return response != null
-        ? response.ends()
+        ? response.result()
         : new TerminationResult<>(
             property,
-            failed.getOrDefault(property, 0),
-            Optional.ofNullable(lowest.get(property)).map(this::lasso));
+            failedStates.getOrDefault(property, 0),
+            Optional.ofNullable(nearestTraps.get(property)).map(this::lasso));
   }
 
   private Lasso<S, E> lasso(Trap<S, E> trap) {

@@ -13,14 +13,14 @@ import tern.checker.engine.liveness.LivenessProblem.Response;
 
 /// Decides one leads-to property. It first collects the traps: the states in which a fair behaviour
 /// can stay, or through which it can cycle, while the goal is false. It then searches breadth first
-/// for a way from a state that satisfies the premise to a trap, on which the goal is false too.
+/// for a path from a state that satisfies the premise to a trap, on which the goal is false too.
 final class LeadsToSearch<S, E> {
   private static final int UNSEEN = -1;
 
   private final Response<S> response;
   private final StateGraph<S, E> graph;
   private final Cursor<S, E> cursor;
-  private final FairnessConditions<E> sources;
+  private final FairnessConditions<E> fairness;
   private final BitSet traps = new BitSet();
   private final BitSet failed = new BitSet();
   private final List<int[]> cycles = new ArrayList<>();
@@ -29,11 +29,11 @@ final class LeadsToSearch<S, E> {
       Response<S> response,
       StateGraph<S, E> graph,
       Cursor<S, E> cursor,
-      FairnessConditions<E> sources) {
+      FairnessConditions<E> fairness) {
     this.response = response;
     this.graph = graph;
     this.cursor = cursor;
-    this.sources = sources;
+    this.fairness = fairness;
   }
 
   /// Records a state in which the goal is false and a behaviour may stop.
@@ -47,58 +47,69 @@ final class LeadsToSearch<S, E> {
     Arrays.stream(part.states()).forEach(traps::set);
   }
 
-  TerminationResult<S, E> ends() {
+  TerminationResult<S, E> result() {
     var property = response.task().property();
     if (traps.isEmpty() && failed.isEmpty()) {
       return new TerminationResult<>(property, 0, Optional.empty());
     }
-    var from = new int[graph.size()];
-    int[] pending = search(from);
+    var search = new PendingSearch();
+    int[] pending = search.run();
     return new TerminationResult<>(
         property,
         (int) Arrays.stream(pending).filter(failed::get).count(),
-        Arrays.stream(pending).filter(traps::get).boxed().findFirst().map(it -> lasso(it, from)));
+        Arrays.stream(pending)
+            .filter(traps::get)
+            .boxed()
+            .findFirst()
+            .map(trap -> lasso(trap, search.from)));
   }
 
-  /// Returns the states in which the goal can be pending, ordered by the fewest steps from an
-  /// initial state with which it is. Sets `from` to the predecessor of each, or to the state itself
-  /// if the goal becomes pending there.
-  private int[] search(int[] from) {
-    Arrays.fill(from, UNSEEN);
-    var queue = new IntStack();
-    var successors = new IntStack();
-    int last = response.atStart() ? graph.starts() : graph.size();
-    int state = 0;
-    int head = 0;
-    while (state < last || head < queue.size()) {
-      // The graph's next level joins the queue together with the pending states of the same depth.
-      for (int begin = state; state < last && isInLevel(state, begin); state++) {
-        if (from[state] == UNSEEN && holds(response.premise(), state)) {
-          reach(state, state, from, queue);
+  /// The breadth-first search for the states in which the goal can be pending.
+  private final class PendingSearch {
+    /// The predecessor of each state reached, or the state itself if the goal becomes pending
+    /// there.
+    private final int[] from = new int[graph.size()];
+
+    private final IntStack queue = new IntStack();
+
+    /// Returns the states, ordered by the fewest steps from an initial state with which the goal is
+    /// pending in them.
+    int[] run() {
+      Arrays.fill(from, UNSEEN);
+      var successors = new IntStack();
+      int last = response.atStart() ? graph.starts() : graph.size();
+      int state = 0;
+      int head = 0;
+      while (state < last || head < queue.size()) {
+        // The graph's next level joins the queue together with the pending states of that depth.
+        for (int begin = state; state < last && isInLevel(state, begin); state++) {
+          if (from[state] == UNSEEN && holds(response.premise(), state)) {
+            reach(state, state);
+          }
+        }
+        for (int end = queue.size(); head < end; head++) {
+          cursor.go(queue.get(head));
+          cursor.forEachStep((event, fair, to) -> successors.push(to));
+          for (int to : successors.popFrom(0)) {
+            reach(queue.get(head), to);
+          }
         }
       }
-      for (int end = queue.size(); head < end; head++) {
-        cursor.go(queue.get(head));
-        cursor.forEachStep((event, owed, to) -> successors.push(to));
-        for (int to : successors.popFrom(0)) {
-          reach(queue.get(head), to, from, queue);
+      return queue.toArray();
+    }
+
+    private void reach(int before, int state) {
+      if (from[state] == UNSEEN) {
+        from[state] = before;
+        if (!holds(response.goal(), state)) {
+          queue.push(state);
         }
       }
     }
-    return queue.toArray();
   }
 
   private boolean isInLevel(int state, int levelBegin) {
     return state < graph.starts() || graph.parent(state) < levelBegin;
-  }
-
-  private void reach(int before, int state, int[] from, IntStack queue) {
-    if (from[state] == UNSEEN) {
-      from[state] = before;
-      if (!holds(response.goal(), state)) {
-        queue.push(state);
-      }
-    }
   }
 
   private boolean holds(Predicate<S> test, int state) {
@@ -118,7 +129,7 @@ final class LeadsToSearch<S, E> {
         cycles.stream()
             .filter(states -> Arrays.binarySearch(states, trap) >= 0)
             .findFirst()
-            .map(states -> Subgraph.of(states, cursor, sources, node -> {}))
+            .map(states -> Subgraph.of(states, cursor, fairness, node -> {}))
             .map(part -> FairCycle.of(part, trap, graph, cursor))
             .orElse(List.of());
     return new Lasso<>(response.task(), toPremise.then(back.reversed()), cycle, toPremise.length());

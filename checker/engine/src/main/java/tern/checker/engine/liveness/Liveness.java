@@ -14,20 +14,20 @@ import tern.checker.engine.StateGraph;
 public record Liveness<S, E>(
     int states, QuiescenceResult<S, E> rest, List<TerminationResult<S, E>> ends) {
 
-  /// Checks `demands` on a complete graph. Returns empty if `goOn` cancelled the check.
+  /// Checks `problem` on a complete graph. Returns empty if `goOn` cancelled the check.
   ///
   /// @param goOn called periodically with the number of states visited; returns false to cancel
   public static <S, E> Optional<Liveness<S, E>> check(
-      StateGraph<S, E> graph, LivenessProblem<S, E> demands, IntPredicate goOn) {
+      StateGraph<S, E> graph, LivenessProblem<S, E> problem, IntPredicate goOn) {
     if (!graph.complete()) {
       throw new IllegalArgumentException("liveness can only be checked on a complete state graph");
     }
-    var sweep = new LivenessPass<>(graph, demands, goOn);
-    if (!sweep.run()) {
+    var pass = new LivenessPass<>(graph, problem, goOn);
+    if (!pass.run()) {
       return Optional.empty();
     }
-    var ends = demands.properties().stream().map(sweep.lassos::ends).toList();
-    return Optional.of(new Liveness<>(graph.size(), sweep.reach.rest(graph), ends));
+    var ends = problem.properties().stream().map(pass.lassos::result).toList();
+    return Optional.of(new Liveness<>(graph.size(), pass.reachability.result(graph), ends));
   }
 
   /// Returns all results: first whether a quiescent state is always reachable ([#rest]), then the

@@ -10,7 +10,8 @@ public enum LivenessAnswer {
   /// The property is violated in a behaviour that has no fatal failure.
   VIOLATED;
 
-  static LivenessAnswer of(boolean fails, boolean violated) {
-    return violated ? VIOLATED : fails ? UNLESS_FAILED : HOLDS;
+  /// Returns the answer for a property that no behaviour without a fatal failure violates.
+  static LivenessAnswer unviolated(int failedStates) {
+    return failedStates > 0 ? UNLESS_FAILED : HOLDS;
   }
 }

@@ -14,8 +14,8 @@ final class LivenessPass<S, E>
   private final StateGraph<S, E> graph;
   private final Cursor<S, E> cursor;
   private final IntPredicate goOn;
-  private final FairnessConditions<E> sources;
-  final Reachability reach = new Reachability();
+  private final FairnessConditions<E> fairness;
+  final Reachability reachability = new Reachability();
   final LassoFinder<S, E> lassos;
   private int visited;
 
@@ -24,16 +24,16 @@ final class LivenessPass<S, E>
     private static final long serialVersionUID = 1;
 
     Stopped() {
-      super(null, null, false, false);
+      super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
     }
   }
 
-  LivenessPass(StateGraph<S, E> graph, LivenessProblem<S, E> demands, IntPredicate goOn) {
+  LivenessPass(StateGraph<S, E> graph, LivenessProblem<S, E> problem, IntPredicate goOn) {
     this.graph = graph;
     this.cursor = graph.cursor();
     this.goOn = goOn;
-    this.sources = new FairnessConditions<>(cursor, demands.fairness());
-    this.lassos = new LassoFinder<>(graph, cursor, sources, demands);
+    this.fairness = new FairnessConditions<>(cursor, problem.fairness());
+    this.lassos = new LassoFinder<>(graph, cursor, fairness, problem);
   }
 
   /// Visits all states. Returns false if the caller cancelled the liveness check.
@@ -52,33 +52,44 @@ final class LivenessPass<S, E>
       throw new Stopped();
     }
     cursor.go(state);
-    var follow = new Follow(state, visitor);
-    cursor.forEachStep(follow);
+    var successors = new SuccessorVisitor(state, visitor);
+    cursor.forEachStep(successors);
     boolean failed = cursor.failure() != null;
-    reach.enter(state, failed, cursor.isQuiet(), !follow.owes && cursor.isSettled());
-    if (!follow.isFair) {
+    boolean quiet = cursor.isQuiet();
+    boolean waiting = !successors.hasFairStep && cursor.isSettled();
+    if (failed) {
+      reachability.addFailed(state);
+    } else if (quiet) {
+      reachability.addQuiescent(state);
+    } else if (waiting) {
+      reachability.addWaiting(state);
+    }
+    if (!successors.enablesCondition) {
       lassos.stopsAtCursor(state, failed);
     }
   }
 
   /// A visitor that follows the steps to other states. It ignores self-loops, which change nothing
   /// and do not count towards fairness.
-  private final class Follow implements Cursor.StepVisitor {
+  private final class SuccessorVisitor implements Cursor.StepVisitor {
     private final int state;
     private final IntConsumer visitor;
-    private boolean isFair;
-    private boolean owes;
+    /// Whether a step to another state enables a fairness condition.
+    private boolean enablesCondition;
 
-    Follow(int state, IntConsumer visitor) {
+    /// Whether the system itself marks any step as weakly fair.
+    private boolean hasFairStep;
+
+    SuccessorVisitor(int state, IntConsumer visitor) {
       this.state = state;
       this.visitor = visitor;
     }
 
     @Override
-    public void step(int event, boolean owed, int successor) {
-      owes |= owed;
+    public void step(int event, boolean fair, int successor) {
+      hasFairStep |= fair;
       if (successor != state) {
-        isFair |= sources.label(event, owed).enables().length > 0;
+        enablesCondition |= fairness.label(event, fair).enables().length > 0;
         visitor.accept(successor);
       }
     }
@@ -86,13 +97,13 @@ final class LivenessPass<S, E>
 
   @Override
   public void edgeToFinished(int from, int to) {
-    reach.edgeToFinished(from, to);
+    reachability.edgeToFinished(from, to);
   }
 
   @Override
   public void component(int[] members) {
     if (members.length > 1) {
-      reach.component(members);
+      reachability.component(members);
       lassos.component(members);
     }
   }

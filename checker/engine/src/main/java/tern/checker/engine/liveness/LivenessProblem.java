@@ -28,21 +28,21 @@ public record LivenessProblem<S, E>(
     lasting = Set.copyOf(lasting);
   }
 
-  /// Creates demands without responses, under weak fairness of disjoint groups of steps.
+  /// Creates a problem without responses, under weak fairness of disjoint groups of steps.
   ///
-  /// @param source returns the key of an event's group, or null if its steps need never be taken
+  /// @param groupOf returns the key of an event's group, or null if its steps need never be taken
   public LivenessProblem(
       List<String> properties,
       Function<S, List<Obligation>> tasks,
-      Function<E, @Nullable Object> source) {
+      Function<E, @Nullable Object> groupOf) {
     this(
         properties,
         tasks,
         List.of(),
         Set.of(),
-        (event, node, owed, state) -> {
-          var key = source.apply(event);
-          return key == null ? List.of() : List.of(new Condition(key, false, owed));
+        (event, node, fair, state) -> {
+          var key = groupOf.apply(event);
+          return key == null ? List.of() : List.of(new Condition(key, /* strong= */ false, /* enables= */ fair));
         });
   }
 
@@ -69,6 +69,6 @@ public record LivenessProblem<S, E>(
     ///
     /// @param state supplies the state before the step. Unless it is called, the result is reused
     ///   for all steps with the same other arguments.
-    List<Condition> of(E event, int node, boolean owed, Supplier<?> state);
+    List<Condition> of(E event, int node, boolean fair, Supplier<?> state);
   }
 }

@@ -21,6 +21,6 @@ public record QuiescenceResult<S, E>(
   public static final String PROPERTY = "RestReachable";
 
   public LivenessAnswer answer() {
-    return LivenessAnswer.of(failed > 0, stuck > 0);
+    return stuck > 0 ? LivenessAnswer.VIOLATED : LivenessAnswer.unviolated(failed);
   }
 }

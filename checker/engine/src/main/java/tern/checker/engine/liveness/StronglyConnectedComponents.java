@@ -35,13 +35,13 @@ final class StronglyConnectedComponents {
   private final IntStack open = new IntStack();
 
   // The depth-first stack: each node, its depth-first number, and the offset of its unvisited
-  // successors in `ahead`.
+  // successors in `unvisited`.
   private final IntStack path = new IntStack();
   private final IntStack numbers = new IntStack();
   private final IntStack begins = new IntStack();
-  private final IntStack ahead = new IntStack();
-  private final IntConsumer follows = ahead::push;
-  private int next = UNSEEN + 1;
+  private final IntStack unvisited = new IntStack();
+  private final IntConsumer pushSuccessor = unvisited::push;
+  private int nextNumber = UNSEEN + 1;
 
   private StronglyConnectedComponents(int size, Graph graph, Listener listener) {
     this.graph = graph;
@@ -54,34 +54,34 @@ final class StronglyConnectedComponents {
     var components = new StronglyConnectedComponents(size, graph, listener);
     for (int node = 0; node < size; node++) {
       if (components.low[node] == UNSEEN) {
-        components.follow(node);
+        components.searchFrom(node);
       }
     }
   }
 
-  private void follow(int first) {
+  private void searchFrom(int first) {
     enter(first);
     while (path.size() > 0) {
       int node = path.top();
-      if (ahead.size() == begins.top()) {
+      if (unvisited.size() == begins.top()) {
         leave(node);
-      } else if (low[ahead.top()] == UNSEEN) {
-        enter(ahead.top());
+      } else if (low[unvisited.top()] == UNSEEN) {
+        enter(unvisited.top());
       } else {
-        settle(node, ahead.pop());
+        finishEdge(node, unvisited.pop());
       }
     }
   }
 
   private void enter(int node) {
-    low[node] = next;
+    low[node] = nextNumber;
     path.push(node);
-    numbers.push(next++);
-    begins.push(ahead.size());
-    graph.forEachSuccessor(node, follows);
+    numbers.push(nextNumber++);
+    begins.push(unvisited.size());
+    graph.forEachSuccessor(node, pushSuccessor);
   }
 
-  private void settle(int from, int to) {
+  private void finishEdge(int from, int to) {
     if (low[to] == FINISHED) {
       listener.edgeToFinished(from, to);
     } else {

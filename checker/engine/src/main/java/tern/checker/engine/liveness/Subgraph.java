@@ -12,15 +12,19 @@ import tern.checker.engine.liveness.FairnessConditions.Label;
 /// The subgraph induced by a set of states. Its nodes are numbered from 0 in the order of their
 /// state numbers, and its edges are the steps between different nodes.
 final class Subgraph {
-  final FairnessConditions<?> sources;
+  final FairnessConditions<?> fairness;
+
+  // By node: its state, the conditions that it enables, and the index of its first edge.
   private final int[] states;
   private final int[][] enabled;
   private final int[] begins;
+
+  // By edge: its target node and its label.
   private final IntStack targets = new IntStack();
   private final List<Label> labels = new ArrayList<>();
 
-  private Subgraph(int[] members, FairnessConditions<?> sources) {
-    this.sources = sources;
+  private Subgraph(int[] members, FairnessConditions<?> fairness) {
+    this.fairness = fairness;
     this.states = members.clone();
     this.enabled = new int[members.length][];
     this.begins = new int[members.length + 1];
@@ -31,15 +35,15 @@ final class Subgraph {
   ///
   /// @param visitor called with each node, while the cursor is at its state
   static Subgraph of(
-      int[] members, Cursor<?, ?> cursor, FairnessConditions<?> sources, IntConsumer visitor) {
-    var subgraph = new Subgraph(members, sources);
+      int[] members, Cursor<?, ?> cursor, FairnessConditions<?> fairness, IntConsumer visitor) {
+    var subgraph = new Subgraph(members, fairness);
     var conditions = new IntStack();
     for (int node = 0; node < members.length; node++) {
       int from = subgraph.states[node];
       cursor.go(from);
-      cursor.forEachStep((event, owed, to) -> {
+      cursor.forEachStep((event, fair, to) -> {
         if (to != from) {
-          var label = sources.label(event, owed);
+          var label = fairness.label(event, fair);
           for (int condition : label.enables()) {
             conditions.push(condition);
           }
@@ -54,7 +58,7 @@ final class Subgraph {
 
   private Subgraph induced(int[] nodes) {
     Arrays.sort(nodes);
-    var part = new Subgraph(Arrays.stream(nodes).map(this::state).toArray(), sources);
+    var part = new Subgraph(Arrays.stream(nodes).map(this::state).toArray(), fairness);
     for (int i = 0; i < nodes.length; i++) {
       for (int edge = begin(nodes[i]); edge < begin(nodes[i] + 1); edge++) {
         part.addEdge(states[target(edge)], label(edge));
@@ -79,6 +83,10 @@ final class Subgraph {
 
   int size() {
     return states.length;
+  }
+
+  int edges() {
+    return begins[size()];
   }
 
   /// Returns the states in ascending order. The caller must not change the array.

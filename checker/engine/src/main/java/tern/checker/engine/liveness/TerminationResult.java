@@ -12,6 +12,6 @@ import java.util.Optional;
 ///   cycle in as few steps as possible
 public record TerminationResult<S, E>(String property, int failed, Optional<Lasso<S, E>> lasso) {
   public LivenessAnswer answer() {
-    return LivenessAnswer.of(failed > 0, lasso.isPresent());
+    return lasso.isPresent() ? LivenessAnswer.VIOLATED : LivenessAnswer.unviolated(failed);
   }
 }
