@@ -256,7 +256,7 @@ class CheckpointTest {
   }
 
   @Test
-  void theSizeIsThatOfTheFile(@TempDir Path folder) throws IOException {
+  void theReportedBytesAreTheLengthOfTheCheckpointFile(@TempDir Path folder) throws IOException {
     var path = folder.resolve("sized");
     var file = CheckpointFile.create(path, new TreeMap<>());
     var checkpoints =

@@ -53,7 +53,7 @@ record Counters(int count, int limit, int death, int trap)
   }
 
   @Override
-  public List<Integer> state(List<Integer> nodes, List<List<Void>> links, List<Integer> purse) {
+  public List<Integer> state(List<Integer> nodes, List<List<Void>> links, List<Integer> budget) {
     return List.copyOf(nodes);
   }
 }

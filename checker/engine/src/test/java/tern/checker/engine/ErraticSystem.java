@@ -130,7 +130,7 @@ record ErraticSystem(RandomSystem base, Shape shape, Method throwing)
   }
 
   @Override
-  public Whole state(List<Integer> nodes, List<List<Bit>> links, List<Integer> purse) {
-    return base.state(nodes, links, shape == Shape.NETWORK ? purse : List.of());
+  public Whole state(List<Integer> nodes, List<List<Bit>> links, List<Integer> budget) {
+    return base.state(nodes, links, shape == Shape.NETWORK ? budget : List.of());
   }
 }

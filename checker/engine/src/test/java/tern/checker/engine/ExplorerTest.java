@@ -33,7 +33,7 @@ class ExplorerTest {
   }
 
   @Test
-  void theFirstStateThatDecidesHasAShortestPath() {
+  void aWitnessHasAShortestPath() {
     var graph = explore(new Jugs(), 2, NONE, List.of(Jugs.TYPE, Jugs.SOLVED, Jugs.NO_ONE));
     var verdicts = graph.verdicts();
     assertTrue(verdicts.get(0).holds());
@@ -53,7 +53,7 @@ class ExplorerTest {
   }
 
   @Test
-  void aSearchEndsAtTheFirstStateThatIsLookedFor() {
+  void aGoalSearchEndsAtTheFirstGoalState() {
     var all = explore(new Jugs(), 2, NONE, List.of(Jugs.SOLVED));
     var search = new Explorer(2).search(new Jugs(), Jugs.SOLVED, NONE, ExploreProgress.NONE);
     int first = all.verdicts().getFirst().witness().orElseThrow();
@@ -110,7 +110,7 @@ class ExplorerTest {
   }
 
   @Test
-  void aFailureIsAResultAndEndsOnlyItsOwnState() {
+  void aStateWithAFatalFailureIsReportedAndTheSearchContinues() {
     var graph = explore(new Counters(2, 3, 2, -1), 2, NONE, List.of());
     assertEquals(Map.of("At2", 3), graph.failures());
     assertEquals(List.of(2, 0), graph.state(3));
@@ -118,7 +118,7 @@ class ExplorerTest {
   }
 
   @Test
-  void aStepThatIsNotAllowedEndsItsPath() {
+  void theWitnessOfAStepPropertyEndsWithTheViolatingStep() {
     var neverFromOneToTwo =
         new Question<List<Integer>, Integer>(
             "NoTwoProp",
@@ -145,7 +145,7 @@ class ExplorerTest {
   }
 
   @Test
-  void aLimitOnStatesEndsItAndSaysHowFarItGot() {
+  void aStateLimitStopsTheSearchWithPartialCounts() {
     var limits = new Limits(20, Duration.ofHours(1));
     var graph = explore(Counters.of(2, 50), 2, limits, List.of());
     assertFalse(graph.complete());
@@ -167,7 +167,7 @@ class ExplorerTest {
 
   @Test
   @Tag("exhaustive")
-  void aLimitOnTheHeapEndsIt() {
+  void aHeapLimitStopsTheSearch() {
     var runtime = Runtime.getRuntime();
     System.gc(); // the garbage of earlier tests would raise the limit
     long heap = runtime.totalMemory() - runtime.freeMemory() + (24 << 20);
@@ -178,7 +178,7 @@ class ExplorerTest {
   }
 
   @Test
-  void memoryIsAccountedFor() {
+  void theFootprintsAccountForTheGraphsMemory() {
     var graph = explore(Counters.of(4, 20), 2, NONE, List.of());
     var parts = graph.footprints();
     assertEquals(

@@ -59,7 +59,7 @@ record Gossip(int count, List<Link> links) implements NodeSystem<Whole, Integer,
   }
 
   @Override
-  public Whole state(List<Integer> nodes, List<List<Bit>> links, List<Integer> purse) {
-    return new Whole(nodes, links, purse);
+  public Whole state(List<Integer> nodes, List<List<Bit>> links, List<Integer> budget) {
+    return new Whole(nodes, links, budget);
   }
 }

@@ -86,7 +86,7 @@ record Lamp(int flips) implements NodeSystem<String, Lamp.Node, String, String> 
   }
 
   @Override
-  public String state(List<Node> nodes, List<List<String>> links, List<Integer> purse) {
+  public String state(List<Node> nodes, List<List<String>> links, List<Integer> budget) {
     var lamp = nodes.get(LAMP);
     return "%d left, %d on the way, lit %d times%s%s"
         .formatted(

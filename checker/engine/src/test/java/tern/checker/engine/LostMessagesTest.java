@@ -32,7 +32,7 @@ class LostMessagesTest {
   }
 
   @Test
-  void messagesInFlightAreLostAndLaterOnesStay() {
+  void emptyingAChannelLosesTheMessagesInFlightButNotLaterOnes() {
     var graph = explore(List.of());
     assertEquals(
         List.of("0 left, 0 on the way, lit 0 times, broken, known"),
@@ -46,9 +46,9 @@ class LostMessagesTest {
   void aCursorDistinguishesFairAndOptionalMoves() {
     var cursor = explore(List.of()).cursor();
     cursor.go(StateGraph.INITIAL);
-    var owed = new TreeSet<String>();
-    cursor.forEachStep((event, isOwed, next) -> owed.add(cursor.event(event) + " " + isOwed));
-    assertEquals(List.of("break false", "flip true"), List.copyOf(owed));
+    var fairness = new TreeSet<String>();
+    cursor.forEachStep((event, fair, next) -> fairness.add(cursor.event(event) + " " + fair));
+    assertEquals(List.of("break false", "flip true"), List.copyOf(fairness));
   }
 
   @Test

@@ -47,7 +47,7 @@ class ManyQuestionsTest {
   }
 
   @Test
-  void eachQuestionHasTheVerdictThatItHasAlone() {
+  void eachOfManyQuestionsHasTheSameVerdictAsWhenAskedAlone() {
     var all = explore(QUESTIONS);
     for (int i = 0; i < QUESTIONS.size(); i++) {
       var alone = explore(List.of(QUESTIONS.get(i)));

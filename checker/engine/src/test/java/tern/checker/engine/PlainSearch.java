@@ -26,7 +26,7 @@ final class PlainSearch<S, N, M, E> {
   final TreeSet<String> failures = new TreeSet<>();
   long transitions;
 
-  private record Vector<N, M>(List<N> nodes, List<List<M>> links, List<Integer> purse) {}
+  private record Vector<N, M>(List<N> nodes, List<List<M>> links, List<Integer> budget) {}
 
   private final ArrayDeque<Vector<N, M>> queue = new ArrayDeque<>();
 
@@ -52,7 +52,7 @@ final class PlainSearch<S, N, M, E> {
   }
 
   private S whole(Vector<N, M> state) {
-    return system.state(state.nodes, state.links, state.purse);
+    return system.state(state.nodes, state.links, state.budget);
   }
 
   private void found(Vector<N, M> state, S parent) {
@@ -123,10 +123,10 @@ final class PlainSearch<S, N, M, E> {
       Vector<N, M> state,
       int node,
       List<Move<N, M, E>> moves,
-      boolean owed,
+      boolean fair,
       @Nullable Taken<M> taken) {
     for (var move : moves) {
-      if (move.owed() == owed && (move.cost() == Move.FREE || state.purse.get(move.cost()) > 0)) {
+      if (move.owed() == fair && (move.cost() == Move.FREE || state.budget.get(move.cost()) > 0)) {
         transitions++;
         actions.merge(system.action(move.event()), 1L, Long::sum);
         found(take(state, node, move, taken), whole(state));
@@ -157,11 +157,11 @@ final class PlainSearch<S, N, M, E> {
             nodes = with(nodes, other, system.told(other, nodes.get(other), note));
       }
     }
-    var purse =
+    var budget =
         move.cost() == Move.FREE
-            ? state.purse
-            : with(state.purse, move.cost(), state.purse.get(move.cost()) - 1);
-    return new Vector<>(nodes, links, purse);
+            ? state.budget
+            : with(state.budget, move.cost(), state.budget.get(move.cost()) - 1);
+    return new Vector<>(nodes, links, budget);
   }
 
   private static <T> List<T> with(List<T> list, int place, T value) {

@@ -21,7 +21,7 @@ record RandomSystem(long seed, int count, List<Link> links, boolean varied)
   private static final int LAST = 1 << 4;
   private static final int FAILED = 1 << 5;
 
-  record Whole(List<Integer> nodes, List<List<Bit>> links, List<Integer> purse) {}
+  record Whole(List<Integer> nodes, List<List<Bit>> links, List<Integer> budget) {}
 
   record Bit(int sender, Integer content) implements Mail {}
 
@@ -112,10 +112,10 @@ record RandomSystem(long seed, int count, List<Link> links, boolean varied)
     int after = minds && (value & LAST) != 0 ? next | 1 << random.nextInt(MOVES) : next;
     int event = 100 * node + (random.nextInt(8) == 0 ? move & ~1 : move);
     int cost = random.nextInt(4) == 0 ? random.nextInt(2) : Move.FREE;
-    boolean owed = random.nextInt(3) > 0;
+    boolean fair = random.nextInt(3) > 0;
     boolean fails = random.nextInt(40) == 0;
     return new Move<>(
-        event, fails ? after | FAILED : after, effects(node, sends, random), cost, owed);
+        event, fails ? after | FAILED : after, effects(node, sends, random), cost, fair);
   }
 
   private List<Effect<Bit>> effects(int node, boolean sends, Random random) {
@@ -192,7 +192,7 @@ record RandomSystem(long seed, int count, List<Link> links, boolean varied)
   }
 
   @Override
-  public Whole state(List<Integer> nodes, List<List<Bit>> links, List<Integer> purse) {
-    return new Whole(List.copyOf(nodes), List.copyOf(links), List.copyOf(purse));
+  public Whole state(List<Integer> nodes, List<List<Bit>> links, List<Integer> budget) {
+    return new Whole(List.copyOf(nodes), List.copyOf(links), List.copyOf(budget));
   }
 }

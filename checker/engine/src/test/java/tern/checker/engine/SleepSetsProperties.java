@@ -61,7 +61,7 @@ class SleepSetsProperties {
 
   @Property(tries = 500, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
   @Tag("exhaustive")
-  void aSystemHasTheSameGraphAsWithoutThem(@ForAll long seed) {
+  void sleepSetsKeepTheGraphOfARandomSystem(@ForAll long seed) {
     var system = RandomSystem.of(seed);
     var plain = new PlainSearch<>(system, MAX);
     Assume.that(plain.isWithin());
@@ -78,7 +78,7 @@ class SleepSetsProperties {
 
   @Property(tries = 100, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
   @Tag("exhaustive")
-  void aSystemWithAllKindsOfChannelHasTheSameGraphAsWithoutThem(@ForAll long seed) {
+  void sleepSetsKeepTheGraphOfASystemWithAllKindsOfChannel(@ForAll long seed) {
     var system = RandomSystem.varied(seed);
     var plain = new PlainSearch<>(system, MAX);
     Assume.that(plain.isWithin());
@@ -91,7 +91,7 @@ class SleepSetsProperties {
   }
 
   @Example
-  void manyNodesThatAllTalkToEachOtherHaveTheSameGraphAsWithoutThem() {
+  void sleepSetsKeepTheGraphOfManyFullyConnectedNodes() {
     for (var system : List.of(Gossip.pairs(16), Gossip.inboxes(16), Gossip.inboxes(40))) {
       var plain = new PlainSearch<>(system, MAX);
       assertTrue(plain.isWithin() && plain.parents.size() > 200, plain.parents.size() + " states");
@@ -102,7 +102,7 @@ class SleepSetsProperties {
   /// These seeds expose bugs that few random systems do. In them, a step of the receiver changes a
   /// message's outcome, or the receiver can choose among several messages.
   @Example
-  void systemsInWhichAMessageHasSeveralOutcomesHaveTheSameGraphAsWithoutThem() {
+  void sleepSetsKeepTheGraphIfAMessageHasSeveralOutcomes() {
     for (int seed : new int[] {165, 170, 228}) {
       var system = RandomSystem.of(seed);
       assertFindsTheSame(new PlainSearch<>(system, MAX), explore(system, 2));
@@ -110,7 +110,7 @@ class SleepSetsProperties {
   }
 
   @Example
-  void aMessageWhoseOutcomesHaveOneEventIsNotLeftOut() {
+  void aMessageWhoseOutcomesShareAnEventIsNotSkipped() {
     var system = new TwoOutcomes();
     assertFindsTheSame(new PlainSearch<>(system, MAX), explore(system, 1));
   }
@@ -145,13 +145,13 @@ class SleepSetsProperties {
   }
 
   @Example
-  void theCommitOfTwoPhasesHasTheSameGraphAsWithoutThem() {
+  void sleepSetsKeepTheGraphOfTwoPhaseCommit() {
     var system = new TwoPhaseCommit(4);
     assertFindsTheSame(new PlainSearch<>(system, MAX), explore(system, 2));
   }
 
   @Example
-  void countersThatKnowNothingOfEachOtherAreFollowedOneWayOnly() {
+  void stepsOfIndependentCountersAreFollowedInOneOrderOnly() {
     var graph = explore(Counters.of(3, 4), 1);
     assertEquals(125, graph.size());
     // All but 13 states have a sleep set. In those 13, the next increment is of the only counter

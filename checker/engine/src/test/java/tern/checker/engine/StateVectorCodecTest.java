@@ -101,7 +101,7 @@ class StateVectorCodecTest {
   private record Boxed(@Nullable Point point) {}
 
   @Test
-  void eachComponentIsStoredOnceAndNoStepAtAll() {
+  void aMachineStoresEachComponentOnceAndCachesNoStep() {
     assertEquals(2 * SIDE, stored(Point::new));
     assertEquals(2 * SIDE, stored((x, y) -> new Boxed(new Point(x, y))));
     assertEquals(2 * SIDE, stored((x, y) -> new Pair<>(Set.of(x), new HashSet<>(Set.of(y)))));
@@ -110,7 +110,7 @@ class StateVectorCodecTest {
   }
 
   @Test
-  void collectionsWithTheSameElementsMayDiffer() {
+  void differentCollectionsWithTheSameElementsAreDifferentStates() {
     stored((x, y) -> {
       var kinds = List.of(Set.of(x), List.of(x), Map.of(x, 0), List.of(x, 0), List.of(0, x, 1));
       return new Pair<>(kinds.get(y % 5), List.of(y / 5));
@@ -353,7 +353,7 @@ class StateVectorCodecTest {
     var cursor = explore(new Overriding(), 1).cursor();
     var steps = new ArrayList<String>();
     cursor.go(2);
-    cursor.forEachStep((event, owed, to) -> steps.add(cursor.event(event) + " " + owed + " " + to));
+    cursor.forEachStep((event, fair, to) -> steps.add(cursor.event(event) + " " + fair + " " + to));
     assertEquals(List.of("X true 4", "Y true 5", "Stay true 2", "Tell false 0"), steps);
     assertTrue(cursor.isQuiet());
     cursor.go(1);

@@ -56,7 +56,7 @@ record TwoOutcomes() implements NodeSystem<List<Integer>, Integer, Integer, Stri
   }
 
   @Override
-  public List<Integer> state(List<Integer> nodes, List<List<Integer>> links, List<Integer> purse) {
+  public List<Integer> state(List<Integer> nodes, List<List<Integer>> links, List<Integer> budget) {
     return List.of(nodes.get(0), nodes.get(1), links.getFirst().size());
   }
 }

@@ -164,7 +164,7 @@ record TwoPhaseCommit(int managers)
   }
 
   @Override
-  public Whole state(List<Node> nodes, List<List<Message>> links, List<Integer> purse) {
+  public Whole state(List<Node> nodes, List<List<Message>> links, List<Integer> budget) {
     return new Whole(Collections.unmodifiableList(nodes), Collections.unmodifiableList(links));
   }
 }

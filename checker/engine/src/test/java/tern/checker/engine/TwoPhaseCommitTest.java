@@ -24,14 +24,14 @@ class TwoPhaseCommitTest {
   @ParameterizedTest
   @CsvSource({"3, 288", "5, 8832", "7, 296448"})
   @Tag("exhaustive")
-  void hasAsManyStatesAsPublished(int managers, int states) {
+  void twoPhaseCommitHasThePublishedNumberOfStates(int managers, int states) {
     var graph = explore(managers);
     assertEquals(states, graph.size());
     assertTrue(graph.verdicts().stream().allMatch(Verdict::holds));
   }
 
   @Test
-  void hasTheTransitionsAndTheDepthThatTlcPrints() {
+  void twoPhaseCommitHasTheTransitionsAndTheDepthThatTlcPrints() {
     var graph = explore(3);
     assertEquals(1146, graph.transitions() + 1);
     assertEquals(11, graph.depth());

@@ -74,7 +74,7 @@ class GraphDiffTest {
   }
 
   @Test
-  void theWayIsAShortestOneAndTheKindIsCountedInEveryState() {
+  void aChangeHasAShortestPathAndIsCountedInEveryState() {
     var left = Map.of(0, Map.of("a1", 1, "a2", 2), 1, Map.of("a1", 2, "b", 0), 2, Map.of("b", 0));
     var right =
         Map.of(0, Map.of("a1", 1, "a2", 2), 1, Map.of("a1", 2), 2, Map.<String, Integer>of());
@@ -90,7 +90,7 @@ class GraphDiffTest {
   }
 
   @Test
-  void theOtherWayRoundGoneAndNewChangePlaces() {
+  void swappingTheGraphsSwapsRemovedAndNewSteps() {
     var left = Map.of(0, Map.of("a", 1), 1, Map.of("b", 2));
     var right = Map.of(0, Map.of("a", 1, "c", 4));
     assertEquals(List.of("c NEW 1: c", "b GONE 1: a, b"), changes(diff(left, right)));

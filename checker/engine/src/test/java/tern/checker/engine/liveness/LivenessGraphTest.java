@@ -35,7 +35,7 @@ class LivenessGraphTest {
   // Paths that join.
 
   @Test
-  void aTaskThatEndedOnOnePathOnlyGoesOnWherePathsJoin() {
+  void aTaskThatEndsOnOnlyOneOfTwoJoiningPathsIsAViolation() {
     // A checker that remembers that the task ended on the first path to 3 misses that it did not
     // end on the second.
     var graph = SmallGraph.of("0-1>1 0-1>2 1-1>3 2-1>3").with(Map.of("A", List.of(0, 2, 3)));
@@ -43,13 +43,13 @@ class LivenessGraphTest {
   }
 
   @Test
-  void aTaskThatEndsBehindTheJoinEndsOnBothPaths() {
+  void aTaskThatEndsAfterTwoPathsJoinIsNoViolation() {
     var graph = SmallGraph.of("0-1>1 0-1>2 1-1>3 2-1>3").with(Map.of("A", List.of(0, 1, 2)));
     assertEquals("ends", lasso(graph.ends("A")));
   }
 
   @Test
-  void aCycleBehindAJoinIsFoundThoughTheFirstPathToItWasLeft() {
+  void aCycleThatTwoPathsReachIsFound() {
     // The search first finishes 3 by way of 1, but the cycle closes by way of 2.
     var graph = SmallGraph.of("0-0>1 0-0>2 1-0>3 2-0>3 3-0>2").with(Map.of("A", List.of(2, 3)));
     assertEquals("0 2 |", lasso(graph.ends("A")));
@@ -58,7 +58,7 @@ class LivenessGraphTest {
   }
 
   @Test
-  void anotherAttemptIsAnotherTask() {
+  void eachAttemptCountsAsATaskOfItsOwn() {
     var graph = SmallGraph.of("0-1>1 1-1>0").with(Map.of("A1", List.of(0), "A2", List.of(1)));
     assertEquals("ends", lasso(graph.ends("A")));
   }
@@ -66,7 +66,7 @@ class LivenessGraphTest {
   // Cycles.
 
   @Test
-  void aCycleWithoutAnEndIsFound() {
+  void aCycleOnWhichTheTaskNeverEndsIsACounterexample() {
     var graph = SmallGraph.of("0-1>1 1-1>2 2-1>1").with(Map.of("A", List.of(1, 2)));
     assertEquals("0 1 | 2 1", lasso(graph.ends("A")));
   }
@@ -78,19 +78,19 @@ class LivenessGraphTest {
   }
 
   @Test
-  void aCycleIsLeftIfAFairSourceOffersTheWayOutAllTheTime() {
+  void aCycleWithAContinuouslyEnabledFairExitIsNoCounterexample() {
     var graph = SmallGraph.of("0-1>1 1-1>0 0-2>2 1-2>2").with(Map.of("A", List.of(0, 1)));
     assertEquals("ends", lasso(graph.ends("A")));
   }
 
   @Test
-  void aCycleIsNotLeftIfTheWayOutIsOfferedOnlyNowAndThen() {
+  void aCycleWithAnIntermittentlyEnabledExitIsACounterexample() {
     var graph = SmallGraph.of("0-1>1 1-1>0 0-2>2").with(Map.of("A", List.of(0, 1)));
     assertEquals("0 | 1 0", lasso(graph.ends("A")));
   }
 
   @Test
-  void theCycleServesEverySourceThoughAShorterOneWouldNot() {
+  void aLassosCycleSatisfiesEveryFairnessConditionEvenIfThatMakesItLonger() {
     // A cycle through only 0 and 1 would starve source 2, which takes the step from 1 to 2.
     var graph =
         SmallGraph.of("0-1>1 1-1>0 0-2>3 1-2>2 2-1>0 2-2>3").with(Map.of("A", List.of(0, 1, 2)));
@@ -134,20 +134,20 @@ class LivenessGraphTest {
   // Reachability of a quiescent state.
 
   @Test
-  void restIsReachedFromAllOfACycleIfFromOneOfIt() {
+  void allStatesOfACycleCanReachQuiescenceIfOneCan() {
     var rest = SmallGraph.of("0-1>1 1-1>2 2-1>0 2-0>3").withQuiet(3).check().rest();
     assertEquals(new QuiescenceResult<>(4, 0, 0, 0, 0, Optional.empty()), rest);
     assertEquals(LivenessAnswer.HOLDS, rest.answer());
   }
 
   @Test
-  void aWayBackBehindAJoinCountsForBothPaths() {
+  void aPathToQuiescenceAfterAJoinCountsForBothJoiningPaths() {
     var rest = SmallGraph.of("0-1>1 0-1>2 1-1>3 2-1>3 3-1>4").withQuiet(4).check().rest();
     assertEquals(5, rest.can());
   }
 
   @Test
-  void theNearestStateWithoutAWayToRestIsTheWitness() {
+  void theNearestStateThatCannotReachQuiescenceIsTheWitness() {
     var rest = SmallGraph.of("0-1>1 1-1>4 0-1>2 2-1>3 3-1>2").withQuiet(4).check().rest();
     assertEquals(LivenessAnswer.VIOLATED, rest.answer());
     assertEquals(2, rest.stuck());

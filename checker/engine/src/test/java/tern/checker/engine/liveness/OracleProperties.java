@@ -27,7 +27,7 @@ class OracleProperties {
 
   @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
   @Tag("exhaustive")
-  void restIsReachedFromTheSameStates(@ForAll("graphs") SmallGraph graph) {
+  void quiescenceIsReachableFromTheSameStatesAsInTheOracle(@ForAll("graphs") SmallGraph graph) {
     var oracle = new Oracle(graph, SmallGraphs.STATES);
     var rest = graph.check().rest();
     assertEquals(oracle.rest(), List.of(rest.can(), rest.failed(), rest.doomed(), rest.stuck()));
@@ -38,7 +38,7 @@ class OracleProperties {
 
   @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
   @Tag("exhaustive")
-  void aTaskGoesOnForEverWhereSomeSetOfStatesLetsIt(@ForAll("graphs") SmallGraph graph) {
+  void aLassoIsFoundExactlyWhenTheOracleFindsAFairSetOfStates(@ForAll("graphs") SmallGraph graph) {
     compare(graph);
     requireEveryOutcome("A");
   }

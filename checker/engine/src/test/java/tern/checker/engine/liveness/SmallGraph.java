@@ -153,7 +153,7 @@ record SmallGraph(
                 assumed.atStart(),
                 state -> !tasksIn(state).contains(RESPONSE.what()))),
         Set.of(),
-        (edge, node, owed, state) ->
+        (edge, node, fair, state) ->
             assumed.fairness().stream()
                 .filter(it -> it.sources().contains(edge.source()))
                 .map(it -> new Condition(it, it.strong(), true))

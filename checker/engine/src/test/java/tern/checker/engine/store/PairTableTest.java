@@ -39,7 +39,7 @@ class PairTableTest {
   }
 
   @Test
-  void aPairIsFoundByItsNumberAndTheOtherWayRound() {
+  void aPairIsFoundByItsIdAndAnIdByItsPair() {
     var table = filled();
     assertEquals(MANY, table.size());
     for (int i = 0; i < MANY; i++) {
