@@ -1,5 +1,7 @@
 package tern.checker.tools;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -10,6 +12,7 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tern.checker.engine.Internal;
 
 class PackageCyclesTest {
   /// The packages that count as one. In each group, stable types cannot move out of a package that
@@ -43,6 +46,12 @@ class PackageCyclesTest {
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("tern");
 
-    slices().assignedFrom(new ByPackage()).should().beFreeOfCycles().check(classes);
+    slices()
+        .assignedFrom(new ByPackage())
+        .should()
+        .beFreeOfCycles()
+        // A package that is marked as internal uses no code of the annotation's package.
+        .ignoreDependency(simpleName("package-info"), equivalentTo(Internal.class))
+        .check(classes);
   }
 }
