@@ -25,8 +25,8 @@ final class BudgetTable {
     return budgets.number(List.copyOf(budget));
   }
 
-  List<Integer> value(int number) {
-    return budgets.value(number);
+  List<Integer> value(int id) {
+    return budgets.value(id);
   }
 
   int find(Object budget) {
@@ -48,23 +48,23 @@ final class BudgetTable {
 
   /// Returns a bit set of the counters that are above zero in the budget with the given id. The bit
   /// of [Move#FREE] is always set, because a free move needs no budget.
-  long affordable(int number) {
-    return payments(number).affordable;
+  long affordable(int id) {
+    return payments(id).affordable;
   }
 
-  /// Decrements one counter of a budget, and returns the resulting budget's id. `number` is the
+  /// Decrements one counter of a budget, and returns the resulting budget's id. `id` is the
   /// original budget's id, and `cost` is the index of the counter, which must be above zero.
-  int pay(int number, int cost) {
-    return payments(number).after[cost];
+  int pay(int id, int cost) {
+    return payments(id).after[cost];
   }
 
-  private Payments payments(int number) {
-    var known = payments.get(number);
-    return known != null ? known : payments.get(number, () -> computePayments(number));
+  private Payments payments(int id) {
+    var known = payments.get(id);
+    return known != null ? known : payments.get(id, () -> computePayments(id));
   }
 
-  private Payments computePayments(int number) {
-    var budget = value(number);
+  private Payments computePayments(int id) {
+    var budget = value(id);
     if (budget.size() > MAX_COUNTERS) {
       throw new InvalidProtocolException(
           "the protocol has %s budgets, but a search allows %s".formatted(budget.size(), MAX_COUNTERS),

@@ -74,7 +74,7 @@ final class CachedPredicate<S> {
 
   static <S> CachedPredicate<S> of(
       TransitionCache<S, ?, ?, ?> cache, String name, Predicate<S> predicate) {
-    return new CachedPredicate<>(cache, name, 1, it -> predicate.test(it.state(0)));
+    return new CachedPredicate<>(cache, name, /* states= */ 1, it -> predicate.test(it.state(0)));
   }
 
   /// Creates a predicate on the given number of states, whose vectors [#test] takes as one.

@@ -1,6 +1,6 @@
 package tern.checker.engine;
 
-import tern.checker.engine.reflect.Hashes;
+import tern.checker.engine.reflect.HashMixer;
 import tern.checker.engine.store.PairTable;
 
 /// Counts the distinct states and steps that the fuzzer's walks have reached. It compares 64-bit
@@ -15,7 +15,7 @@ public final class Census {
   void add(int[] before, int step, int[] after) {
     if (!closed) {
       long from = fingerprint(before);
-      long taken = Hashes.mix(from, step);
+      long taken = HashMixer.mix(from, step);
       if (steps.find(taken) == PairTable.ABSENT) {
         states.number(from);
         states.number(fingerprint(after));
@@ -29,7 +29,7 @@ public final class Census {
   static long fingerprint(int[] cells) {
     long hash = 0;
     for (int cell : cells) {
-      hash = Hashes.mix(hash, cell);
+      hash = HashMixer.mix(hash, cell);
     }
     return hash;
   }

@@ -110,7 +110,7 @@ public final class DistributedSystem<S, N, M, E> {
         }
         number = graph.add(writer.write(cells), number);
       }
-      var chunk = new Chunk(0, number, 1);
+      var chunk = new Chunk(/* sequence= */ 0, number, /* count= */ 1);
       worker.expand(chunk, graph.sleepSets(), SearchTask.Until.EXHAUSTED, () -> false);
       graph.addCounts(chunk);
     }

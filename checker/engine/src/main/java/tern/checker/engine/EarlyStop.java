@@ -7,8 +7,11 @@ package tern.checker.engine;
 /// @param whenAllViolated whether the search stops as soon as every question is violated
 @Internal
 public record EarlyStop(int depth, int afterViolation, boolean whenAllViolated) {
-  /// No condition.
-  public static final EarlyStop NEVER = new EarlyStop(Integer.MAX_VALUE, Integer.MAX_VALUE);
+  /// The `depth` or `afterViolation` that never stops a search.
+  public static final int UNLIMITED = Integer.MAX_VALUE;
+
+  /// The conditions under which no search stops early.
+  public static final EarlyStop NEVER = new EarlyStop(UNLIMITED, UNLIMITED);
 
   /// The number of states up to which a search is short enough to wait for its end.
   public static final int SMALL_SEARCH = 100_000;
@@ -20,6 +23,6 @@ public record EarlyStop(int depth, int afterViolation, boolean whenAllViolated) 
   }
 
   public EarlyStop(int depth, int afterViolation) {
-    this(depth, afterViolation, false);
+    this(depth, afterViolation, /* whenAllViolated= */ false);
   }
 }

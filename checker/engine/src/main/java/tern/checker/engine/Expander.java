@@ -94,7 +94,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
     this.machine =
         cache.machineCodec == null
             ? null
-            : new MachineExpander<>(cache, cache.machineCodec, cells, e -> recover(Thrown.NO_PROPERTY, e));
+            : new MachineExpander<>(cache, cache.machineCodec, cells, this::recoverFromProtocol);
     Arrays.setAll(incomingLinks, node -> linksInto(cache.links(), node));
   }
 
@@ -212,7 +212,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
     try {
       return cache.isOutside(cells);
     } catch (Throwable e) {
-      if (!recover(Thrown.NO_PROPERTY, e)) {
+      if (!recoverFromProtocol(e)) {
         throw e;
       }
       return true;
@@ -370,7 +370,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
         changed |= tree.ancestors(place);
       }
     } catch (Throwable e) { // from NodeSystem.told
-      if (!recover(Thrown.NO_PROPERTY, e)) {
+      if (!recoverFromProtocol(e)) {
         throw e;
       }
       System.arraycopy(cells, 0, next, 0, next.length);

@@ -35,8 +35,8 @@ final class Exploration<S, N, M, E> {
   private final Condition changed = lock.newCondition();
 
   // Guarded by `lock`. The chunks from `nextToMerge` up to `nextSequence` are claimed but not
-  // merged. There are at most `done.length`, and each waits in `expandedChunks` once it is
-  // expanded.
+  // merged. There are at most `expandedChunks.length`, and each waits in `expandedChunks` once it
+  // is expanded.
   private final @Nullable Chunk[] expandedChunks;
   private int nextSequence;
   private int nextToMerge;

@@ -31,7 +31,7 @@ public record Link(int from, int to, boolean skips, Kind kind) {
 
   /// Creates a FIFO channel whose receiver takes every message.
   public Link(int from, int to) {
-    this(from, to, false);
+    this(from, to, /* skips= */ false);
   }
 
   /// Creates a FIFO channel.
@@ -41,7 +41,7 @@ public record Link(int from, int to, boolean skips, Kind kind) {
 
   /// Creates a channel of the given kind from one sender.
   public Link(int from, int to, Kind kind) {
-    this(from, to, false, kind);
+    this(from, to, /* skips= */ false, kind);
   }
 
   /// Returns a channel on which every node can send, including the receiver. Its messages must

@@ -103,8 +103,8 @@ final class LinkContents {
     return channels.compare(links.get(link), a, b);
   }
 
-  List<Integer> value(int number) {
-    return contents.value(number);
+  List<Integer> value(int id) {
+    return contents.value(id);
   }
 
   int find(List<Integer> messages) {
@@ -118,13 +118,13 @@ final class LinkContents {
     return effects.number(new Edit(kinds[link], change, argument));
   }
 
-  /// Applies a change from [#effect] to the sequence with the id `number`, and returns the new
+  /// Applies a change from [#effect] to the sequence with the id `id`, and returns the new
   /// sequence's id.
-  int after(int number, int effect) {
-    int pair = applied.number(number, effect);
+  int after(int id, int effect) {
+    int pair = applied.number(id, effect);
     if (results.getId(pair) == IntArray.NO_ID) {
       results.setId(
-          pair, SlowPath.call(() -> number(changed(value(number), effects.value(effect)))));
+          pair, SlowPath.call(() -> number(changed(value(id), effects.value(effect)))));
     }
     return results.getId(pair);
   }
@@ -141,11 +141,11 @@ final class LinkContents {
     };
   }
 
-  /// Returns the messages that can be taken from a channel whose contents have the id `number`.
-  Inbox inbox(int link, int number) {
+  /// Returns the messages that can be taken from a channel whose contents have the id `id`.
+  Inbox inbox(int link, int id) {
     var column = inboxes.get(link);
-    var known = column.get(number);
-    return known != null ? known : column.get(number, () -> computeInbox(links.get(link), value(number)));
+    var known = column.get(id);
+    return known != null ? known : column.get(id, () -> computeInbox(links.get(link), value(id)));
   }
 
   private Inbox computeInbox(Link link, List<Integer> messages) {
@@ -179,8 +179,8 @@ final class LinkContents {
   /// Returns this table's heap usage in bytes.
   long bytes() {
     var bytes = new LongAdder(); // each list has a header, an array and boxed elements
-    for (int number = 0; number < contents.size(); number++) {
-      int length = value(number).size();
+    for (int id = 0; id < contents.size(); id++) {
+      int length = value(id).size();
       bytes.add(
           ObjectSizes.object(ObjectSizes.REFERENCE)
               + ObjectSizes.array(length, ObjectSizes.REFERENCE));

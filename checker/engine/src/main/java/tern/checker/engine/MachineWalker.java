@@ -12,7 +12,7 @@ import tern.checker.engine.MachineChoices.Option;
 import tern.checker.engine.guard.ChangeWatch;
 import tern.checker.engine.guard.Guard;
 import tern.checker.engine.reflect.Details;
-import tern.checker.engine.reflect.Hashes;
+import tern.checker.engine.reflect.HashMixer;
 import tern.checker.engine.reflect.MutationFingerprint;
 import tern.checker.engine.reflect.StructuralHash;
 import tern.checker.engine.store.CacheSlots;
@@ -294,7 +294,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   @Override
   public long outline() {
     if (at != null && at.outline == NOT_COMPUTED) {
-      at.outline = Hashes.mix(0, shared.outline.node().apply(at.saved.value).hashCode());
+      at.outline = HashMixer.mix(0, shared.outline.node().apply(at.saved.value).hashCode());
     }
     return at == null ? 0 : at.outline;
   }
@@ -304,7 +304,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   public long detail(int node) {
     int detail = at == null ? 0 : shared.outline.detail().apply(at.saved.value).hashCode();
     int emptyBudget = List.of().hashCode();
-    return Hashes.mix(Hashes.mix(node, detail), emptyBudget);
+    return HashMixer.mix(HashMixer.mix(node, detail), emptyBudget);
   }
 
   @Override

@@ -23,6 +23,6 @@ public record Move<N, M, E>(E event, N next, List<Effect<M>> effects, int cost, 
 
   /// Returns a weakly fair move that uses no budget.
   public static <N, M, E> Move<N, M, E> owed(E event, N next, List<Effect<M>> effects) {
-    return new Move<>(event, next, effects, FREE, true);
+    return new Move<>(event, next, effects, FREE, /* owed= */ true);
   }
 }

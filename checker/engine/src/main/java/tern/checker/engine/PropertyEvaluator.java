@@ -135,7 +135,8 @@ final class PropertyEvaluator<S, N> {
       return;
     }
     for (var viewQuestion : ofSteps) {
-      if (!projections.get(viewQuestion.projection).allows(views(viewQuestion, cells), views(viewQuestion, next))) {
+      var projection = projections.get(viewQuestion.projection);
+      if (!projection.allows(views(viewQuestion, cells), views(viewQuestion, next))) {
         falses.set(viewQuestion.question);
       }
     }
@@ -179,7 +180,7 @@ final class PropertyEvaluator<S, N> {
         checkNodes(at, hasFairStep, falses);
       }
     } catch (Throwable e) {
-      if (!at.recover(Thrown.NO_PROPERTY, e)) {
+      if (!at.recoverFromProtocol(e)) {
         throw e;
       }
       falses.andNot(ofNodeAtRest);

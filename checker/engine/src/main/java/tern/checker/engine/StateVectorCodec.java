@@ -180,9 +180,9 @@ final class StateVectorCodec<N> {
     return known[split.index];
   }
 
-  private @Nullable Object value(Leaf leaf, int number) {
-    var constant = leaf.constants.get(number);
-    var value = constant != null ? constant : values.get(leaf.place).value(number);
+  private @Nullable Object value(Leaf leaf, int id) {
+    var constant = leaf.constants.get(id);
+    var value = constant != null ? constant : values.get(leaf.place).value(id);
     return value == Mark.NULL ? null : value;
   }
 
@@ -250,12 +250,12 @@ final class StateVectorCodec<N> {
   /// Writes the id of a leaf's value to `cells`. Returns the value as [#read] will return it, or
   /// `UNSPLITTABLE`.
   private @Nullable Object intern(Leaf leaf, @Nullable Object value, int[] cells) {
-    int number = values.get(leaf.place).number(value == null ? Mark.NULL : value);
-    cells[leaf.place] = number;
-    var stored = value(leaf, number);
+    int id = values.get(leaf.place).number(value == null ? Mark.NULL : value);
+    cells[leaf.place] = id;
+    var stored = value(leaf, id);
     boolean splits =
         leaf.splits.get(
-            number,
+            id,
             () ->
                 StructuralHash.isInterchangeable(stored)
                     && (!leaf.constantOnly || Immutability.isConstant(stored)));
@@ -266,8 +266,8 @@ final class StateVectorCodec<N> {
     if (interner.hasMerged() && !StructuralHash.isInterchangeable(value)) {
       lostOrder = true;
     }
-    if (value != null && interner.isModifiable(number) && Immutability.isConstant(value)) {
-      return leaf.constants.get(number, () -> value);
+    if (value != null && interner.isModifiable(id) && Immutability.isConstant(value)) {
+      return leaf.constants.get(id, () -> value);
     }
     return stored;
   }

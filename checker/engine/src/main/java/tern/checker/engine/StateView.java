@@ -33,9 +33,13 @@ interface StateView<S> {
 
   /// Records an exception as a violation in this state. Returns false if the caller must rethrow it
   /// instead.
-  ///
-  /// @param property the name of the property that threw, or [Thrown#NO_PROPERTY]
+  /// @param property the name of the property that threw
   default boolean recover(String property, Throwable e) {
     return false;
+  }
+
+  /// Like [#recover], for an exception that no single property has thrown.
+  default boolean recoverFromProtocol(Throwable e) {
+    return recover(Thrown.NO_PROPERTY, e);
   }
 }

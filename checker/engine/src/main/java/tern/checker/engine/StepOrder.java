@@ -111,8 +111,8 @@ final class StepOrder<E> {
     return order;
   }
 
-  private String text(int place, int number) {
-    return contents.get(place).get(number, () -> texts.contents(cache.ids.valueAt(place, number)));
+  private String text(int place, int id) {
+    return contents.get(place).get(id, () -> texts.contents(cache.ids.valueAt(place, id)));
   }
 
   /// Returns the name that earlier releases gave each of the enabled steps.

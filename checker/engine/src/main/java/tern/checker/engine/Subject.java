@@ -6,7 +6,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.guard.PrintableText;
-import tern.checker.engine.reflect.Hashes;
+import tern.checker.engine.reflect.HashMixer;
 
 /// The system under test as the fuzzer drives it: a current state whose enabled steps are numbered
 /// from 0. It must be deterministic: the same steps from the start lead to the same state. Not
@@ -47,9 +47,9 @@ public interface Subject {
     return NO_STEP;
   }
 
-  /// Returns the index of a step that ends the walk with a calm phase, in which no fault occurs, or
-  /// [#NO_STEP] if there is none. The step is not among the listed [#steps], but [#find] knows its
-  /// name.
+  /// Returns the index of a step that ends the walk with a calm phase, in which only fair steps are
+  /// taken, or [#NO_STEP] if there is none. The step is not among the listed [#steps], but [#find]
+  /// knows its name.
   default int calm() {
     return NO_STEP;
   }
@@ -220,8 +220,8 @@ public interface Subject {
     return "throws " + e.getClass().getSimpleName();
   }
 
-  /// Calls [Hashes#mix].
+  /// Calls [HashMixer#mix].
   static long mix(long hash, long number) {
-    return Hashes.mix(hash, number);
+    return HashMixer.mix(hash, number);
   }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.FieldReader;
-import tern.checker.engine.reflect.Hashes;
+import tern.checker.engine.reflect.HashMixer;
 import tern.checker.engine.reflect.ValueType;
 
 /// Reads the nodes of a system as variables, as TLA+ would: a variable is one record component
@@ -43,7 +43,7 @@ public final class Variables {
       for (int i = 0; i < pairs.length; i += 2) {
         int variable = pairs[i];
         int value = pairs[i + 1];
-        hashes[variable] += Hashes.mix(Hashes.mix(0, value), variable);
+        hashes[variable] += HashMixer.mix(HashMixer.mix(0, value), variable);
       }
     }
     return hashes;
@@ -54,7 +54,7 @@ public final class Variables {
     long hash = 0;
     for (var node : nodes) {
       for (int number : cachedPairs(node)) {
-        hash = Hashes.mix(hash, number);
+        hash = HashMixer.mix(hash, number);
       }
     }
     return hash;

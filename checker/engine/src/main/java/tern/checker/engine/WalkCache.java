@@ -90,44 +90,44 @@ final class WalkCache<S, N, M, E> {
 
   /// Returns an id for the combination of all node values in a state vector.
   int nodesId(int[] cells) {
-    int number = 0;
+    int id = 0;
     for (int node = 0; node < cache.nodeCount(); node++) {
-      number = nodeCombinations.number(number, cells[node]);
+      id = nodeCombinations.number(id, cells[node]);
     }
-    return number;
+    return id;
   }
 
   /// Returns the hash by which the fuzzer measures the coverage of one node or channel. It is
   /// computed from the [Outline] summary of the node's local state or of the channel's messages.
   ///
   /// @param place the index of the node or channel in the state vector
-  /// @param number the id that the state vector holds at that index
-  int outline(int place, int number) {
+  /// @param id the id that the state vector holds at that index
+  int outline(int place, int id) {
     var column = outlines.get(place);
-    var known = column.get(number);
-    return known != null ? known : column.get(number, () -> computeOutline(place, number));
+    var known = column.get(id);
+    return known != null ? known : column.get(id, () -> computeOutline(place, id));
   }
 
   /// Returns the hash by which the fuzzer measures the detailed coverage of one node or of the
   /// budget. For a node, it is computed from the [Outline#detail] summary of the node's local
   /// state. The budget is hashed directly.
-  int detail(int place, int number) {
+  int detail(int place, int id) {
     var column = details.get(Math.min(place, cache.nodeCount()));
-    var known = column.get(number);
-    return known != null ? known : column.get(number, () -> computeDetail(place, number));
+    var known = column.get(id);
+    return known != null ? known : column.get(id, () -> computeDetail(place, id));
   }
 
-  private int computeDetail(int place, int number) {
+  private int computeDetail(int place, int id) {
     return place < cache.nodeCount()
-        ? outline.detail().apply(cache.value(place, number)).hashCode()
-        : cache.ids.valueAt(place, number).hashCode();
+        ? outline.detail().apply(cache.value(place, id)).hashCode()
+        : cache.ids.valueAt(place, id).hashCode();
   }
 
-  private int computeOutline(int place, int number) {
+  private int computeOutline(int place, int id) {
     if (place < cache.nodeCount()) {
-      return outline.node().apply(cache.value(place, number)).hashCode();
+      return outline.node().apply(cache.value(place, id)).hashCode();
     }
-    var summaries = cache.ids.messagesIn(number).stream().map(outline.message());
+    var summaries = cache.ids.messagesIn(id).stream().map(outline.message());
     boolean ordered = cache.links().get(place - cache.nodeCount()).kind() == Link.Kind.FIFO;
     return (ordered ? summaries : summaries.sorted()).toList().hashCode();
   }

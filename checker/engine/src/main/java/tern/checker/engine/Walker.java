@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.guard.Guard;
-import tern.checker.engine.reflect.Hashes;
+import tern.checker.engine.reflect.HashMixer;
 import tern.checker.engine.store.HeapMonitor;
 
 /// Adapts a [NodeSystem] to the fuzzer's [Subject] interface. Like the explorer, it memoises each
@@ -285,7 +285,7 @@ public final class Walker<S, N, M, E> implements Subject {
     long hash = 0;
     int budgetPlace = at.cells.length - 1;
     for (int place = 0; place < budgetPlace; place++) {
-      hash = Hashes.mix(hash, shared.walkCache.outline(place, at.cells[place]));
+      hash = HashMixer.mix(hash, shared.walkCache.outline(place, at.cells[place]));
     }
     return hash;
   }
@@ -293,8 +293,8 @@ public final class Walker<S, N, M, E> implements Subject {
   @Override
   public long detail(int node) {
     int budgetPlace = at.cells.length - 1;
-    return Hashes.mix(
-        Hashes.mix(node, shared.walkCache.detail(node, at.cells[node])),
+    return HashMixer.mix(
+        HashMixer.mix(node, shared.walkCache.detail(node, at.cells[node])),
         shared.walkCache.detail(budgetPlace, at.cells[budgetPlace]));
   }
 

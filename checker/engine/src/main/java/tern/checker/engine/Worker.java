@@ -150,7 +150,7 @@ final class Worker<S, N, M, E> {
     try {
       evaluator.checkStep(expander.cells(), next, expander, falses);
     } catch (Throwable e) {
-      if (!expander.recover(Thrown.NO_PROPERTY, e)) {
+      if (!expander.recoverFromProtocol(e)) {
         throw e;
       }
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
-import tern.checker.engine.reflect.Hashes;
+import tern.checker.engine.reflect.HashMixer;
 
 /// One thread's fuzzing corpus: the states that gave new coverage, each with the steps that first
 /// reached it.
@@ -78,7 +78,7 @@ final class Corpus {
   static long feature(Subject subject, Subject.Choice step, Measure measure) {
     boolean isDetail = measure == Measure.DETAIL;
     long summary = isDetail ? subject.detail(step.node()) : subject.outline();
-    long hash = Hashes.mix(summary, subject.hasTimers() ? 0 : step.action().hashCode());
+    long hash = HashMixer.mix(summary, subject.hasTimers() ? 0 : step.action().hashCode());
     return hash << 1 | (isDetail ? 1 : 0);
   }
 

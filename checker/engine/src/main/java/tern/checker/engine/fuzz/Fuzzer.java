@@ -16,7 +16,7 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.guard.Watchdog;
-import tern.checker.engine.reflect.Hashes;
+import tern.checker.engine.reflect.HashMixer;
 
 /// Executes the random walks of one thread of a [Campaign].
 final class Fuzzer {
@@ -355,7 +355,7 @@ final class Fuzzer {
   /// the same name and coverage hash (`feature`), the 1st, 2nd, 4th, 8th and so on are reported.
   /// The first alone is not enough, because later occurrences may have a different cause.
   private boolean isNotable(String name, long feature) {
-    long count = occurrences.merge(Hashes.mix(feature, name.hashCode()), 1L, Long::sum);
+    long count = occurrences.merge(HashMixer.mix(feature, name.hashCode()), 1L, Long::sum);
     return Long.bitCount(count) == 1;
   }
 }

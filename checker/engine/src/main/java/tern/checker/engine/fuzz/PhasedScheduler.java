@@ -8,7 +8,7 @@ import tern.checker.engine.Move;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Subject.Choice;
-import tern.checker.engine.reflect.Hashes;
+import tern.checker.engine.reflect.HashMixer;
 
 /// Chooses steps at random, in phases of random length. A phase may partition the network or pause
 /// a node. Both only postpone steps, so they use no budget, and every walk is one that the system
@@ -183,6 +183,6 @@ final class PhasedScheduler {
 
   /// Returns a random number below `bound` that stays the same for `key` throughout the phase.
   private int phaseRandom(long key, int bound) {
-    return (int) ((Hashes.mix(Hashes.mix(salt, key), 0) >>> Integer.SIZE) % bound);
+    return (int) ((HashMixer.mix(HashMixer.mix(salt, key), 0) >>> Integer.SIZE) % bound);
   }
 }

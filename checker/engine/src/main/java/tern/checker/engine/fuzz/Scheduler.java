@@ -6,7 +6,7 @@ import java.util.SplittableRandom;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Subject.Choice;
-import tern.checker.engine.reflect.Hashes;
+import tern.checker.engine.reflect.HashMixer;
 
 /// Chooses the next step of a random walk: the enabled step with the highest random priority. No
 /// single way of assigning priorities finds every bug, so each walk uses one of these two, chosen
@@ -168,7 +168,7 @@ public final class Scheduler {
         priority *= priority;
       }
       drawnInWalk[slot] = walk;
-      boolean postponed = swarm != NO_SWARM && Hashes.mix(swarm, choice.action().hashCode()) % SWARM_ODDS == 0;
+      boolean postponed = swarm != NO_SWARM && HashMixer.mix(swarm, choice.action().hashCode()) % SWARM_ODDS == 0;
       priorities[slot] = postponed ? priority - 1 : priority;
     }
     return priorities[slot];

@@ -1,6 +1,6 @@
 package tern.checker.engine.fuzz;
 
-import static tern.checker.engine.reflect.Hashes.mix;
+import static tern.checker.engine.reflect.HashMixer.mix;
 
 import java.util.ArrayList;
 import java.util.HashMap;

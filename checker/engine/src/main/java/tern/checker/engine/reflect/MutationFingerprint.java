@@ -95,8 +95,8 @@ public final class MutationFingerprint {
       case RECORD -> fields(type, value);
       case SET, LIST, COLLECTION, ARRAY -> elements(type.parts(value));
       case MAP -> entries((Map<?, ?>) value);
-      case OPTIONAL -> Hashes.mix(1, hash(((Optional<?>) value).orElse(null)));
-      case OBJECT -> Hashes.mix(value.hashCode(), visit(value) ? fields(type, value) : 0);
+      case OPTIONAL -> HashMixer.mix(1, hash(((Optional<?>) value).orElse(null)));
+      case OBJECT -> HashMixer.mix(value.hashCode(), visit(value) ? fields(type, value) : 0);
       case OPAQUE -> type.byIdentity() ? value.toString().hashCode() : value.hashCode();
     };
   }
@@ -104,12 +104,12 @@ public final class MutationFingerprint {
   private long fields(ValueType type, Object value) {
     long hash = type.hashCode();
     for (Field field : type.fields()) {
-      hash = Hashes.mix(hash, hash(InstanceFields.read(field, value)));
+      hash = HashMixer.mix(hash, hash(InstanceFields.read(field, value)));
     }
     if (scope == Scope.FIELDS_AND_CAPTURED_VARIABLES) {
       for (var field : value.getClass().getDeclaredFields()) {
         if (field.getName().startsWith("val$") && field.trySetAccessible()) {
-          hash = Hashes.mix(hash, hash(InstanceFields.read(field, value)));
+          hash = HashMixer.mix(hash, hash(InstanceFields.read(field, value)));
         }
       }
     }
@@ -119,7 +119,7 @@ public final class MutationFingerprint {
   private long elements(Iterable<?> elements) {
     long hash = 0;
     for (var element : elements) {
-      hash = Hashes.mix(hash, hash(element));
+      hash = HashMixer.mix(hash, hash(element));
     }
     return hash;
   }
@@ -127,7 +127,7 @@ public final class MutationFingerprint {
   private long entries(Map<?, ?> map) {
     long hash = 0;
     for (var entry : map.entrySet()) {
-      hash = Hashes.mix(Hashes.mix(hash, hash(entry.getKey())), hash(entry.getValue()));
+      hash = HashMixer.mix(HashMixer.mix(hash, hash(entry.getKey())), hash(entry.getValue()));
     }
     return hash;
   }

@@ -33,7 +33,7 @@ public final class StructuralHash {
       case RECORD -> {
         hash = type.hashCode();
         for (var field : type.fields()) {
-          hash = Hashes.mix(hash, hash(InstanceFields.read(field, value)));
+          hash = HashMixer.mix(hash, hash(InstanceFields.read(field, value)));
         }
       }
       case SET -> {
@@ -43,12 +43,12 @@ public final class StructuralHash {
       }
       case LIST -> {
         for (var element : (List<?>) value) {
-          hash = Hashes.mix(hash, hash(element));
+          hash = HashMixer.mix(hash, hash(element));
         }
       }
       case MAP -> {
         for (var entry : ((Map<?, ?>) value).entrySet()) {
-          hash += Hashes.mix(spread(hash(entry.getKey())), hash(entry.getValue()));
+          hash += HashMixer.mix(spread(hash(entry.getKey())), hash(entry.getValue()));
         }
       }
       case OPTIONAL -> hash = hash(((Optional<?>) value).orElse(null));
@@ -58,7 +58,7 @@ public final class StructuralHash {
   }
 
   private static long spread(long hash) {
-    return Hashes.mix(Hashes.mix(0, hash), 0);
+    return HashMixer.mix(HashMixer.mix(0, hash), 0);
   }
 
   /// Whether the kind of a value tells how it is compared. A collection of the user's must have the

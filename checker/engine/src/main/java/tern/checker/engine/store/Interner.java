@@ -26,7 +26,7 @@ public final class Interner<T> {
           + 2 * ObjectSizes.REFERENCE
           + ObjectSizes.INTEGER;
 
-  private final ConcurrentMap<Object, Integer> numbers = new ConcurrentHashMap<>();
+  private final ConcurrentMap<Object, Integer> ids = new ConcurrentHashMap<>();
   private final PagedArray<T> values = new PagedArray<>();
   private int size;
 
@@ -123,15 +123,15 @@ public final class Interner<T> {
   @SuppressWarnings("ReferenceEquality") // a value cannot be distinguished from itself
   public int number(T value) {
     var key = key(value);
-    var known = numbers.get(key);
-    int number = known != null ? known : numbers.computeIfAbsent(key, unused -> add(value));
-    if (distinction instanceof Merging merging && value != values.get(number)) {
-      var stored = Objects.requireNonNullElse(details.get(number), List.<Detail>of());
+    var known = ids.get(key);
+    int id = known != null ? known : ids.computeIfAbsent(key, unused -> add(value));
+    if (distinction instanceof Merging merging && value != values.get(id)) {
+      var stored = Objects.requireNonNullElse(details.get(id), List.<Detail>of());
       if (merging.merged.add(merging.name, stored, Details.listed(value))) {
         hasMerged = true;
       }
     }
-    return number;
+    return id;
   }
 
   /// Whether equal but distinguishable values have been given one id.
@@ -150,37 +150,37 @@ public final class Interner<T> {
 
   /// Returns the id of a value, or [#ABSENT] if it has none.
   public int find(Object value) {
-    return numbers.getOrDefault(key(value), ABSENT);
+    return ids.getOrDefault(key(value), ABSENT);
   }
 
   /// Returns the value for an id that this interner has assigned.
-  public T value(int number) {
-    var value = values.get(number);
+  public T value(int id) {
+    var value = values.get(id);
     if (value == null) {
-      throw new IllegalArgumentException("no value has the number " + number);
+      throw new IllegalArgumentException("no value has the number " + id);
     }
     if (watchedName != null) {
-      requireUnchanged(number, value);
+      requireUnchanged(id, value);
     }
     return value;
   }
 
   /// Whether the watched value with the given id has a modifiable part.
-  public boolean isModifiable(int number) {
-    return fingerprints.get(number) != null;
+  public boolean isModifiable(int id) {
+    return fingerprints.get(id) != null;
   }
 
   /// Throws an `InvalidProtocolException` if any watched value has changed.
   public void requireUnchanged() {
     if (watchedName != null) {
-      for (int number = size() - 1; number >= 0; number--) {
-        var unused = value(number);
+      for (int id = size() - 1; id >= 0; id--) {
+        var unused = value(id);
       }
     }
   }
 
-  private void requireUnchanged(int number, T value) {
-    var fingerprint = fingerprints.get(number);
+  private void requireUnchanged(int id, T value) {
+    var fingerprint = fingerprints.get(id);
     if (fingerprint != null && watchedName != null) {
       ChangeWatch.requireUnchanged(watchedName, value, fingerprint);
     }
@@ -198,13 +198,13 @@ public final class Interner<T> {
   }
 
   private int add(T value) {
-    int number =
+    int id =
         append(value, watchedName == null ? MutationFingerprint.CONSTANT : MutationFingerprint.of(value));
     var own = distinction instanceof Merging ? Details.listed(value) : List.<Detail>of();
     if (!own.isEmpty()) {
-      details.set(number, List.copyOf(own));
+      details.set(id, List.copyOf(own));
     }
-    return number;
+    return id;
   }
 
   private synchronized int append(T value, long fingerprint) {

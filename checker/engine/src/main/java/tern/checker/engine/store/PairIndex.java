@@ -82,13 +82,13 @@ final class PairIndex {
   }
 
   /// Adds the id of a pair with the given hash. One thread at a time may add.
-  void enter(long hash, int number) {
+  void enter(long hash, int id) {
     int[] slots = segment(hash);
     int slot = (int) hash & (slots.length - 1);
     while (slots[slot] != EMPTY) {
       slot = (slot + 1) & (slots.length - 1);
     }
-    ENTRY.setRelease(slots, slot, ((int) hash & ~idMask) | number);
+    ENTRY.setRelease(slots, slot, ((int) hash & ~idMask) | id);
   }
 
   /// Returns an index of the next size, which shares the full-sized segments of this one. It must

@@ -51,16 +51,16 @@ public final class PairTable {
   }
 
   /// Returns the pair for an id that this table has assigned.
-  public long get(int number) {
-    return pairs.get(number);
+  public long get(int id) {
+    return pairs.get(id);
   }
 
   /// Returns the id of a pair, or [#ABSENT]. May miss a pair that another thread is adding
   /// concurrently.
   public int find(long pair) {
     var table = index();
-    int number = find(table, pair);
-    return number != ABSENT || table == index ? number : findAfterGrowth(pair);
+    int id = find(table, pair);
+    return id != ABSENT || table == index ? id : findAfterGrowth(pair);
   }
 
   private int find(PairIndex table, long pair) {
@@ -144,13 +144,13 @@ public final class PairTable {
     if (known != ABSENT) {
       return known;
     }
-    int number = pairs.size();
-    if (number > table.capacity) {
+    int id = pairs.size();
+    if (id > table.capacity) {
       table = grow(table);
     }
     pairs.add(pair);
-    table.enter(hash(pair), number);
-    return number;
+    table.enter(hash(pair), id);
+    return id;
   }
 
   /// Rebuilds the index from the pairs, in its own segments and some new ones. A lookup that is
@@ -161,8 +161,8 @@ public final class PairTable {
     index = null;
     VarHandle.storeStoreFence(); // a thread that sees a cleared slot must also see the null
     larger.clear();
-    for (int number = FIRST_ID; number < pairs.size(); number++) {
-      larger.enter(hash(pairs.get(number)), number);
+    for (int id = FIRST_ID; id < pairs.size(); id++) {
+      larger.enter(hash(pairs.get(id)), id);
     }
     index = larger;
     return larger;

@@ -20,7 +20,7 @@ public final class RecentCollections {
   private final @Nullable Entry[] entries = new Entry[1 << BITS];
 
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
-  private record Entry(int place, Class<?> type, Object[] elements, int number) {}
+  private record Entry(int place, Class<?> type, Object[] elements, int id) {}
 
   /// Returns the elements of a collection, or the keys and values of a map, in the order of
   /// iteration. Returns null for a value that this cache does not hold.
@@ -51,7 +51,7 @@ public final class RecentCollections {
             && entry.place == place
             && entry.type == type
             && areSame(entry.elements, elements)
-        ? entry.number
+        ? entry.id
         : ABSENT;
   }
 
@@ -67,8 +67,8 @@ public final class RecentCollections {
   }
 
   /// Remembers the id of a collection, which must have no modifiable element and no [Details].
-  public void put(int place, Class<?> type, Object[] elements, int number) {
-    entries[slot(place, elements)] = new Entry(place, type, elements, number);
+  public void put(int place, Class<?> type, Object[] elements, int id) {
+    entries[slot(place, elements)] = new Entry(place, type, elements, id);
   }
 
   private static int slot(int place, @Nullable Object[] elements) {

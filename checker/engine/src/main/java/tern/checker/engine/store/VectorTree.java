@@ -140,11 +140,11 @@ public final class VectorTree {
     readHalf(right[inner], PairTable.second(pair), cells);
   }
 
-  private void readHalf(int cell, int number, int[] cells) {
-    if (cells[cell] != number) {
-      cells[cell] = number;
+  private void readHalf(int cell, int id, int[] cells) {
+    if (cells[cell] != id) {
+      cells[cell] = id;
       if (cell >= places) {
-        read(cell - places, tables[cell - places].get(number), cells);
+        read(cell - places, tables[cell - places].get(id), cells);
       }
     }
   }
@@ -171,11 +171,11 @@ public final class VectorTree {
   /// the root's table, or [PairTable#ABSENT] if it is not stored.
   public int find(int[] cells) {
     for (int inner = innerCount - 1; inner > ROOT; inner--) {
-      int number = tables[inner].find(childPair(inner, cells));
-      if (number == PairTable.ABSENT) {
+      int id = tables[inner].find(childPair(inner, cells));
+      if (id == PairTable.ABSENT) {
         return PairTable.ABSENT;
       }
-      cells[places + inner] = number;
+      cells[places + inner] = id;
     }
     return root().find(childPair(ROOT, cells));
   }

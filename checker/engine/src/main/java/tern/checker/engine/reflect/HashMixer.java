@@ -1,8 +1,8 @@
 package tern.checker.engine.reflect;
 
 /// Combines numbers into 64-bit hashes that are the same in every JVM.
-public final class Hashes {
-  private Hashes() {}
+public final class HashMixer {
+  private HashMixer() {}
 
   /// Combines a hash with one more number. Corpora store the results, so they must not change.
   public static long mix(long hash, long number) {
