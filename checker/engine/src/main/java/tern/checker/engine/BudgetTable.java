@@ -67,7 +67,8 @@ final class BudgetTable {
     var budget = value(id);
     if (budget.size() > MAX_COUNTERS) {
       throw new InvalidProtocolException(
-          "the protocol has %s budgets, but a search allows %s".formatted(budget.size(), MAX_COUNTERS),
+          "the protocol has %s budgets, but a search allows %s"
+              .formatted(budget.size(), MAX_COUNTERS),
           "let several steps share one");
     }
     long affordable = counterBit(Move.FREE);

@@ -21,8 +21,10 @@ final class CachedPredicate<S> {
 
   private final Predicate<LazyState<S>> predicate;
   private final String name;
+
   /// The number of states that the predicate takes: one, or two for a property of steps.
   private final int states;
+
   private final TransitionCache<S, ?, ?, ?> cache;
   private final LongAdder tests = new LongAdder();
 
@@ -43,7 +45,8 @@ final class CachedPredicate<S> {
 
     Results(int[] neededBits) {
       this.neededBits = neededBits;
-      this.places = IntStream.range(0, neededBits.length).filter(it -> neededBits[it] > 0).toArray();
+      this.places =
+          IntStream.range(0, neededBits.length).filter(it -> neededBits[it] > 0).toArray();
       // The remaining bits are shared out, so that the ids can grow before the keys must change.
       int spare = (Long.SIZE - 1 - IntStream.of(neededBits).sum()) / Math.max(1, places.length);
       this.widths = IntStream.of(places).map(it -> neededBits[it] + spare).toArray();

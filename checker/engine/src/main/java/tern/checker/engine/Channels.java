@@ -63,7 +63,8 @@ public record Channels<T>(Function<T, ?> message) {
     while (at > 0 && overtakes.test(compare(link, contents.get(at - 1), entry))) {
       at--;
     }
-    if (link.kind() == Link.Kind.SET && contents.stream().anyMatch(it -> haveEqualMessages(it, entry))) {
+    if (link.kind() == Link.Kind.SET
+        && contents.stream().anyMatch(it -> haveEqualMessages(it, entry))) {
       return contents;
     }
     var longer = new ArrayList<>(contents);

@@ -158,7 +158,8 @@ public final class CheckpointFile implements AutoCloseable {
       throw new CheckpointException(
           path + " is damaged (wrong length or checksum); delete it and explore again");
     }
-    var file = new CheckpointFile(path, channel, readIdentity(input(channel.position(DATA_OFFSET))));
+    var file =
+        new CheckpointFile(path, channel, readIdentity(input(channel.position(DATA_OFFSET))));
     file.commits = latest.number();
     file.end = latest.end();
     file.sum = sum;
@@ -166,7 +167,8 @@ public final class CheckpointFile implements AutoCloseable {
   }
 
   private static DataInputStream input(FileChannel channel) {
-    return new DataInputStream(new BufferedInputStream(Channels.newInputStream(channel), BUFFER_BYTES));
+    return new DataInputStream(
+        new BufferedInputStream(Channels.newInputStream(channel), BUFFER_BYTES));
   }
 
   private static SortedMap<String, String> readIdentity(DataInputStream in) throws IOException {
@@ -232,7 +234,8 @@ public final class CheckpointFile implements AutoCloseable {
     var out =
         new DataOutputStream(
             new BufferedOutputStream(
-                new CheckedOutputStream(Channels.newOutputStream(channel), checksum), BUFFER_BYTES));
+                new CheckedOutputStream(Channels.newOutputStream(channel), checksum),
+                BUFFER_BYTES));
     if (commits == 0) {
       writeIdentity(out);
     }

@@ -64,7 +64,8 @@ final class CommutationTest {
   /// @param later the moves that handle the message afterwards
   private static boolean isOfferedTheSame(
       Trigger trigger, PackedMoves now, PackedMoves later, int event) {
-    return !trigger.hasMessage() || (now.localCount() == later.localCount() && now.ofEvent(event) != null);
+    return !trigger.hasMessage()
+        || (now.localCount() == later.localCount() && now.ofEvent(event) != null);
   }
 
   /// Whether the sequences `move, otherSecond` and `other, moveSecond` both exist, and have the

@@ -33,6 +33,7 @@ public final class DistributedWorker<S, N, M, E> {
 
   /// The first witness of each result. A key only has to be the same in every process.
   private final Map<String, Witness> witnesses = new TreeMap<>();
+
   private long[] stepsByEvent = new long[64];
   private long states;
   private long outside;

@@ -171,7 +171,8 @@ final class EnabledMoves {
           namesakes = Arrays.copyOf(namesakes, 2 * name + 1);
         }
         var choice = walkCache.choice(source, event, namesakes[name]++, cost, fair);
-        steps.add(new EnabledMove(
+        steps.add(
+            new EnabledMove(
                 choice,
                 name,
                 steps.size(),

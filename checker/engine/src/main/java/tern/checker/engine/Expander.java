@@ -150,6 +150,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
   }
 
   /// Makes the state at `index` in a prefetched batch the current state.
+  ///
   /// @param sleepSet the steps to skip in that state
   void loadFromBatch(StateBatch batch, int index, long sleepSet) {
     this.sleepSet = sleepSet;
@@ -232,7 +233,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return trigger.node;
   }
 
-   private void recordException(PackedMoves moves) {
+  private void recordException(PackedMoves moves) {
     if (moves.thrown() != null) {
       thrown.add(moves.thrown());
     }
@@ -364,7 +365,9 @@ final class Expander<S, N, M, E> implements StateView<S> {
     }
     int end = PackedMoves.end(packed, offset);
     try {
-      for (int effect = PackedMoves.effects(offset); effect < end; effect += PackedMoves.EFFECT_SIZE) {
+      for (int effect = PackedMoves.effects(offset);
+          effect < end;
+          effect += PackedMoves.EFFECT_SIZE) {
         int place = packed[effect + PackedMoves.EFFECT_PLACE];
         next[place] = threadCache.after(place, next[place], packed[effect + PackedMoves.EFFECT_ID]);
         changed |= tree.ancestors(place);

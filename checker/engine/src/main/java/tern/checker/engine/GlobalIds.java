@@ -21,6 +21,7 @@ final class GlobalIds<N, M> {
 
   private final TransitionCache<?, N, M, ?> cache;
   private final Encoding<N, M, ?> encoding;
+
   /// The number of shared ids of each place.
   private final int[] sizes;
 

@@ -29,9 +29,11 @@ final class LazyState<S> {
     int budgetPlace = cache.tree.places - 1;
     return cache.system.state(
         new Parts<>(nodes, i -> cache.value(i, cells[markRead(first + i)])),
-        new Parts<>(budgetPlace - nodes, i -> cache.cachedMessages(cells[markRead(first + nodes + i)])),
         new Parts<>(
-            cache.system.purse().size(), i -> cache.budget(cells[markRead(first + budgetPlace)]).get(i)));
+            budgetPlace - nodes, i -> cache.cachedMessages(cells[markRead(first + nodes + i)])),
+        new Parts<>(
+            cache.system.purse().size(),
+            i -> cache.budget(cells[markRead(first + budgetPlace)]).get(i)));
   }
 
   /// Whether a system's [NodeSystem#state] keeps the lists that it is given without reading them.

@@ -46,7 +46,8 @@ public final class LazyStateGraph<S, N, E> {
     }
     Watchdog.at((Supplier<String>) () -> graph.eventsWithoutLock(number));
     try {
-      worker.forEachStep(graph.root(number), (event, root) -> graph.addWithEvent(root, number, event));
+      worker.forEachStep(
+          graph.root(number), (event, root) -> graph.addWithEvent(root, number, event));
       if (!graph.questions().isEmpty()) {
         var unused = graph.isTrue(0, number); // evaluates all questions, any of which may throw
       }

@@ -40,7 +40,9 @@ final class LimitMonitor {
       return Optional.empty();
     }
     nextHeapCheck = now + INTERVAL_NANOS;
-    return heap.isTooSmallFor(tree.growth(MAX_GROWTH)) ? Optional.of(onFullHeap()) : Optional.empty();
+    return heap.isTooSmallFor(tree.growth(MAX_GROWTH))
+        ? Optional.of(onFullHeap())
+        : Optional.empty();
   }
 
   private Stop onFullHeap() {

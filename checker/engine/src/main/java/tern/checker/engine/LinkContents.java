@@ -27,6 +27,7 @@ final class LinkContents {
 
   private final Interner<List<Integer>> contents = new Interner<>();
   private final Interner<Edit> effects = new Interner<>();
+
   /// The pairs of a sequence and an edit that have been applied, and the resulting sequence of
   /// each.
   private final PairTable applied = new PairTable();
@@ -123,8 +124,7 @@ final class LinkContents {
   int after(int id, int effect) {
     int pair = applied.number(id, effect);
     if (results.getId(pair) == IntArray.NO_ID) {
-      results.setId(
-          pair, SlowPath.call(() -> number(changed(value(id), effects.value(effect)))));
+      results.setId(pair, SlowPath.call(() -> number(changed(value(id), effects.value(effect)))));
     }
     return results.getId(pair);
   }

@@ -47,9 +47,12 @@ final class MachineChoices<N, E> {
   static final class Option<N, E> {
     final Move<N, ?, E> move;
     Choice choice;
+
     /// The state after the step, or null until the step is first taken.
     MachineWalker.@Nullable Saved<N> next;
+
     private final Label label;
+
     /// The result of [#leadsBackTo], or null until it is first needed.
     private @Nullable Boolean stutters;
 
@@ -102,7 +105,8 @@ final class MachineChoices<N, E> {
     var options = new ArrayList<Option<N, E>>(moves.size());
     for (var move : moves) {
       var label = label(move.event());
-      options.add(new Option<>(move, choice(label, ONLY_OUTCOME, move.owed()), label, options.size()));
+      options.add(
+          new Option<>(move, choice(label, ONLY_OUTCOME, move.owed()), label, options.size()));
     }
     options.sort((a, b) -> a.label.name.compareTo(b.label.name));
     int from = 0;
@@ -148,7 +152,9 @@ final class MachineChoices<N, E> {
     }
     if (label.choices[slot] == null) {
       var name = outcome == ONLY_OUTCOME ? label.name : StepOrder.outcome(label.name, outcome - 1);
-      label.choices[slot] = new Choice(name, label.action, nextKey, nextKey, StateMachines.ONLY_NODE, Move.FREE, fair);
+      label.choices[slot] =
+          new Choice(
+              name, label.action, nextKey, nextKey, StateMachines.ONLY_NODE, Move.FREE, fair);
       nextKey++;
     }
     return label.choices[slot];

@@ -23,6 +23,7 @@ import tern.checker.engine.store.CacheSlots;
 public final class MachineWalker<S, N, M, E> implements Subject {
   /// The name of a state in error messages.
   private static final String STATE = "a state";
+
   private static final int RECENT_BITS = 12;
   private static final long NOT_COMPUTED = 0;
 
@@ -83,8 +84,10 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   private static final class Position<N, E> {
     private final Saved<N> saved;
     private final CurrentViolations violated = new CurrentViolations();
+
     /// The result of `violated.names()`, which is asked for after every step.
     private List<String> names = List.of();
+
     private List<Option<N, E>> enabled = List.of();
     private boolean failed;
 
@@ -263,7 +266,8 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       for (var question : shared.questions) {
         try {
           if ((isDeadEnd || question.scope() instanceof Question.OfState)
-              && !PropertyGuard.test(question.name(), question.ofWholeState(), state, fingerprint)) {
+              && !PropertyGuard.test(
+                  question.name(), question.ofWholeState(), state, fingerprint)) {
             falses.add(question.name());
           }
         } catch (Throwable e) {

@@ -19,9 +19,12 @@ final class ProjectionCache<N> {
   private static final int FALSE = 2;
 
   private final Question.View<N, Boolean> view;
+
   /// The test on steps, or null if the question is about states.
   private final Question.@Nullable Allows allows;
+
   private final Interner<Object> views;
+
   /// The ids of combinations of views, and the views and the result of each combination.
   private final PairTable combined = new PairTable();
 

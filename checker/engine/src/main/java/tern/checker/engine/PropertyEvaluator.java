@@ -20,6 +20,7 @@ final class PropertyEvaluator<S, N> {
   private final List<Question<S, N>> questions;
   private final TransitionCache<S, N, ?, ?> cache;
   private final int nodes;
+
   /// For each node, the facts about each of its values.
   private final List<PagedArray<NodeFacts>> facts = new ArrayList<>();
 

@@ -72,7 +72,9 @@ final class SleepTracker {
       places |= 1L << trigger.place();
     }
     int end = PackedMoves.end(packed, offset);
-    for (int effect = PackedMoves.effects(offset); effect < end; effect += PackedMoves.EFFECT_SIZE) {
+    for (int effect = PackedMoves.effects(offset);
+        effect < end;
+        effect += PackedMoves.EFFECT_SIZE) {
       places |= 1L << packed[effect + PackedMoves.EFFECT_PLACE];
     }
     return places;

@@ -34,8 +34,8 @@ public final class StateGraph<S, E> {
   private final PairTable roots;
   private final IntArray parents = new IntArray();
 
-  /// For a state machine, the id of the event that first led to each state. Its steps cannot
-  /// be recomputed for a report once it has changed a state in place.
+  /// For a state machine, the id of the event that first led to each state. Its steps cannot be
+  /// recomputed for a report once it has changed a state in place.
   private final IntArray arrivals = new IntArray();
 
   private final ExplorationTotals totals;
@@ -231,6 +231,7 @@ public final class StateGraph<S, E> {
   }
 
   /// Returns a warning if one state stands for equal ones that may behave differently.
+  ///
   /// @param hasOtherPredicates whether the caller evaluates predicates that are not among the
   ///   [#questions]
   @Internal

@@ -69,7 +69,8 @@ public final class StateMachines {
       NodeSystem<?, N, M, E> system, Move<N, M, E> move) {
     var next = move.next();
     for (var effect : move.effects()) {
-      next = system.told(ONLY_NODE, next, ((Effect.Tell<M>) effect).note()); // others need a channel
+      next =
+          system.told(ONLY_NODE, next, ((Effect.Tell<M>) effect).note()); // others need a channel
     }
     return new Move<>(move.event(), next, List.of(), Move.FREE, move.owed());
   }

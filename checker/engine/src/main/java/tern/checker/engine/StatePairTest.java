@@ -18,7 +18,9 @@ final class StatePairTest<S> {
     this.name = name;
     this.test = test;
     this.cache = cache;
-    this.cached = new CachedPredicate<>(cache, name, /* states= */ 2, it -> test.test(it.state(0), it.state(1)));
+    this.cached =
+        new CachedPredicate<>(
+            cache, name, /* states= */ 2, it -> test.test(it.state(0), it.state(1)));
   }
 
   /// Adds the question's index to `falses` if it forbids a step.

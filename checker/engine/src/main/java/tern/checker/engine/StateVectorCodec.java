@@ -66,6 +66,7 @@ final class StateVectorCodec<N> {
       implements Part {}
 
   /// A record that is split.
+  ///
   /// @param index the part's position in an array from [#noParts]
   /// @param tested whether each state must be built to see that it is the same, because this
   ///   record's constructor or an outer one runs code
@@ -241,7 +242,9 @@ final class StateVectorCodec<N> {
       return leaf.constantOnly ? value(leaf, cells[leaf.place]) : value;
     }
     var stored = intern(leaf, value, cells);
-    if (stored != Mark.UNSPLITTABLE && Immutability.isConstant(value) && Details.of(value).isEmpty()) {
+    if (stored != Mark.UNSPLITTABLE
+        && Immutability.isConstant(value)
+        && Details.of(value).isEmpty()) {
       recent.put(leaf.place, value.getClass(), elements, cells[leaf.place]);
     }
     return stored;

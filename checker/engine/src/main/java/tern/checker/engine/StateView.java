@@ -33,6 +33,7 @@ interface StateView<S> {
 
   /// Records an exception as a violation in this state. Returns false if the caller must rethrow it
   /// instead.
+  ///
   /// @param property the name of the property that threw
   default boolean recover(String property, Throwable e) {
     return false;

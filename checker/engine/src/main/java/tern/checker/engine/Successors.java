@@ -34,6 +34,7 @@ final class Successors {
 
   /// The successors that have been compressed, and their notes.
   private long[] roots = new long[1 << 12];
+
   private long[] notes = new long[roots.length];
   private int size;
 

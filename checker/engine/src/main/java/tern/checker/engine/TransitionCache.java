@@ -33,6 +33,7 @@ final class TransitionCache<S, N, M, E> {
 
   /// Whether an exception from the system becomes a violation.
   private final boolean catching;
+
   private final List<Predicate<S>> bounds;
 
   /// Whether predicates on the global state are evaluated as [CachedPredicate]s.
@@ -44,10 +45,13 @@ final class TransitionCache<S, N, M, E> {
   private final List<Link> links;
   final IdTables<N, M, E> ids;
   private final LinkContents contents;
+
   /// The messages of each channel content that has been decoded.
   private final PagedArray<List<M>> decoded = new PagedArray<>();
+
   private final MovePacker<N, M, E> packer;
   private final BudgetTable budgets;
+
   /// For each node, its own moves by the id of its value.
   private final List<PagedArray<PackedMoves>> moves = new ArrayList<>();
 
@@ -56,6 +60,7 @@ final class TransitionCache<S, N, M, E> {
 
   /// For each node, the id of its next value by the ids of its value and of a note.
   private final List<Table<Integer>> told = new ArrayList<>();
+
   final VectorTree tree;
   final TransitionClasses classes;
 
@@ -110,7 +115,8 @@ final class TransitionCache<S, N, M, E> {
     return new TransitionCache<>(protocol, onException, Storage.DISTINGUISHABLE_APART);
   }
 
-  private TransitionCache(NodeSystem<S, N, M, E> protocol, OnException onException, Storage storage) {
+  private TransitionCache(
+      NodeSystem<S, N, M, E> protocol, OnException onException, Storage storage) {
     this.system = Guard.withForeignSends(protocol);
     this.runsUserCode = Guard.runsUserCode(system);
     boolean throwsViolations =

@@ -22,6 +22,7 @@ public final class TwinSearch<S, E> {
 
   private final SortedSet<String> fields;
   private @Nullable Witness<S, E> witness;
+
   /// Whether the merged graph is known to be exact.
   private final boolean exact;
 

@@ -46,6 +46,7 @@ final class Worker<S, N, M, E> {
   }
 
   /// Expands the states of a chunk and evaluates the questions on them.
+  ///
   /// @param late whether to leave the rest of the chunk, if the protocol is a user's
   void expand(Chunk chunk, SleepSets sleepSets, SearchTask.Until until, BooleanSupplier late) {
     var collector = new Collector(chunk);

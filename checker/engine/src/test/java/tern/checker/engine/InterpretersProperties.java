@@ -70,7 +70,8 @@ class InterpretersProperties {
   }
 
   @Property(tries = 20, seed = "1", edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
-  void allInterpretersFindTheSameStepsFailuresAndDeadEnds(@ForAll long seed, @ForAll Method throwing) {
+  void allInterpretersFindTheSameStepsFailuresAndDeadEnds(
+      @ForAll long seed, @ForAll Method throwing) {
     var base = RandomSystem.varied(seed);
     var network = new ErraticSystem(base, Shape.NETWORK, throwing);
     var expected = explored(network);

@@ -118,7 +118,12 @@ final class GraphComparison<S, E> {
       note(
           rightCursor.action(event),
           Kind.NEW,
-          new Occurrence(inRight[state], event, rightSteps.successor(step), SuccessorList.NONE, /* times= */ 1));
+          new Occurrence(
+              inRight[state],
+              event,
+              rightSteps.successor(step),
+              SuccessorList.NONE,
+              /* times= */ 1));
     }
   }
 
@@ -130,7 +135,9 @@ final class GraphComparison<S, E> {
     var changes = new ArrayList<Change<S, E>>();
     addStarts(changes, left, Kind.GONE, start -> inRight[start] >= right.starts());
     var reachedLaterByLeft = new BitSet();
-    Arrays.stream(inRight, left.starts(), inRight.length).filter(it -> it != Counterparts.ABSENT).forEach(reachedLaterByLeft::set);
+    Arrays.stream(inRight, left.starts(), inRight.length)
+        .filter(it -> it != Counterparts.ABSENT)
+        .forEach(reachedLaterByLeft::set);
     addStarts(changes, right, Kind.NEW, reachedLaterByLeft::get);
     found.forEach((difference, occurrence) -> changes.add(change(difference, occurrence)));
     changes.sort(Comparator.comparingInt(change -> change.way().length()));
@@ -156,7 +163,9 @@ final class GraphComparison<S, E> {
         difference.action(),
         difference.kind(),
         occurrence.times(),
-        graph.path(occurrence.state()).then(List.of(new Step<>(event, graph.state(occurrence.successor())))),
+        graph
+            .path(occurrence.state())
+            .then(List.of(new Step<>(event, graph.state(occurrence.successor())))),
         occurrence.instead() == SuccessorList.NONE
             ? Optional.empty()
             : Optional.of(new Step<>(event, right.state(occurrence.instead()))));

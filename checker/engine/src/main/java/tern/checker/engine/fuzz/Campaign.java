@@ -34,6 +34,7 @@ public final class Campaign {
   private final List<Fuzzer> fuzzers = new ArrayList<>();
   private final @Nullable CorpusDirectory directory;
   private final CorpusReplay replay;
+
   /// The rounds in other JVMs, or null if this JVM takes the walks.
   private final @Nullable RemoteRounds remote;
 
@@ -187,7 +188,9 @@ public final class Campaign {
     watchdog.run(() -> replay.advance(steps, isTimeUp));
     var violations = fuzzers.getFirst().violations;
     var known = violations.stream().map(RawViolation::name).toList();
-    replay.newViolations().stream().filter(it -> !known.contains(it.name())).forEach(violations::add);
+    replay.newViolations().stream()
+        .filter(it -> !known.contains(it.name()))
+        .forEach(violations::add);
     if (replay.isDone()) {
       notes.addAll(replay.notes());
     }

@@ -47,6 +47,7 @@ final class Corpus {
 
     /// A snapshot of the state, or null if the steps must be replayed.
     @Nullable Object state;
+
     private long uses;
 
     Entry(long feature, SchedulePrefix prefix, @Nullable Object state) {
@@ -136,7 +137,8 @@ final class Corpus {
   /// Draws a few random entries and returns the least used one.
   Entry draw() {
     boolean prefersOutline = random.nextInt(2) == 0;
-    var entries = byDetail.isEmpty() || (prefersOutline && !byOutline.isEmpty()) ? byOutline : byDetail;
+    var entries =
+        byDetail.isEmpty() || (prefersOutline && !byOutline.isEmpty()) ? byOutline : byDetail;
     var best = entries.get(random.nextInt(entries.size()));
     for (int i = 1; i < CONTESTANTS; i++) {
       var other = entries.get(random.nextInt(entries.size()));

@@ -30,6 +30,7 @@ public final class CorpusDirectory {
 
   private final Path directory;
   private final DiskSync sync;
+
   /// The lines of the next file, and the line number of each step among them.
   private final List<String> lines = new ArrayList<>(List.of(CorpusFile.HEAD));
 

@@ -33,7 +33,8 @@ record CorpusFile(
 
   private static final Pattern NEWER = Pattern.compile("tern corpus ([2-9]|[1-9]\\d+)");
   private static final Pattern LINE =
-      Pattern.compile("(?<before>[1-9]\\d{0,8}) (?<mark>-|!|[0-9a-f]{16}) (?<step>.*)", Pattern.DOTALL);
+      Pattern.compile(
+          "(?<before>[1-9]\\d{0,8}) (?<mark>-|!|[0-9a-f]{16}) (?<step>.*)", Pattern.DOTALL);
 
   static CorpusFile read(Path file) {
     var lines = text(file).lines().toList();
@@ -66,7 +67,8 @@ record CorpusFile(
       }
     }
     var damage =
-        "Skipped %s from line %s on: that line is damaged.".formatted(file, prefixOfLine.size() + 1);
+        "Skipped %s from line %s on: that line is damaged."
+            .formatted(file, prefixOfLine.size() + 1);
     boolean whole = lines.stream().skip(prefixOfLine.size()).allMatch(String::isBlank);
     return new CorpusFile(entries, violations, whole ? Optional.empty() : Optional.of(damage));
   }
@@ -74,7 +76,8 @@ record CorpusFile(
   private static String text(Path file) {
     try {
       var bytes = Files.readAllBytes(file);
-      boolean isUtf16 = bytes.length > 0 && (bytes[0] & 0xFE) == 0xFE; // a byte order mark of UTF-16
+      boolean isUtf16 =
+          bytes.length > 0 && (bytes[0] & 0xFE) == 0xFE; // a byte order mark of UTF-16
       return new String(bytes, isUtf16 ? UTF_16 : UTF_8).replace("\uFEFF", "");
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + file, e);

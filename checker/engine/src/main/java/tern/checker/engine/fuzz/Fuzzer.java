@@ -50,6 +50,7 @@ final class Fuzzer {
 
   private final SplittableRandom random;
   private final Scheduler scheduler;
+
   /// The enabled steps that the scheduler must not pick, because they fail or change nothing.
   private final BitSet barred = new BitSet();
 
@@ -135,7 +136,9 @@ final class Fuzzer {
   private void walk() {
     walks++;
     maxLength = settings.steps();
-    if (stallSearch != null && stallSearch.applies() && stallWork < events - stallEvents - SHALLOW_EVENTS) {
+    if (stallSearch != null
+        && stallSearch.applies()
+        && stallWork < events - stallEvents - SHALLOW_EVENTS) {
       stallWalk(stallSearch);
     } else {
       scheduledWalk();
@@ -202,7 +205,8 @@ final class Fuzzer {
 
   /// Lets time pass if the subject chooses to, which may enable a step, and returns whether it did.
   private boolean letsTimePass() {
-    int step = events < quota && prefix.length < maxLength ? subject.waiting(random) : Subject.NO_STEP;
+    int step =
+        events < quota && prefix.length < maxLength ? subject.waiting(random) : Subject.NO_STEP;
     if (step != Subject.NO_STEP) {
       take(step);
     }
@@ -225,7 +229,10 @@ final class Fuzzer {
 
   /// Whether a step is enabled, and the limits allow it.
   boolean canContinue() {
-    return events < quota && prefix.length < maxLength && subject.steps() > 0 && !Watchdog.isOverdue();
+    return events < quota
+        && prefix.length < maxLength
+        && subject.steps() > 0
+        && !Watchdog.isOverdue();
   }
 
   private void reset() {

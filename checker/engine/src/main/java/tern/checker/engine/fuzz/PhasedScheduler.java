@@ -87,7 +87,8 @@ final class PhasedScheduler {
   /// Starts a new walk.
   void begin() {
     stepsLeft = 0;
-    maxPhaseSteps = Math.max(MIN_PHASE_STEPS, steps >> random.nextInt(2, 5)); // 1/4, 1/8 or 1/16 of a walk
+    maxPhaseSteps =
+        Math.max(MIN_PHASE_STEPS, steps >> random.nextInt(2, 5)); // 1/4, 1/8 or 1/16 of a walk
   }
 
   /// Returns the index of the next step to take, or [Subject#NO_STEP] if every enabled step is in
@@ -110,7 +111,10 @@ final class PhasedScheduler {
   private void beginPhase(Subject subject) {
     condition = conditions.get(random.nextInt(conditions.size()));
     // The length's logarithm is uniformly distributed.
-    stepsLeft = (int) (MIN_PHASE_STEPS * StrictMath.pow(maxPhaseSteps / MIN_PHASE_STEPS, random.nextDouble()));
+    stepsLeft =
+        (int)
+            (MIN_PHASE_STEPS
+                * StrictMath.pow(maxPhaseSteps / MIN_PHASE_STEPS, random.nextDouble()));
     salt = random.nextLong();
     deliveryBias = random.nextInt(DELIVERY_RANGE);
     // Nodes with many steps and messages, such as a leader, are chosen more often.

@@ -55,7 +55,8 @@ public record RemoteBatch(CampaignSettings settings, List<Line> starts) implemen
   public Result run(Subject subject, long[] known) {
     var isTimeUp = settings.clock();
     var watchdog = new Watchdog(settings.time());
-    var fuzzer = new Fuzzer(subject, settings, settings.events(), new SplittableRandom(settings.seed()));
+    var fuzzer =
+        new Fuzzer(subject, settings, settings.events(), new SplittableRandom(settings.seed()));
     entries(starts).forEach(fuzzer.corpus::add);
     fuzzer.corpus.exclude(known);
     while (fuzzer.events < settings.events() && !isTimeUp.getAsBoolean()) {
@@ -80,9 +81,12 @@ public record RemoteBatch(CampaignSettings settings, List<Line> starts) implemen
     var seen = new HashSet<String>();
     var selected = new ArrayList<RawViolation>();
     for (var violation : violations) {
-      boolean last = left.merge(violation.name(), -1, Integer::sum) <= MAX_OCCURRENCES / settings.threads();
+      boolean last =
+          left.merge(violation.name(), -1, Integer::sum) <= MAX_OCCURRENCES / settings.threads();
       if (seen.add(violation.name()) || last) {
-        selected.add(new RawViolation(violation.name(), violation.schedule(), violation.events(), /* exception= */ null));
+        selected.add(
+            new RawViolation(
+                violation.name(), violation.schedule(), violation.events(), /* exception= */ null));
       }
     }
     return selected;

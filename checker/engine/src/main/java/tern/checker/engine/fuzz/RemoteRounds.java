@@ -48,13 +48,19 @@ final class RemoteRounds {
   /// @param begin the value of [System#nanoTime] at the start of the campaign
   void run(Fuzzer total, long begin) {
     var time = settings.time().minus(Duration.ofNanos(System.nanoTime() - begin));
-    long events = Math.min(settings.events() - total.events, (long) batchSteps * settings.threads());
+    long events =
+        Math.min(settings.events() - total.events, (long) batchSteps * settings.threads());
     var batches = new ArrayList<RemoteBatch>();
     for (int i = 0; i < Math.min(settings.threads(), events) && time.isPositive(); i++) {
       long share = settings.shareOf(events, i);
       var part =
           new CampaignSettings(
-              seeds.nextLong(), share, time, settings.threads(), settings.steps(), settings.strategy());
+              seeds.nextLong(),
+              share,
+              time,
+              settings.threads(),
+              settings.steps(),
+              settings.strategy());
       int starts = Math.min(total.corpus.size(), batchSteps / STEPS_PER_START);
       var drawn = Stream.generate(total.corpus::draw).limit(starts).distinct().toList();
       batches.add(new RemoteBatch(part, RemoteBatch.lines(drawn)));
@@ -80,7 +86,8 @@ final class RemoteRounds {
         subject.end();
       }
       long events = before + violation.events();
-      total.violations.add(new RawViolation(violation.name(), violation.schedule(), events, /* exception= */ null));
+      total.violations.add(
+          new RawViolation(violation.name(), violation.schedule(), events, /* exception= */ null));
     }
     total.events += result.events();
     total.walks += result.walks();

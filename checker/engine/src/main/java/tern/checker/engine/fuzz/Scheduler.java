@@ -48,6 +48,7 @@ public final class Scheduler {
   private static final int SMOOTHING = 20;
 
   private final SplittableRandom random;
+
   /// The priorities, by [Choice#key] under POS and by [Choice#strand] under PCT.
   private double[] priorities = new double[0];
 
@@ -56,6 +57,7 @@ public final class Scheduler {
   private long[] drawnInWalk = new long[0];
 
   private long walk;
+
   /// The expected number of points at which PCT lowers a priority in this walk, or [#POS].
   private int changes;
 
@@ -168,7 +170,8 @@ public final class Scheduler {
         priority *= priority;
       }
       drawnInWalk[slot] = walk;
-      boolean postponed = swarm != NO_SWARM && HashMixer.mix(swarm, choice.action().hashCode()) % SWARM_ODDS == 0;
+      boolean postponed =
+          swarm != NO_SWARM && HashMixer.mix(swarm, choice.action().hashCode()) % SWARM_ODDS == 0;
       priorities[slot] = postponed ? priority - 1 : priority;
     }
     return priorities[slot];

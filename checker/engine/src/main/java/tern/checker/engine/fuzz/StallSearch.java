@@ -43,7 +43,8 @@ final class StallSearch {
     boolean holds(Choice other) {
       return other.node() == step.node()
           && other.from() == step.from()
-          && ((wholeChannel && step.from() != Choice.NO_SENDER) || other.name().equals(step.name()));
+          && ((wholeChannel && step.from() != Choice.NO_SENDER)
+              || other.name().equals(step.name()));
     }
   }
 
@@ -153,7 +154,9 @@ final class StallSearch {
     steps()
         .mapToObj(subject::choice)
         .filter(it ->
-            wholeAction ? isDue(it) && it.action().equals(taken.step.action()) : it.equals(taken.step))
+            wholeAction
+                ? isDue(it) && it.action().equals(taken.step.action())
+                : it.equals(taken.step))
         .forEach(it -> stalls.add(new Stall(it, oneIn(WHOLE_CHANNEL_ODDS))));
     at = at.with(stalls);
   }

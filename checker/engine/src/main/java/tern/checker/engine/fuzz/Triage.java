@@ -24,6 +24,7 @@ public final class Triage {
   private final Causes causes;
   private final int maxStates;
   private final List<ShrunkViolation> found = new ArrayList<>();
+
   /// The units of work that have been spent on each property.
   private final Map<String, Long> spent = new HashMap<>();
 
@@ -94,7 +95,8 @@ public final class Triage {
     dropping.drop();
     var needed = dropping.schedule();
     if (!avoidsKnownCauses.test(needed)
-        || (knownCauses.contains(Causes.UNKNOWN) && knownCauses.contains(causes.of(name, needed)))) {
+        || (knownCauses.contains(Causes.UNKNOWN)
+            && knownCauses.contains(causes.of(name, needed)))) {
       return Optional.empty();
     }
     var shrinker = new Shrinker(subject, name, needed, avoidsKnownCauses);
@@ -127,6 +129,8 @@ public final class Triage {
   /// property has its own limit; see [#INITIAL_CREDIT]. Always true for a violation from a stored
   /// corpus.
   private boolean hasCredit(RawViolation violation) {
-    return violation.isBeforeWalks() || spent.getOrDefault(violation.name(), 0L) < INITIAL_CREDIT + violation.events() / EVENTS_PER_CREDIT;
+    return violation.isBeforeWalks()
+        || spent.getOrDefault(violation.name(), 0L)
+            < INITIAL_CREDIT + violation.events() / EVENTS_PER_CREDIT;
   }
 }

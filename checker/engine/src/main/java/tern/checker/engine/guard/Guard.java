@@ -169,7 +169,10 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
 
   @Override
   public List<List<N>> starts() {
-    var starts = laterStart != null ? List.of(laterStart.nodes()) : withoutNulls(system.starts(), "starts()");
+    var starts =
+        laterStart != null
+            ? List.of(laterStart.nodes())
+            : withoutNulls(system.starts(), "starts()");
     if (starts.isEmpty()) {
       throw mistake("has no initial state");
     }

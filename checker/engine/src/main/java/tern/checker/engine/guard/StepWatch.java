@@ -19,7 +19,10 @@ final class StepWatch implements StepCreationHook.Listener {
 
   /// The contents of a step or an effect, each with its fingerprint at the time of creation.
   private record Created(
-      @Nullable Object event, long eventFingerprint, @Nullable Object value, long valueFingerprint) {}
+      @Nullable Object event,
+      long eventFingerprint,
+      @Nullable Object value,
+      long valueFingerprint) {}
 
   /// Creates a watch for one call.
   ///
@@ -40,7 +43,8 @@ final class StepWatch implements StepCreationHook.Listener {
     } finally {
       StepCreationHook.listen(outer);
       refuseIf(MutationFingerprint.differs(valueFingerprint, value), "the state that it is given");
-      refuseIf(MutationFingerprint.differs(messageFingerprint, message), "the message that it receives");
+      refuseIf(
+          MutationFingerprint.differs(messageFingerprint, message), "the message that it receives");
       created.forEach(this::requireUnchanged);
     }
   }
@@ -69,7 +73,9 @@ final class StepWatch implements StepCreationHook.Listener {
   }
 
   private void requireUnchanged(Created it) {
-    refuseIf(MutationFingerprint.differs(it.eventFingerprint, it.event), "an event after creating its step");
+    refuseIf(
+        MutationFingerprint.differs(it.eventFingerprint, it.event),
+        "an event after creating its step");
     if (MutationFingerprint.differs(it.valueFingerprint, it.value)) {
       throw changes(
           it.event == null

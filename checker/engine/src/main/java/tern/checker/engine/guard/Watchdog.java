@@ -29,6 +29,7 @@ public final class Watchdog {
 
   /// The time after the limit during which work may still be finished; see [#isOverdue].
   private final Duration grace = Duration.ofMillis(patienceMillis / 5);
+
   private volatile boolean overdue;
 
   /// The progress of one thread. The fields are not volatile, as the watchdog may read them late.
@@ -36,11 +37,13 @@ public final class Watchdog {
     private final Watchdog watchdog = Watchdog.this;
     private volatile boolean abandoned;
     private long calls;
+
     /// The last argument of [Watchdog#at], or null while only Tern's own code runs.
     private @Nullable Object way = List.of();
 
     /// The step that is being computed, if it is known.
     private @Nullable Object step;
+
     private @Nullable Throwable thrown;
 
     void run(Runnable work) {

@@ -24,7 +24,8 @@ final class IntStack {
   static int longer(int length) {
     if (length == MAX_SIZE) {
       throw new TooLargeException(
-          Text.format("the liveness check would have to hold more than %,d steps at once", MAX_SIZE));
+          Text.format(
+              "the liveness check would have to hold more than %,d steps at once", MAX_SIZE));
     }
     return (int) Math.min(2L * length, MAX_SIZE);
   }

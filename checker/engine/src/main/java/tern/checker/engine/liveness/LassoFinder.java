@@ -25,6 +25,7 @@ final class LassoFinder<S, E> {
   private final Cursor<S, E> cursor;
   private final FairnessConditions<E> fairness;
   private final Function<S, List<Obligation>> tasks;
+
   /// The properties whose tasks must end for good.
   private final Set<String> lasting;
 
@@ -88,11 +89,14 @@ final class LassoFinder<S, E> {
     var subgraph = Subgraph.of(members, cursor, fairness, readTasks);
     inProgress.forEach((task, nodes) -> {
       var among = lasting.contains(task.property()) ? withAllSteps : nodes;
-      FairComponents.find(subgraph, among, part -> {
-        var nearest =
-            Arrays.stream(part.states()).filter(it -> nodes.get(subgraph.node(it))).findFirst();
-        nearest.ifPresent(state -> addCycle(task, part, state));
-      });
+      FairComponents.find(
+          subgraph,
+          among,
+          part -> {
+            var nearest =
+                Arrays.stream(part.states()).filter(it -> nodes.get(subgraph.node(it))).findFirst();
+            nearest.ifPresent(state -> addCycle(task, part, state));
+          });
     });
   }
 

@@ -74,6 +74,7 @@ final class LivenessPass<S, E>
   private final class SuccessorVisitor implements Cursor.StepVisitor {
     private final int state;
     private final IntConsumer visitor;
+
     /// Whether a step to another state enables a fairness condition.
     private boolean enablesCondition;
 

@@ -42,7 +42,9 @@ public record LivenessProblem<S, E>(
         Set.of(),
         (event, node, fair, state) -> {
           var key = groupOf.apply(event);
-          return key == null ? List.of() : List.of(new Condition(key, /* strong= */ false, /* enables= */ fair));
+          return key == null
+              ? List.of()
+              : List.of(new Condition(key, /* strong= */ false, /* enables= */ fair));
         });
   }
 

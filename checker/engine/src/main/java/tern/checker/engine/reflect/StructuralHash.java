@@ -90,9 +90,14 @@ public final class StructuralHash {
             || (type.origin() != Origin.USER && !value.getClass().getName().contains("LinkedHash"));
     return type.byIdentity()
         || switch (type.kind()) {
-          case RECORD -> (isLibraryValue || type.isPlainRecord()) && areInterchangeable(type.parts(value));
-          case LIST, COLLECTION, OPTIONAL -> isLibraryValue && areInterchangeable(type.parts(value));
-          case SET -> isLibraryValue && !keepsOrder((Set<?>) value) && areInterchangeable(type.parts(value));
+          case RECORD ->
+              (isLibraryValue || type.isPlainRecord()) && areInterchangeable(type.parts(value));
+          case LIST, COLLECTION, OPTIONAL ->
+              isLibraryValue && areInterchangeable(type.parts(value));
+          case SET ->
+              isLibraryValue
+                  && !keepsOrder((Set<?>) value)
+                  && areInterchangeable(type.parts(value));
           case MAP ->
               isLibraryValue
                   && isInterchangeable(((Map<?, ?>) value).keySet())

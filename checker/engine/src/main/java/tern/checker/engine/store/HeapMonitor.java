@@ -40,14 +40,16 @@ public final class HeapMonitor {
   }
 
   private static long capacity() {
-    return OLD_GENERATION.map(pool -> pool.getUsage().getMax())
+    return OLD_GENERATION
+        .map(pool -> pool.getUsage().getMax())
         .filter(max -> max > 0)
         .orElseGet(() -> Runtime.getRuntime().maxMemory());
   }
 
   private static long used() {
     var runtime = Runtime.getRuntime();
-    return OLD_GENERATION.map(pool -> pool.getUsage().getUsed())
+    return OLD_GENERATION
+        .map(pool -> pool.getUsage().getUsed())
         .orElseGet(() -> runtime.totalMemory() - runtime.freeMemory());
   }
 }

@@ -193,13 +193,18 @@ public final class Interner<T> {
   /// Returns the interner's heap usage in bytes, excluding the values themselves.
   public synchronized long bytes() {
     long entry =
-        ENTRY_BYTES + (hashing == Hashing.STRUCTURAL ? ObjectSizes.object(Integer.BYTES + ObjectSizes.REFERENCE) : 0);
+        ENTRY_BYTES
+            + (hashing == Hashing.STRUCTURAL
+                ? ObjectSizes.object(Integer.BYTES + ObjectSizes.REFERENCE)
+                : 0);
     return size * entry + values.bytes() + (watchedName == null ? 0 : fingerprints.bytes());
   }
 
   private int add(T value) {
     int id =
-        append(value, watchedName == null ? MutationFingerprint.CONSTANT : MutationFingerprint.of(value));
+        append(
+            value,
+            watchedName == null ? MutationFingerprint.CONSTANT : MutationFingerprint.of(value));
     var own = distinction instanceof Merging ? Details.listed(value) : List.<Detail>of();
     if (!own.isEmpty()) {
       details.set(id, List.copyOf(own));

@@ -50,7 +50,9 @@ final class PairIndex {
 
   /// Returns the segment for a hash, by scaling the hash's high half to the number of segments.
   int[] segment(long hash) {
-    return onlySegment != null ? onlySegment : segments[(int) (((hash >>> 32) * segments.length) >>> 32)];
+    return onlySegment != null
+        ? onlySegment
+        : segments[(int) (((hash >>> 32) * segments.length) >>> 32)];
   }
 
   /// Returns the entry in a slot of a segment, or [#EMPTY]. The slot's number wraps around.
@@ -114,7 +116,8 @@ final class PairIndex {
 
   /// Returns the number of bytes that [#larger] allocates.
   long growth() {
-    int added = Math.min(Math.min(segments.length, GROWTH_SEGMENTS), MAX_SEGMENTS - segments.length);
+    int added =
+        Math.min(Math.min(segments.length, GROWTH_SEGMENTS), MAX_SEGMENTS - segments.length);
     return added
         * ObjectSizes.array(Math.min(2 * segments[0].length, segmentLength), Integer.BYTES);
   }

@@ -180,8 +180,8 @@ public final class PairTable {
     return (long) pairs.size() + more > index().capacity ? index().growth() : 0;
   }
 
-  /// Returns [#MAX_PAIRS], or proportionally less for a table with smaller segments. The
-  /// table has room for slightly more pairs, so that a search can finish the state it is expanding.
+  /// Returns [#MAX_PAIRS], or proportionally less for a table with smaller segments. The table has
+  /// room for slightly more pairs, so that a search can finish the state it is expanding.
   public int limit() {
     return MAX_PAIRS / (PairIndex.SEGMENT / index().segmentLength);
   }
