@@ -186,7 +186,7 @@ public interface Subject {
   /// @param node the node that takes the step; the scheduler assumes that the order of one node's
   ///   steps matters
   /// @param cost the budget counter that the step decrements, or [Move#FREE]
-  /// @param owed whether the step is weakly fair
+  /// @param owed whether the step is weakly fair; see [Move#owed]
   /// @param from the sender of the message that the step concerns, or [#NO_SENDER]
   record Choice(
       String name,
@@ -220,7 +220,7 @@ public interface Subject {
     return "throws " + e.getClass().getSimpleName();
   }
 
-  /// Calls [HashMixer#mix].
+  /// Combines a hash with one more number, for users' programs. Tern itself calls [HashMixer#mix].
   static long mix(long hash, long number) {
     return HashMixer.mix(hash, number);
   }
