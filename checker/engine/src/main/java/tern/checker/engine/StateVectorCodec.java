@@ -52,7 +52,6 @@ final class StateVectorCodec<N> {
   /// A part with a place of its own.
   ///
   /// @param index the part's position in an array from [#noParts]
-  ///
   /// @param constantOnly whether a constructor receives the part, and might change it
   /// @param splits for each value, whether a state that has it may be split
   /// @param constants for a stored value that is modifiable, an equal one that is not. Handing that

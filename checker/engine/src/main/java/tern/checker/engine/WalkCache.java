@@ -65,7 +65,6 @@ final class WalkCache<S, N, M, E> {
   /// Creates empty caches.
   ///
   /// @param texts the texts by which a user's steps are sorted, or null for a system of Tern's own
-
   WalkCache(
       NodeSystem<S, N, M, E> system,
       List<Question<S, N>> questions,
