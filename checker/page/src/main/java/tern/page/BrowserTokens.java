@@ -17,8 +17,9 @@ import tools.jackson.core.JsonToken;
 /// top-level value and to decode strings.
 public final class BrowserTokens implements JsonTokens {
   private static final int MAX_DEPTH = 500;
-  private static final String MARKS = "{}[]:,";
+  private static final String PUNCTUATION = "{}[]:,";
 
+  /// The text of a token, a comma or a colon, with its line number.
   private record Piece(String text, int line) {}
 
   private final String source;
@@ -79,14 +80,18 @@ public final class BrowserTokens implements JsonTokens {
   /// bracket is dropped. Returns false at the end of the text.
   private boolean readValue() {
     int depth = 0;
-    for (var next = cut(); next != null; next = depth > 0 ? cut() : null) {
+    for (var next = nextPiece(); next != null; next = depth > 0 ? nextPiece() : null) {
       var kind = kind(next.text());
       if (kind.isStructEnd() && !ahead.isEmpty() && ahead.getLast().text().equals(",")) {
         ahead.removeLast();
       }
       ahead.add(next);
       piece = ahead.element();
-      depth += kind.isStructStart() ? 1 : kind.isStructEnd() ? -1 : 0;
+      if (kind.isStructStart()) {
+        depth++;
+      } else if (kind.isStructEnd()) {
+        depth--;
+      }
       if (depth > MAX_DEPTH) {
         throw new IllegalArgumentException("brackets are nested more than " + MAX_DEPTH + " deep");
       }
@@ -100,7 +105,8 @@ public final class BrowserTokens implements JsonTokens {
     return !ahead.isEmpty();
   }
 
-  private @Nullable Piece cut() {
+  /// Consumes the next piece of the source, or returns null at its end.
+  private @Nullable Piece nextPiece() {
     while (position < source.length() && source.charAt(position) <= ' ') {
       lines += source.charAt(position++) == '\n' ? 1 : 0;
     }
@@ -123,7 +129,7 @@ public final class BrowserTokens implements JsonTokens {
   }
 
   private static boolean isOfWord(char c) {
-    return c > ' ' && MARKS.indexOf(c) < 0;
+    return c > ' ' && PUNCTUATION.indexOf(c) < 0;
   }
 
   @Override

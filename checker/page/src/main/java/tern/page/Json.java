@@ -3,7 +3,6 @@ package tern.page;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import tern.checker.value.Bool;
 import tern.checker.value.Fn;
 import tern.checker.value.Int;
@@ -17,23 +16,12 @@ final class Json {
 
   private Json() {}
 
-  /// Returns an object from alternating names and values, omitting the null values.
-  static Map<String, Object> object(@Nullable Object... parts) {
-    var object = new LinkedHashMap<String, Object>();
-    for (int i = 0; i < parts.length; i += 2) {
-      var value = parts[i + 1];
-      if (value != null) {
-        object.put(String.valueOf(parts[i]), value);
-      }
-    }
-    return object;
-  }
-
-  /// Returns the JSON text of a map, list, string, number, boolean or TLA+ value. A TLA+ function
-  /// becomes an object, and a set or sequence an array.
+  /// Returns the JSON text of a [JsonObject], map, list, string, number, boolean or TLA+ value. A
+  /// TLA+ function becomes an object, and a set or sequence an array.
   static String text(Object value) {
     return switch (value) {
       case String text -> quoted(text);
+      case JsonObject object -> text(object.members());
       case Map<?, ?> map -> {
         var members = new ArrayList<String>();
         map.forEach((key, member) -> members.add(quoted(String.valueOf(key)) + ":" + text(member)));
@@ -75,11 +63,16 @@ final class Json {
       if (c == '"' || c == '\\') {
         out.append('\\').append(c);
       } else if (c < ' ') {
-        out.append("\\u").append(Integer.toHexString(0x10000 | c).substring(1));
+        out.append("\\u").append(fourHexDigits(c));
       } else {
         out.append(c);
       }
     }
     return out.append('"').toString();
+  }
+
+  private static String fourHexDigits(char c) {
+    var digits = Integer.toHexString(c);
+    return "0".repeat(4 - digits.length()) + digits;
   }
 }

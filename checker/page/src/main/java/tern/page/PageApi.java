@@ -1,7 +1,5 @@
 package tern.page;
 
-import static tern.page.Json.object;
-
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -36,16 +34,22 @@ public final class PageApi {
   @JSExport
   public static String catalogue() {
     return answer(() ->
-        object(
-            "repairs",
+        new JsonObject()
+            .with(
+                "repairs",
                 Arrays.stream(Repair.values())
                     .map(it ->
-                        object("name", it.toString(), "sentence", it.sentence(), "ceph", it.ceph()))
-                    .toList(),
-            "formerCounts", EnabledRepairs.formerlySound().stream().map(List::size).toList(),
-            "properties",
+                        new JsonObject()
+                            .with("name", it.toString())
+                            .with("sentence", it.sentence())
+                            .with("ceph", it.ceph()))
+                    .toList())
+            .with("formerCounts", EnabledRepairs.formerlySound().stream().map(List::size).toList())
+            .with(
+                "properties",
                 Invariants.mustHold()
-                    .map(it -> object("name", it.name(), "sentence", it.sentence()))
+                    .map(it ->
+                        new JsonObject().with("name", it.name()).with("sentence", it.sentence()))
                     .toJavaList()));
   }
 
@@ -60,7 +64,7 @@ public final class PageApi {
   public static String begin(String config, String repairs, String rules, String remedies) {
     return answer(() -> {
       session = new PageSession(PlayRules.of(config, repairs, rules), pairs(remedies));
-      return object();
+      return new JsonObject();
     });
   }
 
@@ -98,7 +102,7 @@ public final class PageApi {
       if (!current().take(title)) {
         throw new IllegalArgumentException(current().refusal(title));
       }
-      return object();
+      return new JsonObject();
     });
   }
 
@@ -107,7 +111,7 @@ public final class PageApi {
   public static String back(int steps) {
     return answer(() -> {
       current().back(steps);
-      return object();
+      return new JsonObject();
     });
   }
 
@@ -148,7 +152,7 @@ public final class PageApi {
   public static String holds(String situation) {
     return answer(() -> {
       var run = current().run();
-      return object("holds", run.setting().situation(situation).test(run.last()));
+      return new JsonObject().with("holds", run.setting().situation(situation).test(run.last()));
     });
   }
 
@@ -158,7 +162,7 @@ public final class PageApi {
   public static String complete(String text) {
     return answer(() -> {
       var completion = Completion.of(text, Vocabulary.of(current().run().setting().model()));
-      return object("from", completion.from(), "words", completion.words());
+      return new JsonObject().with("from", completion.from()).with("words", completion.words());
     });
   }
 
@@ -175,12 +179,12 @@ public final class PageApi {
       var result =
           HintSearch.find(
               setting, run.last(), setting.situation(situation), limit, PageApi::progress);
-      return object(
-          "found", result.found(),
-          "way", result.path().stream().map(PlayStep::title).toList(),
-          "states", result.states(),
-          "complete", result.complete(),
-          "ms", System.currentTimeMillis() - begin);
+      return new JsonObject()
+          .with("found", result.found())
+          .with("way", result.path().stream().map(PlayStep::title).toList())
+          .with("states", result.states())
+          .with("complete", result.complete())
+          .with("ms", System.currentTimeMillis() - begin);
     });
   }
 
@@ -201,7 +205,7 @@ public final class PageApi {
     try {
       return Json.text(question.get());
     } catch (RuntimeException e) {
-      return Json.text(object("problem", String.valueOf(e.getMessage())));
+      return Json.text(new JsonObject().with("problem", String.valueOf(e.getMessage())));
     }
   }
 }

@@ -1,7 +1,5 @@
 package tern.page;
 
-import static tern.page.Json.object;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.codec.ModelIdentifiers;
 import tern.checker.ceph.correction.Corrections;
 import tern.checker.ceph.describe.Actions;
-import tern.checker.ceph.describe.InFlight;
 import tern.checker.ceph.describe.RankView;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.play.BrokenAssumption;
@@ -28,8 +25,8 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.tla.trace.ValuePath;
 
-/// The run that the page shows. Answers the page's queries about it with maps and lists, ready for
-/// [Json].
+/// The run that the page shows. Answers the page's queries about it with objects and lists, ready
+/// for [Json].
 final class PageSession {
   private final Model model;
   private final PlaySession run;
@@ -41,9 +38,9 @@ final class PageSession {
   ///
   /// @param repairs maps the name of an assertion or property to the repair that prevents its
   ///   violation
-  PageSession(PlayRules setting, Map<String, String> repairs) {
-    this.model = setting.model();
-    this.run = new PlaySession(setting);
+  PageSession(PlayRules rules, Map<String, String> repairs) {
+    this.model = rules.model();
+    this.run = new PlaySession(rules);
     this.description = new RunDescription(run);
     this.names = ModelIdentifiers.of(model.shape());
     this.repairs = Map.copyOf(repairs);
@@ -55,14 +52,14 @@ final class PageSession {
 
   boolean take(String title) {
     boolean taken = run.take(title);
-    description.goOn();
+    description.describeNewSteps();
     return taken;
   }
 
   /// Says why a step cannot follow the run. An address does not record the model's revision, so the
   /// reason may be any correction of the model.
   String refusal(String title) {
-    return new Corrections(model, 0)
+    return Corrections.all(model)
         .follow(behaviour(run.moves().size()))
         .explain(title)
         .map(Object::toString)
@@ -76,127 +73,52 @@ final class PageSession {
 
   /// Returns everything that the page shows: all steps of the run, and the state after `at` of
   /// them.
-  Map<String, Object> look(int at) {
+  JsonObject look(int at) {
     var state = run.state(at);
-    return object(
-        "scenes", description.scenes(),
-        "ranks",
-            RankView.in(state, List.copyOf(names.dirs())).stream().map(PageSession::rank).toList(),
-        "clients", names.clients(),
-        "map", RankView.map(state),
-        "letters", letters(description.inFlight(at)),
-        "offers", description.offers(at),
-        "ending", ending(at));
-  }
-
-  private static Map<String, Object> rank(RankView rank) {
-    return object(
-        "name",
-        rank.rank().toString(),
-        "state",
-        rank.state(),
-        "instance",
-        rank.instance(),
-        "epoch",
-        rank.epoch(),
-        "died",
-        rank.died(),
-        "dirs",
-        rank.dirs().stream().map(PageSession::dir).toList(),
-        "exports",
-        rank.exports().stream().map(PageSession::migration).toList(),
-        "imports",
-        rank.imports().stream().map(PageSession::migration).toList(),
-        "journal",
-        rank.journal(),
-        "waiting",
-        rank.waiting(),
-        "durable",
-        rank.durable());
-  }
-
-  private static Map<String, Object> dir(RankView.OfDir dir) {
-    return dir.cached()
-        .map(it ->
-            object(
-                "dir",
-                dir.dir(),
-                "holds",
-                true,
-                "auth",
-                it.auth(),
-                "own",
-                it.own(),
-                "owner",
-                it.owner(),
-                "freeze",
-                it.freeze().isEmpty() ? null : it.freeze(),
-                "pins",
-                it.pins(),
-                "request",
-                it.request(),
-                "copies",
-                it.copies()))
-        .orElseGet(() -> object("dir", dir.dir(), "holds", false));
-  }
-
-  private static Map<String, Object> migration(RankView.Migration migration) {
-    return object(
-        "dir", migration.dir(), "peer", migration.peer().toString(), "phase", migration.phase());
-  }
-
-  private static List<Map<String, Object>> letters(List<InFlight> inFlight) {
-    var letters = new ArrayList<Map<String, Object>>();
-    for (var letter : inFlight) {
-      letters.add(
-          object(
-              "id", letters.size(),
-              "from", letter.from().toString(),
-              "to", letter.to().toString(),
-              "name", letter.name(),
-              "says", letter.says(),
-              "about", letter.about(),
-              "sentIn", letter.sentIn()));
-    }
-    return letters;
+    return new JsonObject()
+        .with("scenes", description.steps())
+        .with(
+            "ranks",
+            RankView.in(state, List.copyOf(names.dirs())).stream().map(StateJson::rank).toList())
+        .with("clients", names.clients())
+        .with("map", RankView.map(state))
+        .with("letters", StateJson.messages(description.inFlight(at)))
+        .with("offers", description.offers(at))
+        .with("ending", ending(at));
   }
 
   /// Describes the violation after `at` steps, or returns null if there is none. The description
   /// includes the cause only if no step so far has broken a rule, because causes can be traced only
   /// through steps that the kernel allows.
-  private @Nullable Map<String, Object> ending(int at) {
-    var breaches = KernelViolation.in(model, run.state(Math.max(0, at - 1)), run.state(at));
-    if (breaches.isEmpty()) {
+  private @Nullable JsonObject ending(int at) {
+    var violations = KernelViolation.in(model, run.state(Math.max(0, at - 1)), run.state(at));
+    if (violations.isEmpty()) {
       return null;
     }
     TraceConclusions.Repairs known = name -> Optional.ofNullable(repairs.get(name));
-    var ending =
-        isReliable(at)
+    var conclusion =
+        keepsAllRules(at)
             ? TraceConclusions.of(model, behaviour(at), known, "")
-            : TraceConclusions.at(description.state(at), breaches, known);
-    return object(
-        "headline",
-        ending.headline(),
-        "lines",
-        ending.lines(),
-        "violated",
-        ending.violated(),
-        "plainly",
-        plainly(breaches.getFirst()));
+            : TraceConclusions.at(description.state(at), violations, known);
+    return new JsonObject()
+        .with("headline", conclusion.headline())
+        .with("lines", conclusion.lines())
+        .with("violated", conclusion.violated())
+        .with("plainly", plainly(violations.getFirst()));
   }
 
-  private static String plainly(KernelViolation breach) {
-    return switch (breach) {
+  private static String plainly(KernelViolation violation) {
+    return switch (violation) {
       case KernelViolation.Death(var assertion) -> assertion.sentence();
       case KernelViolation.Broken(var property) -> property.withoutIt();
       case KernelViolation.Forbidden(var property) -> property.withoutIt();
     };
   }
 
-  private boolean isReliable(int steps) {
+  private boolean keepsAllRules(int steps) {
     return run.moves().stream()
         .limit(steps)
-        .allMatch(m -> m.ruleBreach().equals(BrokenAssumption.NONE));
+        .allMatch(m -> m.brokenAssumption().equals(BrokenAssumption.NONE));
   }
 
   private ValuePath behaviour(int steps) {
@@ -208,25 +130,25 @@ final class PageSession {
   }
 
   /// Returns each invariant, and whether it holds after `at` steps.
-  List<Map<String, Object>> invariants(int at) {
+  List<JsonObject> invariants(int at) {
     return Invariants.mustHold()
         .filter(property -> property.kind() == Property.Kind.INV)
         .map(property ->
-            object(
-                "name", property.name(),
-                "sentence", property.sentence(),
-                "holds", property.holds(model, run.state(at))))
+            new JsonObject()
+                .with("name", property.name())
+                .with("sentence", property.sentence())
+                .with("holds", property.holds(model, run.state(at))))
         .toJavaList();
   }
 
   /// Returns the events that are disabled at a rank after `at` steps, each with the guard that
   /// fails.
-  List<Map<String, Object>> whyNot(int rank, int at) {
-    var all = new ArrayList<Map<String, Object>>();
+  List<JsonObject> whyNot(int rank, int at) {
+    var all = new ArrayList<JsonObject>();
     for (var event : new CandidateEvents(model).at(rank)) {
       if (run.state(at).apply(model, event) instanceof Outcome.Disabled(var guard)) {
         var call = Actions.call(event);
-        all.add(object("title", call.toString(), "guard", guard));
+        all.add(new JsonObject().with("title", call.toString()).with("guard", guard));
       }
     }
     return all;
@@ -235,26 +157,9 @@ final class PageSession {
   /// Returns what each rank is waiting for in the state after `at` steps. The analysis normally
   /// also uses those steps, to find out when each wait began. If one of them broke a rule, it uses
   /// only the state.
-  List<Map<String, Object>> waits(int at) {
-    var all = new ArrayList<Map<String, Object>>();
-    var path = isReliable(at) ? path(at) : new Path<Cluster, Event>(run.state(at), List.of());
-    for (var rank : WaitingReport.of(model, path, path.length()).ranks()) {
-      for (var task : rank.tasks()) {
-        for (var missing : task.waits()) {
-          var ending = missing.ending();
-          all.add(
-              object(
-                  "who", "r" + rank.rank(),
-                  "task", task.label(),
-                  "what", missing.what(),
-                  "ending", ending.text(),
-                  "ends", ending.verdict() == WaitingReport.Verdict.SOMEBODY,
-                  "undecided", ending.verdict() == WaitingReport.Verdict.UNDECIDED,
-                  "circle", ending.circle()));
-        }
-      }
-    }
-    return all;
+  List<JsonObject> waits(int at) {
+    var path = keepsAllRules(at) ? path(at) : new Path<Cluster, Event>(run.state(at), List.of());
+    return StateJson.waits(WaitingReport.of(model, path, path.length()));
   }
 
   private Path<Cluster, Event> path(int at) {

@@ -1,12 +1,8 @@
 package tern.page;
 
-import static tern.page.Json.object;
-
 import io.vavr.control.Option;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.describe.Actions;
@@ -30,38 +26,38 @@ final class RunDescription {
   private static final ClusterCodec CLUSTERS = ClusterCodec.remembering();
 
   private final PlaySession run;
-  private StepDescriber commentary;
-  private final List<Map<String, Object>> scenes = new ArrayList<>();
+  private StepDescriber describer;
+  private final List<JsonObject> descriptions = new ArrayList<>();
   private final List<List<InFlight>> inFlight = new ArrayList<>();
 
   RunDescription(PlaySession run) {
     this.run = run;
-    this.commentary = new StepDescriber(run.state(0));
-    inFlight.add(commentary.inFlight());
+    this.describer = new StepDescriber(run.state(0));
+    inFlight.add(describer.inFlight());
   }
 
   /// Describes the steps that have been added to the run and have no description yet.
-  void goOn() {
-    for (int i = scenes.size(); i < run.moves().size(); i++) {
-      scenes.add(scene(run.moves().get(i)));
-      inFlight.add(commentary.inFlight());
+  void describeNewSteps() {
+    for (int i = descriptions.size(); i < run.moves().size(); i++) {
+      descriptions.add(describe(run.moves().get(i)));
+      inFlight.add(describer.inFlight());
     }
   }
 
   /// Discards the descriptions of all steps after the first `steps`. The run must already have been
   /// rewound.
   void back(int steps) {
-    if (steps < scenes.size()) {
-      scenes.clear();
+    if (steps < descriptions.size()) {
+      descriptions.clear();
       inFlight.clear();
-      commentary = new StepDescriber(run.state(0));
-      inFlight.add(commentary.inFlight());
-      goOn();
+      describer = new StepDescriber(run.state(0));
+      inFlight.add(describer.inFlight());
+      describeNewSteps();
     }
   }
 
-  List<Map<String, Object>> scenes() {
-    return scenes;
+  List<JsonObject> steps() {
+    return descriptions;
   }
 
   /// Returns the messages in flight after the given number of steps.
@@ -69,109 +65,113 @@ final class RunDescription {
     return inFlight.get(steps);
   }
 
-  private Map<String, Object> scene(PlayStep move) {
+  private JsonObject describe(PlayStep move) {
     var at = Participant.at(move.event());
     var from = Participant.sender(move.event());
     if (from != null) {
-      switch (move.ruleBreach().kind()) {
-        case OVERTAKES -> commentary.overtake(from, at, move.ruleBreach().place());
-        case AGAIN -> commentary.repeat(from, at);
+      switch (move.brokenAssumption().kind()) {
+        case OVERTAKES -> describer.overtake(from, at, move.brokenAssumption().place());
+        case AGAIN -> describer.repeat(from, at);
         case LOST -> {
           return lost(move, at, from);
         }
         case NONE, FROZEN, IGNORED, UNSAVED -> {}
       }
     }
-    var step = commentary.follow(move.from(), move.call(), move.next());
-    var scene = new LinkedHashMap<>(scene(step, move.ruleBreach()));
-    written(move).forEach(entry -> scene.put("written", EntryLabel.of(entry).says()));
-    return scene;
+    var step = describer.follow(move.from(), move.call(), move.next());
+    var described = toJson(step, move.brokenAssumption());
+    written(move).forEach(entry -> described.with("written", EntryLabel.of(entry).says()));
+    return described;
   }
 
   /// Returns the journal entry that a step makes durable, if any.
   private static Option<Entry> written(PlayStep move) {
     return switch (move.event()) {
       case Event.SurviveJournal it -> move.from().mds().get(it.r()).map(m -> m.journal().head());
-      case Event.Completes it when move.ruleBreach().kind() != BrokenAssumption.Kind.UNSAVED ->
+      case Event.Completes it
+          when move.brokenAssumption().kind() != BrokenAssumption.Kind.UNSAVED ->
           move.from().mds().get(it.r()).flatMap(m -> Enabled.completedBy(m, it));
       default -> Option.none();
     };
   }
 
   /// Converts the description of a step to the JSON object that the page's scripts read.
-  static Map<String, Object> scene(StepDescription scene, BrokenAssumption ruleBreach) {
-    return object(
-        "n", scene.number(),
-        "title", scene.title() + ruleBreach.suffix(),
-        "label", ruleBreach.label(scene.caption().isEmpty() ? scene.title() : scene.caption()),
-        "reason", ruleBreach.sentence(scene.plainly()),
-        "exactly", scene.reason(),
-        "at", scene.actor().toString(),
-        "arrival", arrival(scene.arrival()),
-        "changes", scene.changes(),
-        "sent", scene.sent(),
-        "fate", scene.fate().name());
+  static JsonObject toJson(StepDescription described, BrokenAssumption brokenAssumption) {
+    return new JsonObject()
+        .with("n", described.number())
+        .with("title", described.title() + brokenAssumption.suffix())
+        .with(
+            "label",
+            brokenAssumption.label(
+                described.caption().isEmpty() ? described.title() : described.caption()))
+        .with("reason", brokenAssumption.sentence(described.plainly()))
+        .with("exactly", described.reason())
+        .with("at", described.actor().toString())
+        .with("arrival", arrival(described.arrival()))
+        .with("changes", described.changes())
+        .with("sent", described.sent())
+        .with("fate", described.fate().name());
   }
 
-  private Map<String, Object> lost(PlayStep move, Participant at, Participant from) {
-    var message = commentary.lose(from, at);
-    return object(
-        "n", scenes.size() + 1,
-        "title", move.title(),
-        "label", move.ruleBreach().label("“" + message.says() + "”"),
-        "reason", move.ruleBreach().sentence(""),
-        "at", at.toString(),
-        "changes", List.of(message.name() + " is lost"),
-        "sent", List.of(),
-        "fate", Status.LIVES.name());
+  private JsonObject lost(PlayStep move, Participant at, Participant from) {
+    var message = describer.lose(from, at);
+    return new JsonObject()
+        .with("n", descriptions.size() + 1)
+        .with("title", move.title())
+        .with("label", move.brokenAssumption().label("“" + message.says() + "”"))
+        .with("reason", move.brokenAssumption().sentence(""))
+        .with("at", at.toString())
+        .with("changes", List.of(message.name() + " is lost"))
+        .with("sent", List.of())
+        .with("fate", Status.LIVES.name());
   }
 
-  private static @Nullable Map<String, Object> arrival(@Nullable InFlight arrival) {
+  private static @Nullable JsonObject arrival(@Nullable InFlight arrival) {
     return arrival == null
         ? null
-        : object(
-            "from", arrival.from().toString(),
-            "name", arrival.name(),
-            "says", arrival.says(),
-            "about", arrival.about(),
-            "sentIn", arrival.sentIn());
+        : new JsonObject()
+            .with("from", arrival.from().toString())
+            .with("name", arrival.name())
+            .with("says", arrival.says())
+            .with("about", arrival.about())
+            .with("sentIn", arrival.sentIn());
   }
 
   /// Returns the moves that the user can choose after the given number of steps.
-  List<Map<String, Object>> offers(int steps) {
-    var offers = new ArrayList<Map<String, Object>>();
+  List<JsonObject> offers(int steps) {
+    var offers = new ArrayList<JsonObject>();
     for (var move : run.next(steps)) {
       offers.add(offer(move, inFlight(steps)));
     }
     return offers;
   }
 
-  private static Map<String, Object> offer(PlayStep move, List<InFlight> messages) {
+  private static JsonObject offer(PlayStep move, List<InFlight> messages) {
     var call = move.call();
-    return object(
-        "title", move.title(),
-        "action", call.action(),
-        "label", move.ruleBreach().label(Actions.label(call)),
-        "reason", move.ruleBreach().sentence(sentence(move)),
-        "at", Participant.at(move.event()).toString(),
-        "letter", receivedIndex(move, messages),
-        "kind", kind(move));
+    return new JsonObject()
+        .with("title", move.title())
+        .with("action", call.action())
+        .with("label", move.brokenAssumption().label(Actions.label(call)))
+        .with("reason", move.brokenAssumption().sentence(sentence(move)))
+        .with("at", Participant.at(move.event()).toString())
+        .with("letter", receivedIndex(move, messages))
+        .with("kind", kind(move));
   }
 
   /// Returns the sentence that explains a move to the user. Some actions have two sentences: one
   /// for when the action proceeds, and one for when it declines or cancels. The effects of the move
   /// then decide which sentence is used.
   private static String sentence(PlayStep move) {
-    var usual = Actions.plainly(move.call(), false);
-    if (usual.equals(Actions.plainly(move.call(), true))
-        || !move.ruleBreach().equals(BrokenAssumption.NONE)) {
+    var usual = Actions.plainly(move.call(), Actions.Course.PROCEEDS);
+    if (usual.equals(Actions.plainly(move.call(), Actions.Course.REFUSES))
+        || !move.brokenAssumption().equals(BrokenAssumption.NONE)) {
       return usual;
     }
     return new StepDescriber(move.from()).follow(move.from(), move.call(), move.next()).plainly();
   }
 
   private static String kind(PlayStep move) {
-    if (move.ruleBreach().kind() != BrokenAssumption.Kind.NONE
+    if (move.brokenAssumption().kind() != BrokenAssumption.Kind.NONE
         || move.event() instanceof Event.Failing) {
       return "failure";
     }
@@ -182,7 +182,8 @@ final class RunDescription {
   private static @Nullable Integer receivedIndex(PlayStep move, List<InFlight> messages) {
     var to = Participant.at(move.event());
     var from = Participant.sender(move.event());
-    int place = move.event() instanceof Event.Seeing map ? map.k() : move.ruleBreach().place();
+    int place =
+        move.event() instanceof Event.Seeing map ? map.k() : move.brokenAssumption().place();
     for (int i = 0; i < messages.size(); i++) {
       var message = messages.get(i);
       if (message.from().equals(from) && message.to().equals(to) && --place == 0) {

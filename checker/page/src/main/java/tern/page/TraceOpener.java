@@ -1,7 +1,6 @@
 package tern.page;
 
 import static java.util.stream.Collectors.joining;
-import static tern.page.Json.object;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +33,8 @@ final class TraceOpener {
 
   /// The result of replaying a trace on one candidate model.
   private record Attempt(String name, String config, Model model, TraceReplay.Outcome outcome) {
+
+    /// Returns the step at which the replay fails; larger than any step if it succeeds.
     int reach() {
       return outcome instanceof TraceReplay.Divergence divergence
           ? divergence.step()
@@ -44,6 +45,7 @@ final class TraceOpener {
       return reach() > other.reach() || (reach() == other.reach() && fit() > other.fit());
     }
 
+    /// Returns the rating of [StoredTrace#fit].
     int fit() {
       return StoredTrace.fit(outcome);
     }
@@ -57,19 +59,19 @@ final class TraceOpener {
   ///
   /// @param config the constants of the trace's model, or an empty string to look among the
   ///   registered models
-  Map<String, Object> open(String file, String text, String config) {
+  JsonObject open(String file, String text, String config) {
     var any = TraceReader.parse(file, text, new TraceSpec(Map.of(), _ -> true));
     if (any.steps().size() > MAX_STEPS + (any.hasStates() ? 1 : 0)) {
       throw new TraceFormatException(
           file + " has more than " + MAX_STEPS + " steps: shorten it with tern explain --reduce");
     }
     if (!isOfKernel(any)) {
-      return PlainTrace.ofAnyProtocol(any);
+      return PlainTrace.ofAnyProtocol(any).toJson();
     }
     var trace = TraceFile.parse(file, text);
     var best =
         config.isEmpty()
-            ? best(trace)
+            ? bestAttempt(trace)
             : attempt(trace, String.valueOf(trace.head().model()), config, "");
     if (best == null && !trace.hasStates()) {
       throw new TraceFormatException(
@@ -81,8 +83,8 @@ final class TraceOpener {
             ? TraceConclusion.of(trace, divergence)
             : null;
     return best == null || (best.fit() == 0 && trace.hasStates())
-        ? PlainTrace.ofKernel(trace, problem == null ? null : problem.headline())
-        : run(best, problem);
+        ? PlainTrace.ofKernel(trace, problem == null ? null : problem.headline()).toJson()
+        : runJson(best, problem);
   }
 
   private static boolean isOfKernel(Trace trace) {
@@ -97,14 +99,16 @@ final class TraceOpener {
   /// best model is the first that replays the whole trace, or else the one that gets furthest.
   /// Returns null if no model fits. Several models are tried because a trace from TLC names neither
   /// its model nor its repairs.
-  private @Nullable Attempt best(Trace trace) {
+  private @Nullable Attempt bestAttempt(Trace trace) {
     var head = trace.head();
     var reef = "reef".equals(head.protocol()) ? "\nReef=TRUE" : "";
     var changes = reef + head.set().entrySet().stream().map(it -> "\n" + it).collect(joining());
     var named = "sound".equals(head.protocol()) ? "all" : String.join(" ", head.repairs());
     Attempt best = null;
     for (var model : models.entrySet()) {
-      if (head.model() == null ? !trace.hasStates() : !head.model().equals(model.getKey())) {
+      boolean mayFit =
+          head.model() == null ? trace.hasStates() : head.model().equals(model.getKey());
+      if (!mayFit) {
         continue;
       }
       for (var repairs : head.model() == null ? List.of(named, "all") : List.of(named)) {
@@ -113,18 +117,18 @@ final class TraceOpener {
           return attempt;
         }
         if (attempt.reach() == 0) {
-          break;
+          break; // the initial state differs, which no repair changes
         }
         best = best == null || attempt.isBetterThan(best) ? attempt : best;
       }
     }
-    return best != null && named.equals("all") ? asWritten(trace, best) : best;
+    return best != null && named.equals("all") ? retryWithEarlierRepairs(trace, best) : best;
   }
 
   /// Retries a failed replay, in case an earlier release of Tern wrote the trace. A trace names its
   /// protocol `sound` if all repairs were enabled, but earlier releases had fewer repairs. So this
   /// tries the full set of repairs of each earlier release. Returns the attempt that fits best.
-  private static Attempt asWritten(Trace trace, Attempt failed) {
+  private static Attempt retryWithEarlierRepairs(Trace trace, Attempt failed) {
     var best = failed;
     for (var fewer : EnabledRepairs.formerlySound()) {
       var attempt = attempt(trace, failed.name(), failed.config(), String.join(" ", fewer));
@@ -147,20 +151,21 @@ final class TraceOpener {
     return new Attempt(name, config, model, outcome);
   }
 
-  private Map<String, Object> run(Attempt attempt, @Nullable TraceConclusion problem) {
+  private JsonObject runJson(Attempt attempt, @Nullable TraceConclusion problem) {
     var constants = ConstantLines.read(attempt.config());
     constants.remove(REPAIRS);
     var behaviour = attempt.outcome().behaviour().withoutStuttering();
-    return object(
-        "model", attempt.name(),
-        "set",
+    return new JsonObject()
+        .with("model", attempt.name())
+        .with(
+            "set",
             ConstantLines.write(
-                constants, ConstantLines.read(models.getOrDefault(attempt.name(), ""))),
-        "repairs", repairs(attempt.model()),
-        "steps", behaviour.moves().stream().map(move -> String.valueOf(move.call())).toList(),
-        "loop", behaviour.repeated().orElse(-1),
-        "headline", problem == null ? null : problem.headline(),
-        "unchecked", problem == null ? List.of() : problem.uncheckedSteps());
+                constants, ConstantLines.read(models.getOrDefault(attempt.name(), ""))))
+        .with("repairs", repairs(attempt.model()))
+        .with("steps", behaviour.moves().stream().map(move -> String.valueOf(move.call())).toList())
+        .with("loop", behaviour.repeated().orElse(PlainTrace.NO_LOOP))
+        .with("headline", problem == null ? null : problem.headline())
+        .with("unchecked", problem == null ? List.of() : problem.uncheckedSteps());
   }
 
   /// Returns the model's enabled repairs in the page's notation. For example, `sound-X` (every

@@ -1,5 +1,6 @@
 package tern.checker.ceph;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -17,19 +18,14 @@ import tern.checker.ceph.explain.Reduction;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.reduce.KernelViolation;
-import tern.checker.ceph.waiting.WaitingJson;
-import tern.checker.ceph.waiting.WaitingReport;
-import tern.checker.ceph.waiting.WaitingText;
 import tern.checker.engine.Limits;
-import tern.harness.Paper;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.ValuePath;
 
 /// The analyses that only Ceph's models offer.
-record CephAnalysis(CephBinding ceph)
-    implements Capabilities.Analysis<Cluster, Event>, Capabilities.WaitingReports {
+record CephAnalysis(CephBinding ceph) implements Capabilities.Analysis<Cluster, Event> {
   @Override
   public ValuePath reduce(ValuePath behaviour, Consumer<String> notes) {
     var reduced = Reduction.of(ceph.model(), behaviour);
@@ -44,38 +40,44 @@ record CephAnalysis(CephBinding ceph)
 
   @Override
   public TraceView view(ValuePath behaviour, TraceConclusion conclusion) {
-    return ceph.view(behaviour, conclusion);
+    return ceph.explainer().explain(behaviour, conclusion);
   }
 
+  /// Says how few faults suffice to reach the violations in which a behaviour ends.
   @Override
-  public String fewestFaults(ValuePath behaviour, TraceConclusion ending) {
+  public String fewestFaults(ValuePath behaviour, TraceConclusion conclusion) {
     var model = ceph.model();
-    var breaches = KernelViolation.at(model, KernelMachine.path(behaviour));
-    if (breaches.isEmpty() && ending.bad()) {
+    var violations = KernelViolation.at(model, KernelMachine.path(behaviour));
+    if (violations.isEmpty() && conclusion.bad()) {
       return "The minimum number of faults is unknown: --fewest-faults needs a trace whose last state violates a safety property.";
     }
-    if (breaches.isEmpty()) {
+    requireStateViolations(violations);
+    Predicate<Cluster> hasViolations =
+        state -> violations.stream().allMatch(it -> it.isIn(model, state, state));
+    return FewestFaults.fewest(model, hasViolations).sentence(model.bounds());
+  }
+
+  /// Searches for the path to a goal that needs the fewest faults, and notes their number.
+  @Override
+  public GoalSearch<Cluster, Event> fewestFaults(Predicate<Cluster> goal, Consumer<String> notes) {
+    var faults = FewestFaults.fewest(ceph.model(), goal);
+    notes.accept(faults.sentence(ceph.model().bounds()));
+    return new GoalSearch<>(faults.way(), faults.states());
+  }
+
+  private static void requireStateViolations(List<KernelViolation> violations) {
+    if (violations.isEmpty()) {
       throw new TraceFormatException(
           "--fewest-faults needs a trace that ends in a violation, and this trace does not");
     }
-    for (var breach : breaches) {
-      if (breach instanceof KernelViolation.Forbidden(var property)) {
+    for (var violation : violations) {
+      if (violation instanceof KernelViolation.Forbidden(var property)) {
         throw new TraceFormatException(
             "--fewest-faults searches for states, but "
                 + property.name()
                 + " is a property of steps; remove the option");
       }
     }
-    return FewestFaults.fewest(
-            model, state -> breaches.stream().allMatch(it -> it.isIn(model, state, state)))
-        .sentence(model.bounds());
-  }
-
-  @Override
-  public GoalSearch<Cluster, Event> fewestFaults(Predicate<Cluster> goal, Consumer<String> notes) {
-    var faults = FewestFaults.fewest(ceph.model(), goal);
-    notes.accept(faults.sentence(ceph.model().bounds()));
-    return new GoalSearch<>(faults.way(), faults.states());
   }
 
   @Override
@@ -86,19 +88,5 @@ record CephAnalysis(CephBinding ceph)
   private static Set<FairSource> sources(Set<String> names) {
     return new TreeSet<>(
         Stream.of(FairSource.values()).filter(it -> names.contains(it.toString())).toList());
-  }
-
-  @Override
-  public String text(ValuePath behaviour, int steps, Paper paper) {
-    return WaitingText.of(waiting(behaviour, steps), paper);
-  }
-
-  @Override
-  public String json(ValuePath behaviour, int steps) {
-    return WaitingJson.of(ceph.name(), ceph.protocol(), waiting(behaviour, steps));
-  }
-
-  private WaitingReport waiting(ValuePath behaviour, int steps) {
-    return WaitingReport.of(ceph.model(), KernelMachine.path(behaviour), steps);
   }
 }

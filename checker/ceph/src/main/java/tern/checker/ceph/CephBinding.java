@@ -3,7 +3,6 @@ package tern.checker.ceph;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -26,18 +25,13 @@ import tern.checker.ceph.check.ExploreReport;
 import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.correction.StoredTrace;
 import tern.checker.ceph.describe.KernelMachine;
-import tern.checker.ceph.diff.DiffStory;
-import tern.checker.ceph.explain.HeaderValidation;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.format.Dot;
 import tern.checker.ceph.format.EnabledRepairs;
-import tern.checker.ceph.format.ExplainedTrace;
-import tern.checker.ceph.format.Legend;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.liveness.LivenessReport;
 import tern.checker.ceph.liveness.LivenessRun;
-import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
@@ -59,7 +53,6 @@ import tern.checker.value.Value;
 import tern.harness.Fault;
 import tern.harness.Paper;
 import tern.kernel.Event;
-import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.tla.UserError;
@@ -174,21 +167,26 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
   @Override
   public CommandResult conform(
       TlcJar tlc, Duration time, java.nio.file.@Nullable Path module, ComparisonOptions options) {
-    return ConformReport.run(
-        new Case(
-            name(),
-            protocol(),
-            arguments(),
-            isSound(),
-            Installation.spec(),
-            config,
-            model,
-            List.of(),
-            false,
-            file.properties(),
-            null),
-        tlc,
-        Deadline.in(time));
+    return ConformReport.run(conformanceCase(), tlc, Deadline.in(time));
+  }
+
+  /// Returns this model as a case that only compares kernel and spec, and ignores the manifest.
+  private Case conformanceCase() {
+    List<String> mustReach = List.of();
+    boolean tooLargeForTlc = false;
+    Manifest.Expected noExpectations = null;
+    return new Case(
+        name(),
+        protocol(),
+        arguments(),
+        isSound(),
+        Installation.spec(),
+        config,
+        model,
+        mustReach,
+        tooLargeForTlc,
+        file.properties(),
+        noExpectations);
   }
 
   @Override
@@ -209,7 +207,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
     var outcome = stored.replay();
     if (outcome instanceof TraceReplay.Agreement(var behaviour)) {
       try {
-        requireViolation(trace, behaviour);
+        new HeaderCheck(this).requireViolation(trace, behaviour);
       } catch (TraceFormatException e) {
         return stored.withoutViolation(behaviour).orElseThrow(() -> e);
       }
@@ -244,36 +242,22 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
 
   @Override
   public CephTrace view(Trace trace, TraceReplay.Outcome outcome) {
-    var behaviour = outcome.behaviour().withoutStuttering();
-    if (outcome instanceof TraceReplay.Divergence divergence) {
-      return view(behaviour, TraceConclusion.of(trace, divergence));
-    }
-    var ending = new TraceEnding(model, Set.of(), repairs(behaviour)).of(behaviour);
-    var skipped =
-        onlyForTlc().stream().map("%s was not evaluated: only TLC can check it."::formatted);
-    return view(behaviour, ending.with(skipped.toList()));
+    return explainer().explainReplay(trace, outcome);
   }
 
   @Override
   public CephTrace view(Path<Cluster, Event> path, String headline, List<String> notes) {
-    return view(behaviour(path), headline, notes);
+    return explainer().explainViolation(behaviour(path), headline, notes);
   }
 
-  /// Returns a behaviour with an explanation for display. The explanation concludes with the
-  /// behaviour's violation, or with `headline` if there is no violation. The lines in `notes` come
-  /// last.
-  public CephTrace view(ValuePath behaviour, String headline, List<String> notes) {
-    return view(
-        behaviour, TraceConclusions.of(model, behaviour, repairs(behaviour), headline).with(notes));
+  /// Explains a behaviour, as [TraceExplainer#explain] does.
+  public CephTrace view(ValuePath behaviour, TraceConclusion conclusion) {
+    return explainer().explain(behaviour, conclusion);
   }
 
-  /// Explains a behaviour, ending with the given conclusion.
-  public CephTrace view(ValuePath behaviour, TraceConclusion ending) {
-    var traceHead = traceHead();
-    var legend = Legend.of(traceHead, file.purpose().replace('\n', ' '), behaviour);
-    return new CephTrace(
-        new ExplainedTrace(
-            traceHead, config, behaviour, legend, ExplainedTrace.cautioned(head, ending)));
+  /// Returns the explainer of this model's behaviours.
+  public TraceExplainer explainer() {
+    return new TraceExplainer(this);
   }
 
   @Override
@@ -282,18 +266,14 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
       Binding<Cluster, Member, Event> other,
       List<String> labels,
       boolean first) {
-    var after = (CephBinding) other;
-    var story = new DiffStory(model, after.model, labels.getFirst(), labels.getLast());
-    var trace =
-        (change.kind() == Change.Kind.NEW ? after : this)
-            .view(story.behaviour(change), story.ending(change));
+    var trace = explainer().explainChange(change, (CephBinding) other, labels);
     return first ? trace : new CephTrace(trace.account().withLegend(List.of()));
   }
 
   @Override
   public Optional<TraceView> viewRejected(Trace trace, String problem) {
     return trace.hasStates()
-        ? Optional.of(view(ValuePath.of(trace), new TraceConclusion(true, problem)))
+        ? Optional.of(explainer().explain(ValuePath.of(trace), new TraceConclusion(true, problem)))
         : Optional.empty();
   }
 
@@ -302,59 +282,11 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
     return new KernelMachine(model).behaviour(path);
   }
 
-  /// Returns the header for an explained trace. It lists every repair in force, including those
-  /// that the model file sets.
-  private TraceHeader traceHead() {
-    var inForce = EnabledRepairs.of(model);
-    var protocol = Protocol.of(inForce);
-    var repairs =
-        protocol == Protocol.SOUND
-            ? List.<String>of()
-            : inForce.repairs().stream().map(Repair::toString).toList();
-    return new TraceHeader(head.model(), protocol.toString(), repairs, head.set(), head.violates());
-  }
-
-  /// Whether the repairs are those that a header names, or that it named in an earlier release.
-  private boolean hasRepairsOf(TraceHeader said) {
-    var repairs = Set.copyOf(head.repairs());
-    var protocol =
-        said.protocol() == null ? head.protocol() : Protocol.withoutAlias(said.protocol());
-    return Objects.equals(protocol, head.protocol())
-        ? Set.copyOf(said.repairs()).equals(repairs)
-        : Protocol.SOUND.toString().equals(protocol)
-            && EnabledRepairs.formerlySound().stream().map(Set::copyOf).anyMatch(repairs::equals);
-  }
-
   /// Whether a trace's header describes this model. It does not if command-line options have
   /// changed the model.
   @Override
-  public boolean isDescribedBy(TraceHeader said) {
-    return (said.model() == null || fileName(said.model()).equals(fileName(head.model())))
-        && hasRepairsOf(said)
-        && said.set().equals(head.set());
-  }
-
-  /// Throws unless `behaviour` ends in the violation that is named in the header of `trace`, or
-  /// that header describes another model.
-  private void requireViolation(Trace trace, ValuePath behaviour) {
-    var said = trace.head();
-    boolean same = isDescribedBy(said);
-    var violated = said.violates();
-    if (same && violated != null && TraceEnding.properties().contains(violated)) {
-      var found =
-          new TraceEnding(model, Set.of(), repairs(behaviour)).of(behaviour.withoutStuttering());
-      if (!found.violated().contains(violated)) {
-        throw new TraceFormatException(
-            trace.file(), trace.line(), "violates: " + violated + " holds: " + found.headline());
-      }
-    } else if (same) {
-      HeaderValidation.requireViolation(trace, model, behaviour);
-    }
-  }
-
-  /// Returns a model's name without its directories, which depend on where the trace is stored.
-  private static String fileName(@Nullable String model) {
-    return String.valueOf(model).replaceFirst("(?s).*/", "");
+  public boolean isDescribedBy(TraceHeader other) {
+    return new HeaderCheck(this).describesModel(other);
   }
 
   /// Returns the results that `manifest.json` expects for this model. Returns empty if the model is
@@ -380,7 +312,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
 
   @Override
   public Optional<WaitingReports> waitingReports() {
-    return Optional.of(new CephAnalysis(this));
+    return Optional.of(new CephWaitingReports(this));
   }
 
   @Override

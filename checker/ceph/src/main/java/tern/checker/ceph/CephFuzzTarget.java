@@ -35,13 +35,18 @@ import tern.harness.OneLine;
 import tern.harness.Paper;
 import tern.kernel.cluster.Cluster;
 import tern.tla.UserError;
+import tern.tla.trace.ValuePath;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Adapts a model of Ceph to `tern fuzz`.
 final class CephFuzzTarget implements FuzzTarget {
   private final CephBinding ceph;
   private final boolean seeksSituation;
-  private final @Nullable FuzzCoverage reach;
+
+  /// The coverage measured against the manifest; null if the manifest does not describe the model,
+  /// or the network is faulty.
+  private final @Nullable FuzzCoverage coverageOfModel;
+
   private final Target target;
 
   CephFuzzTarget(CephBinding ceph, String situation, List<Fault> faults, int times) {
@@ -53,14 +58,15 @@ final class CephFuzzTarget implements FuzzTarget {
                 Question.ofState(
                     situation, Question.Kind.INVARIANT, ceph.situation(situation).negate()))
             : ClusterTarget.properties(ceph.model());
-    this.reach =
+    this.coverageOfModel =
         ceph.expected()
             .filter(_ -> faults.isEmpty())
             .map(it -> FuzzCoverage.of(Manifest.installed().entry(ceph.name()).orElseThrow(), it))
             .orElse(null);
     this.target =
         faults.isEmpty()
-            ? new ClusterTarget(ceph.model(), questions, reach == null ? null : reach.census())
+            ? new ClusterTarget(
+                ceph.model(), questions, coverageOfModel == null ? null : coverageOfModel.census())
             : new FaultyTarget(ceph.model(), questions, faults, times);
   }
 
@@ -91,14 +97,7 @@ final class CephFuzzTarget implements FuzzTarget {
     var behaviour = target.behaviour(schedule);
     var otherwise = "After %s: %s".formatted(Text.count(schedule.size(), "step"), OneLine.of(name));
     if (target instanceof FaultyTarget faulty && FaultyTarget.fault(schedule).isPresent()) {
-      var ending =
-          TraceConclusions.at(
-              behaviour.last(), faulty.breaches(schedule), TraceConclusions.Repairs.NONE);
-      var account =
-          ceph.view(behaviour, ending.bad() ? ending : new TraceConclusion(false, otherwise))
-              .account();
-      var story = faulty.story(schedule);
-      return new CephTrace(account, () -> story);
+      return explainWithFaults(faulty, schedule, behaviour, otherwise);
     }
     TraceConclusions.Repairs repairs =
         violated -> Optional.of(cause).filter(it -> !it.isEmpty() && violated.equals(name));
@@ -107,56 +106,75 @@ final class CephFuzzTarget implements FuzzTarget {
             ceph.config(),
             ceph.head().set(),
             KernelViolation.named(name).map(KernelViolation::name).orElse(null));
-    return violating.view(
-        behaviour, TraceConclusions.of(ceph.model(), behaviour, repairs, otherwise));
+    return violating
+        .explainer()
+        .explain(behaviour, TraceConclusions.of(ceph.model(), behaviour, repairs, otherwise));
+  }
+
+  /// Explains a schedule with network faults. The kernel cannot replay it, so the explanation names
+  /// the violations but not their cause.
+  private CephTrace explainWithFaults(
+      FaultyTarget faulty, List<String> schedule, ValuePath behaviour, String otherwise) {
+    var violated =
+        TraceConclusions.at(
+            behaviour.last(), faulty.violations(schedule), TraceConclusions.Repairs.NONE);
+    var conclusion = violated.bad() ? violated : new TraceConclusion(false, otherwise);
+    var explained = ceph.explainer().explain(behaviour, conclusion).account();
+    var description = faulty.describe(schedule);
+    return new CephTrace(explained, () -> description);
   }
 
   @Override
   public String log(List<String> schedule, Path file) {
-    return schedule.isEmpty()
-        ? view("", "", schedule).storedIn(file).ndjson()
-        : EventLog.text(
-            ModelPath.stored(ceph.head(), file), ((ClusterTarget) target).events(schedule));
+    if (schedule.isEmpty()) {
+      // A log without steps needs the initial state, which only a complete trace records.
+      return view("", "", schedule).storedIn(file).ndjson();
+    }
+    return EventLog.text(
+        ModelPath.stored(ceph.head(), file), ((ClusterTarget) target).events(schedule));
   }
 
   @Override
   public List<String> coverage(Campaign campaign, boolean early, ObjectNode json) {
-    if (reach == null) {
+    if (coverageOfModel == null) {
       return target instanceof ClusterTarget && campaign.isSaturated()
           ? List.of(
               "Recent walks found nothing new: tern explore may be able to check every state.")
           : List.of();
     }
-    var coverage = json.putObject("coverage");
-    coverage.put("states", reach.census().states()).put("distinct", reach.searched().distinct());
-    coverage
-        .put("steps", reach.census().steps())
-        .put("transitions", reach.searched().transitions());
-    reach.never(campaign).forEach(coverage.putArray("never")::add);
+    writeCoverage(coverageOfModel, campaign, json.putObject("coverage"));
     var lines = new ArrayList<String>();
-    if (campaign.isRemote()) { // a census counts only the steps of its own JVM
-      coverage.putNull("states").putNull("steps");
-    } else if (!early) {
-      lines.addAll(Paper.wrap("Reached " + reach.text(campaign) + ".", Paper.LEAST, 2));
+    if (!campaign.isRemote() && !early) {
+      lines.addAll(Paper.wrap("Reached " + coverageOfModel.text(campaign) + ".", Paper.LEAST, 2));
     }
     var advice =
         Text.format(
             "This model has only %,d states, and tern %s searches them exhaustively. Use fuzzing for larger bounds, such as --scale 3.",
-            reach.searched().distinct(), seeksSituation ? "find" : "explore");
+            coverageOfModel.searched().distinct(), seeksSituation ? "find" : "explore");
     lines.addAll(Paper.wrap(advice, Paper.LEAST, 0));
     return lines;
   }
 
+  private static void writeCoverage(FuzzCoverage coverage, Campaign campaign, ObjectNode json) {
+    json.put("states", coverage.census().states()).put("distinct", coverage.searched().distinct());
+    json.put("steps", coverage.census().steps())
+        .put("transitions", coverage.searched().transitions());
+    coverage.never(campaign).forEach(json.putArray("never")::add);
+    if (campaign.isRemote()) { // a census counts only the steps of its own JVM
+      json.putNull("states").putNull("steps");
+    }
+  }
+
   @Override
   public String progress(Campaign campaign) {
-    return reach == null || campaign.isRemote()
+    return coverageOfModel == null || campaign.isRemote()
         ? FuzzTarget.super.progress(campaign)
-        : reach.text(campaign);
+        : coverageOfModel.text(campaign);
   }
 
   @Override
   public boolean isExhausted() {
-    return reach != null && reach.isAll();
+    return coverageOfModel != null && coverageOfModel.isAll();
   }
 
   @Override

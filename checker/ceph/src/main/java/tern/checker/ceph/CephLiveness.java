@@ -35,6 +35,6 @@ record CephLiveness(CephBinding binding, LivenessReport report) implements Comma
     return report
         .story()
         .shortest(report.liveness(), binding.listedRepairs())
-        .map(it -> binding.view(it.behaviour(), it.ending()));
+        .map(it -> binding.explainer().explain(it.behaviour(), it.ending()));
   }
 }

@@ -15,13 +15,15 @@ import tern.tla.UserError;
 import tern.tla.trace.ValuePath;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The moment of one of Ceph's models at which the page opens.
+/// The point in a behaviour of one of Ceph's models at which the page opens.
+///
+/// @param behaviour the steps that the page has already taken when it opens
 record CephPage(CephBinding binding, ValuePath behaviour) {
   private static final Limits LIMITS = new Limits(2_000_000, Duration.ofMinutes(2));
 
   static ObjectNode data(CephBinding binding, PageStart start) {
     var moment = after(binding, start.steps());
-    var data = binding.view(moment.behaviour, "", List.of()).page();
+    var data = binding.explainer().explainViolation(moment.behaviour, "", List.of()).page();
     var goal = start.goal();
     if (goal != null) {
       start.requireTask(moment.distance(goal));
@@ -31,22 +33,22 @@ record CephPage(CephBinding binding, ValuePath behaviour) {
   }
 
   /// Takes the steps with the given titles; throws a [UserError] if one is not enabled.
-  private static CephPage after(CephBinding chosen, List<String> steps) {
-    var machine = new KernelMachine(chosen.model());
+  private static CephPage after(CephBinding binding, List<String> steps) {
+    var machine = new KernelMachine(binding.model());
     var moves = new ArrayList<ValuePath.Move>();
     for (var step : steps) {
       var state = moves.isEmpty() ? machine.initial() : moves.getLast().next();
       try {
         moves.add(findEnabled(machine.moves(state), step, moves.size() + 1));
       } catch (UserError e) {
-        throw new Corrections(chosen.model(), 0)
+        throw Corrections.all(binding.model())
             .follow(new ValuePath(machine.initial(), moves))
             .explain(step.strip())
             .map(it -> new UserError("--steps: step " + (moves.size() + 1) + ": " + it, e))
             .orElse(e);
       }
     }
-    return new CephPage(chosen, new ValuePath(machine.initial(), moves));
+    return new CephPage(binding, new ValuePath(machine.initial(), moves));
   }
 
   /// Returns the number of steps from this moment to a goal, if it can be reached.

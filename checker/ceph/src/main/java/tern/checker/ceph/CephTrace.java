@@ -30,8 +30,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// A trace of Ceph's protocol with its explanation.
 ///
-/// @param story describes the steps for the sequence diagram
-public record CephTrace(ExplainedTrace account, Supplier<TraceDescription> story)
+/// @param description describes the steps for the sequence diagram
+public record CephTrace(ExplainedTrace account, Supplier<TraceDescription> description)
     implements TraceView {
   /// Creates a trace that is drawn with the steps of its behaviour.
   public CephTrace(ExplainedTrace account) {
@@ -59,7 +59,7 @@ public record CephTrace(ExplainedTrace account, Supplier<TraceDescription> story
         detail == Detail.FULL || account.legend().isEmpty()
             ? account.legend()
             : Legend.brief(account.head(), account.behaviour());
-    return Diagram.of(story.get(), legend, account.ending(), paper, detail);
+    return Diagram.of(description.get(), legend, account.ending(), paper, detail);
   }
 
   @Override
@@ -73,13 +73,7 @@ public record CephTrace(ExplainedTrace account, Supplier<TraceDescription> story
   public CephTrace storedIn(@Nullable Path file) {
     var head = ModelPath.stored(account.head(), file);
     var ending = account.ending();
-    boolean violates =
-        ending.violated().stream()
-            .anyMatch(it ->
-                it.equals(head.violates())
-                    || ("NoAssertionInv".equals(head.violates())
-                        && KernelViolation.named(it).orElse(null)
-                            instanceof KernelViolation.Death));
+    boolean violates = ending.violated().stream().anyMatch(it -> isNamedBy(head, it));
     var stored =
         new TraceHeader(
             head.model(),
@@ -90,7 +84,14 @@ public record CephTrace(ExplainedTrace account, Supplier<TraceDescription> story
             head.revision());
     return new CephTrace(
         new ExplainedTrace(stored, account.config(), account.behaviour(), account.legend(), ending),
-        story);
+        description);
+  }
+
+  /// Whether a header names a violation. `NoAssertionInv` names every failed assertion.
+  private static boolean isNamedBy(TraceHeader head, String violated) {
+    return violated.equals(head.violates())
+        || ("NoAssertionInv".equals(head.violates())
+            && KernelViolation.named(violated).orElse(null) instanceof KernelViolation.Death);
   }
 
   @Override
@@ -125,16 +126,20 @@ public record CephTrace(ExplainedTrace account, Supplier<TraceDescription> story
 
   /// Throws a [UserError] if a trace of Ceph's protocol has too many steps for the page.
   public static void requirePageLength(Trace trace) {
-    var steps = trace.steps();
-    requirePageLength(
-        trace.hasStates()
-            ? IntStream.range(1, steps.size())
-                .map(i -> Objects.equals(steps.get(i - 1).state(), steps.get(i).state()) ? 0 : 1)
-                .sum()
-            : steps.size());
+
+    requireAtMostPageSteps(trace.hasStates() ? changesOfState(trace) : trace.steps().size());
   }
 
-  private static void requirePageLength(int steps) {
+  /// Counts the steps of a trace with states, apart from stuttering steps.
+  private static int changesOfState(Trace trace) {
+    var steps = trace.steps();
+    return (int)
+        IntStream.range(1, steps.size())
+            .filter(i -> !Objects.equals(steps.get(i - 1).state(), steps.get(i).state()))
+            .count();
+  }
+
+  private static void requireAtMostPageSteps(int steps) {
     if (steps > TraceFormat.MAX_PAGE_STEPS) {
       throw new UserError(
           Text.format(
@@ -145,7 +150,7 @@ public record CephTrace(ExplainedTrace account, Supplier<TraceDescription> story
 
   @Override
   public ObjectNode page() {
-    requirePageLength(length());
+    requireAtMostPageSteps(length());
     var page = JsonNodeFactory.instance.objectNode();
     page.put("name", account.name().orElse("The trace"));
     page.put("headline", account.ending().headline());

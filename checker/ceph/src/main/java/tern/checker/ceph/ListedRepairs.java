@@ -23,18 +23,19 @@ record ListedRepairs(Manifest manifest, String name, Model model)
   /// that are already switched on, and gives an answer only if exactly one repair remains.
   @Override
   public Optional<String> apply(String violated) {
-    return only(violated, manifest.entry(name).stream())
-        .or(() -> only(violated, manifest.models().stream()));
+    return soleRepair(violated, manifest.entry(name).stream())
+        .or(() -> soleRepair(violated, manifest.models().stream()));
   }
 
   /// Returns the listed repairs, except where the behaviour survives the listed repair and another
   /// repair stops it. The manifest describes only the shortest violation of each property, and a
   /// longer one may have another cause.
   TraceConclusions.Repairs checkedOn(ValuePath behaviour) {
-    return violated -> apply(violated).map(listed -> checked(listed, violated, behaviour));
+    return violated ->
+        apply(violated).map(listed -> confirmedOrReplaced(listed, violated, behaviour));
   }
 
-  private String checked(String listed, String violated, ValuePath behaviour) {
+  private String confirmedOrReplaced(String listed, String violated, ValuePath behaviour) {
     var events = KernelMachine.path(behaviour).steps().stream().map(Step::event).toList();
     if (new RepairCauses(model, List.of(), _ -> events).removes(listed, violated, List.of())) {
       return listed;
@@ -44,7 +45,7 @@ record ListedRepairs(Manifest manifest, String name, Model model)
     return cause.equals(RepairCauses.UNKNOWN) ? listed : cause;
   }
 
-  private Optional<String> only(String violated, Stream<Manifest.Entry> entries) {
+  private Optional<String> soleRepair(String violated, Stream<Manifest.Entry> entries) {
     var repairs =
         entries
             .flatMap(entry -> Stream.ofNullable(entry.protocols().get(Protocol.SEED)))

@@ -22,8 +22,8 @@ public final class TestFile implements Capabilities.TestWriter {
       Pattern.compile("([A-Z][\\p{L}\\p{Nd}\\p{Mn}\\p{Mc}_]*)\\.java");
 
   private final Path file;
-  private final String home;
-  private final String name;
+  private final String packageName;
+  private final String className;
   private final List<TestSource.Case> cases = new ArrayList<>();
 
   public TestFile(Path file) {
@@ -34,17 +34,17 @@ public final class TestFile implements Capabilities.TestWriter {
               + " is not a valid name for a Java class: start with a capital letter and end with .java");
     }
     this.file = file;
-    this.name = matcher.group(1);
-    this.home = JavaSources.packageOf(OutputFile.directory(file));
-    if (!TestSource.isFree(name)) {
+    this.className = matcher.group(1);
+    this.packageName = JavaSources.packageOf(OutputFile.directory(file));
+    if (!TestSource.isFree(className)) {
       throw new UserError(
           "cannot write %s: the test already uses a class named %s; choose another name"
-              .formatted(file, name));
+              .formatted(file, className));
     }
-    if (!home.isEmpty() && !SourceVersion.isName(home)) {
+    if (!packageName.isEmpty() && !SourceVersion.isName(packageName)) {
       throw new UserError(
           "cannot write %s: its directory implies the package %s, which is not a valid Java name"
-              .formatted(file, home));
+              .formatted(file, packageName));
     }
     OutputFile.check(file);
   }
@@ -53,34 +53,34 @@ public final class TestFile implements Capabilities.TestWriter {
   /// liveness counterexample, unless it also ends in a safety violation.
   @Override
   public void add(Path source, Binding<?, ?, ?> binding, ValuePath behaviour) {
-    if (!(binding instanceof CephBinding chosen)) {
+    if (!(binding instanceof CephBinding ceph)) {
       throw new UserError(
           source + " is not a trace of Ceph's protocol, as the traces before it are");
     }
     var path = KernelMachine.path(behaviour.withoutStuttering());
-    if (behaviour.repeated().isPresent() && KernelViolation.at(chosen.model(), path).isEmpty()) {
+    if (behaviour.repeated().isPresent() && KernelViolation.at(ceph.model(), path).isEmpty()) {
       throw new UserError(
           source
               + " is a liveness counterexample, which never ends; --as-test needs a finite trace");
     }
-    add(chosen, behaviour);
+    add(ceph, behaviour);
   }
 
-  public void add(CephBinding chosen, ValuePath behaviour) {
-    var told = behaviour.withoutStuttering();
+  public void add(CephBinding ceph, ValuePath behaviour) {
+    var steps = behaviour.withoutStuttering();
     var title =
         "Model %s (%s), %s steps"
-            .formatted(chosen.file().name(), chosen.protocol(), told.moves().size());
-    if (!(chosen.config().constant("Shape") instanceof Str shape)) {
+            .formatted(ceph.file().name(), ceph.protocol(), steps.moves().size());
+    if (!(ceph.config().constant("Shape") instanceof Str shape)) {
       throw new UserError(
           "cannot write %s: a generated test needs a named topology from Shapes.tla, but %s defines its own"
-              .formatted(file, chosen.file().path()));
+              .formatted(file, ceph.file().path()));
     }
-    cases.add(new TestSource.Case(title, shape.text(), chosen.model(), KernelMachine.path(told)));
+    cases.add(new TestSource.Case(title, shape.text(), ceph.model(), KernelMachine.path(steps)));
   }
 
   @Override
   public void write() {
-    OutputFile.write(file, TestSource.of(home, name, cases));
+    OutputFile.write(file, TestSource.of(packageName, className, cases));
   }
 }

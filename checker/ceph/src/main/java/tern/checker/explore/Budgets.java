@@ -28,11 +28,11 @@ final class Budgets {
   /// Returns the index of the budget counter that an event decrements, or [Move#FREE] if the event
   /// costs nothing.
   ///
-  /// @param failing whether the event completes a failure that has already been counted. A failure
-  ///   consists of two events, in either order: the rank halts, and the monitor declares it failed.
-  ///   Only the earlier event is counted.
-  static int cost(Event event, boolean failing) {
-    var kind = Budget.spentBy(event, failing);
+  /// @param completesFailure whether the event completes a failure that has already been counted. A
+  ///   failure consists of two events, in either order: the rank halts, and the monitor declares it
+  ///   failed. Only the earlier event is counted.
+  static int cost(Event event, boolean completesFailure) {
+    var kind = Budget.spentBy(event, completesFailure);
     return kind == null ? Move.FREE : KINDS.indexOf(kind);
   }
 }

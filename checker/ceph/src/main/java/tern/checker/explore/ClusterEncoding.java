@@ -35,16 +35,16 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
   private static final String MAIL = "mail";
   private static final String MAP = "map";
 
-  private final TypeCodec<Mds> ranks = new TypeCodec<>(Mds.class);
-  private final TypeCodec<MdsMap.State> standings = new TypeCodec<>(MdsMap.State.class);
-  private final TypeCodec<Rank> numbers = new TypeCodec<>(Rank.class);
-  private final TypeCodec<Instance> lives = new TypeCodec<>(Instance.class);
+  private final TypeCodec<Mds> rankStates = new TypeCodec<>(Mds.class);
+  private final TypeCodec<MdsMap.State> statuses = new TypeCodec<>(MdsMap.State.class);
+  private final TypeCodec<Rank> rankIds = new TypeCodec<>(Rank.class);
+  private final TypeCodec<Instance> incarnations = new TypeCodec<>(Instance.class);
   private final TypeCodec<Integer> counts = new TypeCodec<>(Integer.class);
   private final TypeCodec<Monitor> monitors = new TypeCodec<>(Monitor.class);
   private final TypeCodec<Message> messages = new TypeCodec<>(Message.class);
   private final TypeCodec<MdsMap> maps = new TypeCodec<>(MdsMap.class);
-  private final TypeCodec<Client> names = new TypeCodec<>(Client.class);
-  private final TypeCodec<ClientState> clients = new TypeCodec<>(ClientState.class);
+  private final TypeCodec<Client> clientIds = new TypeCodec<>(Client.class);
+  private final TypeCodec<ClientState> clientStates = new TypeCodec<>(ClientState.class);
   private final TypeCodec<Call> calls = new TypeCodec<>(Call.class);
   private final EventCodec events = new EventCodec();
 
@@ -82,25 +82,26 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
           new Tagged(
                   RANK,
                   Value.tuple(
-                      ranks.encode(m),
-                      standings.encode(standing),
-                      ofSet(gone, names),
-                      ofSet(blacklisted, names),
-                      ofSet(unaware, names)))
+                      rankStates.encode(m),
+                      statuses.encode(standing),
+                      ofSet(gone, clientIds),
+                      ofSet(blacklisted, clientIds),
+                      ofSet(unaware, clientIds)))
               .toBytes();
       case Member.AtClient(var c, var k, var called, var down) ->
           new Tagged(
                   CLIENT,
                   Value.tuple(
-                      names.encode(c),
-                      clients.encode(k),
-                      byRank(called, counts),
-                      ofSet(down, numbers)))
+                      clientIds.encode(c),
+                      clientStates.encode(k),
+                      ofMap(called, counts),
+                      ofSet(down, rankIds)))
               .toBytes();
       case Member.AtMonitor(var m, var instances, var behind) ->
           new Tagged(
                   MONITOR,
-                  Value.tuple(monitors.encode(m), byRank(instances, lives), ofSet(behind, numbers)))
+                  Value.tuple(
+                      monitors.encode(m), ofMap(instances, incarnations), ofSet(behind, rankIds)))
               .toBytes();
     };
   }
@@ -111,22 +112,22 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
     return switch (tagged.tag) {
       case RANK ->
           new Member.AtRank(
-              ranks.decode(tagged.at(1)),
-              standings.decode(tagged.at(2)),
-              set(tagged.at(3), names),
-              set(tagged.at(4), names),
-              set(tagged.at(5), names));
+              rankStates.decode(tagged.at(1)),
+              statuses.decode(tagged.at(2)),
+              set(tagged.at(3), clientIds),
+              set(tagged.at(4), clientIds),
+              set(tagged.at(5), clientIds));
       case CLIENT ->
           new Member.AtClient(
-              names.decode(tagged.at(1)),
-              clients.decode(tagged.at(2)),
-              byRank(tagged.at(3), counts),
-              set(tagged.at(4), numbers));
+              clientIds.decode(tagged.at(1)),
+              clientStates.decode(tagged.at(2)),
+              map(tagged.at(3), counts),
+              set(tagged.at(4), rankIds));
       case MONITOR ->
           new Member.AtMonitor(
               monitors.decode(tagged.at(1)),
-              byRank(tagged.at(2), lives),
-              set(tagged.at(3), numbers));
+              map(tagged.at(2), incarnations),
+              set(tagged.at(3), rankIds));
       default -> throw tagged.unknown();
     };
   }
@@ -143,18 +144,18 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
     return value instanceof Tuple tuple ? tuple.elements() : List.of();
   }
 
-  private <V> Value byRank(TreeMap<Rank, V> map, TypeCodec<V> values) {
+  private <V> Value ofMap(TreeMap<Rank, V> map, TypeCodec<V> values) {
     return Value.tuple(
         map.toVector()
-            .map(each -> Value.tuple(numbers.encode(each._1), values.encode(each._2)))
+            .map(each -> Value.tuple(rankIds.encode(each._1), values.encode(each._2)))
             .asJava());
   }
 
-  private <V> TreeMap<Rank, V> byRank(Value value, TypeCodec<V> values) {
+  private <V> TreeMap<Rank, V> map(Value value, TypeCodec<V> values) {
     TreeMap<Rank, V> map = TreeMap.empty();
     for (var part : elements(value)) {
       if (part instanceof Tuple pair) {
-        map = map.put(numbers.decode(pair.at(1)), values.decode(pair.at(2)));
+        map = map.put(rankIds.decode(pair.at(1)), values.decode(pair.at(2)));
       }
     }
     return map;

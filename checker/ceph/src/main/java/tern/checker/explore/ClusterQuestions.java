@@ -45,24 +45,25 @@ public final class ClusterQuestions {
   }
 
   private Scope<Cluster, Member> scope(Property property) {
-    boolean ofMonitor = property.kind() != Property.Kind.REACH;
+    // A node that a property ignores must neither violate an invariant nor reach a goal.
+    boolean ifIgnored = property.kind() != Property.Kind.REACH;
     return switch (property.check()) {
       case Check.OfRank(var test) ->
           new Question.OfNode<>(member ->
-              member instanceof Member.AtRank at ? test.test(model, at.mds()) : ofMonitor);
+              member instanceof Member.AtRank at ? test.test(model, at.mds()) : ifIgnored);
       case Check.OfEach(var ofRank, var ofClient) ->
           new Question.OfNode<>(member ->
               switch (member) {
                 case Member.AtRank at -> ofRank.test(model, at.mds());
                 case Member.AtClient at -> ofClient.test(model, at.state());
-                case Member.AtMonitor _ -> ofMonitor;
+                case Member.AtMonitor _ -> ifIgnored;
               });
-      case Check.OfRanks<?> ranks -> new Question.OfNodes<>(view(ranks));
-      case Check.WhenQuiet<?>(var ranks) -> new Question.WhenQuiet<>(view(ranks));
+      case Check.OfRanks<?> ranks -> new Question.OfNodes<>(ranksView(ranks));
+      case Check.WhenQuiet<?>(var ranks) -> new Question.WhenQuiet<>(ranksView(ranks));
       case Check.OfClient(var test) ->
           new Question.OfNode<>(member ->
-              member instanceof Member.AtClient at ? test.test(model, at.state()) : ofMonitor);
-      case Check.OfClients<?> clients -> new Question.WhenQuiet<>(view(clients));
+              member instanceof Member.AtClient at ? test.test(model, at.state()) : ifIgnored);
+      case Check.OfClients<?> clients -> new Question.WhenQuiet<>(clientsView(clients));
       case Check.AtRest _ -> new Question.AtRest<>();
       case Check.OfRankAtRest(var test) ->
           new Question.OfNodeAtRest<>(
@@ -71,17 +72,17 @@ public final class ClusterQuestions {
     };
   }
 
-  private <V> Question.View<Member, Boolean> view(Check.OfRanks<V> check) {
+  private <V> Question.View<Member, Boolean> ranksView(Check.OfRanks<V> check) {
     return new Question.View<>(
-        member -> view(check.view(), member), views -> check.test().test(model, byRank(views)));
+        member -> partOf(check.view(), member), views -> check.test().test(model, byRank(views)));
   }
 
-  private <V> Question.View<Member, Boolean> view(Check.OfClients<V> check) {
+  private <V> Question.View<Member, Boolean> clientsView(Check.OfClients<V> check) {
     return new Question.View<>(
         member ->
             member instanceof Member.AtClient at
                 ? Member.AtClient.quiet(at.client(), at.state())
-                : view((model, m) -> check.ofRank().apply(model, m), member),
+                : partOf((model, m) -> check.ofRank().apply(model, m), member),
         views -> check.test().test(model, byRank(views), clients(views)));
   }
 
@@ -98,12 +99,13 @@ public final class ClusterQuestions {
   private <V> Scope<Cluster, Member> steps(Check.OfSteps<V> check) {
     return new Question.OfSteps<>(
         new Question.View<>(
-            member -> view(check.view(), member),
+            member -> partOf(check.view(), member),
             views -> check.start().test(model, byRank(views))),
         (before, after) -> check.step().test(model, byRank(before), byRank(after)));
   }
 
-  private <V> Object view(BiFunction<Model, Mds, V> view, Member member) {
+  /// Returns the part of a node that a property of ranks reads.
+  private <V> Object partOf(BiFunction<Model, Mds, V> view, Member member) {
     return switch (member) {
       case Member.AtRank at -> new RankView(at.mds().rank(), view.apply(model, at.mds()));
       case Member.AtMonitor _, Member.AtClient _ -> NOT_LOOKED_AT;

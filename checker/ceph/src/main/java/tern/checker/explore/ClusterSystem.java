@@ -1,12 +1,9 @@
 package tern.checker.explore;
 
-import io.vavr.Tuple;
-import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
@@ -19,14 +16,12 @@ import tern.kernel.Input;
 import tern.kernel.Kernel;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
-import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.Transition;
 import tern.kernel.client.Clients;
 import tern.kernel.client.Reaction;
 import tern.kernel.cluster.Budget;
-import tern.kernel.cluster.Calls;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Instance;
@@ -35,7 +30,6 @@ import tern.kernel.cluster.Monitor;
 import tern.kernel.invariant.QuietInvariants;
 import tern.kernel.invariant.RestInvariants;
 import tern.kernel.session.Call;
-import tern.kernel.session.Client;
 
 /// Presents a [Model] of Ceph's migration protocol as a [NodeSystem], so that the engine can
 /// explore or fuzz it.
@@ -50,6 +44,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   private final List<Link> links = new ArrayList<>();
   private final ClientLinks clientLinks;
   private final Cluster initial;
+  private final ClusterAssembler assembler;
 
   /// The kinds of optional event, such as exports or failures, that this system generates. They are
   /// the kinds with a non-zero count in this budget.
@@ -72,13 +67,15 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
           links.add(new Link(from, to));
         }
       }
-      links.add(new Link(monitor(), to, true));
+      links.add(new Link(monitor(), to, /* skips= */ true));
     }
     this.clientLinks =
         new ClientLinks(ranks, initial.clients().keySet().toJavaList(), links.size());
     links.addAll(clientLinks.links());
+    this.assembler = new ClusterAssembler(initial, ranks, links, clientLinks);
   }
 
+  /// Returns the monitor's node index.
   private int monitor() {
     return ranks.size();
   }
@@ -97,6 +94,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return links;
   }
 
+  /// Returns the initial budget: for each kind of optional event, how often it may occur.
   @Override
   public List<Integer> purse() {
     return Budgets.amounts(initial.budget());
@@ -109,16 +107,16 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
           Enabled.protocol(at.mds())
               .appendAll(Enabled.blacklistings(at.mds(), at.blacklisted()))
               .appendAll(Enabled.environment(model.rules(), at.mds(), possible))
-              .flatMap(event -> move(at, event, input(at, event)))
-              .appendAll(halt(at))
+              .flatMap(event -> rankMoves(at, event, input(at, event)))
+              .appendAll(haltMoves(at))
               .asJava();
       case Member.AtMonitor at ->
           Enabled.monitor(at.monitor(), at.instances(), possible)
-              .flatMap(event -> move(at, event))
+              .flatMap(event -> monitorMoves(at, event))
               .asJava();
       case Member.AtClient at ->
           Enabled.wishes(model.rules(), at.client(), possible)
-              .flatMap(event -> move(at, event, null))
+              .flatMap(event -> clientMoves(at, event, null))
               .asJava();
     };
   }
@@ -133,27 +131,28 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     };
   }
 
-  private Vector<Move<Member, Input, Event>> halt(Member.AtRank at) {
+  private Vector<Move<Member, Input, Event>> haltMoves(Member.AtRank at) {
     return Enabled.halt(at.mds(), at.standing(), possible)
-        .flatMap(event -> move(at, event, new Input.Standing(at.standing())));
+        .flatMap(event -> rankMoves(at, event, new Input.Standing(at.standing())));
   }
 
   @Override
   public List<Move<Member, Input, Event>> receive(
       int link, Member value, Input message, int place) {
     return switch (value) {
-      case Member.AtRank at -> receive(links.get(link).from(), at, message, place).asJava();
-      case Member.AtClient at -> listen(links.get(link).from(), at, message).asJava();
+      case Member.AtRank at -> receiveAtRank(links.get(link).from(), at, message, place).asJava();
+      case Member.AtClient at -> receiveAtClient(links.get(link).from(), at, message).asJava();
       case Member.AtMonitor _ -> throw new IllegalStateException("no link to the monitor");
     };
   }
 
-  private Vector<Move<Member, Input, Event>> listen(int from, Member.AtClient at, Input message) {
+  private Vector<Move<Member, Input, Event>> receiveAtClient(
+      int from, Member.AtClient at, Input message) {
     return Enabled.listen(at.client(), ranks.get(from), possible)
-        .flatMap(event -> move(at, event, ((Input.Said) message).call()));
+        .flatMap(event -> clientMoves(at, event, ((Input.Said) message).call()));
   }
 
-  private Vector<Move<Member, Input, Event>> receive(
+  private Vector<Move<Member, Input, Event>> receiveAtRank(
       int from, Member.AtRank at, Input message, int place) {
     var m = at.mds();
     Vector<? extends Event.AtRank> events =
@@ -169,24 +168,26 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
               Input.Blacklisted _ ->
               Vector.empty();
         };
-    return Enabled.withTrims(events, possible).flatMap(event -> move(at, event, message));
+    return Enabled.withTrims(events, possible).flatMap(event -> rankMoves(at, event, message));
   }
 
-  private Vector<Move<Member, Input, Event>> move(
+  /// Returns the move of an event at a rank, or no move if the event is disabled.
+  private Vector<Move<Member, Input, Event>> rankMoves(
       Member.AtRank at, Event.AtRank event, Input input) {
-    boolean failing = at.standing() == MdsMap.State.FAILED;
+    boolean completesFailure = at.standing() == MdsMap.State.FAILED;
     return switch (Kernel.step(model.rules(), at.mds(), event, input)) {
       case Transition.Disabled _ -> Vector.empty();
       case Transition.Died(var assertion) ->
-          Vector.of(move(event, failing, at.with(at.mds().withAssertion(assertion)), List.of()));
+          Vector.of(
+              move(event, completesFailure, at.with(at.mds().withAssertion(assertion)), List.of()));
       case Transition.Taken(var next, var effects) ->
           Vector.of(
               move(
                   event,
-                  failing,
+                  completesFailure,
                   at.with(next),
                   effects
-                      .flatMap(effect -> effects(next.rank(), effect))
+                      .flatMap(effect -> engineEffects(next.rank(), effect))
                       .appendAll(notifyMonitor(at.mds(), next))
                       .asJava()));
     };
@@ -204,7 +205,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return notes.map(note -> new Effect.Tell<>(monitor(), note));
   }
 
-  private Vector<Effect<Input>> effects(Rank from, tern.kernel.Effect effect) {
+  private Vector<Effect<Input>> engineEffects(Rank from, tern.kernel.Effect effect) {
     return switch (effect) {
       case tern.kernel.Effect.Send(var to, var message) ->
           Vector.of(
@@ -214,12 +215,12 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
           Vector.of(new Effect.Tell<>(monitor(), new Note.AsksFor(from, wanted)));
       case tern.kernel.Effect.Say(var to, var call) ->
           Vector.ofAll(clientLinks.sendToClient(from, to, call));
-      case tern.kernel.Effect.LoseMail _ -> linksInto(ranks.indexOf(from));
+      case tern.kernel.Effect.LoseMail _ -> emptyLinksInto(ranks.indexOf(from));
     };
   }
 
   /// Returns the effects that discard all messages in flight to a node.
-  private Vector<Effect<Input>> linksInto(int node) {
+  private Vector<Effect<Input>> emptyLinksInto(int node) {
     return Vector.range(0, links.size())
         .filter(link -> links.get(link).to() == node)
         .map(Effect.Empty::new);
@@ -234,46 +235,52 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     throw new IllegalArgumentException("no link from " + from + " to " + to);
   }
 
-  private Vector<Move<Member, Input, Event>> move(Member.AtMonitor at, Event.AtMonitor event) {
-    boolean failing =
+  /// Returns the move of an event at the monitor, or no move if the event is disabled.
+  private Vector<Move<Member, Input, Event>> monitorMoves(
+      Member.AtMonitor at, Event.AtMonitor event) {
+    boolean completesFailure =
         event instanceof Event.Failing half
             && at.instances().get(half.r()).contains(Instance.HALTED);
-    boolean holds = model.rules().repairs(Repair.HoldStarting);
-    return switch (at.monitor().step(event, at.instances(), at.behind(), holds)) {
+    boolean holdsStarting = model.rules().repairs(Repair.HoldStarting);
+    return switch (at.monitor().step(event, at.instances(), at.behind(), holdsStarting)) {
       case Monitor.Publication.Disabled _ -> Vector.empty();
       case Monitor.Publication.Published(var next, var readers) ->
           Vector.of(
               move(
                   event,
-                  failing,
+                  completesFailure,
                   at.with(next),
-                  publish(next.map(), readers).appendAll(standings(at.monitor(), next)).asJava()));
+                  publish(next.map(), readers)
+                      .appendAll(notifyStatus(at.monitor(), next))
+                      .asJava()));
     };
   }
 
-  private Vector<Move<Member, Input, Event>> move(
+  /// Returns the move of an event at a client, or no move if the event is disabled.
+  ///
+  /// @param call the message that the event receives, or null if it receives none
+  private Vector<Move<Member, Input, Event>> clientMoves(
       Member.AtClient at, Event.AtClient event, @Nullable Call call) {
     var c = at.client();
     return switch (Clients.step(model.rules(), at.state(), event, call, at.down())) {
       case Reaction.Disabled _ -> Vector.empty();
       case Reaction.Died(var next) ->
           Vector.of(
-              move(event, false, at.with(next), clientLinks.notifyAwareness(c, at.state(), next)));
+              clientMove(event, at.with(next), clientLinks.notifyAwareness(c, at.state(), next)));
       case Reaction.Gone(var next) ->
-          Vector.of(move(event, false, at.gone(next), clientLinks.disconnect(c)));
+          Vector.of(clientMove(event, at.gone(next), clientLinks.disconnect(c)));
       case Reaction.Taken(var next, _) when event instanceof Event.BlacklistClient ->
           Vector.of(
-              move(
-                  event, false, at.with(next), clientLinks.notifyRanks(new Note.IsBlacklisted(c))));
+              clientMove(event, at.with(next), clientLinks.notifyRanks(new Note.IsBlacklisted(c))));
       case Reaction.Taken(var next, var said) -> {
         var after = call instanceof Call.Reconnect ? at.heard(((Event.Listening) event).r()) : at;
-        var heard = said.reject(say -> after.called().containsKey(say.to()));
+        // A message to a rank whose reconnect request is still unread goes to the old incarnation.
+        var delivered = said.reject(say -> after.called().containsKey(say.to()));
         yield Vector.of(
-            move(
+            clientMove(
                 event,
-                false,
                 after.with(next),
-                heard
+                delivered
                     .map(say -> clientLinks.sendToRank(c, say))
                     .appendAll(clientLinks.notifyAwareness(c, at.state(), next))
                     .asJava()));
@@ -291,24 +298,37 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   /// two states of the monitor. The rank is notified within the same step, because its status
   /// decides whether it can halt. The clients are notified too, because they look up the rank's
   /// address in the monitor's map.
-  private Vector<Effect<Input>> standings(Monitor before, Monitor next) {
-    var changed =
-        Vector.ofAll(ranks).filter(r -> standing(before.map(), r) != standing(next.map(), r));
+  private Vector<Effect<Input>> notifyStatus(Monitor before, Monitor next) {
+    var changed = Vector.ofAll(ranks).filter(r -> status(before.map(), r) != status(next.map(), r));
     return changed
         .<Effect<Input>>map(
-            r -> new Effect.Tell<>(ranks.indexOf(r), new Note.Stands(standing(next.map(), r))))
+            r -> new Effect.Tell<>(ranks.indexOf(r), new Note.Stands(status(next.map(), r))))
         .appendAll(
             changed.flatMap(r -> clientLinks.notifyClients(new Note.IsUp(r, next.map().isUp(r)))));
   }
 
-  private static MdsMap.State standing(MdsMap map, Rank r) {
+  private static MdsMap.State status(MdsMap map, Rank r) {
     return map.isUp(r) ? MdsMap.State.ACTIVE : map.stateOf(r);
   }
 
+  /// Returns a move with its cost and its fairness.
+  ///
+  /// @param completesFailure whether the event is the second of the two events of a failure; see
+  ///   [Budgets#cost]
   private static Move<Member, Input, Event> move(
-      Event event, boolean failing, Member next, List<Effect<Input>> effects) {
+      Event event, boolean completesFailure, Member next, List<Effect<Input>> effects) {
     return new Move<>(
-        event, next, effects, Budgets.cost(event, failing), Enabled.isOwed(event, failing));
+        event,
+        next,
+        effects,
+        Budgets.cost(event, completesFailure),
+        Enabled.isOwed(event, completesFailure));
+  }
+
+  /// Returns the move of a client, which is never part of a rank's failure.
+  private static Move<Member, Input, Event> clientMove(
+      Event event, Member next, List<Effect<Input>> effects) {
+    return move(event, /* completesFailure= */ false, next, effects);
   }
 
   @Override
@@ -388,62 +408,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   }
 
   @Override
-  public Cluster state(List<Member> nodes, List<List<Input>> contents, List<Integer> purse) {
-    TreeMap<Rank, Mds> mds = TreeMap.empty();
-    @Nullable Monitor monitor = null;
-    var clients = initial.clients();
-    for (var node : nodes) {
-      switch (node) {
-        case Member.AtRank at -> mds = mds.put(at.mds().rank(), at.mds());
-        case Member.AtMonitor at -> monitor = at.monitor();
-        case Member.AtClient at -> clients = clients.put(at.client(), at.state());
-      }
-    }
-    var net = initial.net();
-    var maps = initial.maps();
-    for (int i = 0; i < clientLinks.first(); i++) {
-      var to = ranks.get(links.get(i).to());
-      if (links.get(i).skips()) {
-        maps = maps.put(to, Vector.ofAll(contents.get(i)).map(ClusterSystem::map));
-      } else {
-        var from = ranks.get(links.get(i).from());
-        var content = Vector.ofAll(contents.get(i)).map(ClusterSystem::message);
-        net = net.put(from, net.get(from).get().put(to, content));
-      }
-    }
-    return new Cluster(
-        mds,
-        net,
-        maps,
-        Objects.requireNonNull(monitor),
-        clients,
-        calls(contents),
-        Budgets.of(purse));
-  }
-
-  private TreeMap<Client, TreeMap<Rank, Calls.Line>> calls(List<List<Input>> contents) {
-    return initial
-        .calls()
-        .map((c, row) ->
-            Tuple.of(
-                c,
-                row.map((r, _) ->
-                    Tuple.of(
-                        r,
-                        new Calls.Line(
-                            said(contents.get(clientLinks.up(c, r))),
-                            said(contents.get(clientLinks.down(c, r))))))));
-  }
-
-  private static Vector<Call> said(List<Input> content) {
-    return Vector.ofAll(content).map(input -> ((Input.Said) input).call());
-  }
-
-  private static Message message(Input input) {
-    return ((Input.Mail) input).message();
-  }
-
-  private static MdsMap map(Input input) {
-    return ((Input.Published) input).map();
+  public Cluster state(List<Member> nodes, List<List<Input>> contents, List<Integer> budget) {
+    return assembler.assemble(nodes, contents, budget);
   }
 }

@@ -57,31 +57,31 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
   ///
   /// @throws IllegalStateException if an event has already been applied
   public Scenario allowing(Kind kind, int times) {
-    return given(model.within(model.bounds().with(kind, times)));
+    return restartWith(model.within(model.bounds().with(kind, times)));
   }
 
   /// Returns a scenario in which this repair is also enabled.
   ///
   /// @throws IllegalStateException if an event has already been applied
   public Scenario repairedBy(Repair repair) {
-    return given(model.repairedBy(model.repairs().add(repair)));
+    return restartWith(model.repairedBy(model.repairs().add(repair)));
   }
 
   /// Returns a scenario that runs the protocol of Ceph Reef instead of Nautilus.
   ///
   /// @throws IllegalStateException if an event has already been applied
   public Scenario onReef() {
-    return given(model.withReef(true));
+    return restartWith(model.withReef(true));
   }
 
   /// Returns a scenario in which a rank also crashes when it reaches this kill point.
   ///
   /// @throws IllegalStateException if an event has already been applied
   public Scenario killingAt(KillPoint point) {
-    return given(model.killingAt(model.kills().add(point)));
+    return restartWith(model.killingAt(model.kills().add(point)));
   }
 
-  private Scenario given(Model other) {
+  private Scenario restartWith(Model other) {
     if (!happened.isEmpty()) {
       throw new IllegalStateException(
           "call allowing, repairedBy, onReef and killingAt before the first call of when");
@@ -110,11 +110,11 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
   /// Follows the events so far with all corrections of the model, since a test does not record
   /// which version of Tern wrote it.
   private Corrections corrections() {
-    var corrections = new Corrections(model, 0);
+    var corrections = Corrections.all(model);
     var state = Cluster.initial(model);
     for (int i = 0; i < happened.size(); i++) {
       if (state.apply(model, happened.get(i)) instanceof Outcome.Happened(var next)) {
-        corrections.follow(i + 1, state, new Cluster.Step(happened.get(i), next));
+        corrections.followStep(i + 1, state, new Cluster.Step(happened.get(i), next));
         state = next;
       }
     }
@@ -127,24 +127,25 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
         .orElse("");
   }
 
-  private AssertionError otherEnding(String message) {
+  private AssertionError unexpectedEnding(String message) {
     return new AssertionError(message + hint(corrections().lastChange()));
   }
 
   /// Asserts that the rank has aborted on this assertion, and returns this scenario.
   public Scenario thenDies(Rank rank, Assertion assertion) {
-    return thenDies("r" + rank, cluster.mds().get(rank).get().assertion(), assertion);
+    return requireAbort("r" + rank, cluster.mds().get(rank).get().assertion(), assertion);
   }
 
   /// Asserts that the client has aborted on this assertion, and returns this scenario.
   public Scenario thenDies(Client client, Assertion assertion) {
-    return thenDies(client.toString(), cluster.clients().get(client).get().assertion(), assertion);
+    return requireAbort(
+        client.toString(), cluster.clients().get(client).get().assertion(), assertion);
   }
 
-  private Scenario thenDies(String who, @Nullable Assertion found, Assertion assertion) {
+  private Scenario requireAbort(String who, @Nullable Assertion found, Assertion assertion) {
     if (found != assertion) {
-      throw otherEnding(
-          "%s should have aborted on %s; found: %s".formatted(who, assertion, wrong()));
+      throw unexpectedEnding(
+          "%s should have aborted on %s; found: %s".formatted(who, assertion, violations()));
     }
     return this;
   }
@@ -152,8 +153,8 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
   /// Asserts that the current state or the last step violates the named property, and returns this
   /// scenario.
   public Scenario thenViolates(String property) {
-    if (!wrong().contains(property)) {
-      throw otherEnding(property + " should be violated; found: " + wrong());
+    if (!violations().contains(property)) {
+      throw unexpectedEnding(property + " should be violated; found: " + violations());
     }
     return this;
   }
@@ -161,14 +162,14 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
   /// Asserts that no rank or client has aborted, and that neither the current state nor the last
   /// step violates a property. Returns this scenario.
   public Scenario thenNothingIsWrong() {
-    if (!wrong().isEmpty()) {
-      throw otherEnding(
-          "no assertion should fail and no property should be violated; found: " + wrong());
+    if (!violations().isEmpty()) {
+      throw unexpectedEnding(
+          "no assertion should fail and no property should be violated; found: " + violations());
     }
     return this;
   }
 
-  private List<String> wrong() {
+  private List<String> violations() {
     return KernelViolation.in(model, before, cluster).stream().map(KernelViolation::name).toList();
   }
 }

@@ -69,22 +69,22 @@ public final class TestSource {
   /// Returns the source of a class with one test method for each trace. Each method expects the
   /// assertion failures and violations that its trace ends in.
   ///
-  /// @param home the package of the class, or the empty string for the unnamed package
+  /// @param packageName the package of the class, or the empty string for the unnamed package
   /// @param name the simple name of the class
-  public static String of(String home, String name, List<Case> cases) {
+  public static String of(String packageName, String name, List<Case> cases) {
     var source = new TestSource();
-    cases.forEach(source::method);
-    return source.text(home, name);
+    cases.forEach(source::addMethod);
+    return source.text(packageName, name);
   }
 
-  private String text(String home, String name) {
+  private String text(String packageName, String name) {
     imports.add("org.junit.jupiter.api.Test");
-    if (!home.equals(Scenario.class.getPackageName())) {
+    if (!packageName.equals(Scenario.class.getPackageName())) {
       imports.add(Scenario.class.getName());
     }
     var text = new StringBuilder();
-    if (!home.isEmpty()) {
-      text.append("package ").append(home).append(";\n\n");
+    if (!packageName.isEmpty()) {
+      text.append("package ").append(packageName).append(";\n\n");
     }
     imports.forEach(type -> text.append("import ").append(type).append(";\n"));
     text.append("\n/// Written by `tern replay --as-test`.\nfinal class ").append(name);
@@ -96,37 +96,37 @@ public final class TestSource {
     return text.append(methods).append("}\n").toString();
   }
 
-  private void method(Case it) {
+  private void addMethod(Case it) {
     var expectations = expectations(it);
     methods.append("\n  /// ").append(JavaText.comment(it.title())).append(".\n  @Test\n  void ");
-    methods.append(name(it)).append("() {\n    Scenario.given(");
+    methods.append(methodName(it)).append("() {\n    Scenario.given(");
     methods.append(Plain.literal(it.shape())).append(')');
     if (it.model().reef()) {
-      link("onReef()");
+      chainCall("onReef()");
     }
     for (var kind : Kind.values()) {
       int times = it.model().bounds().left(kind);
       if (times > 0) {
-        link("allowing(%s.%s, %s)".formatted(type(Kind.class), kind.name(), times));
+        chainCall("allowing(%s.%s, %s)".formatted(imported(Kind.class), kind.name(), times));
       }
     }
     for (var point : it.model().kills()) {
-      link("killingAt(%s.%s)".formatted(type(KillPoint.class), point.name()));
+      chainCall("killingAt(%s.%s)".formatted(imported(KillPoint.class), point.name()));
     }
     for (var repair : it.model().repairs()) {
-      link("repairedBy(%s.%s)".formatted(type(Repair.class), repair.name()));
+      chainCall("repairedBy(%s.%s)".formatted(imported(Repair.class), repair.name()));
     }
-    it.path().steps().forEach(step -> link("when(" + construction(step.event()) + ")"));
-    expectations.forEach(this::link);
+    it.path().steps().forEach(step -> chainCall("when(" + construction(step.event()) + ")"));
+    expectations.forEach(this::chainCall);
     methods.append(";\n  }\n");
   }
 
-  private void link(String call) {
+  private void chainCall(String call) {
     methods.append("\n        .").append(call);
   }
 
   /// Adds an import for a type, and returns its simple name.
-  private String type(Class<?> type) {
+  private String imported(Class<?> type) {
     imports.add(type.getName().replace('$', '.'));
     return type.getSimpleName();
   }
@@ -136,7 +136,8 @@ public final class TestSource {
     return KernelReflection.parts(type).components().stream()
         .map(component -> argument(event, component))
         .collect(
-            joining(", ", "new %s.%s(".formatted(type(Event.class), type.getSimpleName()), ")"));
+            joining(
+                ", ", "new %s.%s(".formatted(imported(Event.class), type.getSimpleName()), ")"));
   }
 
   private String argument(Event event, KernelReflection.Component component) {
@@ -152,15 +153,15 @@ public final class TestSource {
 
   private String rank(Rank rank) {
     var number = Integer.toString(rank.number());
-    return constant("R" + number, type(Rank.class), number);
+    return constant("R" + number, imported(Rank.class), number);
   }
 
   private String client(Client client) {
-    return constant(client.name(), type(Client.class), Plain.literal(client.name()));
+    return constant(client.name(), imported(Client.class), Plain.literal(client.name()));
   }
 
   private String dir(String path) {
-    var type = type(Dir.class);
+    var type = imported(Dir.class);
     return path.equals("/") ? type + ".ROOT" : constant(path, type, Plain.literal(path));
   }
 
@@ -185,17 +186,18 @@ public final class TestSource {
   /// violated property.
   private List<String> expectations(Case it) {
     var expectations = new ArrayList<String>();
-    for (var node : Participant.all(it.path().last())) {
-      var assertion = node.assertion(it.path().last());
+    for (var participant : Participant.all(it.path().last())) {
+      var assertion = participant.assertion(it.path().last());
       if (assertion != null) {
-        var who = node.isClient() ? client(new Client(node.client())) : rank(new Rank(node.rank()));
+        var who =
+            participant.isClient() ? client(participant.asClient()) : rank(participant.asRank());
         expectations.add(
-            "thenDies(%s, %s.%s)".formatted(who, type(Assertion.class), assertion.name()));
+            "thenDies(%s, %s.%s)".formatted(who, imported(Assertion.class), assertion.name()));
       }
     }
-    for (var breach : KernelViolation.at(it.model(), it.path())) {
-      if (!(breach instanceof KernelViolation.Death)) {
-        expectations.add("thenViolates(\"" + breach.name() + "\")");
+    for (var violation : KernelViolation.at(it.model(), it.path())) {
+      if (!(violation instanceof KernelViolation.Death)) {
+        expectations.add("thenViolates(\"" + violation.name() + "\")");
       }
     }
     return expectations.isEmpty() ? List.of("thenNothingIsWrong()") : expectations;
@@ -203,19 +205,19 @@ public final class TestSource {
 
   /// Returns a name for the test method, such as `r1DiesOfHandleExportCancelUnknown`. A number is
   /// appended if the name is taken.
-  private String name(Case it) {
+  private String methodName(Case it) {
     var last = it.path().last();
     var death =
         Participant.all(last).stream()
-            .filter(node -> node.assertion(last) != null)
-            .map(node -> node + "DiesOf" + node.assertion(last))
+            .filter(participant -> participant.assertion(last) != null)
+            .map(participant -> participant + "DiesOf" + participant.assertion(last))
             .findFirst();
-    var breaches = KernelViolation.at(it.model(), it.path());
+    var violations = KernelViolation.at(it.model(), it.path());
     var name =
         death.orElseGet(() ->
-            breaches.isEmpty()
+            violations.isEmpty()
                 ? "nothingIsWrong"
-                : uncapitalized(breaches.getFirst().name()) + "IsViolated");
+                : uncapitalized(violations.getFirst().name()) + "IsViolated");
     var free = name;
     for (int number = 2; !names.add(free); number++) {
       free = name + number;

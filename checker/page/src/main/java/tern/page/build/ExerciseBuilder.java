@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import tern.checker.ceph.findings.Finding;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.findings.ReplayedFinding;
@@ -22,6 +23,7 @@ import tern.checker.cli.lesson.Course;
 import tern.checker.cli.lesson.MarkdownTree;
 import tern.checker.cli.lesson.Task;
 import tern.checker.engine.Text;
+import tern.kernel.Assertion;
 import tern.tla.UserError;
 import tern.tla.support.TextFiles;
 import tools.jackson.databind.JsonNode;
@@ -41,7 +43,10 @@ record ExerciseBuilder(Path spec, Findings findings) {
   /// A task with its difficulty: the number of states that a search meets before the goal.
   private record RatedTask(Finding finding, Task task, int states) {
     int level() {
-      return states < EASY ? 1 : states < MODERATE ? 2 : 3;
+      if (states < EASY) {
+        return 1;
+      }
+      return states < MODERATE ? 2 : 3;
     }
   }
 
@@ -95,7 +100,7 @@ record ExerciseBuilder(Path spec, Findings findings) {
     }
 
     var setup = new Task.Setup(finding.model(), set, repairs, "");
-    var text = "%s. The shortest way has %s.".formatted(aim(goal), Text.count(steps, "step"));
+    var text = "%s. The shortest way has %s.".formatted(aim(finding), Text.count(steps, "step"));
     var done = "The repair `" + finding.repair() + "`: " + finding.repair().sentence();
     var task =
         new Task(
@@ -104,13 +109,13 @@ record ExerciseBuilder(Path spec, Findings findings) {
   }
 
   /// Returns the goal of a finding's exercise as an instruction.
-  private static String aim(String goal) {
-    if (goal.contains("aborted")) {
+  private static String aim(Finding finding) {
+    if (Stream.of(Assertion.values()).anyMatch(it -> it.toString().equals(finding.property()))) {
       return "Make a server crash in the way that this finding describes";
     }
-    return goal.equals("RestInv fails")
+    return finding.property().equals("RestInv")
         ? "Get the servers stuck forever"
-        : "Reach a state in which `" + goal + "`";
+        : "Reach a state in which `" + finding.situation() + "`";
   }
 
   private Exercise exercise(RatedTask rated, String group, JsonNode titles) {

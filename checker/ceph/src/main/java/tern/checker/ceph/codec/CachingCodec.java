@@ -33,7 +33,7 @@ final class CachingCodec implements Codec {
   }
 
   @Override
-  public ValueSchema form() {
-    return codec.form();
+  public ValueSchema schema() {
+    return codec.schema();
   }
 }

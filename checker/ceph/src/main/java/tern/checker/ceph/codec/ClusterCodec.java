@@ -33,8 +33,8 @@ public final class ClusterCodec {
   }
 
   /// Returns the schema of an encoded state: a record with one field for each variable of the spec.
-  public ValueSchema.RecordOf form() {
-    return (ValueSchema.RecordOf) codec.form();
+  public ValueSchema.RecordOf schema() {
+    return (ValueSchema.RecordOf) codec.schema();
   }
 
   public Value encode(Cluster cluster) {

@@ -16,7 +16,7 @@ interface Codec {
   @Nullable Object decode(Value value);
 
   /// Returns a schema of the TLA+ values that this codec produces.
-  default ValueSchema form() {
+  default ValueSchema schema() {
     return ValueSchema.Atom.OTHER;
   }
 }

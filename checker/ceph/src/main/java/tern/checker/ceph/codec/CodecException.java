@@ -33,7 +33,7 @@ public final class CodecException extends RuntimeException {
   }
 
   /// Returns the first element of the path to the offending part, such as `mds`.
-  public String first() {
+  public String rootOfPath() {
     return path.replaceFirst("[.\\[].*", "");
   }
 

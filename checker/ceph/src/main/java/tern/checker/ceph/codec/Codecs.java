@@ -12,10 +12,10 @@ import tern.checker.value.Value;
 
 /// Derives the codec of a Java type from the type's structure.
 final class Codecs {
-  private final Map<JavaType, Codec> made = new HashMap<>();
+  private final Map<JavaType, Codec> derived = new HashMap<>();
   private final Map<Class<?>, Tagging> taggings = new HashMap<>();
   private final Map<Class<?>, Map<String, Value>> optional = new HashMap<>();
-  private boolean sharing;
+  private boolean interning;
 
   /// The tag that distinguishes the alternatives of a sealed interface in TLA+.
   ///
@@ -33,7 +33,7 @@ final class Codecs {
 
   /// Registers a custom codec for a type whose TLA+ encoding does not follow from its structure.
   final Codecs put(Class<?> type, Codec codec) {
-    made.put(JavaType.of(type), codec);
+    derived.put(JavaType.of(type), codec);
     return this;
   }
 
@@ -42,17 +42,17 @@ final class Codecs {
     return this;
   }
 
-  /// Declares some components of the record `type` optional. `absent` gives a default value for
+  /// Declares some components of the record `type` optional. `defaults` gives a default value for
   /// each of them, and the TLA+ record omits a component that has its default value.
-  Codecs optional(Class<?> type, Map<String, Value> absent) {
-    optional.put(type, absent);
+  Codecs optional(Class<?> type, Map<String, Value> defaults) {
+    optional.put(type, defaults);
     return this;
   }
 
   /// Makes the codecs that are derived after this call intern their results, so that equal values
   /// decode to the same object.
-  Codecs share() {
-    sharing = true;
+  Codecs interning() {
+    interning = true;
     return this;
   }
 
@@ -61,23 +61,23 @@ final class Codecs {
   }
 
   private Codec of(JavaType type) {
-    var known = made.get(type);
+    var known = derived.get(type);
     if (known != null) {
       return known;
     }
-    var codec = sharing ? new InterningCodec(make(type)) : make(type);
-    made.put(type, codec);
+    var codec = interning ? new InterningCodec(make(type)) : make(type);
+    derived.put(type, codec);
     return codec;
   }
 
   /// Derives the codec of a record.
   RecordCodec record(Class<?> type, RecordCodec.Tag tag) {
     var parts = KernelReflection.parts(type);
-    var absent = optional.getOrDefault(type, Map.of());
+    var defaults = optional.getOrDefault(type, Map.of());
     var fields = new ArrayList<Field>();
     for (var component : parts.components()) {
       try {
-        fields.add(new Field(component, of(component.type()), absent.get(component.name())));
+        fields.add(new Field(component, of(component.type()), defaults.get(component.name())));
       } catch (CodecException e) {
         throw e.under(component.name());
       }

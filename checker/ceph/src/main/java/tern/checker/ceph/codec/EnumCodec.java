@@ -10,7 +10,7 @@ import tern.tla.support.Suggestions;
 
 /// Encodes an enum constant as the string that its `toString` returns.
 final class EnumCodec implements Codec {
-  private static final int MOST_LISTED = 20;
+  private static final int MAX_LISTED = 20;
 
   private final String type;
   private final Map<Value, Object> constants = new HashMap<>();
@@ -34,7 +34,7 @@ final class EnumCodec implements Codec {
       var valid = new TreeSet<String>();
       constants.keySet().forEach(name -> valid.add(name.toString()));
       var hint =
-          valid.size() <= MOST_LISTED
+          valid.size() <= MAX_LISTED
               ? " (valid values: " + String.join(", ", valid) + ")"
               : Suggestions.suggestion(value.toString(), valid);
       throw new CodecException("not a valid " + type + ": " + value + hint);

@@ -9,21 +9,21 @@ import tern.tla.trace.ValueSchema;
 
 /// One component of a Java record, with the codec for its type.
 ///
-/// @param absent the default value of an optional field, or null if the field is required. The TLA+
-///   record omits a field that has its default value
-record Field(Component component, Codec codec, @Nullable Value absent) {
+/// @param defaultValue the default value of an optional field, or null if the field is required.
+///   The TLA+ record omits a field that has its default value
+record Field(Component component, Codec codec, @Nullable Value defaultValue) {
 
   String name() {
     return component.name();
   }
 
-  ValueSchema form() {
-    return codec.form();
+  ValueSchema schema() {
+    return codec.schema();
   }
 
   /// Whether this field is optional and `record` omits it.
   boolean isLeftOut(Fn record) {
-    return absent != null && record.get(new Str(name())).isEmpty();
+    return defaultValue != null && record.get(new Str(name())).isEmpty();
   }
 
   Value encode(Object owner) {
@@ -34,7 +34,7 @@ record Field(Component component, Codec codec, @Nullable Value absent) {
   /// field.
   @Nullable Value encodeIfPresent(Object owner) {
     var value = encode(owner);
-    return value.equals(absent) ? null : value;
+    return value.equals(defaultValue) ? null : value;
   }
 
   @Nullable Object decode(Value value) {

@@ -32,7 +32,7 @@ final class InterningCodec implements Codec {
   }
 
   @Override
-  public ValueSchema form() {
-    return codec.form();
+  public ValueSchema schema() {
+    return codec.schema();
   }
 }

@@ -45,8 +45,8 @@ record MapCodec(Codec keys, Codec values) implements Codec {
   }
 
   @Override
-  public ValueSchema form() {
-    return new ValueSchema.MapOf(keys.form(), values.form());
+  public ValueSchema schema() {
+    return new ValueSchema.MapOf(keys.schema(), values.schema());
   }
 
   private TreeMap<Object, Object> put(TreeMap<Object, Object> map, Value key, Value value) {

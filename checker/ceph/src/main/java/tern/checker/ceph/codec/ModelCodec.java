@@ -57,7 +57,7 @@ public final class ModelCodec {
     defaults.put(KILL_EXPORT_AT, Value.of(0));
     defaults.put(KILL_IMPORT_AT, Value.of(0));
     for (var component : KernelReflection.parts(Budget.class).components()) {
-      defaults.put(bound(component.name()), Value.of(0));
+      defaults.put(boundName(component.name()), Value.of(0));
     }
     defaults.put(REEF, Value.of(false));
     defaults.put(REPAIRS, Value.set());
@@ -78,8 +78,8 @@ public final class ModelCodec {
     var repairs = take(rest, REPAIRS);
     var bounds = new TreeMap<String, Value>();
     for (var component : KernelReflection.parts(Budget.class).components()) {
-      var name = bound(component.name());
-      bounds.put(component.name(), count(name, take(rest, name)));
+      var name = boundName(component.name());
+      bounds.put(component.name(), requireCount(name, take(rest, name)));
     }
     return Model.of(shape, kills, budget(bounds), repairs(repairs))
         .withReef(reef(take(rest, REEF)));
@@ -89,7 +89,7 @@ public final class ModelCodec {
   public static SortedMap<String, String> topologyAndBounds(Model model) {
     var set = new TreeMap<>(Map.of(SHAPE, ShapeCodec.encode(model.shape()).toString()));
     Fields.mappings(new Codecs().of(Budget.class).encode(model.bounds()))
-        .forEach((name, count) -> set.put(bound(Scalars.text(name)), count.toString()));
+        .forEach((name, count) -> set.put(boundName(Scalars.text(name)), count.toString()));
     set.values().removeIf("0"::equals);
     return set;
   }
@@ -128,7 +128,7 @@ public final class ModelCodec {
   private static TreeSet<KillPoint> kills(
       SortedMap<String, Value> constants, String name, Role role) {
     try {
-      return KillPoint.at(role, Scalars.number(count(name, take(constants, name))));
+      return KillPoint.at(role, Scalars.number(requireCount(name, take(constants, name))));
     } catch (IllegalArgumentException e) {
       throw new CodecException(String.valueOf(e.getMessage())).under(name);
     }
@@ -167,7 +167,7 @@ public final class ModelCodec {
     return value;
   }
 
-  private static Value count(String name, Value value) {
+  private static Value requireCount(String name, Value value) {
     if (value instanceof Int number && number.number() >= 0) {
       return value;
     }
@@ -175,7 +175,7 @@ public final class ModelCodec {
         .under(name);
   }
 
-  private static String bound(String component) {
+  private static String boundName(String component) {
     return "Max" + Character.toUpperCase(component.charAt(0)) + component.substring(1);
   }
 }

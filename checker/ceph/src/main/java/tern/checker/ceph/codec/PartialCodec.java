@@ -13,15 +13,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.codec.LoggedJson.Entry;
 import tern.checker.value.Diff;
 import tern.checker.value.Difference;
 import tern.checker.value.Int;
-import tern.checker.value.Str;
 import tern.checker.value.Value;
-import tern.checker.value.ValueJson;
 import tern.kernel.Dir;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
@@ -41,19 +39,37 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /// total map begins with rank 0, and neither `{}` nor `null` says anything about it. For any other
 /// map, `{}` says that the map is empty, and `null` that a key is absent.
 public final class PartialCodec {
-  private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,9}");
 
   private final ModelIdentifiers names;
   private final Set<String> ignored;
   private final Codec cluster;
   private final Codec mdsMap;
   private final Codec rank;
-  private JsonNode state = JsonNodeFactory.instance.nullNode();
 
-  /// A key of a map or a position in a sequence, as the log writes it, with its value.
-  private record Entry(Value key, JsonNode json) {
-    String step() {
-      return "[" + key + "]";
+  /// The keys that a map has.
+  private enum Keys {
+    /// Every rank or client, in every state.
+    TOTAL,
+    /// Any keys.
+    PARTIAL
+  }
+
+  /// The position of a value in a logged state.
+  ///
+  /// @param state the whole logged state
+  /// @param keys the keys that a map has at this position
+  private record Position(JsonNode state, Keys keys) {
+    Position with(Keys other) {
+      return other == keys ? this : new Position(state, other);
+    }
+
+    boolean isTotal() {
+      return keys == Keys.TOTAL;
+    }
+
+    /// Whether the state is in the notation of TLA+ and Tern, which has `#map` tags.
+    boolean hasMapTags() {
+      return state.findValue("#map") != null;
     }
   }
 
@@ -73,39 +89,39 @@ public final class PartialCodec {
   ///
   /// @throws CodecException if the JSON has a name or a type that no state of the model has
   public PartialState decode(JsonNode json) {
-    state = json;
-    return within("state", () -> part(cluster, json, false));
+    return within("state", () -> decodePart(cluster, json, new Position(json, Keys.PARTIAL)));
   }
 
-  private PartialState part(Codec codec, JsonNode json, boolean total) {
+  private PartialState decodePart(Codec codec, JsonNode json, Position at) {
     if (json.isNull()) {
       return PartialState.ANY;
     }
     return switch (codec) {
-      case RecordCodec fields -> fields(fields, json);
-      case UnionCodec union -> union(union, json);
-      case MapCodec map -> map(map, json, total);
-      case SequenceCodec sequence -> sequence(sequence.elements(), json);
-      default -> exact(codec, json);
+      case RecordCodec fields -> decodeRecord(fields, json, at);
+      case UnionCodec union -> decodeUnion(union, json, at);
+      case MapCodec map -> decodeMap(map, json, at);
+      case SequenceCodec sequence -> decodeSequence(sequence.elements(), json, at);
+      default -> decodeExact(codec, json);
     };
   }
 
   /// Decodes a scalar or a set, which a log must give completely.
-  private static PartialState exact(Codec codec, JsonNode json) {
-    var given = codec.encode(codec.decode(ValueCoercion.fit(codec.form(), value(json))));
+  private static PartialState decodeExact(Codec codec, JsonNode json) {
+    var given =
+        codec.encode(codec.decode(ValueCoercion.fit(codec.schema(), LoggedJson.value(json))));
     return actual -> Diff.between(given, codec.encode(actual));
   }
 
-  private PartialState fields(RecordCodec codec, JsonNode json) {
+  private PartialState decodeRecord(RecordCodec codec, JsonNode json, Position at) {
     var parts = new ArrayList<PartialState>();
-    for (var name : logged(json)) {
+    for (var name : LoggedJson.keys(json)) {
       if (!codec.tag().isNone() && json.get(name).isNull()) {
         continue; // omitted, even if it is the tag or a field of another kind of record
       }
       var field = codec.field(name);
       if (field != null) {
-        boolean total = codec.equals(cluster) || codec.equals(mdsMap);
-        var part = within(name, () -> part(field.codec(), json.get(name), total));
+        var keys = codec.equals(cluster) || codec.equals(mdsMap) ? Keys.TOTAL : Keys.PARTIAL;
+        var part = within(name, () -> decodePart(field.codec(), json.get(name), at.with(keys)));
         if (!part.equals(PartialState.ANY)) {
           var accessor = field.component().accessor();
           parts.add(it -> under(name, part.differences(accessor.apply(requireNonNull(it)))));
@@ -113,7 +129,7 @@ public final class PartialCodec {
       } else if (!codec.tag().isNone() && name.equals(codec.tag().field())) {
         requireTag(json, name, Set.of(codec.tag().name()));
       } else if (!ignored.contains(name)) {
-        throw unknown("field", name, codec.form().fields().keySet());
+        throw unknown("field", name, codec.schema().fields().keySet());
       }
     }
     return all(parts);
@@ -121,15 +137,15 @@ public final class PartialCodec {
 
   /// Decodes one of several kinds of record. If the log does not name the kind, it may be any kind
   /// that has the logged fields.
-  private PartialState union(UnionCodec union, JsonNode json) {
+  private PartialState decodeUnion(UnionCodec union, JsonNode json, Position at) {
     var tag = union.tagField();
     var kinds = union.alternatives();
     var parts = new HashMap<RecordCodec, PartialState>();
     if (json.hasNonNull(tag)) {
       var kind = requireNonNull(kinds.get(requireTag(json, tag, kinds.keySet())));
-      parts.put(kind, fields(kind, json));
+      parts.put(kind, decodeRecord(kind, json, at));
     } else {
-      var given = new ArrayList<>(logged(json));
+      var given = new ArrayList<>(LoggedJson.keys(json));
       var known = new TreeSet<>(List.of(tag));
       kinds.values().forEach(kind -> known.addAll(kind.names()));
       given.removeIf(name -> ignored.contains(name) && !known.contains(name));
@@ -139,7 +155,7 @@ public final class PartialCodec {
         }
       }
       given.removeIf(name -> json.get(name).isNull() || ignored.contains(name));
-      parts.putAll(possibleKinds(kinds.values(), given, json));
+      parts.putAll(possibleKinds(kinds.values(), given, json, at));
     }
     if (parts.size() == kinds.size()
         && parts.values().stream().allMatch(PartialState.ANY::equals)) {
@@ -157,13 +173,13 @@ public final class PartialCodec {
   }
 
   private Map<RecordCodec, PartialState> possibleKinds(
-      Collection<RecordCodec> kinds, List<String> given, JsonNode json) {
+      Collection<RecordCodec> kinds, List<String> given, JsonNode json, Position at) {
     var parts = new HashMap<RecordCodec, PartialState>();
     var problem = new CodecException("no record here has all of " + String.join(", ", given));
     for (var kind : kinds) {
       try {
         if (kind.names().containsAll(given)) {
-          parts.put(kind, fields(kind, json));
+          parts.put(kind, decodeRecord(kind, json, at));
         }
       } catch (CodecException e) {
         problem = e;
@@ -183,16 +199,16 @@ public final class PartialCodec {
     return tag.asString();
   }
 
-  private PartialState map(MapCodec map, JsonNode json, boolean total) {
-    var entries = json.isArray() ? positions(map, json, total) : entries(json);
-    if (entries.isEmpty() && !total) {
+  private PartialState decodeMap(MapCodec map, JsonNode json, Position at) {
+    var entries = json.isArray() ? positions(map, json, at) : LoggedJson.entries(json);
+    if (entries.isEmpty() && !at.isTotal()) {
       return actual -> Diff.between(Value.tuple(), map.encode(actual));
     }
     var parts = new ArrayList<PartialState>();
     for (var entry : entries) {
-      var key = key(map.keys(), entry.key);
-      var part = within(entry.step(), () -> part(map.values(), entry.json, total));
-      if (!total || !part.equals(PartialState.ANY)) {
+      var key = decodeKey(map.keys(), entry.key());
+      var part = within(entry.step(), () -> decodePart(map.values(), entry.json(), at));
+      if (!at.isTotal() || !part.equals(PartialState.ANY)) {
         parts.add(actual -> compare(entry, part, map.values(), lookUp(actual, key)));
       }
     }
@@ -201,19 +217,19 @@ public final class PartialCodec {
 
   /// Returns the entries of a map that is written as an array. TLA+ and Tern write a map with the
   /// keys 1..n in this way; a state in their notation is recognised by its `#map` tags.
-  private List<Entry> positions(MapCodec map, JsonNode array, boolean total) {
-    if (!array.isEmpty() && map.keys().form() != ValueSchema.Atom.NUMBER) {
-      throw expected("an object", array);
+  private List<Entry> positions(MapCodec map, JsonNode array, Position at) {
+    if (!array.isEmpty() && map.keys().schema() != ValueSchema.Atom.NUMBER) {
+      throw LoggedJson.expected("an object", array);
     }
-    if (!array.isEmpty() && !total && state.findValue("#map") == null) {
+    if (!array.isEmpty() && !at.isTotal() && !at.hasMapTags()) {
       throw new CodecException(
           "an array does not show its keys; write an object, such as {\"1\": ...}");
     }
-    return numbered(array, total ? 0 : 1);
+    return LoggedJson.numbered(array, at.isTotal() ? 0 : 1);
   }
 
-  private Object key(Codec keys, Value written) {
-    var key = keys.form() == ValueSchema.Atom.NUMBER ? number(written) : written;
+  private Object decodeKey(Codec keys, Value written) {
+    var key = keys.schema() == ValueSchema.Atom.NUMBER ? LoggedJson.number(written) : written;
     if (keys.equals(rank)
         && !(key instanceof Int r && r.number() >= 0 && r.number() < names.ranks())) {
       var ranks = IntStream.range(0, names.ranks()).mapToObj(String::valueOf);
@@ -230,19 +246,20 @@ public final class PartialCodec {
   }
 
   /// Decodes a sequence. An array gives all its elements, and an object only those that it names.
-  private PartialState sequence(Codec elements, JsonNode logged) {
+  private PartialState decodeSequence(Codec elements, JsonNode logged, Position at) {
     var json = logged.has("#tup") ? logged.get("#tup") : logged;
-    var entries = json.isArray() ? numbered(json, 1) : entries(json);
+    var entries = json.isArray() ? LoggedJson.numbered(json, 1) : LoggedJson.entries(json);
     var parts = new ArrayList<PartialState>();
     for (var entry : entries) {
-      if (!(number(entry.key) instanceof Int position) || position.number() < 1) {
+      if (!(LoggedJson.number(entry.key()) instanceof Int position) || position.number() < 1) {
         throw new CodecException(
-            "no key %s: the keys of a sequence begin with 1".formatted(entry.key));
+            "no key %s: the keys of a sequence begin with 1".formatted(entry.key()));
       }
-      if (json.isArray() && entry.json.isNull()) {
-        throw expected("an element", entry.json).under(entry.step());
+      if (json.isArray() && entry.json().isNull()) {
+        throw LoggedJson.expected("an element", entry.json()).under(entry.step());
       }
-      var part = within(entry.step(), () -> part(elements, entry.json, false));
+      var part =
+          within(entry.step(), () -> decodePart(elements, entry.json(), at.with(Keys.PARTIAL)));
       parts.add(actual -> compare(entry, part, elements, element(actual, position.number())));
     }
     if (json.isArray() || entries.isEmpty()) {
@@ -260,70 +277,16 @@ public final class PartialCodec {
   /// Compares a logged entry with the kernel's, which is null if it is absent.
   private static List<Difference> compare(
       Entry entry, PartialState part, Codec codec, @Nullable Object actual) {
-    if (entry.json.isNull()) {
+    if (entry.json().isNull()) {
       return actual == null
           ? List.of()
           : List.of(new Difference(entry.step(), null, codec.encode(actual)));
     }
     if (actual == null) {
-      return List.of(new Difference(entry.step(), shown(entry.json), null));
+      return List.of(new Difference(entry.step(), LoggedJson.shown(entry.json()), null));
     }
     var differences = part.differences(actual);
     return differences.isEmpty() ? differences : under(entry.step(), differences);
-  }
-
-  private static List<Entry> numbered(JsonNode array, int first) {
-    return IntStream.range(0, array.size())
-        .mapToObj(i -> new Entry(Value.of(first + i), array.get(i)))
-        .toList();
-  }
-
-  /// Returns the entries of an object, or of ITF's `#map`.
-  private static List<Entry> entries(JsonNode json) {
-    var entries = new ArrayList<Entry>();
-    if (json.size() == 1 && json.path("#map").isArray()) {
-      for (var pair : json.get("#map")) {
-        if (!pair.isArray() || pair.size() != 2) {
-          throw expected("a pair of key and value", pair);
-        }
-        entries.add(new Entry(value(pair.get(0)), pair.get(1)));
-      }
-    } else {
-      logged(json).forEach(name -> entries.add(new Entry(Value.of(name), json.get(name))));
-    }
-    return entries;
-  }
-
-  /// Returns the keys of an object. An empty array counts as an empty object, as in TLA+.
-  private static Collection<String> logged(JsonNode json) {
-    if (!json.isObject() && !(json.isArray() && json.isEmpty())) {
-      throw expected("an object", json);
-    }
-    return json.propertyNames();
-  }
-
-  /// Converts a numeric string to a number, because the keys of a JSON object are strings.
-  private static Value number(Value key) {
-    return key instanceof Str name && NUMBER.matcher(name.text()).matches()
-        ? Value.of(Integer.parseInt(name.text()))
-        : key;
-  }
-
-  private static Value value(JsonNode json) {
-    try {
-      return ValueJson.fromJson(json);
-    } catch (IllegalArgumentException e) {
-      throw new CodecException(String.valueOf(e.getMessage()));
-    }
-  }
-
-  /// Returns logged JSON as a value to print, even if it contains nulls or skipped fields.
-  private static Value shown(JsonNode json) {
-    try {
-      return value(json);
-    } catch (CodecException _) {
-      return Value.of(json.toString());
-    }
   }
 
   private static PartialState all(List<PartialState> parts) {
@@ -363,9 +326,5 @@ public final class PartialCodec {
                 Excerpt.of(name),
                 Suggestions.suggestion(name, valid),
                 String.join(", ", new TreeSet<>(valid))));
-  }
-
-  private static CodecException expected(String what, JsonNode found) {
-    return new CodecException("expected " + what + ", found " + Excerpt.of(found.toString()));
   }
 }

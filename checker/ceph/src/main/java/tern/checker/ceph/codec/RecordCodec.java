@@ -144,19 +144,21 @@ final class RecordCodec implements Codec {
       var field = fields.get(i);
       arguments[i] =
           field.decode(
-              field.isLeftOut(record) ? requireNonNull(field.absent()) : get(record, field.name()));
+              field.isLeftOut(record)
+                  ? requireNonNull(field.defaultValue())
+                  : get(record, field.name()));
     }
     return construct(arguments);
   }
 
   @Override
-  public ValueSchema.RecordOf form() {
-    var forms = new TreeMap<String, ValueSchema>();
-    fields.forEach(field -> forms.put(field.name(), field.form()));
+  public ValueSchema.RecordOf schema() {
+    var schemas = new TreeMap<String, ValueSchema>();
+    fields.forEach(field -> schemas.put(field.name(), field.schema()));
     if (!tag.isNone()) {
-      forms.put(tag.field(), ValueSchema.Atom.OTHER);
+      schemas.put(tag.field(), ValueSchema.Atom.OTHER);
     }
-    return new ValueSchema.RecordOf(forms);
+    return new ValueSchema.RecordOf(schemas);
   }
 
   static Value get(Fn record, String name) {

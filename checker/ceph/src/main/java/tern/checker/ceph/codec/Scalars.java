@@ -30,7 +30,7 @@ final class Scalars {
   }
 
   private static <T> Codec of(
-      Class<T> type, ValueSchema form, Function<T, Value> encode, Function<Value, T> decode) {
+      Class<T> type, ValueSchema schema, Function<T, Value> encode, Function<Value, T> decode) {
     return new Codec() {
       @Override
       public Value encode(@Nullable Object object) {
@@ -43,8 +43,8 @@ final class Scalars {
       }
 
       @Override
-      public ValueSchema form() {
-        return form;
+      public ValueSchema schema() {
+        return schema;
       }
     };
   }

@@ -38,7 +38,7 @@ record SequenceCodec(Codec elements) implements Codec {
   }
 
   @Override
-  public ValueSchema form() {
-    return new ValueSchema.ListOf(elements.form());
+  public ValueSchema schema() {
+    return new ValueSchema.ListOf(elements.schema());
   }
 }

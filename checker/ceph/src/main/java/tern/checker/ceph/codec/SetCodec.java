@@ -38,7 +38,7 @@ record SetCodec(Codec elements) implements Codec {
   }
 
   @Override
-  public ValueSchema form() {
-    return new ValueSchema.SetOf(elements.form());
+  public ValueSchema schema() {
+    return new ValueSchema.SetOf(elements.schema());
   }
 }

@@ -3,7 +3,6 @@ package tern.checker.ceph.codec;
 import static java.util.Objects.requireNonNull;
 
 import java.util.Map;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import tern.checker.value.Fn;
 import tern.checker.value.Tuple;
@@ -22,9 +21,11 @@ import tern.tla.trace.Fields;
 final class ShapeCodec {
   private static final Codec SHAPE =
       KernelTypes.codecs()
-          .put(Wish.class, Scalars.of(Wish.class, ShapeCodec::tuple, ShapeCodec::wish))
-          .put(Request.class, Scalars.of(Request.class, ShapeCodec::tuple, ShapeCodec::request))
-          .put(Link.class, Scalars.of(Link.class, ShapeCodec::tuple, ShapeCodec::link))
+          .put(Wish.class, Scalars.of(Wish.class, ShapeCodec::encodeWish, ShapeCodec::decodeWish))
+          .put(
+              Request.class,
+              Scalars.of(Request.class, ShapeCodec::encodeRequest, ShapeCodec::decodeRequest))
+          .put(Link.class, Scalars.of(Link.class, ShapeCodec::encodeLink, ShapeCodec::decodeLink))
           .of(Shape.class);
 
   private static final Codec SETTINGS = KernelTypes.codecs().of(Settings.class);
@@ -55,11 +56,11 @@ final class ShapeCodec {
     return shape instanceof Fn topology
             && topology.get(key).orElse(null) instanceof Fn settings
             && SETTINGS.encode(Settings.NONE) instanceof Fn unset
-        ? over(topology, Map.of(key, over(unset, Fields.mappings(settings))))
+        ? overridden(topology, Map.of(key, overridden(unset, Fields.mappings(settings))))
         : shape;
   }
 
-  private static Value over(Fn below, Map<Value, Value> above) {
+  private static Value overridden(Fn below, Map<Value, Value> above) {
     var all = Fields.mappings(below);
     all.putAll(above);
     return Value.function(all);
@@ -104,34 +105,31 @@ final class ShapeCodec {
     return SHAPE.encode(shape);
   }
 
-  private static Value tuple(Wish wish) {
+  private static Value encodeWish(Wish wish) {
     return Value.tuple(number(wish.from()), text(wish.dir()), number(wish.to()));
   }
 
-  private static Wish wish(Value value) {
-    return new Wish(
-        at(value, 1, 3, KernelTypes::rank),
-        at(value, 2, 3, ShapeCodec::dir),
-        at(value, 3, 3, KernelTypes::rank));
+  private static Wish decodeWish(Value value) {
+    var parts = tupleOfSize(3, value);
+    return new Wish(KernelTypes.rank(parts.at(1)), dir(parts.at(2)), KernelTypes.rank(parts.at(3)));
   }
 
-  private static Value tuple(Request request) {
+  private static Value encodeRequest(Request request) {
     return Value.tuple(number(request.at()), text(request.dir()), text(request.want()));
   }
 
-  private static Request request(Value value) {
-    return new Request(
-        at(value, 1, 3, KernelTypes::rank),
-        at(value, 2, 3, ShapeCodec::dir),
-        at(value, 3, 3, ShapeCodec::dir));
+  private static Request decodeRequest(Value value) {
+    var parts = tupleOfSize(3, value);
+    return new Request(KernelTypes.rank(parts.at(1)), dir(parts.at(2)), dir(parts.at(3)));
   }
 
-  private static Value tuple(Link link) {
+  private static Value encodeLink(Link link) {
     return Value.tuple(number(link.from()), number(link.to()));
   }
 
-  private static Link link(Value value) {
-    return new Link(at(value, 1, 2, KernelTypes::rank), at(value, 2, 2, KernelTypes::rank));
+  private static Link decodeLink(Value value) {
+    var parts = tupleOfSize(2, value);
+    return new Link(KernelTypes.rank(parts.at(1)), KernelTypes.rank(parts.at(2)));
   }
 
   private static Value number(Rank rank) {
@@ -146,9 +144,9 @@ final class ShapeCodec {
     return new Dir(Scalars.text(value));
   }
 
-  private static <T> T at(Value value, int position, int size, Function<Value, T> decode) {
+  private static Tuple tupleOfSize(int size, Value value) {
     if (value instanceof Tuple tuple && tuple.size() == size) {
-      return decode.apply(tuple.at(position));
+      return tuple;
     }
     throw new CodecException("not a tuple of " + size + " elements: " + value);
   }

@@ -12,7 +12,7 @@ public final class TypeCodec<T> {
 
   public TypeCodec(Class<T> type) {
     this.type = type;
-    this.codec = KernelTypes.codecs().share().of(type);
+    this.codec = KernelTypes.codecs().interning().of(type);
   }
 
   public Value encode(T object) {

@@ -57,9 +57,9 @@ final class UnionCodec implements Codec {
   }
 
   @Override
-  public ValueSchema form() {
-    var forms = new HashMap<String, ValueSchema.RecordOf>();
-    alternatives.forEach((name, codec) -> forms.put(name, codec.form()));
-    return new ValueSchema.OneOf(tagging.field(), forms);
+  public ValueSchema schema() {
+    var schemas = new HashMap<String, ValueSchema.RecordOf>();
+    alternatives.forEach((name, codec) -> schemas.put(name, codec.schema()));
+    return new ValueSchema.OneOf(tagging.field(), schemas);
   }
 }

@@ -26,11 +26,10 @@ public enum Correction {
   NEWEST_MAP(
       1,
       "The monitor grants a state only to a rank that has seen its newest map.",
-      "",
-      "monitor.asked") {
+      Footprint.changing("monitor.asked")) {
     @Override
     boolean forbids(Model model, Cluster state, Event event) {
-      return requires("~Behind(", model, state, event);
+      return failsGuard("~Behind(", model, state, event);
     }
 
     // The monitor drops the request of a crashed rank.
@@ -48,7 +47,7 @@ public enum Correction {
     }
 
     @Override
-    boolean disturbs(Cluster state, Event event) {
+    boolean disablesIndirectly(Cluster state, Event event) {
       return (event instanceof Event.PublishWanted(var r) && mds(state, r).halted())
           || (event instanceof Event.PublishStopped(var q) && mds(state, q).halted());
     }
@@ -57,8 +56,7 @@ public enum Correction {
   ALWAYS_RECONNECT(
       1,
       "A recovering rank passes through the state reconnect even if it has no sessions.",
-      "resolveDone",
-      "monitor.asked") {
+      Footprint.adding("resolveDone").andChanging("monitor.asked")) {
     @Override
     boolean changes(Model model, Cluster before, Event event, Cluster after) {
       return event instanceof Event.AtRank at
@@ -70,7 +68,7 @@ public enum Correction {
     // The step needs the rank to be one state further. With other ranks, the first such step takes
     // a message of the rejoin. A rank that recovers alone may be expected to be active.
     @Override
-    boolean disturbs(Cluster state, Event event) {
+    boolean disablesIndirectly(Cluster state, Event event) {
       return switch (event) {
         case Event.HandleCacheRejoin(_, var p) -> reconnects(state, p);
         case Event.HandleOpenIno(_, var p) -> reconnects(state, p);
@@ -92,8 +90,8 @@ public enum Correction {
   SNAPSHOT_TABLE(
       1,
       "A rank asks rank 0 for the snapshot table before it sends a survivor's resolve or leaves reconnect.",
-      "snapTable HandleTableQuery HandleTableQueryReply",
-      "net monitor.asked .recovery.resolvesPending") {
+      Footprint.adding("snapTable", "HandleTableQuery", "HandleTableQueryReply")
+          .andChanging("net", "monitor.asked", ".recovery.resolvesPending")) {
     @Override
     boolean forbids(Model model, Cluster state, Event event) {
       return switch (event) {
@@ -105,7 +103,7 @@ public enum Correction {
         case Event.Delivery it -> overtakes(state, it, Message.MMDSTableQuery.class);
         default ->
             event instanceof Event.SendSnapUpdate
-                && requires("m.map.state[RootRank]", model, state, event);
+                && failsGuard("m.map.state[RootRank]", model, state, event);
       };
     }
 
@@ -120,8 +118,7 @@ public enum Correction {
   RECOVERED_ROOT(
       1,
       "A recovered rank that owns no subtree has no root dirfrag, and discovers it once it is active.",
-      "",
-      ".cache[/]") {
+      Footprint.changing(".cache[/]")) {
     @Override
     boolean changes(Model model, Cluster before, Event event, Cluster after) {
       return event instanceof Event.AtRank at
@@ -134,8 +131,7 @@ public enum Correction {
   RECONNECTED_CAP(
       1,
       "A recovering rank sends no import message for a cap that a client has reconnected.",
-      "ReissueCaps",
-      "calls .sessionMap") {
+      Footprint.adding("ReissueCaps").andChanging("calls", ".sessionMap")) {
     @Override
     boolean changes(Model model, Cluster before, Event event, Cluster after) {
       return event instanceof Event.AtRank at
@@ -148,7 +144,7 @@ public enum Correction {
     }
 
     @Override
-    boolean disturbs(Cluster state, Event event) {
+    boolean disablesIndirectly(Cluster state, Event event) {
       return event instanceof Event.Listening it && mds(state, it.r()).incarnation() > 1;
     }
   },
@@ -156,8 +152,7 @@ public enum Correction {
   PENDING_DISCOVERS(
       1,
       "A rank keeps each discover, and the inode at which it starts, until the reply arrives, and repeats it to a rank that can answer again.",
-      "discovers",
-      "net") {
+      Footprint.adding("discovers").andChanging("net")) {
     // The step trims an inode that only a discover pins.
     @Override
     boolean forbids(Model model, Cluster state, Event event) {
@@ -178,24 +173,20 @@ public enum Correction {
     }
 
     @Override
-    boolean disturbs(Cluster state, Event event) {
+    boolean disablesIndirectly(Cluster state, Event event) {
       return event instanceof Event.Delivery it && overtakes(state, it, Message.MDiscover.class);
     }
   },
 
-  SPLIT_LOCK(
-      1, "A split waits for an answer from every rank that holds the directory's inode.", "", "") {
+  SPLIT_LOCK(1, "A split waits for an answer from every rank that holds the directory's inode.") {
     @Override
     boolean forbids(Model model, Cluster state, Event event) {
-      return requires("LocksWithout(", model, state, event);
+      return failsGuard("LocksWithout(", model, state, event);
     }
   },
 
   UNKNOWN_SESSION(
-      1,
-      "A session that its client does not know of goes stale, and the client is evicted.",
-      "",
-      "") {
+      1, "A session that its client does not know of goes stale, and the client is evicted.") {
     @Override
     boolean adds(Cluster state, Event event) {
       return event instanceof Event.FindIdleSessions(_, var c)
@@ -206,8 +197,7 @@ public enum Correction {
   EMPTY_RESOLVE(
       1,
       "A resolve without other ranks ends only with the repair FinishEmptyResolve, which was a part of ForgetStopped.",
-      "",
-      "monitor.asked") {
+      Footprint.changing("monitor.asked")) {
     @Override
     boolean changes(Model model, Cluster before, Event event, Cluster after) {
       return event instanceof Event.HandleMdsMap(var r, _)
@@ -217,7 +207,7 @@ public enum Correction {
     }
 
     @Override
-    boolean disturbs(Cluster state, Event event) {
+    boolean disablesIndirectly(Cluster state, Event event) {
       return event instanceof Event.PublishWanted(var r) && waitsForNobody(mds(state, r));
     }
 
@@ -229,28 +219,24 @@ public enum Correction {
   },
 
   REJOIN_NONCES(
-      1,
-      "A recovering rank raises the nonce of every replica when it answers the rejoins.",
-      "",
-      ""),
+      1, "A recovering rank raises the nonce of every replica when it answers the rejoins."),
 
   REJOIN_ENDS_ONCE(
-      1, "A recovering rank aborts if its rejoin ends a second time.", "rejoinEnded", ""),
+      1,
+      "A recovering rank aborts if its rejoin ends a second time.",
+      Footprint.adding("rejoinEnded")),
 
-  LATE_SYNC(
-      1, "A journal entry may complete before an exporter's earlier sync of the journal.", "", ""),
+  LATE_SYNC(1, "A journal entry may complete before an exporter's earlier sync of the journal."),
 
   EARLY_TRIM(
       1,
       "A rank may trim its cache within the step that reverses an import or ends an export.",
-      "HandleMdsMapAndTrim HandleResolveAndTrim HandleExportNotifyAckAndTrim",
-      ""),
+      Footprint.adding(
+          "HandleMdsMapAndTrim", "HandleResolveAndTrim", "HandleExportNotifyAckAndTrim")),
 
   FENCED_CLIENT(
       2,
-      "A recovering rank that owns a subtree must evict a silent client. SpareForcedSessions applies only to other ranks, and closes the session.",
-      "",
-      "") {
+      "A recovering rank that owns a subtree must evict a silent client. SpareForcedSessions applies only to other ranks, and closes the session.") {
     @Override
     boolean concerns(Model model) {
       return model.bounds().failures() > 0 && !model.shape().clients().isEmpty();
@@ -258,17 +244,14 @@ public enum Correction {
   },
 
   RESUMED_QUEUE(
-      2,
-      "ResumeAfterCancel processes the export queue only when the cluster is not degraded.",
-      "",
-      "") {
+      2, "ResumeAfterCancel processes the export queue only when the cluster is not degraded.") {
     @Override
     boolean concerns(Model model) {
       return model.bounds().failures() > 0 && model.repairs().contains(Repair.ResumeAfterCancel);
     }
   },
 
-  REEF_RECOVERY_SET(2, "Reef computes the recovery set when a rank enters resolve.", "", "") {
+  REEF_RECOVERY_SET(2, "Reef computes the recovery set when a rank enters resolve.") {
     @Override
     boolean concerns(Model model) {
       return model.bounds().failures() > 0 && model.reef();
@@ -277,9 +260,7 @@ public enum Correction {
 
   SINGLE_FLUSH(
       2,
-      "The flush before an export ends once, even if both named and anonymous clients have caps.",
-      "",
-      "") {
+      "The flush before an export ends once, even if both named and anonymous clients have caps.") {
     @Override
     boolean concerns(Model model) {
       return !model.shape().caps().isEmpty() && !model.shape().clients().isEmpty();
@@ -289,8 +270,8 @@ public enum Correction {
   NARROWER_INVARIANTS(
       2,
       "CapsInv, ClientCapsInv, QuietRecoveryInv, ReplicaMapInv, RestInv and StopEndsInv demand no more than Ceph promises.",
-      "",
-      "CapsInv QuietRecoveryInv ReplicaMapInv RestInv StopEndsInv") {
+      Footprint.changing(
+          "CapsInv", "QuietRecoveryInv", "ReplicaMapInv", "RestInv", "StopEndsInv")) {
     @Override
     boolean concerns(Model model) {
       return false;
@@ -299,9 +280,7 @@ public enum Correction {
 
   RECORDED_EVICTION(
       3,
-      "Every eviction of a live client violates EvictionInv. With SpareForcedSessions, a client without a session answers, and is not evicted.",
-      "",
-      "") {
+      "Every eviction of a live client violates EvictionInv. With SpareForcedSessions, a client without a session answers, and is not evicted.") {
     @Override
     boolean concerns(Model model) {
       return canFail(model) && !model.shape().clients().isEmpty();
@@ -310,9 +289,7 @@ public enum Correction {
 
   FORMER_HOLDERS(
       3,
-      "With DropStoppedReplicas, an importer takes over a serving holder of a replica only if that is a bystander.",
-      "",
-      "") {
+      "With DropStoppedReplicas, an importer takes over a serving holder of a replica only if that is a bystander.") {
     @Override
     boolean concerns(Model model) {
       return model.shape().ranks() > 2
@@ -323,16 +300,14 @@ public enum Correction {
 
   SPLIT_REPLICA(
       3,
-      "With KeepFrozenRoot, a resolve may split a frozen replica into parts of the same owner.",
-      "",
-      "") {
+      "With KeepFrozenRoot, a resolve may split a frozen replica into parts of the same owner.") {
     @Override
     boolean concerns(Model model) {
       return canFail(model) && model.repairs().contains(Repair.KeepFrozenRoot);
     }
   },
 
-  LATE_NOTIFY_ACK(3, "IgnoreAckForMissingDir also applies to a bystander's ack.", "", "") {
+  LATE_NOTIFY_ACK(3, "IgnoreAckForMissingDir also applies to a bystander's ack.") {
     @Override
     boolean concerns(Model model) {
       return model.bounds().restarts() > 0
@@ -342,9 +317,7 @@ public enum Correction {
 
   RESTARTED_PEER(
       3,
-      "With ForgetStopped, no rank waits for the rejoin ack of a rank that has stopped and started again.",
-      "",
-      "") {
+      "With ForgetStopped, no rank waits for the rejoin ack of a rank that has stopped and started again.") {
     @Override
     boolean concerns(Model model) {
       return model.bounds().restarts() > 0 && model.repairs().contains(Repair.ForgetStopped);
@@ -353,9 +326,7 @@ public enum Correction {
 
   CANCELLED_FLUSH(
       3,
-      "With FlushUnconnected, a failure or a stop cancels an export that waits for a client to connect.",
-      "",
-      "") {
+      "With FlushUnconnected, a failure or a stop cancels an export that waits for a client to connect.") {
     @Override
     boolean concerns(Model model) {
       return (canFail(model) || model.bounds().stops() > 0)
@@ -366,9 +337,7 @@ public enum Correction {
 
   REVERSED_LOOKUP(
       3,
-      "The reversal of an import wakes the look-ups of dirfrags inside its subtree, when that unfreezes.",
-      "",
-      "") {
+      "The reversal of an import wakes the look-ups of dirfrags inside its subtree, when that unfreezes.") {
     // The look-up is a step of its own, or a part of a second migration.
     @Override
     boolean concerns(Model model) {
@@ -381,10 +350,7 @@ public enum Correction {
   },
 
   DELAYED_DATA(
-      3,
-      "ReleaseSessions also drops the data that mds_inject_migrator_session_race has delayed.",
-      "",
-      "") {
+      3, "ReleaseSessions also drops the data that mds_inject_migrator_session_race has delayed.") {
     @Override
     boolean concerns(Model model) {
       return model.shape().settings().injectSessionRace()
@@ -395,8 +361,7 @@ public enum Correction {
   EXEMPT_CAP(
       3,
       "CapsInv lets a client lose a cap with any session that a replica holder has ended.",
-      "",
-      "CapsInv") {
+      Footprint.changing("CapsInv")) {
     @Override
     boolean concerns(Model model) {
       return false;
@@ -405,20 +370,22 @@ public enum Correction {
 
   private final int revision;
   private final String sentence;
-  private final String additions;
-  private final String parts;
+
+  @SuppressWarnings("ImmutableEnumChecker") // its vectors are immutable
+  private final Footprint footprint;
+
+  /// Creates a correction that adds no name, and leaves no recognisable difference in a state.
+  Correction(int revision, String sentence) {
+    this(revision, sentence, Footprint.NONE);
+  }
 
   /// Creates a correction.
   ///
   /// @param revision the first revision of the model that has the correction
-  /// @param additions the optional fields and the actions that it adds, separated by spaces
-  /// @param parts pieces of the paths at which a changed step leaves another state, or the names of
-  ///   the changed properties, separated by spaces
-  Correction(int revision, String sentence, String additions, String parts) {
+  Correction(int revision, String sentence, Footprint footprint) {
     this.revision = revision;
     this.sentence = sentence;
-    this.additions = additions;
-    this.parts = parts;
+    this.footprint = footprint;
   }
 
   /// Returns the corrections that a revision of the model lacks.
@@ -437,12 +404,12 @@ public enum Correction {
 
   /// Returns the names of the optional fields and the actions that this correction adds.
   Vector<String> additions() {
-    return words(additions);
+    return footprint.additions();
   }
 
   /// Whether a step that this correction changes can leave another value at `path` in the state.
   boolean touches(String path) {
-    return words(parts).exists(path::contains);
+    return footprint.changes().exists(path::contains);
   }
 
   /// Whether this correction can change any step of `model`.
@@ -462,7 +429,7 @@ public enum Correction {
 
   /// Whether `event` can be disabled in `state` because this correction has changed an earlier
   /// step.
-  boolean disturbs(Cluster state, Event event) {
+  boolean disablesIndirectly(Cluster state, Event event) {
     return false;
   }
 
@@ -482,12 +449,8 @@ public enum Correction {
     return model.bounds().failures() > 0 || !model.kills().isEmpty();
   }
 
-  private static Vector<String> words(String text) {
-    return Vector.of(text.split(" ", -1)).reject(String::isEmpty);
-  }
-
   /// Whether the first false conjunct of an event's guard begins with `guard`.
-  private static boolean requires(String guard, Model model, Cluster state, Event event) {
+  private static boolean failsGuard(String guard, Model model, Cluster state, Event event) {
     return state.apply(model, event) instanceof Outcome.Disabled(var conjunct)
         && conjunct.startsWith(guard);
   }

@@ -25,12 +25,18 @@ public final class Corrections {
   /// The correction that has added each action or field.
   private static final TreeMap<String, Correction> ADDED =
       TreeMap.ofEntries(
-          Correction.after(0).flatMap(it -> it.additions().map(name -> Tuple.of(name, it))));
+          Vector.of(Correction.values())
+              .flatMap(it -> it.additions().map(name -> Tuple.of(name, it))));
 
   /// The last revision whose corrections recognise the steps that they affect.
   private static final int RECOGNISED = 1;
 
+  /// The largest value that is tried for a numeric parameter which a trace omits.
+  private static final int MAX_NUMBER = 9;
+
   private final Model model;
+
+  /// The corrections that are later than the trace.
   private Vector<Correction> later;
 
   /// The last step that each correction has changed, most recent first.
@@ -51,6 +57,11 @@ public final class Corrections {
     this.last = Cluster.initial(model);
   }
 
+  /// Begins to follow a trace of unknown age, which may predate every correction.
+  public static Corrections all(Model model) {
+    return new Corrections(model, 0);
+  }
+
   /// Follows all steps of a behaviour, except for network faults, and returns this object.
   public Corrections follow(ValuePath behaviour) {
     var states = KernelMachine.states(behaviour);
@@ -59,7 +70,7 @@ public final class Corrections {
           Optional.ofNullable(behaviour.moves().get(step - 1).call()).flatMap(Actions::event);
       last = states.get(step);
       if (event.isPresent()) {
-        follow(step, states.get(step - 1), new Cluster.Step(event.get(), last));
+        followStep(step, states.get(step - 1), new Cluster.Step(event.get(), last));
       }
     }
     return this;
@@ -67,7 +78,7 @@ public final class Corrections {
 
   /// Follows a step whose result the trace does not record in full. A correction may have changed
   /// that result, so that a later step fails.
-  public void follow(int number, Cluster before, Cluster.Step step) {
+  public void followStep(int number, Cluster before, Cluster.Step step) {
     last = step.next();
     var newer = later.isEmpty() ? null : ADDED.get(EventCodec.name(step.event())).getOrNull();
     if (newer != null) { // only a newer trace can have this action
@@ -88,10 +99,11 @@ public final class Corrections {
   /// step. Spaces in the title are ignored.
   public Optional<Attribution> explain(String title) {
     var wanted = title.replace(" ", "");
-    return disabled(
+    int parameters = wanted.indexOf('(');
+    var action = parameters < 0 ? wanted : wanted.substring(0, parameters);
+    return findDisabling(
             last,
-            events(new NamedCall(wanted.substring(0, (wanted + "(").indexOf('('))))
-                .filter(it -> title(it).replace(" ", "").equals(wanted)))
+            events(new NamedCall(action)).filter(it -> title(it).replace(" ", "").equals(wanted)))
         .or(() -> listed(RECOGNISED, title + " is not enabled"));
   }
 
@@ -99,14 +111,14 @@ public final class Corrections {
   ///
   /// @param call the step's action and parameters, as far as the trace has them
   /// @param differences compares a state with the parts that the trace records after the step
-  public Optional<Attribution> explain(
+  public Optional<Attribution> explainRejection(
       Cluster state, @Nullable NamedCall call, Function<Cluster, List<Difference>> differences) {
     if (later.isEmpty()) {
       return Optional.empty();
     }
     for (var step : state.steps(model)) {
       if (call == null || call.matches(Actions.call(step.event()))) {
-        var changed = changed(state, step, Vector.ofAll(differences.apply(step.next())));
+        var changed = findChanging(state, step, Vector.ofAll(differences.apply(step.next())));
         if (changed.isPresent()) {
           return changed;
         }
@@ -119,8 +131,9 @@ public final class Corrections {
     var events = calls.flatMap(this::events);
     var effects = Vector.ofAll(differences.apply(state)).map(Corrections::path);
     boolean known = call != null && (events.size() == 1 || effects.isEmpty());
-    return disabled(
-            state, events.filter(it -> known || effects.exists(path -> path.startsWith(place(it)))))
+    return findDisabling(
+            state,
+            events.filter(it -> known || effects.exists(path -> path.startsWith(changedPath(it)))))
         .or(() -> listed(RECOGNISED, (call == null ? "the step" : call) + " is not allowed"));
   }
 
@@ -168,7 +181,7 @@ public final class Corrections {
   }
 
   /// Finds a correction that changes a step, if corrections account for all its differences.
-  private Optional<Attribution> changed(
+  private Optional<Attribution> findChanging(
       Cluster before, Cluster.Step step, Vector<Difference> differences) {
     var title = title(step.event());
     var paths = differences.map(Corrections::path);
@@ -185,7 +198,7 @@ public final class Corrections {
   }
 
   /// Finds a correction that disables one of `events`, directly or through an earlier step.
-  private Optional<Attribution> disabled(Cluster state, Vector<Event> events) {
+  private Optional<Attribution> findDisabling(Cluster state, Vector<Event> events) {
     var disabled =
         events.filter(
             it -> state.affords(it) && state.apply(model, it) instanceof Cluster.Outcome.Disabled);
@@ -197,7 +210,7 @@ public final class Corrections {
     var disturbed =
         changes.flatMap(it ->
             disabled
-                .find(event -> it.correction.disturbs(state, event))
+                .find(event -> it.correction.disablesIndirectly(state, event))
                 .map(event -> it.causing(title(event) + " is not enabled")));
     return forbidden.appendAll(disturbed).headOption().toJavaOptional();
   }
@@ -215,7 +228,7 @@ public final class Corrections {
                 case "r", "p" -> Vector.range(0, names.ranks()).map(Value::of);
                 case "d", "x" -> Vector.ofAll(names.dirs()).map(Value::of);
                 case "c" -> Vector.ofAll(names.clients()).map(Value::of);
-                default -> Vector.range(1, 10).map(Value::of);
+                default -> Vector.rangeClosed(1, MAX_NUMBER).map(Value::of);
               };
       lists = lists.flatMap(list -> values.map(list::append));
     }
@@ -225,7 +238,7 @@ public final class Corrections {
 
   /// Returns a part of the state that an event always changes. It identifies a step whose action
   /// the trace does not record.
-  private static String place(Event event) {
+  private static String changedPath(Event event) {
     return switch (event) {
       case Event.Delivery it -> "net[" + it.p() + "][" + it.r() + "]";
       case Event.AtRank it -> "mds[" + it.r() + "]";

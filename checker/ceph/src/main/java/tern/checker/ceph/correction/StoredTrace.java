@@ -50,24 +50,29 @@ public final class StoredTrace {
         && trace.steps().stream()
             .anyMatch(it ->
                 (it.call() != null && names.contains(it.call().action()))
-                    || (it.state() != null && !without(names, it.state()).equals(it.state())));
+                    || (it.state() != null
+                        && !withoutFields(names, it.state()).equals(it.state())));
   }
 
   /// Replays the trace on the kernel. If a correction is the reason for a failure, the result names
   /// it.
   public TraceReplay.Outcome replay() {
-    var outcome = TraceReplay.run(trace, new Older());
+    var outcome = TraceReplay.run(trace, new OlderKernel());
     if (!(outcome instanceof TraceReplay.Divergence failed) || failed.step() == 0) {
       return outcome;
     }
     var behaviour = failed.behaviour();
     if (behaviour.moves().size() == failed.step()) {
-      return corrected(failed, along(behaviour).explainEnding("the loop does not close"));
+      return attributed(
+          failed, correctionsAlong(behaviour).explainEnding("the loop does not close"));
     }
+    // A trace with states begins with the initial state, so its first step has the index 1.
     var step = trace.steps().get(failed.step() - (trace.hasStates() ? 0 : 1));
     var state = CLUSTERS.decode(behaviour.last());
-    return corrected(
-        failed, along(behaviour).explain(state, step.call(), it -> differences(step.state(), it)));
+    return attributed(
+        failed,
+        correctionsAlong(behaviour)
+            .explainRejection(state, step.call(), it -> differences(step.state(), it)));
   }
 
   /// Explains why `behaviour`, the replay of the whole trace, lacks the violation that the trace's
@@ -76,7 +81,7 @@ public final class StoredTrace {
   public Optional<TraceReplay.Outcome> withoutViolation(ValuePath behaviour) {
     var violated = trace.head().violates();
     var failure = "the trace does not end in " + violated;
-    var corrections = along(behaviour);
+    var corrections = correctionsAlong(behaviour);
     boolean aborts = Vector.of(Assertion.values()).exists(it -> it.toString().equals(violated));
     return corrections
         .explainUnrest(CLUSTERS.decode(behaviour.last()), failure)
@@ -105,13 +110,13 @@ public final class StoredTrace {
         .filter(name ->
             trace.hasStates()
                 && behaviour.moves().stream()
-                    .anyMatch(it -> !without(Vector.of(name), it.next()).equals(it.next())))
+                    .anyMatch(it -> !withoutFields(Vector.of(name), it.next()).equals(it.next())))
         .toJavaList();
   }
 
   /// Returns the corrections after the given steps. If the trace has states, they prove that no
   /// correction has changed one of these steps.
-  private Corrections along(ValuePath behaviour) {
+  private Corrections correctionsAlong(ValuePath behaviour) {
     var corrections = new Corrections(model, revision);
     return trace.hasStates() ? corrections : corrections.follow(behaviour);
   }
@@ -119,10 +124,10 @@ public final class StoredTrace {
   private List<Difference> differences(@Nullable Value recorded, Cluster state) {
     return recorded == null
         ? List.of()
-        : Diff.between(recorded, without(newFields, CLUSTERS.encode(state)));
+        : Diff.between(recorded, withoutFields(newFields, CLUSTERS.encode(state)));
   }
 
-  private static TraceReplay.Divergence corrected(
+  private static TraceReplay.Divergence attributed(
       TraceReplay.Divergence failed, Optional<Attribution> cause) {
     return cause
         .map(it -> divergence(failed.behaviour(), failed.line(), failed.step(), it))
@@ -136,18 +141,19 @@ public final class StoredTrace {
   }
 
   /// Removes the named fields from every record in a value.
-  private static Value without(Vector<String> fields, Value value) {
+  private static Value withoutFields(Vector<String> fields, Value value) {
     if (fields.isEmpty()) {
       return value;
     }
     return switch (value) {
-      case SetOf set -> Value.set(set.elements().stream().map(it -> without(fields, it)).toList());
+      case SetOf set ->
+          Value.set(set.elements().stream().map(it -> withoutFields(fields, it)).toList());
       case Tuple tuple ->
-          Value.tuple(tuple.elements().stream().map(it -> without(fields, it)).toList());
+          Value.tuple(tuple.elements().stream().map(it -> withoutFields(fields, it)).toList());
       case Fn function -> {
         var kept = new HashMap<>(Fields.mappings(function));
         fields.forEach(name -> kept.remove(Value.of(name)));
-        kept.replaceAll((_, it) -> without(fields, it));
+        kept.replaceAll((_, it) -> withoutFields(fields, it));
         yield Value.function(kept);
       }
       default -> value;
@@ -155,14 +161,14 @@ public final class StoredTrace {
   }
 
   /// The kernel, with its states recorded as in the trace.
-  private final class Older extends KernelMachine {
-    Older() {
+  private final class OlderKernel extends KernelMachine {
+    OlderKernel() {
       super(model);
     }
 
     @Override
     public Value recorded(Value state) {
-      return without(newFields, state);
+      return withoutFields(newFields, state);
     }
   }
 }

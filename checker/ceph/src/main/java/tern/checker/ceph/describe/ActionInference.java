@@ -18,7 +18,6 @@ import tern.kernel.session.Call.Accept;
 import tern.kernel.session.Call.FromClient;
 import tern.kernel.session.Call.OfCap;
 import tern.kernel.session.Call.Reconnect;
-import tern.kernel.session.Client;
 import tern.tla.trace.NamedCall;
 
 /// Deduces the action of a step from its effect, for traces that do not name their actions. TLC's
@@ -39,25 +38,42 @@ final class ActionInference {
       Cluster after,
       Participant actor,
       DeliveryLog.Delivery delivery) {
-    var names = given == null ? List.<String>of() : Actions.parameters(given.action());
-    if (given != null && (!given.parameters().isEmpty() || names.isEmpty())) {
+    if (given != null && hasItsParameters(given)) {
       return Optional.of(given);
     }
     boolean trims = after.budget().trims() < before.budget().trims();
     var deduced =
         Optional.ofNullable(event(before, after, actor, delivery))
-            .map(it ->
-                Actions.call(trims ? Option.<Event>narrow(Enabled.andTrim(it)).getOrElse(it) : it));
+            .map(event -> Actions.call(trims ? withTrim(event) : event));
     if (given == null) {
       return deduced;
     }
-    boolean ofActor = !actor.isMonitor() && names.equals(List.of(actor.isClient() ? "c" : "r"));
-    var value = actor.isClient() ? Value.of(actor.client()) : Value.of(actor.rank());
-    return deduced
-        .filter(given::matches)
-        .or(() -> Optional.of(ofActor ? Actions.call(given.action(), List.of(value)) : given));
+    return deduced.filter(given::matches).or(() -> Optional.of(withActor(given, actor)));
   }
 
+  private static boolean hasItsParameters(NamedCall call) {
+    return !call.parameters().isEmpty() || Actions.parameters(call.action()).isEmpty();
+  }
+
+  /// Returns the form of an event that also trims the cache, or the event itself if it has none.
+  private static Event withTrim(Event event) {
+    return Option.<Event>narrow(Enabled.andTrim(event)).getOrElse(event);
+  }
+
+  /// Completes a call if the only parameter of its action is the rank `r` or the client `c` that
+  /// takes the step.
+  private static NamedCall withActor(NamedCall call, Participant actor) {
+    var parameters = Actions.parameters(call.action());
+    if (actor.isRank() && parameters.equals(List.of("r"))) {
+      return Actions.call(call.action(), List.of(Value.of(actor.asRank().number())));
+    }
+    if (actor.isClient() && parameters.equals(List.of("c"))) {
+      return Actions.call(call.action(), List.of(Value.of(actor.asClient().name())));
+    }
+    return call;
+  }
+
+  /// Returns the event of a step, or null if its effect does not identify it.
   private static @Nullable Event event(
       Cluster before, Cluster after, Participant actor, DeliveryLog.Delivery delivery) {
     if (actor.isMonitor()) {
@@ -69,18 +85,21 @@ final class ActionInference {
     var was = actor.mds(before);
     var taken = delivery.taken();
     if (taken == null) {
-      return internal(was, actor.mds(after));
+      return withoutMessage(was, actor.mds(after));
     }
-    var from = new Rank(taken.from().rank());
+    var from = taken.from();
     return switch (taken.message()) {
-      case MdsMap _ ->
-          Enabled.map(
-              was, 1 + (int) delivery.lost().stream().filter(it -> it.from().isMonitor()).count());
-      case Message it when isStale(was, from, it) -> new Event.DropStale(was.rank(), from);
-      case Message it -> Enabled.deliveries(was.rank(), from, it).head();
-      case FromClient it -> Enabled.hear(was.rank(), new Client(taken.from().client()), it);
+      case MdsMap _ -> Enabled.map(was, skippedMaps(delivery) + 1);
+      case Message it when isStale(was, from.asRank(), it) ->
+          new Event.DropStale(was.rank(), from.asRank());
+      case Message it -> Enabled.deliveries(was.rank(), from.asRank(), it).head();
+      case FromClient it -> Enabled.hear(was.rank(), from.asClient(), it);
       default -> null;
     };
+  }
+
+  private static int skippedMaps(DeliveryLog.Delivery delivery) {
+    return (int) delivery.lost().stream().filter(it -> it.from().isMonitor()).count();
   }
 
   /// Whether a received message is stale: its sender or addressee is down in the receiver's map, or
@@ -92,30 +111,32 @@ final class ActionInference {
         || message.sender() < mds.map().incarnationOf(from);
   }
 
-  private static @Nullable Event internal(Mds was, Mds is) {
+  /// Returns the event of a rank's step that receives no message, or null if it is not known.
+  private static @Nullable Event withoutMessage(Mds was, Mds is) {
     if (is.halted()) {
       return was.halted() ? new Event.SurviveJournal(is.rank()) : new Event.Halt(is.rank());
     }
-    if (was.contexts().take(1).exists(head -> lost(head, was.contexts(), is.contexts()))) {
+    if (was.contexts().take(1).exists(head -> isRemoved(head, was.contexts(), is.contexts()))) {
       return Enabled.run(is.rank(), was.contexts().head());
     }
     return Entry.due(was.journal())
-        .find(entry -> lost(entry, was.journal(), is.journal()))
+        .find(entry -> isRemoved(entry, was.journal(), is.journal()))
         .map(entry -> Enabled.complete(is.rank(), entry))
         .getOrNull();
   }
 
-  private static <T> boolean lost(T item, Vector<T> was, Vector<T> is) {
+  /// Whether a step has removed `item` from a queue, to which it may also have appended.
+  private static <T> boolean isRemoved(T item, Vector<T> was, Vector<T> is) {
     return !is.startsWith(was) && is.startsWith(was.remove(item));
   }
 
   private static Event atClient(
       Cluster before, Cluster after, Participant actor, DeliveryLog.Delivery delivery) {
-    var c = new Client(actor.client());
+    var c = actor.asClient();
     var taken = delivery.taken();
     var sent = delivery.sent();
     if (taken != null) {
-      var r = new Rank(taken.from().rank());
+      var r = taken.from().asRank();
       boolean reset = sent.stream().anyMatch(it -> it.message() instanceof Accept);
       return switch (taken.message()) {
         case Object _ when actor.isHalted(before) -> new Event.DropCall(c, r);
@@ -136,6 +157,6 @@ final class ActionInference {
     }
     return sent.isEmpty()
         ? new Event.ClientGone(c)
-        : new Event.ClientConnect(c, new Rank(sent.getFirst().to().rank()));
+        : new Event.ClientConnect(c, sent.getFirst().to().asRank());
   }
 }

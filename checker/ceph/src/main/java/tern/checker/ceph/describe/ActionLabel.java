@@ -1,100 +1,111 @@
 package tern.checker.ceph.describe;
 
+import java.util.Optional;
 import tern.kernel.Event;
 
-/// The texts that describe an action to a user. In `label`, `plain` and `plainRefusal`, a
-/// placeholder such as `{r}` stands for the value of the action's parameter `r`.
+/// The texts that describe an action to a user. In a label or a plain sentence, a placeholder such
+/// as `{r}` stands for the value of the action's parameter `r`.
 ///
 /// No switch here has a `default`, so a new action does not compile until it has a label.
 ///
 /// @param label the action in a few everyday words
-/// @param reason a sentence that says what happens and why
-/// @param plain a version of `reason` without Ceph's terms; empty if there is no simpler sentence
-/// @param refusal replaces `reason` if the step sends or receives a refusal or a cancellation
-/// @param plainRefusal replaces `plain` in such a step
-record ActionLabel(String label, String reason, String plain, String refusal, String plainRefusal) {
+/// @param usual the explanation of a step that proceeds
+/// @param refusal the explanation of a step that sends or receives a refusal or a cancellation
+record ActionLabel(String label, Explanation usual, Explanation refusal) {
+  /// The explanation of a step.
+  ///
+  /// @param reason a sentence that says what happens and why
+  /// @param plain a simpler sentence without Ceph's terms, if there is one
+  record Explanation(String reason, Optional<String> plain) {}
+
+  Explanation explanation(Actions.Course course) {
+    return course == Actions.Course.REFUSES ? refusal : usual;
+  }
+
   /// Returns the texts for the action of an event. The event's parameters are ignored.
   static ActionLabel of(Event event) {
     return switch (event) {
       case Event.DispatchExportDir _ ->
-          new ActionLabel(
-              "Continue the handover",
-              "The export resumes after a wait. Once it holds its locks, it asks the importer.",
-              "",
-              "The export resumes after a wait, finds that it cannot proceed, and is cancelled.",
-              "");
+          action(
+                  "Continue the handover",
+                  "The export resumes after a wait. Once it holds its locks, it asks the importer.")
+              .whenRefused(
+                  "The export resumes after a wait, finds that it cannot proceed, and is cancelled.");
       case Event.HandleExportAuthPin _ ->
-          new ActionLabel(
-              "Answer a request for pins",
-              "Another rank's export needs auth pins here. The rank grants them if it can do so without waiting.",
-              "",
-              "Another rank's export needs auth pins here. The rank cannot grant them now, and refuses.",
-              "");
+          action(
+                  "Answer a request for pins",
+                  "Another rank's export needs auth pins here. The rank grants them if it can do so without waiting.")
+              .whenRefused(
+                  "Another rank's export needs auth pins here. The rank cannot grant them now, and refuses.");
       case Event.HandleExportAuthPinAck _ ->
-          new ActionLabel(
-              "Read the answer about pins",
-              "A rank has answered the export's request for auth pins. The export continues after the last answer.",
-              "",
-              "A rank has refused the auth pins that the export needs. The export is cancelled after the last answer.",
-              "");
+          action(
+                  "Read the answer about pins",
+                  "A rank has answered the export's request for auth pins. The export continues after the last answer.")
+              .whenRefused(
+                  "A rank has refused the auth pins that the export needs. The export is cancelled after the last answer.");
       case Event.HandleExportRequestFinish _ ->
           action(
               "Drop the pins of {p}",
               "Another rank's export has released its locks, so this rank drops the auth pins that it had granted.");
       case Event.HandleExportDiscover _ ->
-          new ActionLabel(
-              "Consider the offer",
-              "The importer is offered a subtree. It records the import and looks up the directory's inode.",
-              "{r} answers as soon as it knows where the directory is.",
-              "The importer is offered a subtree, cannot take it now, and declines.",
-              "{r} cannot take anything now. It says no and keeps no note of it.");
+          action(
+                  "Consider the offer",
+                  "The importer is offered a subtree. It records the import and looks up the directory's inode.",
+                  "{r} answers as soon as it knows where the directory is.")
+              .whenRefused(
+                  "The importer is offered a subtree, cannot take it now, and declines.",
+                  "{r} cannot take anything now. It says no and keeps no note of it.");
       case Event.ResumeExportDiscover _ ->
-          new ActionLabel(
-              "Answer the question",
-              "The importer continues to look up the directory's inode, and answers once it has found it.",
-              "{r} has looked up the path, and answers if it has found the directory.",
-              "The importer continues to look up the inode, but no longer accepts imports, and declines.",
-              "{r} can no longer take the directory, and says no.");
+          action(
+                  "Answer the question",
+                  "The importer continues to look up the directory's inode, and answers once it has found it.",
+                  "{r} has looked up the path, and answers if it has found the directory.")
+              .whenRefused(
+                  "The importer continues to look up the inode, but no longer accepts imports, and declines.",
+                  "{r} can no longer take the directory, and says no.");
       case Event.HandleExportDiscoverAck _ ->
-          new ActionLabel(
-              "Read the answer",
-              "The importer has found the directory. The exporter releases its locks, so that the subtree can freeze.",
-              "If {r} is still waiting for this yes, it drops the pin that it kept for it, and the freeze can go on.",
-              "The importer has declined. The exporter unfreezes the subtree and drops the export.",
-              "If {r} is still waiting for this answer, it gives up.");
+          action(
+                  "Read the answer",
+                  "The importer has found the directory. The exporter releases its locks, so that the subtree can freeze.",
+                  "If {r} is still waiting for this yes, it drops the pin that it kept for it, and the freeze can go on.")
+              .whenRefused(
+                  "The importer has declined. The exporter unfreezes the subtree and drops the export.",
+                  "If {r} is still waiting for this answer, it gives up.");
       case Event.ExportFrozen _ ->
-          new ActionLabel(
-              "Announce the freeze",
-              "The subtree is frozen. The exporter takes its locks and sends the importer the paths to the bounds.",
-              "No request is using the directory any more. {r} tells the other server to get ready.",
-              "The subtree is frozen, but a lock that the export needs is held, so the export is cancelled.",
-              "A request holds a lock that {r} needs, so {r} gives up.");
+          action(
+                  "Announce the freeze",
+                  "The subtree is frozen. The exporter takes its locks and sends the importer the paths to the bounds.",
+                  "No request is using the directory any more. {r} tells the other server to get ready.")
+              .whenRefused(
+                  "The subtree is frozen, but a lock that the export needs is held, so the export is cancelled.",
+                  "A request holds a lock that {r} needs, so {r} gives up.");
       case Event.ExportSessionsFlushed _ ->
           action(
               "Clients confirm the flush of {d}",
               "The clients with caps in the subtree have acknowledged the session flush.",
               "The clients have confirmed that they have all messages from {r}.");
       case Event.HandleExportPrep _ ->
-          new ActionLabel(
-              "Get ready",
-              "The exporter has frozen the subtree. The importer adds a replica of its root and opens its bounds.",
-              "{r} prepares a place for the directory.",
-              "The exporter has frozen the subtree, but the importer cannot take it now, and declines.",
-              "{r} cannot take the directory now, and says no.");
+          action(
+                  "Get ready",
+                  "The exporter has frozen the subtree. The importer adds a replica of its root and opens its bounds.",
+                  "{r} prepares a place for the directory.")
+              .whenRefused(
+                  "The exporter has frozen the subtree, but the importer cannot take it now, and declines.",
+                  "{r} cannot take the directory now, and says no.");
       case Event.ResumeExportPrep _ ->
-          new ActionLabel(
-              "Continue getting ready",
-              "Replicas of missing bounds have arrived. The importer checks again whether all bounds are open.",
-              "",
-              "Replicas of missing bounds have arrived, but the importer cannot take the subtree now, and declines.",
-              "");
+          action(
+                  "Continue getting ready",
+                  "Replicas of missing bounds have arrived. The importer checks again whether all bounds are open.")
+              .whenRefused(
+                  "Replicas of missing bounds have arrived, but the importer cannot take the subtree now, and declines.");
       case Event.HandleExportPrepAck _ ->
-          new ActionLabel(
-              "Read whether {p} is ready",
-              "The importer is ready. The exporter warns the bystanders, the other ranks that hold a replica.",
-              "{r} warns any other server that has a copy, then saves its earlier changes.",
-              "The importer has declined. The exporter unfreezes the subtree and drops the export.",
-              "{p} has said no, so {r} gives up.");
+          action(
+                  "Read whether {p} is ready",
+                  "The importer is ready. The exporter warns the bystanders, the other ranks that hold a replica.",
+                  "{r} warns any other server that has a copy, then saves its earlier changes.")
+              .whenRefused(
+                  "The importer has declined. The exporter unfreezes the subtree and drops the export.",
+                  "{p} has said no, so {r} gives up.");
       case Event.HandleExportNotify _ ->
           action(
               "Note the owner",
@@ -256,12 +267,13 @@ record ActionLabel(String label, String reason, String plain, String refusal, St
               "Look for a directory that was split",
               "An answer arrives for a cancelled export of a dirfrag that has since been split.");
       case Event.HandleMdsMap _ ->
-          new ActionLabel(
-              "Read the monitor's news",
-              "The rank reads a new MDS map, handles any ranks that are down, and wakes the waiters for a map.",
-              "Only now does {r} know this. A server acts on the last update that it has read.",
-              "The rank reads a new MDS map in which a rank is down, and cancels the migrations that it still can.",
-              "Only now does {r} know this. A server acts on the last update that it has read.");
+          action(
+                  "Read the monitor's news",
+                  "The rank reads a new MDS map, handles any ranks that are down, and wakes the waiters for a map.",
+                  "Only now does {r} know this. A server acts on the last update that it has read.")
+              .whenRefused(
+                  "The rank reads a new MDS map in which a rank is down, and cancels the migrations that it still can.",
+                  "Only now does {r} know this. A server acts on the last update that it has read.");
       case Event.BootStart _ ->
           action(
               "Start up",
@@ -578,10 +590,20 @@ record ActionLabel(String label, String reason, String plain, String refusal, St
   }
 
   private static ActionLabel action(String label, String reason) {
-    return action(label, reason, "");
+    var explanation = new Explanation(reason, Optional.empty());
+    return new ActionLabel(label, explanation, explanation);
   }
 
   private static ActionLabel action(String label, String reason, String plain) {
-    return new ActionLabel(label, reason, plain, reason, plain);
+    var explanation = new Explanation(reason, Optional.of(plain));
+    return new ActionLabel(label, explanation, explanation);
+  }
+
+  private ActionLabel whenRefused(String reason) {
+    return new ActionLabel(label, usual, new Explanation(reason, Optional.empty()));
+  }
+
+  private ActionLabel whenRefused(String reason, String plain) {
+    return new ActionLabel(label, usual, new Explanation(reason, Optional.of(plain)));
   }
 }

@@ -22,6 +22,14 @@ import tern.tla.trace.NamedCall;
 /// The names and parameters are those of the kernel's events. A test compares them with the spec's
 /// next-state relation, `Next`.
 public final class Actions {
+  /// The way that a step goes, which selects its explanation.
+  public enum Course {
+    PROCEEDS,
+
+    /// The step sends or receives a refusal or a cancellation.
+    REFUSES
+  }
+
   /// An action of the spec, with the texts that describe it to a user.
   public static final class Action {
     private final String name;
@@ -29,6 +37,7 @@ public final class Actions {
 
     private Action(Class<?> type) {
       var parts = KernelReflection.parts(type);
+      // ActionLabel ignores the parameters of an event, so zeros and nulls will do.
       var blanks = parts.components().stream().map(it -> it.type().raw() == int.class ? 0 : null);
       name = type.getSimpleName();
       texts = ActionLabel.of((Event) parts.constructor().apply(blanks.toArray()));
@@ -39,10 +48,8 @@ public final class Actions {
     }
 
     /// Returns a sentence that says what this action does and why.
-    ///
-    /// @param refused whether the step sends or receives a refusal or a cancellation
-    String reason(boolean refused) {
-      return refused ? texts.refusal() : texts.reason();
+    String reason(Course course) {
+      return texts.explanation(course).reason();
     }
   }
 
@@ -116,17 +123,15 @@ public final class Actions {
     return find(call.action()).map(action -> filled(action.texts.label(), call)).orElse("");
   }
 
-  /// Returns a sentence that says what an action does and why. If the action has a simpler sentence
-  /// that avoids Ceph's terms, returns that sentence.
-  ///
-  /// @param refused whether the step sends or receives a message that declines or cancels
-  public static String plainly(NamedCall call, boolean refused) {
+  /// Returns a sentence that says what an action does and why, without Ceph's terms if the action
+  /// has such a sentence. The result is empty if the action is unknown.
+  public static String plainly(NamedCall call, Course course) {
     var action = ACTIONS.get(call.action());
     if (action == null) {
       return "";
     }
-    var plain = refused ? action.texts.plainRefusal() : action.texts.plain();
-    return plain.isEmpty() ? action.reason(refused) : filled(plain, call);
+    var explanation = action.texts.explanation(course);
+    return explanation.plain().map(plain -> filled(plain, call)).orElse(explanation.reason());
   }
 
   /// Replaces each placeholder `{name}` in `text` with the value of the call's parameter `name`.

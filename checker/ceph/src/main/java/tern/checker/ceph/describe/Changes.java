@@ -69,12 +69,12 @@ abstract class Changes<T> {
   /// Calls `change` for each entry that the step has added, removed or modified in the map that
   /// `field` selects. The entries are visited in key order.
   final <K, V> void each(Function<T, TreeMap<K, V>> field, Change<K, V> change) {
-    each(field.apply(before), field.apply(after), change);
+    eachDifference(field.apply(before), field.apply(after), change);
   }
 
   /// Calls `change` for each key whose entry differs between two maps, in key order. A null map
   /// counts as empty.
-  static <K, V> void each(
+  static <K, V> void eachDifference(
       @Nullable TreeMap<K, V> old, @Nullable TreeMap<K, V> now, Change<K, V> change) {
     var keys = new java.util.TreeSet<K>();
     Stream.of(old, now).filter(Objects::nonNull).forEach(map -> map.keySet().forEach(keys::add));

@@ -27,9 +27,11 @@ final class ClientChanges extends Changes<ClientState> {
   private List<String> describe() {
     sayIf(after.blacklisted() && !before.blacklisted(), "✗ is blacklisted");
     sayIf(after.unmounting() && !before.unmounting(), "waits for its sessions to close");
-    each(ClientState::sessions, this::session);
-    each(ClientState::caps, (dir, old, now) -> each(old, now, (r, _, cap) -> cap(dir, r, cap)));
-    each(ClientState::authCap, (dir, _, rank) -> authCap(dir, rank));
+    each(ClientState::sessions, this::describeSession);
+    each(
+        ClientState::caps,
+        (dir, old, now) -> eachDifference(old, now, (r, _, cap) -> describeCap(dir, r, cap)));
+    each(ClientState::authCap, (dir, _, rank) -> describeAuthCap(dir, rank));
     for (var dir : added(ClientState::unheard)) {
       say(
           "✗ gives up its cap on the file in "
@@ -39,17 +41,17 @@ final class ClientChanges extends Changes<ClientState> {
     return lines;
   }
 
-  private void authCap(Dir dir, @Nullable Rank rank) {
+  private void describeAuthCap(Dir dir, @Nullable Rank rank) {
     say("auth cap for the file in " + dir + ": " + (rank == null ? "none" : "from r" + rank));
   }
 
-  private void session(Rank rank, @Nullable Object was, @Nullable Object is) {
+  private void describeSession(Rank rank, @Nullable Object was, @Nullable Object is) {
     var old = was == null ? "none " : was + " ";
     say("session with r" + rank + ": " + old + "→ " + Objects.toString(is, "ended"));
   }
 
-  private void cap(Dir dir, Rank rank, ClientState.@Nullable Held cap) {
-    var now = cap == null ? "gone" : SessionChanges.cap(cap.capId(), cap.seq(), cap.mseq());
+  private void describeCap(Dir dir, Rank rank, ClientState.@Nullable Held cap) {
+    var now = cap == null ? "gone" : SessionChanges.capText(cap.capId(), cap.seq(), cap.mseq());
     say("cap on the file in " + dir + " from r" + rank + ": " + now);
   }
 }

@@ -42,7 +42,7 @@ public final class DeliveryLog {
   /// Creates the log of a trace that begins in `initial`.
   public DeliveryLog(Cluster initial) {
     state = initial;
-    contents(initial, true).forEach((channel, messages) -> append(channel, messages, 0));
+    contents(initial, _ -> true).forEach((channel, messages) -> append(channel, messages, 0));
   }
 
   /// Returns the log of a whole trace.
@@ -59,13 +59,16 @@ public final class DeliveryLog {
     InFlight taken = null;
     var lost = new ArrayList<InFlight>();
     var sent = new ArrayList<InFlight>();
-    for (var contents : contents(next, false).entrySet()) {
+    for (var contents : contents(next, sender -> mayHaveChanged(sender, next)).entrySet()) {
       var channel = contents.getKey();
       var known = queue(channel);
-      int receives = taken == null ? receives(channel, event, next) : 0;
+      int receivable = taken == null ? maxReceived(channel, event, next) : 0;
       while (!isPrefix(known, contents.getValue())) {
         lost.add(known.removeFirst());
-        taken = receives-- > 0 ? lost.getLast() : taken;
+        if (receivable > 0) {
+          taken = lost.getLast();
+          receivable--;
+        }
       }
       sent.addAll(append(channel, contents.getValue(), step));
     }
@@ -77,7 +80,7 @@ public final class DeliveryLog {
 
   /// Returns the largest number of messages that a step can have delivered from `channel`. If the
   /// step removed more messages than this from the channel, the rest were lost.
-  private int receives(Channel channel, @Nullable Event event, Cluster next) {
+  private int maxReceived(Channel channel, @Nullable Event event, Cluster next) {
     if (event == null) {
       boolean crash =
           halts(channel.to(), next) || (channel.from().isClient() && halts(channel.from(), next));
@@ -90,8 +93,8 @@ public final class DeliveryLog {
         : 0;
   }
 
-  private boolean halts(Participant node, Cluster next) {
-    return node.isHalted(next) && !node.isHalted(state);
+  private boolean halts(Participant participant, Cluster next) {
+    return participant.isHalted(next) && !participant.isHalted(state);
   }
 
   private static boolean isPrefix(List<InFlight> known, Vector<?> messages) {
@@ -113,21 +116,26 @@ public final class DeliveryLog {
     return sent;
   }
 
-  /// Returns the messages in flight in the state `next`, by channel. Unless `all` is set, skips
-  /// each rank whose outgoing channels are the same object as in the previous state. This keeps the
-  /// cost of a step from being quadratic in the number of ranks.
+  /// Whether the channels from a rank to other ranks are a new object in `next`. Skipping the other
+  /// ranks keeps the cost of a step from being quadratic in the number of ranks.
   @SuppressWarnings("ReferenceEquality")
-  private Map<Channel, Vector<?>> contents(Cluster next, boolean all) {
+  private boolean mayHaveChanged(Rank sender, Cluster next) {
+    return next.net().get(sender).get() != state.net().get(sender).getOrNull();
+  }
+
+  /// Returns the messages in flight in the state `next`, by channel. Of the channels between ranks,
+  /// includes only those from `senders`.
+  private Map<Channel, Vector<?>> contents(Cluster next, Predicate<Rank> senders) {
     var contents = new TreeMap<Channel, Vector<?>>(ORDER);
     for (var row : next.net()) {
-      if (all || row._2 != state.net().get(row._1).getOrNull()) {
+      if (senders.test(row._1)) {
         row._2.forEach(
             (to, it) -> contents.put(new Channel(Participant.of(row._1), Participant.of(to)), it));
       }
     }
     next.maps()
-        .forEach(
-            (to, maps) -> contents.put(new Channel(Participant.MONITOR, Participant.of(to)), maps));
+        .forEach((to, maps) ->
+            contents.put(new Channel(Participant.monitor(), Participant.of(to)), maps));
     for (var lines : next.calls()) {
       for (var line : lines._2) {
         contents.put(new Channel(Participant.of(lines._1), Participant.of(line._1)), line._2.up());

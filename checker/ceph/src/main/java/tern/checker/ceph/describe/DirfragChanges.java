@@ -38,6 +38,9 @@ final class DirfragChanges extends Changes<Dirfrag> {
   }
 
   private static String freeze(Dirfrag dirfrag) {
-    return !dirfrag.inFreeze() ? "unfreezes" : dirfrag.frozen() ? "is frozen" : "begins to freeze";
+    if (!dirfrag.inFreeze()) {
+      return "unfreezes";
+    }
+    return dirfrag.frozen() ? "is frozen" : "begins to freeze";
   }
 }

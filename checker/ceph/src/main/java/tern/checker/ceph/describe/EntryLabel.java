@@ -14,25 +14,35 @@ public record EntryLabel(String title, Dir dir, String says) {
   /// Returns the texts for a journal entry.
   public static EntryLabel of(Entry entry) {
     return switch (entry) {
-      case Entry.ExportGo e -> entry(e, e.dir(), "", "All earlier changes to @");
-      case Entry.EImportStart e -> entry(e, e.dir(), "", "I am taking @");
-      case Entry.EExport e -> entry(e, e.dir(), "", "@ is gone");
-      case Entry.EImportFinish e when e.success() -> entry(e, e.dir(), "", "@ is mine");
-      case Entry.EImportFinish e -> entry(e, e.dir(), ", failed", "@ is not mine after all");
+      case Entry.ExportGo e -> aboutDir(e, e.dir(), "All earlier changes to @");
+      case Entry.EImportStart e -> aboutDir(e, e.dir(), "I am taking @");
+      case Entry.EExport e -> aboutDir(e, e.dir(), "@ is gone");
+      case Entry.EImportFinish e when e.success() -> aboutDir(e, e.dir(), "@ is mine");
+      case Entry.EImportFinish e ->
+          aboutDir(e, e.dir(), "@ is not mine after all").withSuffix(", failed");
       case Entry.ESession e when e.open() ->
-          entry(e, Dir.NONE, e.client().name(), "A session is open");
-      case Entry.ESession e -> entry(e, Dir.NONE, e.client() + ", closed", "A session is closed");
-      case Entry.ESessions e -> entry(e, e.dir(), "", "Sessions for @ are open");
-      case Entry.ERejoinSessions e -> entry(e, Dir.NONE, "", "Sessions are open again");
-      case Entry.ESubtreeMap e -> entry(e, Dir.NONE, "", "A list of all that I own");
+          general(e, "A session is open").withSuffix(" " + e.client().name());
+      case Entry.ESession e ->
+          general(e, "A session is closed").withSuffix(" " + e.client() + ", closed");
+      case Entry.ESessions e -> aboutDir(e, e.dir(), "Sessions for @ are open");
+      case Entry.ERejoinSessions e -> general(e, "Sessions are open again");
+      case Entry.ESubtreeMap e -> general(e, "A list of all that I own");
     };
   }
 
-  private static EntryLabel entry(Entry entry, Dir dir, String more, String says) {
+  /// Returns the label of an entry about `dir`, whose path replaces each `@` in `says`.
+  private static EntryLabel aboutDir(Entry entry, Dir dir, String says) {
     return new EntryLabel(
-        (entry.getClass().getSimpleName() + " " + dir + more).strip(),
-        dir,
-        says.replace("@", dir.path()));
+        (entry.getClass().getSimpleName() + " " + dir).strip(), dir, says.replace("@", dir.path()));
+  }
+
+  /// Returns the label of an entry that concerns no dirfrag.
+  private static EntryLabel general(Entry entry, String says) {
+    return new EntryLabel(entry.getClass().getSimpleName(), Dir.NONE, says);
+  }
+
+  private EntryLabel withSuffix(String suffix) {
+    return new EntryLabel(title + suffix, dir, says);
   }
 
   /// Returns the title of a journal entry for the `--waiting` report.

@@ -114,13 +114,16 @@ public class KernelMachine implements ReplayTarget {
           IntStream.rangeClosed(0, behaviour.moves().size())
               .mapToObj(step -> CLUSTERS.decode(behaviour.state(step)))
               .toList();
-      return states.stream().allMatch(it -> hasNodesOf(states.getFirst(), it)) ? states : List.of();
+      return states.stream().allMatch(it -> hasParticipantsOf(states.getFirst(), it))
+          ? states
+          : List.of();
     } catch (CodecException _) {
       return List.of();
     }
   }
 
-  private static boolean hasNodesOf(Cluster first, Cluster state) {
+  /// Whether every part of `state` that is indexed by rank or by client has the keys of `first`.
+  private static boolean hasParticipantsOf(Cluster first, Cluster state) {
     var ranks = first.mds().keySet();
     var clients = first.clients().keySet();
     var maps =

@@ -35,81 +35,86 @@ public record MessageLabel(
     return contents.isEmpty() ? name : name + " (" + contents + ")";
   }
 
-  private MessageLabel with(String contents) {
+  /// Returns a copy with these contents, for both the `--waiting` report and diagrams.
+  private MessageLabel withContents(String contents) {
     return new MessageLabel(name, dir, contents, contents, says, refuses);
   }
 
-  private MessageLabel detailed(String contents) {
+  /// Returns a copy with longer contents for diagrams.
+  private MessageLabel withDetails(String contents) {
     return new MessageLabel(name, dir, brief, contents, says, refuses);
   }
 
-  private MessageLabel refusing(boolean refusal) {
-    return new MessageLabel(name, dir, brief, about, says, refusal);
+  private MessageLabel asRefusal() {
+    return new MessageLabel(name, dir, brief, about, says, true);
   }
 
+  /// Returns a copy whose contents are the answer yes or no. The answer no is a refusal.
   private MessageLabel answering(boolean yes) {
-    return with(dir + (yes ? ": yes" : ": no")).refusing(!yes);
+    return yes ? withContents(dir + ": yes") : withContents(dir + ": no").asRefusal();
   }
 
   /// Returns the texts for a message between two ranks.
   public static MessageLabel of(Message message) {
     return switch (message) {
-      case Message.MExportDirDiscover m -> label(m, m.tid(), m.dir(), "Will you take @?");
+      case Message.MExportDirDiscover m -> ofAttempt(m, m.tid(), m.dir(), "Will you take @?");
       case Message.MExportDirDiscoverAck m ->
-          label(m, m.tid(), m.dir(), m.success() ? "Yes, I will take @" : "No, I cannot take @")
+          ofAttempt(m, m.tid(), m.dir(), m.success() ? "Yes, I will take @" : "No, I cannot take @")
               .answering(m.success());
       case Message.MExportDirPrep m ->
-          label(m, m.tid(), m.dir(), "@ is frozen: get ready")
-              .detailed(m.dir() + listed(", bounds ", m.bounds()));
+          ofAttempt(m, m.tid(), m.dir(), "@ is frozen: get ready")
+              .withDetails(m.dir() + listed(", bounds ", m.bounds()));
       case Message.MExportDirPrepAck m ->
-          label(m, m.tid(), m.dir(), m.success() ? "Ready for @" : "No, not ready for @")
+          ofAttempt(m, m.tid(), m.dir(), m.success() ? "Ready for @" : "No, not ready for @")
               .answering(m.success());
       case Message.MExportDirNotify m -> notification(m);
-      case Message.MExportDirNotifyAck m -> label(m, m.tid(), m.dir(), "Noted");
-      case Message.MExportDir m -> label(m, m.tid(), m.dir(), "Here is @");
-      case Message.MExportDirAck m -> label(m, m.tid(), m.dir(), "@ is safe with me");
+      case Message.MExportDirNotifyAck m -> ofAttempt(m, m.tid(), m.dir(), "Noted");
+      case Message.MExportDir m -> ofAttempt(m, m.tid(), m.dir(), "Here is @");
+      case Message.MExportDirAck m -> ofAttempt(m, m.tid(), m.dir(), "@ is safe with me");
       case Message.MExportDirFinish m ->
-          label(m, m.tid(), m.dir(), m.last() ? "@ is yours" : "@ is yours, but wait")
-              .with(m.dir() + (m.last() ? ", last" : ", not last"));
-      case Message.MExportDirCancel m -> label(m, m.tid(), m.dir(), "Never mind @").refusing(true);
+          ofAttempt(m, m.tid(), m.dir(), m.last() ? "@ is yours" : "@ is yours, but wait")
+              .withContents(m.dir() + (m.last() ? ", last" : ", not last"));
+      case Message.MExportDirCancel m -> ofAttempt(m, m.tid(), m.dir(), "Never mind @").asRefusal();
       case Message.MDiscover m -> discovery(m, m.base(), m.want(), "Where is @?");
-      case Message.MDiscoverReply m -> reply(m);
-      case Message.MCacheExpire m -> label(m, m.dir(), "I dropped my copy of @");
-      case Message.MMDSSnapUpdate m -> label(m, m.dir(), "@ has a new snapshot");
-      case Message.MDentryLink m -> label(m, m.dir(), "@ is a new directory");
-      case Message.MMDSSlaveAuthPin m -> pin(m, m.dir(), m.want(), "A pin on @, please");
-      case Message.MMDSSlaveAuthPinAck m -> pin(m, m.dir(), m.want(), "You have a pin on @");
+      case Message.MDiscoverReply m -> discoverReply(m);
+      case Message.MCacheExpire m -> aboutDir(m, m.dir(), "I dropped my copy of @");
+      case Message.MMDSSnapUpdate m -> aboutDir(m, m.dir(), "@ has a new snapshot");
+      case Message.MDentryLink m -> aboutDir(m, m.dir(), "@ is a new directory");
+      case Message.MMDSSlaveAuthPin m -> requestPin(m, m.dir(), m.want(), "A pin on @, please");
+      case Message.MMDSSlaveAuthPinAck m -> requestPin(m, m.dir(), m.want(), "You have a pin on @");
       case Message.MMDSExportAuthPin m ->
-          label(m, m.tid(), m.dir(), "Pins for moving @, please")
-              .detailed(m.dir() + ": pins for " + Phrases.list(m.wants(), "none"));
-      case Message.MMDSExportAuthPinAck m -> pins(m);
+          ofAttempt(m, m.tid(), m.dir(), "Pins for moving @, please")
+              .withDetails(m.dir() + ": pins for " + Phrases.list(m.wants(), "none"));
+      case Message.MMDSExportAuthPinAck m -> exportPinsAck(m);
       case Message.MMDSExportRequestFinish m ->
-          label(m, m.tid(), m.dir(), "Drop my pins for moving @");
-      case Message.MGatherCaps m -> label(m, m.dir(), "Send me your caps on @");
+          ofAttempt(m, m.tid(), m.dir(), "Drop my pins for moving @");
+      case Message.MGatherCaps m -> aboutDir(m, m.dir(), "Send me your caps on @");
       case Message.MExportCaps m ->
-          label(m, m.dir(), "Here are my caps on @").detailed(m.dir() + ": " + keys(m.caps()));
+          aboutDir(m, m.dir(), "Here are my caps on @")
+              .withDetails(m.dir() + ": " + keys(m.caps()));
       case Message.MExportCapsAck m ->
-          label(m, m.dir(), "I have the caps on @").detailed(m.dir() + ": " + keys(m.imported()));
+          aboutDir(m, m.dir(), "I have the caps on @")
+              .withDetails(m.dir() + ": " + keys(m.imported()));
       case Message.MMDSResolve m -> resolve(m);
-      case Message.MMDSTableQuery m -> named(name(m), Dir.NONE, "Which snapshots exist?");
-      case Message.MMDSTableQueryReply m -> named(name(m), Dir.NONE, "These snapshots exist");
-      case Message.MMDSOpenIno m -> label(m, m.dir(), "Who owns the file in @?");
+      case Message.MMDSTableQuery m -> general(m, "Which snapshots exist?");
+      case Message.MMDSTableQueryReply m -> general(m, "These snapshots exist");
+      case Message.MMDSOpenIno m -> aboutDir(m, m.dir(), "Who owns the file in @?");
       case Message.MMDSOpenInoReply m -> fileOwner(m);
       case Message.MMDSCacheRejoin m ->
-          label(m, Dir.NONE, "These are my copies")
-              .detailed((m.strong() ? "strong: " : "weak: ") + keys(m.dirs()));
+          general(m, "These are my copies")
+              .withDetails((m.strong() ? "strong: " : "weak: ") + keys(m.dirs()));
       case Message.MMDSCacheRejoinAck m ->
-          label(m, Dir.NONE, "I have noted your copies").detailed(keys(m.dirs()));
+          general(m, "I have noted your copies").withDetails(keys(m.dirs()));
     };
   }
 
   /// Returns the texts for a message between a rank and a client.
   public static MessageLabel of(Call call) {
     return switch (call) {
-      case Call.SessionOpen m -> label(m, Dir.NONE, "Your session is open");
-      case Call.SessionClose m -> label(m, Dir.NONE, "Your session is closed");
+      case Call.SessionOpen m -> general(m, "Your session is open");
+      case Call.SessionClose m -> general(m, "Your session is closed");
       case Call.FlushMsg m -> numbered(m, m.seq(), "Confirm that you have all my messages");
-      case Call.Reconnect m -> label(m, Dir.NONE, "I am back: reconnect");
+      case Call.Reconnect m -> general(m, "I am back: reconnect");
       case Call.CapExport m ->
           cap(
               m,
@@ -124,14 +129,14 @@ public record MessageLabel(
               m.capId(),
               "I now issue your cap on @",
               peer(m.peer(), " was %s", ", as before") + (m.release() ? ", to be released" : ""));
-      case Call.CapGrant m -> label(m, m.dir(), "Your cap on @ has other permissions");
-      case Call.RequestOpen m -> label(m, Dir.NONE, "A session, please");
+      case Call.CapGrant m -> aboutDir(m, m.dir(), "Your cap on @ has other permissions");
+      case Call.RequestOpen m -> general(m, "A session, please");
       case Call.RequestClose m -> numbered(m, m.seq(), "Close my session, please");
       case Call.FlushMsgAck m -> numbered(m, m.seq(), "I have all your messages");
-      case Call.Accept m -> label(m, Dir.NONE, "I am connected again");
+      case Call.Accept m -> general(m, "I am connected again");
       case Call.CapRelease m -> cap(m, m.dir(), m.capId(), "I give up my cap on @", "");
-      case Call.ClientReconnect m -> label(m, Dir.NONE, "These are my caps").with(keys(m.caps()));
-      case Call.Silence m -> label(m, Dir.NONE, "(silence)");
+      case Call.ClientReconnect m -> general(m, "These are my caps").withContents(keys(m.caps()));
+      case Call.Silence m -> general(m, "(silence)");
     };
   }
 
@@ -159,12 +164,17 @@ public record MessageLabel(
   /// Builds the texts that describe a message about the dirfrag `dir`.
   ///
   /// @param says the message in everyday words; each `@` in it is replaced with the path of `dir`
-  private static MessageLabel label(Object message, Dir dir, String says) {
+  private static MessageLabel aboutDir(Object message, Dir dir, String says) {
     return named(name(message), dir, says.replace("@", dir.path()));
   }
 
+  /// Returns the label of a message that concerns no dirfrag.
+  private static MessageLabel general(Object message, String says) {
+    return named(name(message), Dir.NONE, says);
+  }
+
   /// Returns the label of a message that belongs to the export attempt `tid`.
-  private static MessageLabel label(Message message, int tid, Dir dir, String says) {
+  private static MessageLabel ofAttempt(Message message, int tid, Dir dir, String says) {
     return named(name(message) + " t" + tid, dir, says.replace("@", dir.path()));
   }
 
@@ -179,17 +189,18 @@ public record MessageLabel(
   private static MessageLabel notification(Message.MExportDirNotify m) {
     var second = m.newAuth().second();
     var owners = "r" + m.newAuth().first() + (second.isSomebody() ? " or r" + second : "");
-    return label(m, m.tid(), m.dir(), owners + " owns @")
-        .detailed(m.dir() + ": " + Phrases.auth(m.oldAuth()) + " → " + Phrases.auth(m.newAuth()));
+    return ofAttempt(m, m.tid(), m.dir(), owners + " owns @")
+        .withDetails(
+            m.dir() + ": " + Phrases.auth(m.oldAuth()) + " → " + Phrases.auth(m.newAuth()));
   }
 
   private static MessageLabel discovery(Message m, Dir base, Dir want, String says) {
     boolean ofBase = want.equals(Dir.NONE);
     return named(name(m), base, says.replace("@", (ofBase ? base : want).path()))
-        .with(ofBase ? base.path() : "the inode of " + want + ", from " + base);
+        .withContents(ofBase ? base.path() : "the inode of " + want + ", from " + base);
   }
 
-  private static MessageLabel reply(Message.MDiscoverReply m) {
+  private static MessageLabel discoverReply(Message.MDiscoverReply m) {
     boolean hints = m.hint().isSomebody();
     var answer = m.error() ? "I cannot find @" : "This is the path to @";
     var parts =
@@ -200,23 +211,23 @@ public record MessageLabel(
                 m.error() ? "not found" : "")
             .reject(String::isEmpty);
     return discovery(m, m.base(), m.want(), hints ? "Ask r" + m.hint() + " for @" : answer)
-        .detailed(parts.isEmpty() ? "nothing" : parts.mkString("; "));
+        .withDetails(parts.isEmpty() ? "nothing" : parts.mkString("; "));
   }
 
-  private static MessageLabel pin(Message m, Dir dir, Dir want, String says) {
+  private static MessageLabel requestPin(Message m, Dir dir, Dir want, String says) {
     return named(name(m), dir, says.replace("@", want.path()))
-        .with(want.path())
-        .detailed(want + " for a request in " + dir);
+        .withContents(want.path())
+        .withDetails(want + " for a request in " + dir);
   }
 
-  private static MessageLabel pins(Message.MMDSExportAuthPinAck m) {
+  private static MessageLabel exportPinsAck(Message.MMDSExportAuthPinAck m) {
     boolean refused = m.wouldblock() || m.readonly();
     var refusal = m.readonly() ? "no, read-only" : "no, it would have to wait";
     var granted = m.pinned().isEmpty() ? "not the authority" : listed("pinned ", m.pinned());
     var says = refused || m.pinned().isEmpty() ? "No pins" : "You have pins";
-    return label(m, m.tid(), m.dir(), says + " for moving @")
+    return ofAttempt(m, m.tid(), m.dir(), says + " for moving @")
         .answering(!refused)
-        .detailed(m.dir() + ": " + (refused ? refusal : granted));
+        .withDetails(m.dir() + ": " + (refused ? refusal : granted));
   }
 
   private static MessageLabel resolve(Message.MMDSResolve m) {
@@ -228,18 +239,18 @@ public record MessageLabel(
             .append(listed("perhaps ", ambiguous))
             .reject(String::isEmpty);
     var says = "I own " + (claims.isEmpty() ? "nothing" : claims.mkString(" and "));
-    return named(name(m), Dir.NONE, says)
-        .detailed("owns " + keys(m.subtrees()) + listed("; ambiguous: ", ambiguous));
+    return general(m, says)
+        .withDetails("owns " + keys(m.subtrees()) + listed("; ambiguous: ", ambiguous));
   }
 
   private static MessageLabel fileOwner(Message.MMDSOpenInoReply m) {
     var other = m.hint().isSomebody() ? "ask r" + m.hint() : "unknown";
-    return label(m, m.dir(), m.found() ? "The file in @ is mine" : "The file in @ is not mine")
-        .detailed(m.dir() + ": " + (m.found() ? "mine" : other));
+    return aboutDir(m, m.dir(), m.found() ? "The file in @ is mine" : "The file in @ is not mine")
+        .withDetails(m.dir() + ": " + (m.found() ? "mine" : other));
   }
 
   private static MessageLabel cap(Call m, Dir dir, int capId, String says, String more) {
-    return label(m, dir, says).with(dir + ": cap " + capId + more);
+    return aboutDir(m, dir, says).withContents(dir + ": cap " + capId + more);
   }
 
   /// Describes `peer`, the capability (cap) at another rank that corresponds to a client's

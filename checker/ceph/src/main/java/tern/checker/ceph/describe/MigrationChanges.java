@@ -24,40 +24,69 @@ final class MigrationChanges extends Changes<Mds> {
     var changes = new MigrationChanges(before, after);
     changes.each(
         Mds::exports,
-        (dir, was, is) ->
-            changes.export(changes.phase(MigrationSide.EXPORT, dir) ? was : null, is));
+        (dir, was, is) -> {
+          changes.describePhase(MigrationSide.EXPORT, dir);
+          changes.describeExport(changes.continues(MigrationSide.EXPORT, dir) ? was : null, is);
+        });
     changes.each(
         Mds::imports,
-        (dir, was, is) ->
-            changes.imported(changes.phase(MigrationSide.IMPORT, dir) ? was : null, is));
+        (dir, was, is) -> {
+          changes.describePhase(MigrationSide.IMPORT, dir);
+          changes.describeImport(changes.continues(MigrationSide.IMPORT, dir) ? was : null, is);
+        });
     return changes.lines;
   }
 
-  /// Describes how the step has changed the phase and the peer of the migration of `dir`. Returns
-  /// whether the same migration exists both before and after the step.
-  private boolean phase(MigrationSide side, Dir dir) {
-    var was = side.of(before, dir).orElse(null);
-    var is = side.of(after, dir).orElse(null);
-    var name = side + " " + dir;
-    if (was != null && is != null && (side == MigrationSide.IMPORT || was.tid() == is.tid())) {
-      sayChange(name, was.phase(), is.phase());
-      sayIf(!was.peer().equals(is.peer()), name + ": now " + side.peer(is));
-      return true;
-    }
-    side.of(before, dir).ifPresent(it -> say(name + ": " + it.phase() + " → ended"));
-    side.of(after, dir)
-        .ifPresent(it -> say(name + " " + side.peer(it) + ": starts in " + it.phase()));
-    return false;
+  /// Whether a step ends an export's wait for its clients to acknowledge a session flush.
+  static boolean endsFlush(Mds before, Mds after) {
+    return after
+        .exports()
+        .exists(now ->
+            now._2 instanceof Export.Warned
+                && !awaitsFlush(now._2)
+                && before
+                    .exports()
+                    .get(now._1)
+                    .exists(was -> was.tid() == now._2.tid() && awaitsFlush(was)));
   }
 
-  private void export(@Nullable Export was, @Nullable Export is) {
+  /// Whether an export waits for its clients, for which [Rank#NONE] stands among the awaited acks.
+  private static boolean awaitsFlush(@Nullable Export export) {
+    return export instanceof Export.Warned it && it.warningAckWaiting().contains(Rank.NONE);
+  }
+
+  /// Whether the same migration of `dir` exists both before and after the step.
+  private boolean continues(MigrationSide side, Dir dir) {
+    var was = side.of(before, dir);
+    var is = side.of(after, dir);
+    return was.isPresent()
+        && is.isPresent()
+        && (side == MigrationSide.IMPORT || was.get().tid() == is.get().tid());
+  }
+
+  /// Describes how the step has changed the phase and the peer of the migration of `dir`.
+  private void describePhase(MigrationSide side, Dir dir) {
+    var name = side + " " + dir;
+    if (continues(side, dir)) {
+      var was = side.of(before, dir).orElseThrow();
+      var is = side.of(after, dir).orElseThrow();
+      sayChange(name, was.phase(), is.phase());
+      sayIf(!was.peer().equals(is.peer()), name + ": now " + side.peer(is));
+    } else {
+      side.of(before, dir).ifPresent(it -> say(name + ": " + it.phase() + " → ended"));
+      side.of(after, dir)
+          .ifPresent(it -> say(name + " " + side.peer(it) + ": starts in " + it.phase()));
+    }
+  }
+
+  private void describeExport(@Nullable Export was, @Nullable Export is) {
     if (is instanceof Export.Warned now) {
-      // Rank.NONE in the set of awaited acks stands for the clients.
+
       var old = was instanceof Export.Warned it ? it.warningAckWaiting() : TreeSet.<Rank>empty();
       var ranks = now.warningAckWaiting().remove(Rank.NONE);
-      boolean flushing = now.warningAckWaiting().contains(Rank.NONE);
+      boolean flushing = awaitsFlush(now);
       sayIf(
-          flushing != old.contains(Rank.NONE),
+          flushing != awaitsFlush(was),
           flushing ? "asks the clients to acknowledge a session flush" : FLUSHED);
       sayIf(
           !ranks.equals(old.remove(Rank.NONE)),
@@ -86,7 +115,7 @@ final class MigrationChanges extends Changes<Mds> {
     return export instanceof Export.Freezable it && it.remoteWaiters();
   }
 
-  private void imported(@Nullable Import was, @Nullable Import is) {
+  private void describeImport(@Nullable Import was, @Nullable Import is) {
     if (is instanceof Import.Named now) {
       var bounds = was instanceof Import.Named it ? it.bounds() : TreeSet.<Dir>empty();
       var others = was instanceof Import.Named it ? it.bystanders() : TreeSet.<Rank>empty();

@@ -1,6 +1,5 @@
 package tern.checker.ceph.describe;
 
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.Assertion;
@@ -13,47 +12,75 @@ import tern.kernel.session.Client;
 
 /// A participant in a trace: a rank, the monitor or a client.
 ///
-/// @param rank the number of the rank; negative for the monitor and for clients
-/// @param client the name of the client; empty for a rank and for the monitor
+/// The natural order has the ranks by number, then the monitor, then the clients by name.
+public sealed interface Participant extends Comparable<Participant> {
 
-public record Participant(int rank, String client) implements Comparable<Participant> {
-  public static final Participant MONITOR = new Participant(-1);
-
-  private static final Comparator<Participant> ORDER =
-      Comparator.comparing(Participant::client)
-          .thenComparingInt(node -> node.isMonitor() ? Integer.MAX_VALUE : node.rank());
-
-  /// Creates the node of a rank.
-  public Participant(int rank) {
-    this(rank, "");
+  /// A rank.
+  record OfRank(Rank id) implements Participant {
+    @Override
+    public String toString() {
+      return "r" + id.number();
+    }
   }
 
-  public static Participant of(Rank rank) {
-    return new Participant(rank.number());
+  /// The monitor.
+  record OfMonitor() implements Participant {
+    @Override
+    public String toString() {
+      return "monitor";
+    }
   }
 
-  public static Participant of(Client client) {
-    return ofClient(client.name());
+  /// A client.
+  record OfClient(Client id) implements Participant {
+    @Override
+    public String toString() {
+      return id.name();
+    }
   }
 
-  public static Participant ofClient(String name) {
-    return new Participant(-2, name);
+  /// The system as a whole, which takes every step of a trace whose states cannot be decoded.
+  record WholeSystem() implements Participant {
+    @Override
+    public String toString() {
+      return "system";
+    }
   }
 
-  /// Returns the node at which an event happens.
-  public static Participant at(Event event) {
+  static Participant monitor() {
+    return new OfMonitor();
+  }
+
+  static Participant of(Rank rank) {
+    return new OfRank(rank);
+  }
+
+  static Participant of(Client client) {
+    return new OfClient(client);
+  }
+
+  static Participant ofRank(int number) {
+    return of(new Rank(number));
+  }
+
+  static Participant ofClient(String name) {
+    return of(new Client(name));
+  }
+
+  /// Returns the participant at which an event happens.
+  static Participant at(Event event) {
     return switch (event) {
       case Event.AtRank at -> of(at.r());
-      case Event.AtMonitor _ -> MONITOR;
+      case Event.AtMonitor _ -> monitor();
       case Event.AtClient at -> of(at.c());
     };
   }
 
   /// Returns the sender of the message or map that an event receives, or null if it receives none.
-  public static @Nullable Participant sender(Event event) {
+  static @Nullable Participant sender(Event event) {
     return switch (event) {
       case Event.Delivery it -> of(it.p());
-      case Event.Seeing _ -> MONITOR;
+      case Event.Seeing _ -> monitor();
       case Event.Hearing it -> of(it.c());
       case Event.Listening it -> of(it.r());
       default -> null;
@@ -61,47 +88,78 @@ public record Participant(int rank, String client) implements Comparable<Partici
   }
 
   /// Returns the ranks of a state, followed by its clients.
-  public static List<Participant> all(Cluster state) {
+  static List<Participant> all(Cluster state) {
     var ranks = state.mds().keySet().toVector().map(Participant::of);
     return ranks.appendAll(state.clients().keysIterator().map(Participant::of)).toJavaList();
   }
 
-  /// Returns the state of this node, which must be a rank.
-  public Mds mds(Cluster state) {
-    return state.mds().get(new Rank(rank)).get();
+  default boolean isRank() {
+    return this instanceof OfRank;
   }
 
-  /// Returns the state of this node, which must be a client.
-  public ClientState clientState(Cluster state) {
-    return state.clients().get(new Client(client)).get();
+  default boolean isMonitor() {
+    return this instanceof OfMonitor;
   }
 
-  /// Returns the assertion that has failed at this rank or client, or null.
-  public @Nullable Assertion assertion(Cluster state) {
-    return isClient() ? clientState(state).assertion() : mds(state).assertion();
+  default boolean isClient() {
+    return this instanceof OfClient;
   }
 
-  /// Whether this node is a rank that has halted or a client that is gone.
-  public boolean isHalted(Cluster state) {
-    return isClient() ? clientState(state).gone() : !isMonitor() && mds(state).halted();
+  /// Returns the number of this rank, or -1 unless [#isRank].
+  default int rank() {
+    return isRank() ? asRank().number() : -1;
   }
 
-  public boolean isMonitor() {
-    return equals(MONITOR);
+  /// Returns this participant, which must be a rank.
+  default Rank asRank() {
+    return ((OfRank) this).id();
   }
 
-  public boolean isClient() {
-    return !client.isEmpty();
+  /// Returns this participant, which must be a client.
+  default Client asClient() {
+    return ((OfClient) this).id();
   }
 
-  /// Orders the ranks by number, then the monitor, then the clients by name.
+  /// Returns the state of this participant, which must be a rank.
+  default Mds mds(Cluster state) {
+    return state.mds().get(asRank()).get();
+  }
+
+  /// Returns the state of this participant, which must be a client.
+  default ClientState clientState(Cluster state) {
+    return state.clients().get(asClient()).get();
+  }
+
+  /// Returns the assertion that has failed at this participant, or null if none has.
+  default @Nullable Assertion assertion(Cluster state) {
+    if (isClient()) {
+      return clientState(state).assertion();
+    }
+    return isRank() ? mds(state).assertion() : null;
+  }
+
+  /// Whether this participant is a rank that has halted or a client that is gone.
+  default boolean isHalted(Cluster state) {
+    return isClient() ? clientState(state).gone() : isRank() && mds(state).halted();
+  }
+
   @Override
-  public int compareTo(Participant other) {
-    return ORDER.compare(this, other);
+  default int compareTo(Participant other) {
+    if (isRank() && other.isRank()) {
+      return Integer.compare(asRank().number(), other.asRank().number());
+    }
+    if (isClient() && other.isClient()) {
+      return asClient().name().compareTo(other.asClient().name());
+    }
+    return Integer.compare(positionOfKind(this), positionOfKind(other));
   }
 
-  @Override
-  public String toString() {
-    return isClient() ? client : isMonitor() ? "monitor" : "r" + rank;
+  private static int positionOfKind(Participant participant) {
+    return switch (participant) {
+      case OfRank _ -> 0;
+      case OfMonitor _ -> 1;
+      case OfClient _ -> 2;
+      case WholeSystem _ -> 3;
+    };
   }
 }

@@ -17,10 +17,10 @@ public final class PendingStepLabels {
   public static String of(Event event, Cluster state, DeliveryLog log) {
     var at = Participant.at(event);
     return switch (event) {
-      case Event.DropStale it -> at + " drops " + next(it, log);
-      case Event.Delivery it -> at + " receives " + next(it, log);
-      case Event.HandleMdsMap it -> at + " receives " + next(it, log);
-      case Event.BootStart it -> "a new incarnation of " + at + " starts with " + next(it, log);
+      case Event.DropStale it -> at + " drops " + nextMessage(it, log);
+      case Event.Delivery it -> at + " receives " + nextMessage(it, log);
+      case Event.HandleMdsMap it -> at + " receives " + nextMap(it, log);
+      case Event.BootStart it -> "a new incarnation of " + at + " starts with " + nextMap(it, log);
       case Event.RunsContext _ ->
           at
               + " runs "
@@ -72,13 +72,13 @@ public final class PendingStepLabels {
     };
   }
 
-  private static String next(Event.Delivery event, DeliveryLog log) {
+  private static String nextMessage(Event.Delivery event, DeliveryLog log) {
     var head = log.inFlight(Participant.of(event.p()), Participant.of(event.r())).getFirst();
     return head.label().briefTitle() + ofStep(head) + " from " + head.from();
   }
 
-  private static String next(Event.Seeing event, DeliveryLog log) {
-    var map = log.inFlight(Participant.MONITOR, Participant.of(event.r())).get(event.k() - 1);
+  private static String nextMap(Event.Seeing event, DeliveryLog log) {
+    var map = log.inFlight(Participant.monitor(), Participant.of(event.r())).get(event.k() - 1);
     return "map " + ((MdsMap) map.message()).epoch() + ofStep(map);
   }
 

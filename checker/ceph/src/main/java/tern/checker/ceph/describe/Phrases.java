@@ -56,10 +56,14 @@ public final class Phrases {
     var ranks = new ArrayList<String>();
     map.state()
         .forEach((rank, state) -> {
-          int instance = map.incarnationOf(rank);
-          if (state != MdsMap.State.ACTIVE || instance > 1) {
+          int incarnation = map.incarnationOf(rank);
+          if (state != MdsMap.State.ACTIVE || incarnation > 1) {
             ranks.add(
-                "r" + rank + " " + state + (instance > 1 ? " (incarnation " + instance + ")" : ""));
+                "r"
+                    + rank
+                    + " "
+                    + state
+                    + (incarnation > 1 ? " (incarnation " + incarnation + ")" : ""));
           }
         });
     return "map " + map.epoch() + ": " + list(Vector.ofAll(ranks), "all active");

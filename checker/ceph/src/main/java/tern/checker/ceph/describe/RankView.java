@@ -12,9 +12,9 @@ import tern.kernel.journal.Replay;
 /// The state of one rank, as the browser page shows it.
 ///
 /// @param state the rank's state in its own MDS map, or `halted`
-/// @param instance the rank's incarnation
+/// @param incarnation the rank's incarnation
 /// @param epoch the epoch of the rank's MDS map
-/// @param died the assertion that has failed at the rank, or an empty string
+/// @param failedAssertion the assertion that has failed at the rank, or an empty string
 /// @param dirs the rank's view of each directory
 /// @param waiting the blocked requests and the queued exports, one per line
 /// @param durable the dirfrags that the rank owns or imports according to its durable journal
@@ -23,9 +23,9 @@ import tern.kernel.journal.Replay;
 public record RankView(
     Participant rank,
     String state,
-    int instance,
+    int incarnation,
     int epoch,
-    String died,
+    String failedAssertion,
     List<OfDir> dirs,
     List<Migration> exports,
     List<Migration> imports,
@@ -36,20 +36,20 @@ public record RankView(
   /// A directory in the cache of a rank.
   ///
   /// @param auth whether the rank has the directory's auth bit
-  /// @param own whether the directory is the root of a subtree
+  /// @param subtreeRoot whether the directory is the root of a subtree
   /// @param owner the authority as the rank sees it: `(0)`, `(0,1)`, or `?` if unknown
   /// @param freeze `freezing`, `frozen` or an empty string
   /// @param pins the number of auth pins, which keep the directory from freezing
   /// @param request whether a client's request holds one of the pins
-  /// @param copies the ranks in the directory's replica map
+  /// @param replicas the ranks in the directory's replica map
   public record Cached(
       boolean auth,
-      boolean own,
+      boolean subtreeRoot,
       String owner,
       String freeze,
       int pins,
       boolean request,
-      List<String> copies) {}
+      List<String> replicas) {}
 
   /// A rank's view of a directory; `cached` is empty if the directory is not in its cache.
   public record OfDir(String dir, Optional<Cached> cached) {}

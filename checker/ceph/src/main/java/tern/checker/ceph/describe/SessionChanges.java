@@ -14,7 +14,7 @@ import tern.kernel.session.SessionMap;
 final class SessionChanges extends Changes<SessionMap> {
   /// The prefix of a line that reports a change in a session's import marks. An import marks a
   /// session to keep it from being closed.
-  static final String MARKS = "import marks on the session of ";
+  private static final String MARKS = "import marks on the session of ";
 
   SessionChanges(SessionMap before, SessionMap after) {
     super(before, after);
@@ -24,8 +24,10 @@ final class SessionChanges extends Changes<SessionMap> {
 
     added(SessionMap::blacklist)
         .forEach(client -> say("learns that " + client + " is blacklisted"));
-    each(SessionMap::sessions, this::session);
-    each(SessionMap::caps, (dir, old, now) -> each(old, now, (c, _, cap) -> cap(dir, c, cap)));
+    each(SessionMap::sessions, this::describeSession);
+    each(
+        SessionMap::caps,
+        (dir, old, now) -> eachDifference(old, now, (c, _, cap) -> describeCap(dir, c, cap)));
     each(
         SessionMap::importingCaps,
         (dir, was, is) ->
@@ -40,14 +42,14 @@ final class SessionChanges extends Changes<SessionMap> {
     each(
         SessionMap::reconnected,
         (dir, old, now) ->
-            each(
+            eachDifference(
                 old,
                 now,
                 (c, was, _) -> sayIf(was == null, c + " reclaims a cap on the file in " + dir)));
     each(
         it -> it.rejoin().capImports(),
         (dir, old, now) ->
-            each(
+            eachDifference(
                 old,
                 now,
                 (c, _, is) ->
@@ -58,14 +60,23 @@ final class SessionChanges extends Changes<SessionMap> {
     return lines;
   }
 
-  private void session(Client client, @Nullable Session was, @Nullable Session is) {
+  /// Whether the step has changed the import marks of a session that still exists.
+  boolean changesMarks() {
+    return after
+        .sessions()
+        .exists(now ->
+            now._2.importing()
+                != before.sessions().get(now._1).map(Session::importing).getOrElse(0));
+  }
+
+  private void describeSession(Client client, @Nullable Session was, @Nullable Session is) {
     var name = "session of " + client;
     if (is == null) {
       say(name + " ends");
     } else if (was == null) {
       say(name + ": starts as " + is.state());
       sayChange(MARKS + client, 0, is.importing());
-      outbox(client, is, 0);
+      describeOutbox(client, is, 0);
     } else {
       sayChange(name, was.state(), is.state());
       sayChange(MARKS + client, was.importing(), is.importing());
@@ -73,27 +84,28 @@ final class SessionChanges extends Changes<SessionMap> {
       sayIf(
           is.closeDeferred() && !was.closeDeferred(),
           "will close the " + name + " when no import marks it");
-      outbox(client, is, was.outbox().size());
+      describeOutbox(client, is, was.outbox().size());
       int flushes = is.flushes().size() - was.flushes().size();
       sayIf(flushes > 0, "waits for " + client + " to acknowledge the session flush");
       sayIf(flushes < 0, "stops waiting for " + client + " to acknowledge the session flush");
     }
   }
 
-  private void outbox(Client client, Session session, int known) {
+  /// Describes the messages in a session's outbox, apart from the first `known` ones.
+  private void describeOutbox(Client client, Session session, int known) {
     for (var call : session.outbox().drop(known)) {
       say("queued until " + client + " connects: " + MessageLabel.of(call).title());
     }
   }
 
-  private void cap(Dir dir, Client client, @Nullable Cap cap) {
-    var now = cap == null ? "gone" : cap(cap.capId(), cap.seq(), cap.mseq());
+  private void describeCap(Dir dir, Client client, @Nullable Cap cap) {
+    var now = cap == null ? "gone" : capText(cap.capId(), cap.seq(), cap.mseq());
     var importing = cap != null && cap.importing() ? ", importing" : "";
     say("cap of " + client + " on the file in " + dir + ": " + now + importing);
   }
 
-  /// Formats a cap, such as `number 1, sent once, migrated 0 times`.
-  static String cap(int capId, int seq, int mseq) {
+  /// Formats a cap, such as `id 1, issued once, migrated 0 times`.
+  static String capText(int capId, int seq, int mseq) {
     return "id " + capId + ", issued " + Phrases.times(seq) + ", migrated " + Phrases.times(mseq);
   }
 }

@@ -32,7 +32,7 @@ public final class StepDescriber {
     log = new DeliveryLog(initial);
   }
 
-  /// Creates a commentary that starts at the state `initial`, which is given as a TLA+ value.
+  /// Creates a describer that starts at the state `initial`, which is given as a TLA+ value.
   public StepDescriber(Value initial) {
     this(CLUSTERS.decode(initial));
   }
@@ -54,6 +54,7 @@ public final class StepDescriber {
     boolean refused =
         Stream.concat(Optional.ofNullable(taken).stream(), delivery.sent().stream())
             .anyMatch(InFlight::refuses);
+    var course = refused ? Actions.Course.REFUSES : Actions.Course.PROCEEDS;
     var changes = new ArrayList<>(changes(before, after, actor));
     for (var lost : delivery.lost()) {
       boolean skipped = lost.from().isMonitor() && taken != null && !actor.isHalted(after);
@@ -68,8 +69,8 @@ public final class StepDescriber {
         steps,
         call.map(NamedCall::toString).orElse(UNNAMED),
         call.map(Actions::label).orElse(""),
-        call.map(it -> Actions.plainly(it, refused)).orElse(""),
-        call.flatMap(it -> Actions.find(it.action())).map(it -> it.reason(refused)).orElse(""),
+        call.map(it -> Actions.plainly(it, course)).orElse(""),
+        call.flatMap(it -> Actions.find(it.action())).map(it -> it.reason(course)).orElse(""),
         actor,
         taken,
         changes.isEmpty() && sent.isEmpty() ? List.of(TraceDescription.NOTHING) : changes,
@@ -77,24 +78,26 @@ public final class StepDescriber {
         fate(after, actor));
   }
 
-  /// Returns the node that took a step. The candidates are, in order of preference: the first node
-  /// whose state changed, the sender of a new message, the node at which the event happened, and
-  /// the monitor. A step that only spends budget thus falls to the monitor, unless the trace names
-  /// its action.
+  /// Returns the participant that took a step. The candidates are, in order of preference: the
+  /// first participant whose state changed, the sender of a new message, the participant at which
+  /// the event happened, and the monitor. A step that only spends budget thus falls to the monitor,
+  /// unless the trace names its action.
   private static Participant actor(Cluster before, Cluster after, DeliveryLog.Delivery delivery) {
-    var nodes = Participant.all(before);
+    var participants = Participant.all(before);
     Predicate<Participant> changed =
-        node ->
-            node.isClient()
-                ? !node.clientState(before).equals(node.clientState(after))
-                : !node.mds(before).equals(node.mds(after));
-    return nodes.stream()
+        participant ->
+            participant.isClient()
+                ? !participant.clientState(before).equals(participant.clientState(after))
+                : !participant.mds(before).equals(participant.mds(after));
+    return participants.stream()
         .filter(changed)
         .findFirst()
         .or(() -> delivery.sent().stream().map(InFlight::from).findFirst())
         .or(() ->
-            Optional.ofNullable(delivery.event()).map(Participant::at).filter(nodes::contains))
-        .orElse(Participant.MONITOR);
+            Optional.ofNullable(delivery.event())
+                .map(Participant::at)
+                .filter(participants::contains))
+        .orElse(Participant.monitor());
   }
 
   private static List<String> changes(Cluster before, Cluster after, Participant actor) {
@@ -109,13 +112,13 @@ public final class StepDescriber {
   }
 
   private static Status fate(Cluster state, Participant actor) {
-    if (!actor.isMonitor() && actor.assertion(state) != null) {
+    if (actor.assertion(state) != null) {
       return Status.DIED;
     }
     if (actor.isHalted(state)) {
       return Status.HALTED;
     }
-    boolean stopped = actor.rank() >= 0 && actor.mds(state).state() == MdsMap.State.STOPPED;
+    boolean stopped = actor.isRank() && actor.mds(state).state() == MdsMap.State.STOPPED;
     return stopped ? Status.STOPPED : Status.LIVES;
   }
 

@@ -11,7 +11,7 @@ import tern.harness.SequenceDiagram.Status;
 /// @param label the action in a few everyday words; empty if the action is unknown
 /// @param plainly a sentence that says what happens and why, without Ceph's terms
 /// @param reason a sentence that says what happens and why; empty if the action is unknown
-/// @param actor the node that takes the step
+/// @param actor the participant that takes the step
 /// @param arrival the message that the step received, or null
 /// @param changes the changes to the actor's state, one per line
 /// @param sent the messages that the step sent, one per line

@@ -12,22 +12,22 @@ import tern.harness.SequenceDiagram.Status;
 import tern.harness.TraceEnd;
 import tern.tla.trace.ValuePath;
 
-/// A trace described step by step, with one [StepDescription] for each step: which node acted, and
-/// how its state changed.
+/// A trace described step by step, with one [StepDescription] for each step: which participant
+/// acted, and how its state changed.
 ///
-/// @param nodes every rank, and the monitor and the clients if they take part
+/// @param nodes the participants: every rank, and the monitor and the clients if they take part
 /// @param inFlight the messages in flight in the last state
 public record TraceDescription(
-    List<Participant> nodes, List<StepDescription> scenes, List<InFlight> inFlight, TraceEnd end) {
+    List<Participant> nodes, List<StepDescription> steps, List<InFlight> inFlight, TraceEnd end) {
   /// The line that describes a step which changes nothing and sends nothing.
   public static final String NOTHING = "nothing changes";
 
-  /// The placeholder node to which every step is attributed if a trace's states cannot be decoded.
-  private static final Participant SYSTEM = Participant.ofClient("system");
+  /// The participant to which every step is attributed if a trace's states cannot be decoded.
+  private static final Participant SYSTEM = new Participant.WholeSystem();
 
   public TraceDescription {
     nodes = List.copyOf(nodes);
-    scenes = List.copyOf(scenes);
+    steps = List.copyOf(steps);
     inFlight = List.copyOf(inFlight);
   }
 
@@ -37,25 +37,31 @@ public record TraceDescription(
     var cycle = behaviour.repeated();
     var end = cycle.isEmpty() ? new TraceEnd.Finite() : TraceEnd.forever(cycle.getAsInt());
     var states = KernelMachine.states(behaviour);
-    var scenes = new ArrayList<StepDescription>();
+    var steps = new ArrayList<StepDescription>();
     if (states.isEmpty()) {
-      behaviour.moves().forEach(move -> scenes.add(fields(behaviour, scenes.size() + 1)));
-      return new TraceDescription(List.of(SYSTEM), scenes, List.of(), end);
+      behaviour.moves().forEach(move -> steps.add(changedFields(behaviour, steps.size() + 1)));
+      return new TraceDescription(List.of(SYSTEM), steps, List.of(), end);
     }
-    var commentary = new StepDescriber(states.getFirst());
+    var describer = new StepDescriber(states.getFirst());
     var nodes = new TreeSet<Participant>();
     states.getFirst().mds().keySet().forEach(rank -> nodes.add(Participant.of(rank)));
     for (var move : behaviour.moves()) {
-      var scene =
-          commentary.follow(states.get(scenes.size()), move.call(), states.get(scenes.size() + 1));
-      scenes.add(scene);
-      nodes.add(scene.actor());
-      Optional.ofNullable(scene.arrival()).map(InFlight::from).ifPresent(nodes::add);
+      var described =
+          describer.follow(states.get(steps.size()), move.call(), states.get(steps.size() + 1));
+      steps.add(described);
+      nodes.add(described.actor());
+      Optional.ofNullable(described.arrival()).map(InFlight::from).ifPresent(nodes::add);
     }
-    return new TraceDescription(List.copyOf(nodes), scenes, commentary.inFlight(), end);
+    return new TraceDescription(List.copyOf(nodes), steps, describer.inFlight(), end);
   }
 
-  private static StepDescription fields(ValuePath behaviour, int step) {
+  /// Returns [#steps].
+  public List<StepDescription> scenes() {
+    return steps;
+  }
+
+  /// Describes a step whose states cannot be decoded, by the fields that it changes.
+  private static StepDescription changedFields(ValuePath behaviour, int step) {
     var changes =
         Diff.between(behaviour.state(step - 1), behaviour.state(step)).stream()
             .map(it -> it.path() + ": " + text(it.left()) + " → " + text(it.right()))

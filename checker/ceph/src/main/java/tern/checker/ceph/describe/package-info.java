@@ -1,7 +1,7 @@
 /// Describes the steps of a trace for a reader.
 ///
 /// ```text
-/// file ──TraceFile──▶ Trace ──Replay──▶ Behaviour ──Story──▶ Scene ... ──TraceFormat──▶ text
+/// Trace ──TraceReplay──▶ ValuePath ──TraceDescription──▶ StepDescription ...
 /// ```
 ///
 /// [tern.checker.ceph.describe.TraceDescription] decodes the states of a trace into the kernel's

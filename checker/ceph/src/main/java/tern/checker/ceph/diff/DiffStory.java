@@ -73,9 +73,11 @@ public record DiffStory(Model left, Model right, String leftName, String rightNa
     var behaviour = new KernelMachine(right).behaviour(other);
     var lines = new ArrayList<String>();
     lines.add("Under %s, step %s instead:".formatted(rightName, other.length()));
-    var scene = TraceDescription.of(behaviour).scenes().getLast();
-    scene.changes().forEach(what -> lines.add("  " + (what.startsWith("✗") ? "" : "• ") + what));
-    scene.sent().forEach(what -> lines.add("  ▶ " + what));
+    var described = TraceDescription.of(behaviour).steps().getLast();
+    described
+        .changes()
+        .forEach(what -> lines.add("  " + (what.startsWith("✗") ? "" : "• ") + what));
+    described.sent().forEach(what -> lines.add("  ▶ " + what));
     return lines;
   }
 }

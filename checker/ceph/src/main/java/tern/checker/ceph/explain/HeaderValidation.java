@@ -92,13 +92,13 @@ public final class HeaderValidation {
     if (violated == null) {
       return;
     }
-    List<KernelViolation> breaches = breaches(model, behaviour);
-    if (breaches.stream().noneMatch(breach -> isNamed(breach, violated))) {
+    List<KernelViolation> violations = violationsAtEnd(model, behaviour);
+    if (violations.stream().noneMatch(violation -> isNamed(violation, violated))) {
       throw new TraceFormatException(
           trace.file(),
           trace.line(),
           "violates: %s at the end of the trace, after step %s; violated there: %s"
-              .formatted(notViolated(violated), behaviour.moves().size(), all(breaches)));
+              .formatted(notViolated(violated), behaviour.moves().size(), namesOf(violations)));
     }
   }
 
@@ -108,16 +108,17 @@ public final class HeaderValidation {
     String violated = trace.head().violates();
     return violated != null
         && violable().contains(violated)
-        && breaches(model, behaviour).stream().noneMatch(breach -> isNamed(breach, violated));
+        && violationsAtEnd(model, behaviour).stream()
+            .noneMatch(violation -> isNamed(violation, violated));
   }
 
-  private static List<KernelViolation> breaches(Model model, ValuePath behaviour) {
+  private static List<KernelViolation> violationsAtEnd(Model model, ValuePath behaviour) {
     return KernelViolation.at(model, KernelMachine.path(behaviour.withoutStuttering()));
   }
 
-  private static boolean isNamed(KernelViolation breach, String violated) {
-    return breach.name().equals(violated)
-        || (breach instanceof KernelViolation.Death && violated.equals(NO_ASSERTION));
+  private static boolean isNamed(KernelViolation violation, String violated) {
+    return violation.name().equals(violated)
+        || (violation instanceof KernelViolation.Death && violated.equals(NO_ASSERTION));
   }
 
   private static String notViolated(String name) {
@@ -130,9 +131,12 @@ public final class HeaderValidation {
     };
   }
 
-  private static String all(List<KernelViolation> breaches) {
-    return breaches.isEmpty()
+  private static String namesOf(List<KernelViolation> violations) {
+    return violations.isEmpty()
         ? "nothing"
-        : breaches.stream().map(KernelViolation::name).distinct().collect(Collectors.joining(", "));
+        : violations.stream()
+            .map(KernelViolation::name)
+            .distinct()
+            .collect(Collectors.joining(", "));
   }
 }

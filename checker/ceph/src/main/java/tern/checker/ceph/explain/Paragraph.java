@@ -39,6 +39,18 @@ abstract class Paragraph {
     return trace.since(last, at(rank, reading));
   }
 
+  /// Returns a phrase that says when a value last changed during the trace, such as `since step 3
+  /// (Halt)` or, if it never did, `from the start`. `reading` extracts the value from a state.
+  final String sinceChange(Function<Cluster, ?> reading) {
+    return sinceChange(reading, "from the start");
+  }
+
+  /// Returns the phrase of [#sinceChange(Function)], or `never` if the value has never changed.
+  final String sinceChange(Function<Cluster, ?> reading, String never) {
+    int since = trace.since(last, reading);
+    return since == 0 ? never : "since " + trace.citeWithMessage(since);
+  }
+
   /// Returns a function that finds this rank in a state of the cluster, and applies `reading` to
   /// the rank's state.
   static <T> Function<Cluster, T> at(Mds rank, Function<Mds, T> reading) {

@@ -19,13 +19,13 @@ import tern.kernel.session.Session;
 ///
 /// @param step the number of steps taken so far
 
-record RankHistory(TraceIndex trace, Participant node, int step) {
+record RankHistory(TraceIndex trace, Participant rank, int step) {
   Mds mds() {
-    return node.mds(trace.state(step));
+    return rank.mds(trace.state(step));
   }
 
   private int since(Function<Mds, ?> reading) {
-    return trace.since(step, state -> reading.apply(node.mds(state)));
+    return trace.since(step, state -> reading.apply(rank.mds(state)));
   }
 
   /// Whether the rank has an export or an import of `dir`, as `side` selects.
@@ -76,16 +76,16 @@ record RankHistory(TraceIndex trace, Participant node, int step) {
   }
 
   /// Describes the rank's own state: `has been in resolve since step 27 (HandleMdsMap)`.
-  String own() {
+  String ownState() {
     return "has been " + Phrases.state(mds().state()) + " since " + trace.cite(since(Mds::state));
   }
 
   /// Describes what this rank's MDS map says about the rank `other`, such as `has known since step
   /// 5 (HandleMdsMap) that r1 is stopping`. The result is empty if the map shows `other` as active.
-  Optional<String> view(Rank other) {
+  Optional<String> viewOf(Rank other) {
     var state = mds().map().stateOf(other);
     var since = trace.cite(since(mds -> mds.map().stateOf(other)));
-    var who = Participant.of(other).equals(node) ? "it" : "r" + other;
+    var who = Participant.of(other).equals(rank) ? "it" : "r" + other;
     return state == MdsMap.State.ACTIVE
         ? Optional.empty()
         : Optional.of(

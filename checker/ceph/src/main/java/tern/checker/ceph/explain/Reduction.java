@@ -12,7 +12,7 @@ import tern.tla.trace.ValuePath;
 /// @param behaviour the remaining steps
 /// @param sentence a summary of the dropped steps, for the user
 public record Reduction(ValuePath behaviour, String sentence) {
-  private static final String WHOLE =
+  private static final String NOT_REDUCED =
       "Not reduced: only a trace that violates a safety property can be reduced, and this one does not.";
 
   /// Shortens a trace of `model` to the steps that its safety violation needs, and drops any loop
@@ -21,17 +21,17 @@ public record Reduction(ValuePath behaviour, String sentence) {
   /// @throws tern.tla.trace.TraceFormatException if the trace has neither a violation nor a loop
   public static Reduction of(Model model, ValuePath behaviour) {
     return Reducer.reduce(model, KernelMachine.path(behaviour))
-        .map(reduced -> of(model, behaviour, reduced))
+        .map(reduced -> summarise(model, behaviour, reduced))
         .orElseGet(() -> {
           if (behaviour.repeated().isEmpty()) {
             throw new TraceFormatException(
                 "cannot reduce the trace: it violates no property and no assertion");
           }
-          return new Reduction(behaviour, WHOLE);
+          return new Reduction(behaviour, NOT_REDUCED);
         });
   }
 
-  private static Reduction of(Model model, ValuePath behaviour, Reducer.Reduced reduced) {
+  private static Reduction summarise(Model model, ValuePath behaviour, Reducer.Reduced reduced) {
     int before = behaviour.moves().size();
     int after = reduced.path().length();
     String sentence =

@@ -35,21 +35,22 @@ public final class TraceConclusions {
   private final List<String> details = new ArrayList<>();
   private final List<String> violated = new ArrayList<>();
 
-  private TraceConclusions(Value state, List<KernelViolation> breaches, Repairs repairs) {
+  private TraceConclusions(Value state, List<KernelViolation> violations, Repairs repairs) {
     this.repairs = repairs;
     var decoded = KernelMachine.states(new ValuePath(state, List.of()));
     if (decoded.isEmpty()) {
-      foreignAborts(state);
+      addUndecodedAborts(state);
     }
     for (var cluster : decoded) {
-      Participant.all(cluster).forEach(node -> aborted(node, node.assertion(cluster)));
+      Participant.all(cluster)
+          .forEach(participant -> addAbort(participant, participant.assertion(cluster)));
     }
-    for (KernelViolation breach : breaches) {
-      switch (breach) {
-        case KernelViolation.Death _ -> {} // described above, with its node
-        case KernelViolation.Broken(var property) -> violated(property, "is violated");
+    for (KernelViolation violation : violations) {
+      switch (violation) {
+        case KernelViolation.Death _ -> {} // described above, with its participant
+        case KernelViolation.Broken(var property) -> addViolation(property, "is violated");
         case KernelViolation.Forbidden(var property) ->
-            violated(property, "is violated by the last step");
+            addViolation(property, "is violated by the last step");
       }
     }
   }
@@ -60,21 +61,21 @@ public final class TraceConclusions {
   public static TraceConclusion of(
       Model model, ValuePath behaviour, Repairs repairs, String otherwise) {
     var path = KernelMachine.path(behaviour);
-    var breaches = KernelViolation.at(model, path);
-    var endings = new TraceConclusions(behaviour.last(), breaches, repairs);
-    if (!breaches.isEmpty()) {
-      var why = "Why: " + Why.of(model, path, breaches);
-      endings.lines.addFirst(why);
-      if (breaches.getFirst() instanceof KernelViolation.Death) {
-        endings.details.add(why); // the assertion's own line already states the cause
+    var violations = KernelViolation.at(model, path);
+    var conclusions = new TraceConclusions(behaviour.last(), violations, repairs);
+    if (!violations.isEmpty()) {
+      var why = "Why: " + Why.of(model, path, violations);
+      conclusions.lines.addFirst(why);
+      if (violations.getFirst() instanceof KernelViolation.Death) {
+        conclusions.details.add(why); // the assertion's own line already states the cause
       }
     }
-    return endings.ending(otherwise);
+    return conclusions.conclusion(otherwise);
   }
 
   /// Describes the violations in a state, without explaining how they came about.
-  public static TraceConclusion at(Value state, List<KernelViolation> breaches, Repairs repairs) {
-    return new TraceConclusions(state, breaches, repairs).ending("");
+  public static TraceConclusion at(Value state, List<KernelViolation> violations, Repairs repairs) {
+    return new TraceConclusions(state, violations, repairs).conclusion("");
   }
 
   /// Describes the end of a trace whose model is unknown. Without the model, failed assertions can
@@ -82,10 +83,10 @@ public final class TraceConclusions {
   ///
   /// @param otherwise the headline if there is no violation
   public static TraceConclusion of(ValuePath behaviour, String otherwise) {
-    return new TraceConclusions(behaviour.last(), List.of(), Repairs.NONE).ending(otherwise);
+    return new TraceConclusions(behaviour.last(), List.of(), Repairs.NONE).conclusion(otherwise);
   }
 
-  private TraceConclusion ending(String otherwise) {
+  private TraceConclusion conclusion(String otherwise) {
     if (headlines.isEmpty()) {
       return new TraceConclusion(false, otherwise);
     }
@@ -95,7 +96,7 @@ public final class TraceConclusions {
 
   /// Finds failed assertions in a state that the kernel cannot decode, such as a state of an edited
   /// spec. This works only if each rank still has the field `assertion`.
-  private void foreignAborts(Value state) {
+  private void addUndecodedAborts(Value state) {
     var ranks = Fields.get(state, "mds").filter(Fields::isFunction).map(Fields::mappings);
     ranks
         .orElse(Map.of())
@@ -108,21 +109,21 @@ public final class TraceConclusions {
         });
   }
 
-  private void aborted(Participant node, @Nullable Assertion assertion) {
+  private void addAbort(Participant participant, @Nullable Assertion assertion) {
     if (assertion != null) {
       var name = assertion.toString();
       violated.add(name);
-      headlines.add(node + " aborts on assertion " + name + ".");
+      headlines.add(participant + " aborts on assertion " + name + ".");
       var reaction =
           assertion.isException()
               ? " then throws an exception that nothing catches."
               : " asserts that this cannot happen.";
       lines.add(assertion.sentence() + " " + assertion.ceph() + reaction);
-      repairs.apply(name).or(() -> repairs.apply("NoAssertionInv")).ifPresent(this::repair);
+      repairs.apply(name).or(() -> repairs.apply("NoAssertionInv")).ifPresent(this::addRepair);
     }
   }
 
-  private void violated(Property property, String how) {
+  private void addViolation(Property property, String how) {
     violated.add(property.name());
     headlines.add(property.name() + " " + how + ".");
     lines.add(property.name() + ": " + property.sentence());
@@ -130,10 +131,10 @@ public final class TraceConclusions {
       lines.add("Without it: " + property.withoutIt());
       details.add(lines.getLast());
     }
-    repairs.apply(property.name()).ifPresent(this::repair);
+    repairs.apply(property.name()).ifPresent(this::addRepair);
   }
 
-  private void repair(String name) {
+  private void addRepair(String name) {
     var repair =
         Arrays.stream(Repair.values()).filter(it -> it.toString().equals(name)).findFirst();
     lines.add("Repair " + name + repair.map(it -> ": " + it.sentence()).orElse(""));

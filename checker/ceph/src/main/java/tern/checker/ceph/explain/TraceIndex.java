@@ -30,29 +30,39 @@ import tern.tla.trace.Fields;
 ///
 /// Steps are numbered from 1; state 0 is the initial state.
 ///
+/// @param sent the messages that each step sent
 /// @param inFlight the messages in flight in the last state
 record TraceIndex(
-    Path<Cluster, Event> path, List<StepDescription> scenes, List<InFlight> inFlight) {
+    Path<Cluster, Event> path,
+    List<StepDescription> steps,
+    List<List<InFlight>> sent,
+    List<InFlight> inFlight) {
   /// The name that every action of the spec gives to the dirfrag on which it acts.
   private static final String DIRFRAG_PARAMETER = "d";
 
   static TraceIndex of(Path<Cluster, Event> path) {
     var describer = new StepDescriber(path.initial());
-    var scenes = new ArrayList<StepDescription>();
+    var steps = new ArrayList<StepDescription>();
+    var sent = new ArrayList<List<InFlight>>();
     var before = path.initial();
     for (var step : path.steps()) {
-      scenes.add(describer.follow(before, Actions.call(step.event()), step.next()));
+      steps.add(describer.follow(before, Actions.call(step.event()), step.next()));
+      sent.add(describer.inFlight().stream().filter(it -> it.sentIn() == steps.size()).toList());
       before = step.next();
     }
-    return new TraceIndex(path, scenes, describer.inFlight());
+    return new TraceIndex(path, steps, sent, describer.inFlight());
   }
 
-  StepDescription scene(int step) {
-    return scenes.get(step - 1);
+  StepDescription step(int step) {
+    return steps.get(step - 1);
   }
 
   Event event(int step) {
     return path.steps().get(step - 1).event();
+  }
+
+  boolean sendsMigrationMessage(int step) {
+    return sent.get(step - 1).stream().anyMatch(InFlight::isOfMigration);
   }
 
   /// Returns the state after the given number of steps.
@@ -73,17 +83,18 @@ record TraceIndex(
 
   /// Returns the steps up to `last` that `actor` took, in order.
   Vector<Integer> stepsOf(Participant actor, int last) {
-    return Vector.rangeClosed(1, last).filter(step -> scene(step).actor().equals(actor));
+    return Vector.rangeClosed(1, last).filter(step -> step(step).actor().equals(actor));
   }
 
-  /// Returns the messages that node `to` received from node `from`, keyed by the number of the
-  /// receiving step.
+  /// Returns the messages that participant `to` received from participant `from`, keyed by the
+  /// number of the receiving step.
   TreeMap<Integer, InFlight> received(Participant to, Participant from) {
     var received = TreeMap.<Integer, InFlight>empty();
     for (int step : stepsOf(to, path.length())) {
-      var arrival = scene(step).arrival();
-      received =
-          arrival != null && arrival.from().equals(from) ? received.put(step, arrival) : received;
+      var arrival = step(step).arrival();
+      if (arrival != null && arrival.from().equals(from)) {
+        received = received.put(step, arrival);
+      }
     }
     return received;
   }
@@ -103,7 +114,7 @@ record TraceIndex(
   /// Formats a reference to a step and to the message that it received, such as `step 42
   /// (ClientHandleSession), which received SessionClose from r1, sent in step 39
   /// (HandleClientReconnect)`.
-  String cause(int step) {
+  String citeWithMessage(int step) {
     var it = message(step).orElse(null);
     if (it == null) {
       return cite(step);
@@ -115,7 +126,7 @@ record TraceIndex(
   /// Returns the message that a step received from a rank or a client. The result is empty if there
   /// is no such message, or for step 0.
   Optional<InFlight> message(int step) {
-    var arrival = step == 0 ? null : scene(step).arrival();
+    var arrival = step == 0 ? null : step(step).arrival();
     return Optional.ofNullable(arrival).filter(it -> !it.from().isMonitor());
   }
 

@@ -17,51 +17,53 @@ final class Why {
   private Why() {}
 
   /// Returns a paragraph that explains the violations at the end of `path`. The first element of
-  /// `breaches` determines which kind of explanation is given.
-  static String of(Model model, Path<Cluster, Event> path, List<KernelViolation> breaches) {
+  /// `violations` determines which kind of explanation is given.
+  static String of(Model model, Path<Cluster, Event> path, List<KernelViolation> violations) {
     var trace = TraceIndex.of(path);
     var sentences =
-        switch (breaches.getFirst()) {
+        switch (violations.getFirst()) {
           case KernelViolation.Death(var assertion) -> new WhyAborted(trace).explain(assertion);
           case KernelViolation.Broken it when it.name().equals("RestInv") ->
               new WhyStuck(trace).explain();
           case KernelViolation.Broken(var property) ->
-              broken(
+              explainProperties(
                   model,
                   trace,
-                  breaches,
+                  violations,
                   trace.since(path.length(), it -> property.holds(model, it)));
-          case KernelViolation.Forbidden _ -> broken(model, trace, breaches, path.length());
+          case KernelViolation.Forbidden _ ->
+              explainProperties(model, trace, violations, path.length());
         };
     return String.join(" ", sentences);
   }
 
-  /// Describes how the trace's last state violates the properties in `breaches`, and how the
+  /// Describes how the trace's last state violates the properties in `violations`, and how the
   /// violation began.
   ///
   /// @param begin the number of the step in which the violation began, or 0 for the initial state
-  private static List<String> broken(
-      Model model, TraceIndex trace, List<KernelViolation> breaches, int begin) {
+  private static List<String> explainProperties(
+      Model model, TraceIndex trace, List<KernelViolation> violations, int begin) {
     var facts = new ArrayList<String>();
-    breaches.forEach(breach -> facts.addAll(new WhyViolated(trace).explain(model, breach.name())));
+    violations.forEach(
+        violation -> facts.addAll(new WhyViolated(trace).explain(model, violation.name())));
     if (begin == 0) {
       facts.addFirst("The property is violated in the initial state.");
       return facts;
     }
-    var scene = trace.scene(begin);
-    var changes = String.join("; ", scene.changes());
+    var described = trace.step(begin);
+    var changes = String.join("; ", described.changes());
     if (!facts.isEmpty() && changes.equals(TraceDescription.NOTHING)) {
       facts.add(
           "The last chance to correct this was %s at %s, which changed nothing."
-              .formatted(trace.cite(begin), scene.actor()));
+              .formatted(trace.cite(begin), described.actor()));
     } else {
       facts.addFirst(
           "The violation begins in %s at %s: \"%s\" Its effects: %s."
               .formatted(
                   trace.cite(begin),
-                  scene.actor(),
-                  scene.reason(),
-                  changes.isEmpty() ? String.join("; ", scene.sent()) : changes));
+                  described.actor(),
+                  described.reason(),
+                  changes.isEmpty() ? String.join("; ", described.sent()) : changes));
     }
     return facts;
   }

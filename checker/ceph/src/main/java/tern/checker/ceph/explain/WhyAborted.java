@@ -17,66 +17,67 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 
 /// An explanation of a failed assertion. It describes the message that triggered the assertion, why
-/// and when that message was sent, and the state of the failing node (a rank or a client). It also
-/// lists the failing node's steps that the message's sender could not have known about.
+/// and when that message was sent, and the state of the failing participant (a rank or a client).
+/// It also lists the failing participant's steps that the message's sender could not have known
+/// about.
 
 final class WhyAborted extends Paragraph {
   /// The most steps of the trace that one sentence of the explanation may cite.
-  private static final int MOST = 3;
+  private static final int MAX_CITED = 3;
 
   /// The rank or client at which the assertion fails.
-  private final Participant node;
+  private final Participant failing;
 
-  /// The message that the failing node receives in the trace's last step, or null.
-  private final @Nullable InFlight fatal;
+  /// The message that the failing participant receives in the trace's last step, or null.
+  private final @Nullable InFlight trigger;
 
   /// The dirfrag that the last step concerns, or [Dir#NONE].
   private final Dir dir;
 
-  /// The history of the failing node, up to the state before the trace's last step. It is valid
-  /// only if that node is a rank.
+  /// The history of the failing participant, up to the state before the trace's last step. It is
+  /// valid only if that participant is a rank.
   private final RankHistory history;
 
   WhyAborted(TraceIndex trace) {
     super(trace);
-    node = trace.scene(last).actor();
-    fatal = trace.scene(last).arrival();
-    dir = node.isClient() && fatal != null ? fatal.dir() : trace.subject(last);
-    history = new RankHistory(trace, node, last - 1);
+    failing = trace.step(last).actor();
+    trigger = trace.step(last).arrival();
+    dir = failing.isClient() && trigger != null ? trigger.dir() : trace.subject(last);
+    history = new RankHistory(trace, failing, last - 1);
   }
 
   List<String> explain(Assertion assertion) {
     var receives =
-        fatal == null
+        trigger == null
             ? ""
-            : ", when it receives " + fatal.title() + " from " + fatal.from() + fatal.sent();
+            : ", when it receives " + trigger.title() + " from " + trigger.from() + trigger.sent();
     say(
         "%s aborts in %s%s: %s.",
-        node, trace.cite(last), receives, Why.clause(assertion.sentence()));
+        failing, trace.cite(last), receives, Why.clause(assertion.sentence()));
     var causality = Causality.of(trace.path());
     var sentIn = causality.sentIn(last);
-    if (node.isClient()) {
+    if (failing.isClient()) {
       for (var rank : end.monitor().map().down()) {
         int since = trace.since(last, state -> state.monitor().map().isUp(rank));
         say("r%s has been down since %s.", rank, trace.cite(since));
       }
     } else {
-      state();
+      describeState();
       if (sentIn.isEmpty() || !isRecovery(sentIn.getAsInt())) {
-        earlier();
+        describeEarlierStep();
       }
-      trace.completed(last).ifPresent(this::journal);
+      trace.completed(last).ifPresent(this::describeJournalEntry);
     }
-    sentIn.ifPresent(this::sender);
-    sentIn.ifPresent(step -> crossing(step, causality.lastKnown(node, step)));
-    inFlight();
+    sentIn.ifPresent(this::describeSender);
+    sentIn.ifPresent(step -> describeConcurrentSteps(step, causality.lastKnown(failing, step)));
+    describeInFlight();
     return sentences;
   }
 
   /// Returns the dirfrag that the last step concerns. If there is none, returns all dirfrags that
   /// the failing rank is migrating.
   private Vector<Dir> dirs() {
-    return dir.equals(Dir.NONE) && !node.isClient() ? migrating() : Vector.of(dir);
+    return dir.equals(Dir.NONE) && !failing.isClient() ? migrating() : Vector.of(dir);
   }
 
   private Vector<Dir> migrating() {
@@ -85,7 +86,7 @@ final class WhyAborted extends Paragraph {
 
   /// Describes the failing rank's migrations, MDS map and client sessions as they were just before
   /// the trace's last step.
-  private void state() {
+  private void describeState() {
     var mds = history.mds();
     var facts = new ArrayList<String>();
     for (var about : dirs()) {
@@ -96,15 +97,16 @@ final class WhyAborted extends Paragraph {
       }
       history.uncached(about).ifPresent(facts::add);
     }
-    var own = mds.state().isRecovering() ? Optional.of(history.own()) : history.view(mds.rank());
+    var own =
+        mds.state().isRecovering() ? Optional.of(history.ownState()) : history.viewOf(mds.rank());
     own.ifPresent(facts::add);
     for (var peer :
         MigrationSide.both(mds).map(MigrationSide.Migration::peer).distinct().sorted()) {
-      history.view(peer).ifPresent(facts::add);
+      history.viewOf(peer).ifPresent(facts::add);
     }
     facts.addAll(history.sessions());
     if (!facts.isEmpty()) {
-      say("%s %s.", node, Phrases.and(facts));
+      say("%s %s.", failing, Phrases.and(facts));
     }
   }
 
@@ -120,41 +122,41 @@ final class WhyAborted extends Paragraph {
   /// failure, this is the step in which the rank received the previous message with the same sender
   /// and dirfrag. Otherwise it is the last step in which the rank sent a message about one of its
   /// current migrations.
-  private void earlier() {
+  private void describeEarlierStep() {
     var steps =
-        fatal != null
+        trigger != null
             ? trace
-                .received(node, fatal.from())
+                .received(failing, trigger.from())
                 .keySet()
                 .remove(last)
                 .toVector()
                 .filter(step -> trace.subject(step).equals(dir))
             : trace
-                .stepsOf(node, last - 1)
+                .stepsOf(failing, last - 1)
                 .filter(step -> migrating().contains(trace.subject(step)))
-                .filter(step -> String.join(" ", trace.scene(step).sent()).contains("MExportDir"));
+                .filter(trace::sendsMigrationMessage);
     for (int step : steps.takeRight(1)) {
-      var scene = trace.scene(step);
-      var arrival = scene.arrival();
+      var described = trace.step(step);
+      var arrival = described.arrival();
       if (arrival == null) {
         say(
             "Its last step concerning %s was %s: \"%s\"",
-            trace.subject(step), trace.cite(step), scene.reason());
+            trace.subject(step), trace.cite(step), described.reason());
       } else {
         say(
             "Earlier, in %s, it received %s%s: \"%s\"",
-            trace.cite(step), arrival.title(), arrival.sent(), scene.reason());
+            trace.cite(step), arrival.title(), arrival.sent(), described.reason());
       }
     }
   }
 
   /// Describes the journal entry that becomes durable in the failing step. Also says which state
   /// the failing rank was in when it submitted the entry, if that state has changed since.
-  private void journal(TraceIndex.Written entry) {
+  private void describeJournalEntry(TraceIndex.Written entry) {
     say(
         "The last step makes %s durable. %s had submitted that entry in %s.",
-        entry.title(), node, trace.cause(entry.step()));
-    var then = node.mds(trace.state(entry.step())).state();
+        entry.title(), failing, trace.citeWithMessage(entry.step()));
+    var then = failing.mds(trace.state(entry.step())).state();
     var now = history.mds();
     if (then != now.state()) {
       Predicate<Integer> asks =
@@ -165,34 +167,34 @@ final class WhyAborted extends Paragraph {
               .map(step -> ", as it had requested in " + trace.cite(step));
       say(
           "It was %s at that time, but %s%s.",
-          Phrases.state(then), history.own(), asked.getOrElse(""));
+          Phrases.state(then), history.ownState(), asked.getOrElse(""));
     }
   }
 
   /// Explains why the message that triggered the assertion was sent. Describes step number
   /// `sentIn`, which sent it, and what led to that step.
-  private void sender(int sentIn) {
-    var scene = trace.scene(sentIn);
-    var sender = scene.actor();
+  private void describeSender(int sentIn) {
+    var described = trace.step(sentIn);
+    var sender = described.actor();
     var grounds =
         trace
             .stepsOf(sender, sentIn - 1)
             .filter(step -> sender.isMonitor() || trace.subject(step).equals(dir))
-            .takeRight(MOST);
+            .takeRight(MAX_CITED);
     var after = grounds.isEmpty() ? "" : ", after " + trace.cite(grounds);
-    var when = isRecovery(sentIn) ? trace.cause(sentIn) : trace.cite(sentIn) + after;
+    var when = isRecovery(sentIn) ? trace.citeWithMessage(sentIn) : trace.cite(sentIn) + after;
     say(
         "%s sent %s in %s: \"%s\"",
-        subject(sender), fatal == null ? "" : fatal.name(), when, scene.reason());
+        subject(sender), trigger == null ? "" : trigger.name(), when, described.reason());
     if (isRecovery(sentIn) && !sender.isClient()) {
       var theirs = new RankHistory(trace, sender, sentIn);
-      var facts = new ArrayList<>(List.of(theirs.own()));
-      if (!sender.equals(node) && !node.isClient()) {
-        theirs.view(history.mds().rank()).ifPresent(facts::add);
+      var facts = new ArrayList<>(List.of(theirs.ownState()));
+      if (!sender.equals(failing) && !failing.isClient()) {
+        theirs.viewOf(history.mds().rank()).ifPresent(facts::add);
       }
       say(
           "The effects of that step at %s: %s. As of step %s, %s %s.",
-          sender, String.join("; ", scene.changes()), sentIn, sender, Phrases.and(facts));
+          sender, String.join("; ", described.changes()), sentIn, sender, Phrases.and(facts));
     }
   }
 
@@ -203,28 +205,29 @@ final class WhyAborted extends Paragraph {
   /// Whether the message that triggered the assertion looks like a recovery message: it concerns no
   /// dirfrag, and is not an MDS map.
   private boolean isRecovery(int sentIn) {
-    return dir.equals(Dir.NONE) && !trace.scene(sentIn).actor().isMonitor();
+    return dir.equals(Dir.NONE) && !trace.step(sentIn).actor().isMonitor();
   }
 
-  /// Lists what the failing node did concurrently with the message that triggered the assertion.
-  /// These are the node's steps that the message's sender could not have known about.
+  /// Lists what the failing participant did concurrently with the message that triggered the
+  /// assertion. These are the participant's steps that the message's sender could not have known
+  /// about.
   ///
   /// @param sentIn the step in which the message was sent
-  /// @param known the failing node's last step that causally precedes `sentIn`
-  private void crossing(int sentIn, int known) {
-    var sender = trace.scene(sentIn).actor();
+  /// @param known the failing participant's last step that causally precedes `sentIn`
+  private void describeConcurrentSteps(int sentIn, int known) {
+    var sender = trace.step(sentIn).actor();
     var unknown =
         trace
-            .stepsOf(node, last - 1)
+            .stepsOf(failing, last - 1)
             .filter(step -> step > known && (!isRecovery(sentIn) || progresses(step)));
-    if (!sender.equals(node) && !unknown.isEmpty()) {
+    if (!sender.equals(failing) && !unknown.isEmpty()) {
       var many =
-          unknown.size() > MOST
-              ? "the last " + unknown.size() + " steps of " + node + ", such as "
-              : node + "'s ";
+          unknown.size() > MAX_CITED
+              ? "the last " + unknown.size() + " steps of " + failing + ", such as "
+              : failing + "'s ";
       say(
           "%s could not have known of %s%s.",
-          subject(sender), many, trace.cite(unknown.takeRight(MOST)));
+          subject(sender), many, trace.cite(unknown.takeRight(MAX_CITED)));
     }
   }
 
@@ -232,12 +235,13 @@ final class WhyAborted extends Paragraph {
   /// Always true if the assertion fails at a client instead of a rank.
   private boolean progresses(int step) {
     Function<Mds, Object> progress = mds -> List.of(mds.state(), mds.exports(), mds.imports());
-    return node.isClient() || trace.since(step, state -> progress.apply(node.mds(state))) == step;
+    return failing.isClient()
+        || trace.since(step, state -> progress.apply(failing.mds(state))) == step;
   }
 
   /// Lists the migration messages that are still in flight and concern the dirfrags involved in the
   /// failure.
-  private void inFlight() {
+  private void describeInFlight() {
     var messages =
         Vector.ofAll(trace.inFlight())
             .filter(it -> it.isOfMigration() && dirs().contains(it.dir()))

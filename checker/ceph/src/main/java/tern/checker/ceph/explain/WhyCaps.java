@@ -10,7 +10,6 @@ import tern.checker.ceph.describe.Phrases;
 import tern.checker.ceph.describe.RankQueries;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
-import tern.kernel.Rank;
 import tern.kernel.client.ClientState;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
@@ -23,8 +22,8 @@ import tern.kernel.session.Session;
 final class WhyCaps extends Paragraph {
   /// A cap as recorded by either the rank that issued it or the client that holds it. [#NONE]
   /// stands for no cap.
-  private record Copy(int capId, int mseq, boolean importing) {
-    static final Copy NONE = new Copy(0, 0, false);
+  private record CapRecord(int capId, int mseq, boolean importing) {
+    static final CapRecord NONE = new CapRecord(0, 0, false);
 
     boolean exists() {
       return !equals(NONE);
@@ -32,23 +31,24 @@ final class WhyCaps extends Paragraph {
 
     /// Formats this cap, such as `cap 1` or `no cap`. `other` is the same cap as recorded at the
     /// other end of the session. If both exist, the text adds how often this cap has migrated.
-    String name(Copy other) {
+    String name(CapRecord other) {
       var migrated = other.exists() ? " (migrated " + Phrases.times(mseq) + ")" : "";
       return exists() ? "cap " + capId + migrated : "no cap";
     }
   }
 
   /// The cap of one client on the file in `dir`, issued by one rank.
-  private record Issue(Participant rank, Client client, Dir dir) {
-    Copy atRank(Cluster state) {
+  private record IssuedCap(Participant rank, Client client, Dir dir) {
+    CapRecord atRank(Cluster state) {
       var cap = rank.mds(state).sessionMap().capsOn(dir).get(client);
-      return cap.map(it -> new Copy(it.capId(), it.mseq(), it.importing())).getOrElse(Copy.NONE);
+      return cap.map(it -> new CapRecord(it.capId(), it.mseq(), it.importing()))
+          .getOrElse(CapRecord.NONE);
     }
 
-    Copy atClient(Cluster state) {
+    CapRecord atClient(Cluster state) {
       var caps = Participant.of(client).clientState(state).caps().get(dir);
-      var cap = caps.flatMap(it -> it.get(new Rank(rank.rank())));
-      return cap.map(it -> new Copy(it.capId(), it.mseq(), false)).getOrElse(Copy.NONE);
+      var cap = caps.flatMap(it -> it.get(rank.asRank()));
+      return cap.map(it -> new CapRecord(it.capId(), it.mseq(), false)).getOrElse(CapRecord.NONE);
     }
 
     boolean agrees(Cluster state) {
@@ -69,17 +69,23 @@ final class WhyCaps extends Paragraph {
       // A session with queued messages, or one that is being killed, has not settled yet.
       var sessions = serving.flatMap(mds -> mds.sessionMap().sessions().get(client));
       if (sessions.forAll(it -> it.outbox().isEmpty() && it.state() != Session.State.KILLING)) {
-        model.shape().clients().get(client).get().dirs().forEach(dir -> file(model, client, dir));
+        model
+            .shape()
+            .clients()
+            .get(client)
+            .get()
+            .dirs()
+            .forEach(dir -> describeFile(model, client, dir));
       }
     }
     return sentences;
   }
 
-  private void file(Model model, Client client, Dir dir) {
-    var all = serving.map(mds -> new Issue(Participant.of(mds.rank()), client, dir));
+  private void describeFile(Model model, Client client, Dir dir) {
+    var all = serving.map(mds -> new IssuedCap(Participant.of(mds.rank()), client, dir));
     var issued = all.filter(it -> it.atRank(end).exists());
     var onReplica = Vector.ofAll(model.shape().onReplica(dir)).map(Participant::of);
-    var owners = issued.map(Issue::rank).removeAll(onReplica);
+    var owners = issued.map(IssuedCap::rank).removeAll(onReplica);
     if (owners.size() > 1) {
       say(
           "More than one rank has issued a cap on the file in %s to %s: %s.",
@@ -87,16 +93,16 @@ final class WhyCaps extends Paragraph {
     }
     var wrong =
         all.filter(it -> !it.agrees(end) || (owners.size() > 1 && owners.contains(it.rank())));
-    wrong.forEach(this::disagreement);
+    wrong.forEach(this::describeDisagreement);
     if (wrong.isEmpty()
         && issued.isEmpty()
         && !Participant.of(client).clientState(end).unheard().contains(dir)) {
       say("No rank has a cap on the file in %s for %s, and %s has none.", dir, client, client);
-      all.forEach(this::loss);
+      all.forEach(this::describeLoss);
     }
   }
 
-  private void disagreement(Issue it) {
+  private void describeDisagreement(IssuedCap it) {
     var issued = it.atRank(end);
     var held = it.atClient(end);
     if (!it.agrees(end)) {
@@ -110,14 +116,14 @@ final class WhyCaps extends Paragraph {
           held.name(issued),
           it.rank());
     }
-    history(it.rank(), it::atRank, "for " + it.client());
-    history(Participant.of(it.client()), it::atClient, "from " + it.rank());
+    describeLastChange(it.rank(), it::atRank, "for " + it.client());
+    describeLastChange(Participant.of(it.client()), it::atClient, "from " + it.rank());
   }
 
   /// Explains why a client no longer has a cap from a rank. Says when each of the two dropped its
   /// record of the cap, if it ever had one. Also reports if the rank is the file's authority but
   /// has no session with the client.
-  private void loss(Issue it) {
+  private void describeLoss(IssuedCap it) {
     var rank = it.rank().mds(end);
     Function<Mds, Boolean> session = mds -> mds.sessionMap().sessions().containsKey(it.client());
     if (RankQueries.owns(rank, it.dir()) && !session.apply(rank)) {
@@ -132,26 +138,27 @@ final class WhyCaps extends Paragraph {
           trace.cite(since));
     }
     if (trace.since(last, it::atRank) > 0) {
-      history(it.rank(), it::atRank, "for " + it.client());
+      describeLastChange(it.rank(), it::atRank, "for " + it.client());
     }
     if (trace.since(last, it::atClient) > 0) {
-      history(Participant.of(it.client()), it::atClient, "from " + it.rank());
+      describeLastChange(Participant.of(it.client()), it::atClient, "from " + it.rank());
     }
   }
 
-  /// Describes the last change to one node's record of a cap: the step that changed it, and the cap
-  /// that the node had before. The node is a rank or a client.
-  private void history(Participant node, Function<Cluster, Copy> cap, String whose) {
+  /// Describes the last change to one participant's record of a cap: the step that changed it, and
+  /// the cap that the participant had before. The participant is a rank or a client.
+  private void describeLastChange(
+      Participant holder, Function<Cluster, CapRecord> cap, String whose) {
     Function<Cluster, Integer> id = state -> cap.apply(state).capId();
     int step = trace.since(last, id);
     boolean has = cap.apply(end).exists();
     if (step == 0) {
-      say("%s has %s %s.", node, has ? "always had its cap" : "never had a cap", whose);
+      say("%s has %s %s.", holder, has ? "always had its cap" : "never had a cap", whose);
       return;
     }
     int old = id.apply(trace.state(step - 1));
     var now = has ? "has had its cap" : "has had no cap";
-    var begin = trace.cause(trace.since(step - 1, id));
+    var begin = trace.citeWithMessage(trace.since(step - 1, id));
     var change =
         old == 0
             ? now + " " + whose
@@ -159,7 +166,7 @@ final class WhyCaps extends Paragraph {
     int origin = trace.message(step).map(InFlight::sentIn).filter(it -> it > 0).orElse(step);
     say(
         "%s %s since %s. The reason for step %s: \"%s\"",
-        node, change, trace.cause(step), origin, trace.scene(origin).reason());
+        holder, change, trace.citeWithMessage(step), origin, trace.step(origin).reason());
     trace
         .message(origin)
         .filter(it -> origin != step && it.sentIn() > 0)

@@ -20,8 +20,8 @@ import tern.kernel.pinning.Grant;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
 
-/// Explains why a migration or a recovery never ends: its phase, the node that it waits for, and
-/// what happened to that node and its messages.
+/// Explains why a migration or a recovery never ends: its phase, the participant that it waits for,
+/// and what happened to that participant and its messages.
 final class WhyStuck extends Paragraph {
   WhyStuck(TraceIndex trace) {
     super(trace);
@@ -29,15 +29,10 @@ final class WhyStuck extends Paragraph {
 
   List<String> explain() {
     var ranks = end.mds().values();
-    boolean recovers = ranks.exists(mds -> mds.state().isRecovering());
-    boolean migrates = ranks.exists(mds -> !MigrationSide.both(mds).isEmpty());
-    say(
-        "No weakly fair action is enabled, but a %s.",
-        recovers
-            ? "recovery is still in progress"
-            : migrates ? "migration is still in progress" : "request still holds auth pins");
+
+    say("No weakly fair action is enabled, but a %s.", unfinishedWork());
     for (var rank : ranks.filter(mds -> Instance.of(mds) == Instance.RUNS)) {
-      recovery(rank);
+      describeRecovery(rank);
       for (var pin : rank.remoteRequests().granted().toVector().sortBy(Grant::dir)) {
         var since = trace.cite(since(rank, mds -> mds.remoteRequests().granted().contains(pin)));
         say(
@@ -45,10 +40,20 @@ final class WhyStuck extends Paragraph {
             rank.rank(), pin.dir(), since, pin.tid(), pin.rank());
       }
       for (var side : MigrationSide.values()) {
-        side.all(rank).forEach(migration -> migration(rank, side, migration));
+        side.all(rank).forEach(migration -> describeMigration(rank, side, migration));
       }
     }
     return sentences;
+  }
+
+  private String unfinishedWork() {
+    var ranks = end.mds().values();
+    if (ranks.exists(mds -> mds.state().isRecovering())) {
+      return "recovery is still in progress";
+    }
+    return ranks.exists(mds -> !MigrationSide.both(mds).isEmpty())
+        ? "migration is still in progress"
+        : "request still holds auth pins";
   }
 
   private RankHistory history(Rank rank) {
@@ -57,18 +62,18 @@ final class WhyStuck extends Paragraph {
 
   /// Describes what a recovering rank is waiting for. For any rank, also reports if it is delaying
   /// its resolve messages until its migrations end.
-  private void recovery(Mds mds) {
+  private void describeRecovery(Mds mds) {
     var rank = mds.rank();
     var recovery = mds.recovery();
     if (mds.state().isRecovering()) {
       say("r%s has been in %s since %s.", rank, mds.state(), trace.cite(since(mds, Mds::state)));
     }
     if (mds.state() == MdsMap.State.RESOLVE) {
-      gather(rank, recovery.resolveGather(), "resolves");
+      describeAwaited(rank, recovery.resolveGather(), "resolves");
     }
     if (mds.state() == MdsMap.State.REJOIN) {
-      gather(rank, recovery.rejoinGather(), "rejoins");
-      gather(rank, recovery.rejoinAckGather(), "rejoin acks");
+      describeAwaited(rank, recovery.rejoinGather(), "rejoins");
+      describeAwaited(rank, recovery.rejoinAckGather(), "rejoin acks");
       if (recovery.rejoinAckGather().contains(rank)) {
         say("r%s acknowledges rejoins only once its clients' sessions are open.", rank);
       }
@@ -81,13 +86,13 @@ final class WhyStuck extends Paragraph {
     }
   }
 
-  private void gather(Rank rank, TreeSet<Rank> gather, String messages) {
+  private void describeAwaited(Rank rank, TreeSet<Rank> gather, String messages) {
     if (!gather.remove(rank).isEmpty()) {
       say("r%s waits for %s from %s.", rank, messages, Phrases.ranks(gather.remove(rank)));
     }
   }
 
-  private void migration(Mds rank, MigrationSide side, MigrationSide.Migration migration) {
+  private void describeMigration(Mds rank, MigrationSide side, MigrationSide.Migration migration) {
     var dir = migration.dir();
     say("r%s %s.", rank.rank(), history(rank.rank()).migration(side, dir));
     var export = export(rank, side, dir);
@@ -100,9 +105,9 @@ final class WhyStuck extends Paragraph {
       return;
     }
     var clients = flushing(rank, side, dir);
-    clients.forEach(client -> flush(rank, dir, client));
+    clients.forEach(client -> describeFlush(rank, dir, client));
     for (var other : clients.isEmpty() ? awaited(rank, side, dir) : unacknowledged(export)) {
-      waitsFor(rank, side, migration, other);
+      describeWaitFor(rank, side, migration, other);
     }
   }
 
@@ -135,7 +140,7 @@ final class WhyStuck extends Paragraph {
 
   /// Says how long the export of `dir` has waited for `client` to acknowledge a session flush. Also
   /// describes the exporter's last message to that client.
-  private void flush(Mds rank, Dir dir, Client client) {
+  private void describeFlush(Mds rank, Dir dir, Client client) {
     int since = since(rank, mds -> flushing(mds, MigrationSide.EXPORT, dir).contains(client));
     say(
         "It has been waiting for %s to acknowledge a session flush since %s.",
@@ -174,7 +179,7 @@ final class WhyStuck extends Paragraph {
         .filter(Rank::isSomebody);
   }
 
-  private void waitsFor(
+  private void describeWaitFor(
       Mds rank, MigrationSide side, MigrationSide.Migration migration, Rank other) {
     var dir = migration.dir();
     var theirs = history(other);
@@ -185,23 +190,23 @@ final class WhyStuck extends Paragraph {
     }
     int since = since(rank, mds -> awaited(mds, side, dir).contains(other));
     say("It has been waiting for r%s since %s.", other, trace.cite(since));
-    history(rank.rank()).view(other).ifPresent(fact -> say("r%s %s.", rank.rank(), fact));
+    history(rank.rank()).viewOf(other).ifPresent(fact -> say("r%s %s.", rank.rank(), fact));
     var facts = new ArrayList<String>();
     if (isPeer) {
       facts.add(theirs.migration(side.other(), dir));
     }
-    theirs.view(other).ifPresent(facts::add);
+    theirs.viewOf(other).ifPresent(facts::add);
     if (!facts.isEmpty()) {
       say("r%s %s.", other, Phrases.and(facts));
     }
-    messages(Participant.of(rank.rank()), Participant.of(other), dir);
-    messages(Participant.of(other), Participant.of(rank.rank()), dir);
+    describeMessages(Participant.of(rank.rank()), Participant.of(other), dir);
+    describeMessages(Participant.of(other), Participant.of(rank.rank()), dir);
   }
 
-  /// Describes what became of the messages from node `from` to node `to` about the migration of
-  /// `dir`. Lists the messages that `to` dropped as stale or, if there are none, the last message
-  /// that it received.
-  private void messages(Participant to, Participant from, Dir dir) {
+  /// Describes what became of the messages from participant `from` to participant `to` about the
+  /// migration of `dir`. Lists the messages that `to` dropped as stale or, if there are none, the
+  /// last message that it received.
+  private void describeMessages(Participant to, Participant from, Dir dir) {
     var received =
         trace
             .received(to, from)

@@ -81,7 +81,7 @@ public record ReplayedFinding(
 
   private static boolean violates(Finding finding, ValuePath behaviour, Model model) {
     return KernelViolation.at(model, KernelMachine.path(behaviour)).stream()
-        .anyMatch(breach -> breach.name().equals(finding.property()));
+        .anyMatch(violation -> violation.name().equals(finding.property()));
   }
 
   /// Whether this trace proves `need`, the claim that a repair is necessary. To do so, the trace

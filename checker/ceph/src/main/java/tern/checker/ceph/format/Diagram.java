@@ -27,9 +27,10 @@ public final class Diagram {
 
   /// Returns the text for a terminal: the legend, then the steps, then the outcome.
   public static String of(
-      TraceDescription story, List<String> legend, TraceConclusion ending, Paper paper) {
-    var out = new StringBuilder(text(legend, sequence(story, Style.NARRATED), ending, paper));
-    for (var it : story.inFlight()) {
+      TraceDescription description, List<String> legend, TraceConclusion conclusion, Paper paper) {
+    var out =
+        new StringBuilder(text(legend, sequence(description, Style.NARRATED), conclusion, paper));
+    for (var it : description.inFlight()) {
       var message = it.title() + " from " + it.from() + " to " + it.to() + it.sent();
       out.append(paragraph("  in flight: " + message, Ink.FAINT, 4, paper));
     }
@@ -39,23 +40,23 @@ public final class Diagram {
   /// Returns the text in a chosen detail. A brief one omits the reason for each step, the details
   /// of the outcome, and the list of messages in flight.
   public static String of(
-      TraceDescription story,
+      TraceDescription description,
       List<String> legend,
-      TraceConclusion ending,
+      TraceConclusion conclusion,
       Paper paper,
       Detail detail) {
     return detail == Detail.FULL
-        ? of(story, legend, ending, paper)
-        : text(legend, sequence(story, Style.DENSE), ending.brief(), paper);
+        ? of(description, legend, conclusion, paper)
+        : text(legend, sequence(description, Style.DENSE), conclusion.brief(), paper);
   }
 
   private static String text(
-      List<String> legend, SequenceDiagram steps, TraceConclusion ending, Paper paper) {
+      List<String> legend, SequenceDiagram steps, TraceConclusion conclusion, Paper paper) {
     var out = new StringBuilder();
     legend.forEach(line -> out.append(paragraph(line, Ink.NORMAL, 2, paper)));
     out.append('\n').append(TraceText.of(steps, paper));
-    out.append(paragraph(ending.headline(), ending.bad() ? Ink.BAD : Ink.BOLD, 0, paper));
-    ending.lines().forEach(line -> out.append(paragraph("  " + line, Ink.NORMAL, 4, paper)));
+    out.append(paragraph(conclusion.headline(), conclusion.bad() ? Ink.BAD : Ink.BOLD, 0, paper));
+    conclusion.lines().forEach(line -> out.append(paragraph("  " + line, Ink.NORMAL, 4, paper)));
     return out.toString();
   }
 
@@ -65,22 +66,23 @@ public final class Diagram {
   }
 
   /// Returns the text for Mermaid, which has the outcome only if that is a violation.
-  public static String mermaid(TraceDescription story, TraceConclusion ending) {
-    var outcome = new ArrayList<>(List.of(ending.headline()));
-    outcome.addAll(ending.uncheckedSteps());
-    return Mermaid.of(sequence(story, Style.NARRATED), ending.bad() ? outcome : List.of());
+  public static String mermaid(TraceDescription description, TraceConclusion conclusion) {
+    var outcome = new ArrayList<>(List.of(conclusion.headline()));
+    outcome.addAll(conclusion.uncheckedSteps());
+    return Mermaid.of(
+        sequence(description, Style.NARRATED), conclusion.bad() ? outcome : List.of());
   }
 
-  private static SequenceDiagram sequence(TraceDescription story, Style style) {
-    var nodes = story.nodes();
+  private static SequenceDiagram sequence(TraceDescription description, Style style) {
+    var nodes = description.nodes();
     var names = nodes.stream().map(Participant::toString).toList();
-    var steps = story.scenes().stream().map(it -> step(it, nodes, style)).toList();
+    var steps = description.steps().stream().map(it -> step(it, nodes, style)).toList();
     var inFlight =
-        story.inFlight().stream()
+        description.inFlight().stream()
             .filter(it -> !it.from().isMonitor() && nodes.contains(it.to()))
             .map(it -> new Flight(it.sentIn(), nodes.indexOf(it.from()), nodes.indexOf(it.to())))
             .toList();
-    return new SequenceDiagram(style, names, _ -> false, steps, inFlight, story.end());
+    return new SequenceDiagram(style, names, _ -> false, steps, inFlight, description.end());
   }
 
   private static Step step(StepDescription it, List<Participant> nodes, Style style) {

@@ -48,6 +48,7 @@ public record EnabledRepairs(EnumSet<Repair> repairs, boolean reef) {
     return EnumSet.complementOf(repairs);
   }
 
+  /// Whether more repairs are enabled than disabled.
   private boolean isMost() {
     return missing().size() < repairs.size();
   }

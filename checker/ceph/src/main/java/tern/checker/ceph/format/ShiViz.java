@@ -3,6 +3,7 @@ package tern.checker.ceph.format;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import tern.checker.ceph.describe.KernelMachine;
@@ -26,16 +27,16 @@ final class ShiViz {
   private ShiViz() {}
 
   static String of(ValuePath behaviour) {
-    TraceDescription story = TraceDescription.of(behaviour);
+    TraceDescription description = TraceDescription.of(behaviour);
     Causality causality = Causality.of(KernelMachine.path(behaviour));
     StringBuilder log = new StringBuilder(PARSER).append("\n\n");
-    for (StepDescription scene : story.scenes()) {
-      List<String> changes = new ArrayList<>(scene.changes());
-      changes.addAll(scene.sent());
-      forEver(story, scene.number()).ifPresent(changes::add);
-      log.append(scene.number()).append(' ').append(Plain.of(scene.title())).append('\n');
-      log.append(scene.actor()).append(' ');
-      log.append(clock(causality, scene.number())).append(' ');
+    for (StepDescription described : description.steps()) {
+      List<String> changes = new ArrayList<>(described.changes());
+      changes.addAll(described.sent());
+      infiniteEnding(description, described.number()).ifPresent(changes::add);
+      log.append(described.number()).append(' ').append(Plain.of(described.title())).append('\n');
+      log.append(described.actor()).append(' ');
+      log.append(clock(causality, described.number())).append(' ');
       log.append(Plain.of(String.join("; ", changes))).append('\n');
     }
     return log.toString();
@@ -44,11 +45,11 @@ final class ShiViz {
   /// Returns the note that follows the last step of an infinite trace: either which steps repeat
   /// forever, or that nothing more happens. The result is empty for any other step, and for a
   /// finite trace.
-  private static Optional<String> forEver(TraceDescription story, int step) {
-    if (step < story.scenes().size()) {
+  private static Optional<String> infiniteEnding(TraceDescription description, int step) {
+    if (step < description.steps().size()) {
       return Optional.empty();
     }
-    return switch (story.end()) {
+    return switch (description.end()) {
       case TraceEnd.Finite _ -> Optional.empty();
       case TraceEnd.Stays _ -> Optional.of("∞ from here on, nothing more happens");
       case TraceEnd.Repeats(int cycle) ->
@@ -57,9 +58,11 @@ final class ShiViz {
   }
 
   private static String clock(Causality causality, int step) {
-    var order = Comparator.comparing(Participant::client).thenComparingInt(Participant::rank);
+    var monitorFirst =
+        Comparator.comparing((Participant it) -> !it.isMonitor())
+            .thenComparing(Comparator.naturalOrder());
     return causality.clock(step).entrySet().stream()
-        .sorted((a, b) -> order.compare(a.getKey(), b.getKey()))
+        .sorted(Map.Entry.comparingByKey(monitorFirst))
         .map(entry -> "\"%s\":%s".formatted(entry.getKey(), entry.getValue()))
         .collect(Collectors.joining(", ", "{", "}"));
   }

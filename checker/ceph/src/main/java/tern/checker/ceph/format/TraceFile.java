@@ -24,7 +24,7 @@ public final class TraceFile {
   /// The variables and actions of the spec, derived from the kernel's types.
   static final TraceSpec SPEC =
       new TraceSpec(
-          new ClusterCodec().form().fields(),
+          new ClusterCodec().schema().fields(),
           name -> Actions.find(name).isPresent(),
           Actions::parameters);
 

@@ -38,25 +38,23 @@ public enum TraceFormat {
   ///
   /// @param name the module name; used only by [#TLA]
   /// @param paper the width and colours; used only by [#TERMINAL]
-  public String text(ExplainedTrace account, String name, Paper paper) {
+  public String text(ExplainedTrace trace, String name, Paper paper) {
     return switch (this) {
       case TERMINAL ->
-          Diagram.of(
-              TraceDescription.of(account.behaviour()), account.legend(), account.ending(), paper);
-      case MERMAID -> Diagram.mermaid(TraceDescription.of(account.behaviour()), account.ending());
+          Diagram.of(TraceDescription.of(trace.behaviour()), trace.legend(), trace.ending(), paper);
+      case MERMAID -> Diagram.mermaid(TraceDescription.of(trace.behaviour()), trace.ending());
       case NDJSON ->
-          NdjsonTrace.write(
-              account.head(), account.behaviour(), account.behaviour().moves().isEmpty());
-      case HTML -> NdjsonTrace.write(account.head(), account.behaviour(), true);
-      case ITF -> itf(account);
-      case SHIVIZ -> ShiViz.of(account.behaviour());
-      case TLA -> TraceModule.module(name, account);
+          NdjsonTrace.write(trace.head(), trace.behaviour(), trace.behaviour().moves().isEmpty());
+      case HTML -> NdjsonTrace.write(trace.head(), trace.behaviour(), true);
+      case ITF -> itf(trace);
+      case SHIVIZ -> ShiViz.of(trace.behaviour());
+      case TLA -> TraceModule.module(name, trace);
     };
   }
 
-  static String itf(ExplainedTrace account) {
+  static String itf(ExplainedTrace trace) {
     return ItfTrace.write(
-        account.head(), account.behaviour(), TraceFile.SPEC.variables(), NamedCall::toString);
+        trace.head(), trace.behaviour(), TraceFile.SPEC.variables(), NamedCall::toString);
   }
 
   @Override

@@ -30,6 +30,9 @@ record TraceGoal(
   private static final String NO_ASSERTION = "NoAssertionInv";
   private static final String UNFINISHED = "TraceUnfinished";
 
+  private static final String NO_DEFINITIONS = "";
+  private static final String NO_OPTIONS = "";
+
   /// The steps that are allowed after the last step of a trace.
   enum Continuation {
     /// TLC may take no step after the last step of the trace.
@@ -42,38 +45,40 @@ record TraceGoal(
 
   /// Returns the check with which TLC confirms the violation at the end of a trace. If the trace
   /// has no violation, TLC only confirms that the end of the trace is reachable.
-  static TraceGoal of(ExplainedTrace account) {
-    TraceConclusion ending = account.ending();
-    if (ending.violated().isEmpty()) {
-      return end(account.behaviour());
+  static TraceGoal of(ExplainedTrace trace) {
+    TraceConclusion conclusion = trace.ending();
+    if (conclusion.violated().isEmpty()) {
+      return end(trace.behaviour());
     }
-    String first = ending.violated().getFirst();
+    String first = conclusion.violated().getFirst();
     boolean aborts = List.of(Assertion.values()).stream().anyMatch(a -> a.toString().equals(first));
     String name = aborts ? NO_ASSERTION : first;
     for (Property property : Invariants.all()) {
       if (property.name().equals(name)) {
-        return of(property);
+        return safety(property);
       }
     }
-    return account.behaviour().repeated().isPresent()
-        ? lasso(account.behaviour(), name, ending.fair())
-        : neverAtRest(account.behaviour());
+    return trace.behaviour().repeated().isPresent()
+        ? lasso(trace.behaviour(), name, conclusion.fair())
+        : neverAtRest(trace.behaviour());
   }
 
-  private static TraceGoal of(Property property) {
+  /// Returns the check with which TLC confirms the violation of an invariant or an action property.
+  private static TraceGoal safety(Property property) {
     boolean ofSteps = property.kind() == Property.Kind.PROP;
     List<String> name = List.of(property.name());
     return new TraceGoal(
         "Reachability",
         Continuation.ENDS,
-        "",
+        NO_DEFINITIONS,
         ofSteps ? List.of() : name,
         ofSteps ? name : List.of(),
-        "",
+        NO_OPTIONS,
         "TLC must report \"%s %s is violated\";\n%s"
             .formatted(ofSteps ? "Action property" : "Invariant", property.name(), NOT_ALLOWED));
   }
 
+  /// Returns the check with which TLC confirms that it can follow a trace to its end.
   private static TraceGoal end(ValuePath behaviour) {
     return new TraceGoal(
         "Reachability",
@@ -85,7 +90,7 @@ record TraceGoal(
             .formatted(UNFINISHED, behaviour.moves().size()),
         List.of(UNFINISHED),
         List.of(),
-        "",
+        NO_OPTIONS,
         "TLC must report \"Invariant %s is violated\";\n%s".formatted(UNFINISHED, NOT_ALLOWED));
   }
 
@@ -119,7 +124,7 @@ record TraceGoal(
                 property),
         List.of(),
         List.of("TraceEnds"),
-        "",
+        NO_OPTIONS,
         """
         TLC must report %s: the trace
         is fair and violates %s. If it reports no error, the spec does

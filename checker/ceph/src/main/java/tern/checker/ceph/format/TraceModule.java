@@ -18,17 +18,17 @@ public final class TraceModule {
   private TraceModule() {}
 
   /// Returns the text of the module. The file must be named after the module.
-  static String module(String name, ExplainedTrace account) {
-    TraceGoal goal = TraceGoal.of(account);
+  static String module(String name, ExplainedTrace trace) {
+    TraceGoal goal = TraceGoal.of(trace);
     StringBuilder text = new StringBuilder();
-    text.append(rule(name)).append('\n').append(header(name, account, goal));
+    text.append(rule(name)).append('\n').append(header(name, trace, goal));
     text.append("EXTENDS ").append(goal.extended()).append("\n\n");
-    Config config = account.config();
+    Config config = trace.config();
     String definitions = config == null ? "" : config.definitions();
     text.append(definitions).append(definitions.isEmpty() ? "" : "\n");
     text.append("VARIABLE traceStep\n\n");
     text.append("TraceInit == Init /\\ traceStep = 0\n\nTraceNext ==\n");
-    steps(text, account.behaviour(), goal.continuation());
+    appendSteps(text, trace.behaviour(), goal.continuation());
     text.append("\nTraceSpec == TraceInit /\\ [][TraceNext]_<<vars, traceStep>>\n");
     if (!goal.definitions().isEmpty()) {
       text.append('\n').append(goal.definitions());
@@ -36,28 +36,28 @@ public final class TraceModule {
     return text.append("=".repeat(WIDTH)).append('\n').toString();
   }
 
-  private static void steps(
+  private static void appendSteps(
       StringBuilder text, ValuePath behaviour, TraceGoal.Continuation continuation) {
     List<ValuePath.Move> moves = behaviour.moves();
     for (int i = 0; i < moves.size(); i++) {
       boolean closes = continuation == TraceGoal.Continuation.REPEATS && i == moves.size() - 1;
       NamedCall call = moves.get(i).call();
-      step(text, i, closes ? behaviour.stem() : i + 1, call == null ? "TRUE" : tla(call));
+      appendStep(text, i, closes ? behaviour.stem() : i + 1, call == null ? "TRUE" : tla(call));
     }
     if (continuation == TraceGoal.Continuation.FREELY) {
-      step(text, moves.size(), moves.size(), "Next");
+      appendStep(text, moves.size(), moves.size(), "Next");
     } else if (moves.isEmpty()) {
       text.append("    FALSE /\\ UNCHANGED <<vars, traceStep>>\n");
     }
   }
 
-  private static void step(StringBuilder text, int from, int to, String action) {
+  private static void appendStep(StringBuilder text, int from, int to, String action) {
     text.append("    \\/ traceStep = %s /\\ traceStep' = %s /\\ %s\n".formatted(from, to, action));
   }
 
   /// Returns the TLC configuration for the generated module that replays the trace.
-  public static String configuration(Config config, ExplainedTrace account) {
-    TraceGoal goal = TraceGoal.of(account);
+  public static String configuration(Config config, ExplainedTrace trace) {
+    TraceGoal goal = TraceGoal.of(trace);
     return config
         .over(new Specification("TraceSpec"))
         .checking(goal.invariants(), goal.properties())
@@ -71,7 +71,7 @@ public final class TraceModule {
     return "-".repeat(left) + title + "-".repeat(Math.max(4, WIDTH - title.length() - left));
   }
 
-  private static String header(String name, ExplainedTrace account, TraceGoal goal) {
+  private static String header(String name, ExplainedTrace trace, TraceGoal goal) {
     return """
     (* %s: %s steps, %s. To replay them with TLC, run
 
@@ -80,8 +80,8 @@ public final class TraceModule {
        where spec is the directory of Migration.tla. %s *)
     """
         .formatted(
-            comment(account.title()),
-            account.behaviour().moves().size(),
+            comment(trace.title()),
+            trace.behaviour().moves().size(),
             goal.continuation() == TraceGoal.Continuation.FREELY
                 ? "followed by any steps of the spec"
                 : "and no others",

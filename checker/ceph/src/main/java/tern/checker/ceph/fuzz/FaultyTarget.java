@@ -40,6 +40,11 @@ import tern.tla.trace.ValuePath;
 public final class FaultyTarget implements Target {
   private static final String REASON = "A network fault.";
 
+  private static final int MAX_SEARCH_STATES = 200_000;
+
+  /// The start of a cause that names a network fault, as in `no loss`, rather than a repair.
+  private static final String WITHOUT_FAULT = "no ";
+
   private final Model model;
   private final ClusterOutline names = new ClusterOutline();
   private final Walker<Cluster, Host<Member, Input>, Input, Act<Event>> walker;
@@ -87,7 +92,7 @@ public final class FaultyTarget implements Target {
 
   @Override
   public int searchLimit() {
-    return 200_000;
+    return MAX_SEARCH_STATES;
   }
 
   /// Returns the first network fault of a schedule.
@@ -106,14 +111,16 @@ public final class FaultyTarget implements Target {
     return new Causes() {
       @Override
       public String of(String name, List<String> schedule) {
-        return fault(schedule).map(it -> "no " + it).orElseGet(() -> repairs.of(name, schedule));
+        return fault(schedule)
+            .map(it -> WITHOUT_FAULT + it)
+            .orElseGet(() -> repairs.of(name, schedule));
       }
 
       @Override
       public boolean removes(String change, String name, List<String> schedule) {
         return fault(schedule).isPresent()
             ? of(name, schedule).equals(change)
-            : !change.startsWith("no ") && repairs.removes(change, name, schedule);
+            : !change.startsWith(WITHOUT_FAULT) && repairs.removes(change, name, schedule);
       }
     };
   }
@@ -130,46 +137,45 @@ public final class FaultyTarget implements Target {
   }
 
   /// Replays `schedule`, a list of step names, and returns the violations at its end.
-  public List<KernelViolation> breaches(List<String> schedule) {
+  public List<KernelViolation> violations(List<String> schedule) {
     return KernelViolation.at(model, walker.path(schedule));
   }
 
   /// Explains a sequence of steps, one by one. Each network fault is shown as a step of its own.
-  public TraceDescription story(List<String> schedule) {
+  public TraceDescription describe(List<String> schedule) {
     var behaviour = behaviour(schedule);
-    var commentary = new StepDescriber(behaviour.initial());
-    var scenes = new ArrayList<StepDescription>();
+    var describer = new StepDescriber(behaviour.initial());
+    var steps = new ArrayList<StepDescription>();
     for (var step : walker.path(schedule).steps()) {
-      var before = behaviour.state(scenes.size());
-      var move = behaviour.moves().get(scenes.size());
+      var before = behaviour.state(steps.size());
+      var move = behaviour.moves().get(steps.size());
       if (step.event() instanceof OfProtocol<Event>(Event.Delivery event, boolean overtakes)
           && overtakes) {
-        commentary.overtake(
-            new Participant(event.p().number()), new Participant(event.r().number()), 2);
+        describer.overtake(Participant.of(event.p()), Participant.of(event.r()), /* place= */ 2);
       }
-      scenes.add(
+      steps.add(
           step.event() instanceof OfNetwork<Event> fault
-              ? scene(fault, commentary, before, move)
-              : commentary.follow(before, move));
+              ? describeFault(fault, describer, before, move)
+              : describer.follow(before, move));
     }
     var nodes = new TreeSet<Participant>();
-    IntStream.range(0, model.shape().ranks()).mapToObj(Participant::new).forEach(nodes::add);
-    scenes.forEach(scene -> nodes.add(scene.actor()));
+    IntStream.range(0, model.shape().ranks()).mapToObj(Participant::ofRank).forEach(nodes::add);
+    steps.forEach(described -> nodes.add(described.actor()));
     return new TraceDescription(
-        List.copyOf(nodes), scenes, commentary.inFlight(), new TraceEnd.Finite());
+        List.copyOf(nodes), steps, describer.inFlight(), new TraceEnd.Finite());
   }
 
-  private static StepDescription scene(
-      OfNetwork<Event> act, StepDescriber commentary, Value before, ValuePath.Move move) {
-    var from = new Participant(act.from());
-    var to = new Participant(act.to());
+  private static StepDescription describeFault(
+      OfNetwork<Event> act, StepDescriber describer, Value before, ValuePath.Move move) {
+    var from = Participant.ofRank(act.from());
+    var to = Participant.ofRank(act.to());
     var message =
-        commentary.inFlight().stream()
+        describer.inFlight().stream()
             .filter(it -> it.from().equals(from) && it.to().equals(to))
             .findFirst()
             .orElseThrow();
     if (act.fault() == Fault.DUPLICATION) {
-      commentary.repeat(from, to);
+      describer.repeat(from, to);
     }
     var fate =
         switch (act.fault()) {
@@ -182,7 +188,7 @@ public final class FaultyTarget implements Target {
         "%s from %s to %s, sent in step %s, %s"
             .formatted(message.name(), from, to, message.sentIn(), fate);
     return new StepDescription(
-        commentary.follow(before, move).number(),
+        describer.follow(before, move).number(),
         String.valueOf(move.call()),
         "network: " + act.fault(),
         REASON,

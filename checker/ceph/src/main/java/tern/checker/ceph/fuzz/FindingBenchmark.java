@@ -51,12 +51,13 @@ public record FindingBenchmark(String finding, int pinned, List<Run> runs) {
         runs);
   }
 
-  private static Optional<Run> run(ClusterTarget target, Finding finding, CampaignSettings plan) {
+  private static Optional<Run> run(
+      ClusterTarget target, Finding finding, CampaignSettings settings) {
     var causes = target.causes(List.of());
     Predicate<List<String>> same =
         schedule -> causes.removes(finding.repair().name(), finding.property(), schedule);
     var found =
-        new Campaign(target.subject(), plan, null)
+        new Campaign(target.subject(), settings, null)
             .first(hit -> hit.name().equals(finding.property()) && same.test(hit.schedule()));
     if (found.isEmpty()) {
       return Optional.empty();
@@ -69,7 +70,11 @@ public record FindingBenchmark(String finding, int pinned, List<Run> runs) {
     long millis = Duration.ofNanos(clock.getCurrentThreadCpuTime() - begin).toMillis();
     return Optional.of(
         new Run(
-            plan.seed(), hit.events(), hit.schedule().size(), shrinker.schedule().size(), millis));
+            settings.seed(),
+            hit.events(),
+            hit.schedule().size(),
+            shrinker.schedule().size(),
+            millis));
   }
 
   /// Returns the median run, ranked by the number of events needed to find the bug. Returns empty

@@ -22,7 +22,7 @@ import tern.kernel.cluster.Model;
 /// for a long time, so that faults and other migrations overtake them. Each walk draws the actions
 /// that it tends to delay. Not thread-safe.
 public final class LazyWalk {
-  private static final int LONGEST_DELAY = 400;
+  private static final int MAX_DELAY = 400;
 
   /// The share of actions that a walk delays often, and the probability of such a delay.
   private static final double SLOW_ACTIONS = 1 / 6.0;
@@ -31,6 +31,17 @@ public final class LazyWalk {
 
   /// The attempts to find an optional step when no other step is enabled.
   private static final int LAST_ATTEMPTS = 12;
+
+  /// The bound, exclusive, on the attempts to find an optional step before a delay is cut short.
+  private static final int ATTEMPTS_DURING_DELAY = 6;
+
+  /// One in this many attempts at a step tries a variant of it.
+  private static final int VARIANT_ODDS = 4;
+
+  // The probabilities of trying a fault that has been drawn.
+  private static final double FAULT_WITHOUT_IMPORT = 0.04;
+  private static final double FAULT_DURING_IMPORT = 0.5;
+  private static final double FAULT_DURING_IMPORT_AND_RECOVERY = 0.125;
 
   private static final Set<Kind> FAULTS =
       EnumSet.of(Kind.FAILURES, Kind.STOPS, Kind.ERRORS, Kind.GONE, Kind.UNMOUNTS, Kind.BLACKLISTS);
@@ -75,6 +86,7 @@ public final class LazyWalk {
     this.alive = start.isAlive();
     this.random = random;
     this.sources = StepSource.all(start);
+    // Both probabilities are log-uniform over one order of magnitude.
     this.usualDelayChance = 0.02 * Math.pow(10, random.nextDouble());
     this.optionalChance = 0.05 * Math.pow(10, random.nextDouble());
   }
@@ -127,7 +139,7 @@ public final class LazyWalk {
 
   /// Takes an optional step. Returns false if several attempts find none.
   public boolean takeOptional() {
-    return tryOptional(LAST_ATTEMPTS);
+    return tryOptionalRepeatedly(LAST_ATTEMPTS);
   }
 
   /// Takes the step if it is enabled, and returns whether it was.
@@ -144,6 +156,7 @@ public final class LazyWalk {
     return false;
   }
 
+  /// Moves the idle sources that a step may have enabled back to `sources`.
   private void wakeSources(Event event, Cluster next) {
     if (event instanceof Event.AtRank at
         && !(event instanceof Event.Seeing)
@@ -190,7 +203,7 @@ public final class LazyWalk {
         delayChances.computeIfAbsent(
             lane.action(), _ -> random.nextDouble() < SLOW_ACTIONS ? OFTEN : usualDelayChance);
     if (until <= events.size() && random.nextDouble() < chance) {
-      until = events.size() + 1 + (int) Math.pow(LONGEST_DELAY, random.nextDouble());
+      until = events.size() + 1 + (int) Math.pow(MAX_DELAY, random.nextDouble());
       delays.put(lane, until);
     }
     return until;
@@ -199,7 +212,7 @@ public final class LazyWalk {
   /// Continues when only delayed steps may be enabled: with another fault or export, or else with
   /// the step whose delay ends first.
   private boolean takeAfterDelay(List<Delayed> delayed) {
-    if (!delayed.isEmpty() && tryOptional(random.nextInt(6))) {
+    if (!delayed.isEmpty() && tryOptionalRepeatedly(random.nextInt(ATTEMPTS_DURING_DELAY))) {
       return true;
     }
     delayed.sort(Comparator.comparingInt(Delayed::until));
@@ -215,13 +228,13 @@ public final class LazyWalk {
   /// Takes a fair step, or sometimes its form that also trims the cache. A source's optional steps
   /// are taken equally seldom.
   private boolean takeOrVary(Event event) {
-    if (random.nextInt(4) > 0) {
+    if (random.nextInt(VARIANT_ODDS) > 0) {
       return state.isOwed(event) && take(event);
     }
     return Enabled.andTrim(event).exists(this::take) || take(event);
   }
 
-  private boolean tryOptional(int attempts) {
+  private boolean tryOptionalRepeatedly(int attempts) {
     for (int i = 0; i < attempts; i++) {
       if (tryOptional()) {
         return true;
@@ -238,7 +251,7 @@ public final class LazyWalk {
       return false;
     }
     tried.add(allowed);
-    return offer(optional(Budget.NONE.with(allowed, 1)), it -> !state.isOwed(it) && take(it));
+    return offer(optionalEvents(Budget.NONE.with(allowed, 1)), it -> !state.isOwed(it) && take(it));
   }
 
   /// Returns the budgets that are not used up. If all are, returns one that no optional step needs.
@@ -251,12 +264,12 @@ public final class LazyWalk {
   /// first migration.
   private double faultChance() {
     if (state.mds().forAll(m -> m._2.durableImports().isEmpty())) {
-      return 0.04;
+      return FAULT_WITHOUT_IMPORT;
     }
-    return state.isWhole() ? 0.5 : 0.125;
+    return state.isWhole() ? FAULT_DURING_IMPORT : FAULT_DURING_IMPORT_AND_RECOVERY;
   }
 
-  private List<Event> optional(Budget only) {
+  private List<Event> optionalEvents(Budget only) {
     var all = new ArrayList<Event>();
     if (only.failures() + only.stops() + only.restarts() + only.lapses() + only.epochs() > 0) {
       Enabled.monitor(state.monitor(), state.instances(), only).forEach(all::add);

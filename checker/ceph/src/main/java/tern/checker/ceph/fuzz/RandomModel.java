@@ -50,7 +50,8 @@ public final class RandomModel {
               case NESTED -> oneOf(2, 2, 3);
               case MIXED -> oneOf(1, 1, 2, 2, 3, 4);
             });
-    for (int client = mixed ? oneOf(0, 0, 1, 1, 2, 3) : oneOf(0, 0, 0, 1); client > 0; client--) {
+    int clients = mixed ? oneOf(0, 0, 1, 1, 2, 3) : oneOf(0, 0, 0, 1);
+    for (int client = clients; client > 0; client--) {
       shape = withClient(shape, new Client("c" + client));
     }
     model = Model.of(style == Style.DEEP ? shape : withFeatures(shape), budget(), TreeSet.empty());
@@ -80,7 +81,9 @@ public final class RandomModel {
   public Model over(ModelFile base, Config config, Set<String> fixed) {
     var changed = config;
     for (var constant : constants().entrySet()) {
-      changed = fixed.contains(constant.getKey()) ? changed : changed.set(constant.toString());
+      if (!fixed.contains(constant.getKey())) {
+        changed = changed.set(constant.getKey() + "=" + constant.getValue());
+      }
     }
     return base.model(changed);
   }
@@ -93,6 +96,7 @@ public final class RandomModel {
     for (int i = 0; i < size; i++) {
       var candidates = parent.keySet().toVector();
       var above = style == Style.NESTED && i == 1 ? candidates.last() : any(candidates);
+      // The directories are named a, b, c, ... in the order of their creation.
       var d = new Dir((above.equals(Dir.ROOT) ? "" : above.path()) + "/" + (char) ('a' + i));
       var inherited = owners.get(above).get();
       var owner = chance(0.6) ? any(ranks) : inherited;
@@ -176,6 +180,7 @@ public final class RandomModel {
     return random.nextDouble() < probability;
   }
 
+  /// Draws one of the numbers. A number that is listed several times is that much more likely.
   private int oneOf(int... numbers) {
     return numbers[random.nextInt(numbers.length)];
   }
@@ -184,6 +189,7 @@ public final class RandomModel {
     return all.get(random.nextInt(all.size()));
   }
 
+  /// Draws a subset, which has each element with the given probability.
   private <T extends Comparable<T>> TreeSet<T> some(Vector<T> all, double probability) {
     return TreeSet.ofAll(all.filter(_ -> chance(probability)));
   }

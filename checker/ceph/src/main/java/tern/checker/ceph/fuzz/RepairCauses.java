@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import tern.checker.ceph.findings.Finding;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.engine.fuzz.Causes;
@@ -19,7 +20,7 @@ import tern.kernel.cluster.Model;
 /// switched on. A repair may add or disable steps. The replay therefore skips disabled events, and
 /// finishes by taking the weakly fair steps that are still enabled.
 public final class RepairCauses implements Causes {
-  private static final int MOST_FAIR_STEPS = 60;
+  private static final int MAX_FAIR_STEPS = 60;
 
   private final Model model;
   private final Cluster initial;
@@ -40,17 +41,18 @@ public final class RepairCauses implements Causes {
   /// that leaves the longest prefix of the trace unchanged.
   @Override
   public String of(String name, List<String> schedule) {
-    return last(true, name, schedule)
-        .or(() -> last(false, name, schedule))
+    return best(repair -> isKnown(repair, name), name, schedule)
+        .or(() -> best(repair -> !isKnown(repair, name), name, schedule))
         .map(Repair::name)
         .orElse(UNKNOWN);
   }
 
-  private Optional<Repair> last(boolean known, String name, List<String> schedule) {
+  /// Returns the candidate that removes the violation, and leaves the longest prefix unchanged.
+  private Optional<Repair> best(Predicate<Repair> candidates, String name, List<String> schedule) {
     return Arrays.stream(Repair.values())
-        .filter(repair -> isKnown(repair, name) == known && !model.repairs().contains(repair))
+        .filter(repair -> candidates.test(repair) && !model.repairs().contains(repair))
         .filter(repair -> removes(repair.name(), name, schedule))
-        .max(Comparator.comparingInt(repair -> agreement(repair, schedule)));
+        .max(Comparator.comparingInt(repair -> unchangedSteps(repair, schedule)));
   }
 
   private boolean isKnown(Repair repair, String name) {
@@ -59,13 +61,13 @@ public final class RepairCauses implements Causes {
 
   /// Counts the steps at the start of `schedule` that have the same result with and without
   /// `repair`.
-  private int agreement(Repair repair, List<String> schedule) {
+  private int unchangedSteps(Repair repair, List<String> schedule) {
     var cluster = initial;
     int steps = 0;
     for (var event : events.apply(schedule)) {
       var outcome = cluster.apply(model, event);
       if (!(outcome instanceof Cluster.Outcome.Happened(var next))
-          || !outcome.equals(cluster.apply(with(repair), event))) {
+          || !outcome.equals(cluster.apply(repairedBy(repair), event))) {
         break;
       }
       cluster = next;
@@ -74,15 +76,15 @@ public final class RepairCauses implements Causes {
     return steps;
   }
 
-  private Model with(Repair repair) {
+  private Model repairedBy(Repair repair) {
     return repaired.computeIfAbsent(repair, _ -> model.repairedBy(model.repairs().add(repair)));
   }
 
   @Override
   public boolean removes(String change, String name, List<String> schedule) {
-    var other = with(Repair.valueOf(change));
-    var breach = KernelViolation.named(name).orElse(null);
-    if (breach == null) {
+    var other = repairedBy(Repair.valueOf(change));
+    var violation = KernelViolation.named(name).orElse(null);
+    if (violation == null) {
       return false;
     }
     var before = initial;
@@ -93,10 +95,10 @@ public final class RepairCauses implements Causes {
         cluster = next;
       }
     }
-    for (int i = 0; !breach.isIn(other, before, cluster); i++) {
+    for (int i = 0; !violation.isIn(other, before, cluster); i++) {
       var last = cluster;
       var fair = last.steps(other).find(step -> last.isOwed(step.event()));
-      if (fair.isEmpty() || i == MOST_FAIR_STEPS) {
+      if (fair.isEmpty() || i == MAX_FAIR_STEPS) {
         return true;
       }
       before = cluster;

@@ -30,7 +30,7 @@ public final class WideSearch {
   public static final int PATIENCE = 2_000;
 
   /// The number of endless steps that a shrunk trace shows.
-  private static final int SHOWN = 40;
+  private static final int SHOWN_ENDLESS_STEPS = 40;
 
   private static final Vector<Property> INVARIANTS = ofKind(Property.Kind.INV);
 
@@ -112,6 +112,7 @@ public final class WideSearch {
     return true;
   }
 
+  /// Takes fair steps until the cluster is at rest, or the walk counts as endless.
   private void settle(LazyWalk walk) {
     int lastSpent = walk.events().size();
     while (canContinue(walk)) {
@@ -186,7 +187,7 @@ public final class WideSearch {
             needed.subList(cut.from(), cut.to()).clear();
           }
         });
-    return new Violation(ENDLESS, continued(model, needed, SHOWN).events());
+    return new Violation(ENDLESS, continued(model, needed, SHOWN_ENDLESS_STEPS).events());
   }
 
   /// Takes those of `events` that are enabled, and then up to `fair` fair steps.

@@ -22,8 +22,15 @@ import tern.kernel.session.Client;
 /// projects also contains one directory that can migrate on its own. Migrations take place among
 /// the home's owner and the next two ranks. Each client holds a cap in a project that can migrate.
 public record ClusterSize(int ranks, int directories, int clients) {
-  private static final int PROJECT = 10;
-  private static final int BUSY = 8;
+  private static final int PROJECT_SIZE = 10;
+  private static final int MIGRATING_PROJECTS = 8;
+
+  /// The directories of such a project that can migrate: its top, and the first one inside it.
+  private static final int MIGRATING_PER_PROJECT = 2;
+
+  /// The number of ranks among which the directories of one home migrate.
+  private static final int PEERS = 3;
+
   private static final Pattern NAME = Pattern.compile("cluster-(\\d{1,9})-(\\d{1,9})-(\\d{1,9})");
 
   public ClusterSize {
@@ -69,14 +76,15 @@ public record ClusterSize(int ranks, int directories, int clients) {
       var home = home(r);
       parent = parent.put(home, Dir.ROOT);
       owner = r == 0 ? owner : owner.put(home, new Rank(r));
-      var project = home;
       for (int i = 0; i < inHome(r); i++) {
-        boolean first = i % PROJECT == 0;
-        var dir = first ? project(r, i / PROJECT) : new Dir(project.path() + "/" + i % PROJECT);
-        parent = parent.put(dir, first ? home : project);
-        project = first ? dir : project;
-        if (i / PROJECT < BUSY && i % PROJECT < 2) {
-          addWishes(r, dir, wishes);
+        int number = i / PROJECT_SIZE;
+        int position = i % PROJECT_SIZE;
+        var project = project(r, number);
+        // A project is its top directory, at position 0, with all the others directly inside it.
+        var dir = position == 0 ? project : new Dir(project.path() + "/" + position);
+        parent = parent.put(dir, position == 0 ? home : project);
+        if (number < MIGRATING_PROJECTS && position < MIGRATING_PER_PROJECT) {
+          wishes.addAll(exportsOf(r, dir));
         }
       }
     }
@@ -96,6 +104,8 @@ public record ClusterSize(int ranks, int directories, int clients) {
         Shape.Sizing.none(parent));
   }
 
+  /// Returns the number of directories inside the home of rank `r`. All directories except the root
+  /// and the homes are shared out evenly.
   private int inHome(int r) {
     int all = directories - 1 - ranks;
     return all / ranks + (r < all % ranks ? 1 : 0);
@@ -109,8 +119,10 @@ public record ClusterSize(int ranks, int directories, int clients) {
     return new Dir("/h" + r + "/p" + number);
   }
 
-  private void addWishes(int r, Dir dir, List<Wish> wishes) {
-    int peers = Math.min(3, ranks);
+  /// Returns the possible exports of a directory in the home of rank `r`.
+  private List<Wish> exportsOf(int r, Dir dir) {
+    var wishes = new ArrayList<Wish>();
+    int peers = Math.min(PEERS, ranks);
     for (int from = r; from < r + peers; from++) {
       for (int to = r; to < r + peers; to++) {
         if (from != to) {
@@ -118,13 +130,16 @@ public record ClusterSize(int ranks, int directories, int clients) {
         }
       }
     }
+    return wishes;
   }
 
+  /// Deals the clients out to the homes in turn, and within a home to its migrating projects.
   private TreeMap<Client, Shape.Holding> holdings() {
     TreeMap<Client, Shape.Holding> all = TreeMap.empty();
     for (int c = 0; c < clients; c++) {
       int r = c % ranks;
-      var dir = project(r, c / ranks % Math.min(BUSY, Math.ceilDiv(inHome(r), PROJECT)));
+      int projects = Math.min(MIGRATING_PROJECTS, Math.ceilDiv(inHome(r), PROJECT_SIZE));
+      var dir = project(r, (c / ranks) % projects);
       all =
           all.put(
               new Client("c" + (c + 1)),

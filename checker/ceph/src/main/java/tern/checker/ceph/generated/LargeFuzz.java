@@ -24,14 +24,17 @@ public final class LargeFuzz {
   /// steps.
   public static final int CHECK_EVERY = 500;
 
+  /// The interval between two checks of the whole cluster, in steps.
   private static final long WHOLE_EVERY = 5_000_000;
+
+  /// The interval at which a walk asks whether to stop, in steps.
   private static final int BATCH = 256;
 
   private final Model model;
   private final Cluster initial;
-  private final CampaignSettings plan;
+  private final CampaignSettings settings;
   private final int checkEvery;
-  private final SliceChecker inspector;
+  private final SliceChecker checker;
   private final Map<String, List<Event>> violations = new LinkedHashMap<>();
   private List<Event> walk = new ArrayList<>();
   private List<Event> longest = List.of();
@@ -43,30 +46,30 @@ public final class LargeFuzz {
   ///
   /// @param checkEvery the number of steps that a rank takes between two checks of its invariants;
   ///   0 to check only assertions
-  public LargeFuzz(Model model, Cluster initial, CampaignSettings plan, int checkEvery) {
+  public LargeFuzz(Model model, Cluster initial, CampaignSettings settings, int checkEvery) {
     this.model = model;
     this.initial = initial;
     this.last = initial;
-    this.plan = plan;
+    this.settings = settings;
     this.checkEvery = checkEvery;
-    this.inspector = new SliceChecker(model, name -> violations.put(name, List.copyOf(walk)));
+    this.checker = new SliceChecker(model, name -> violations.put(name, List.copyOf(walk)));
   }
 
   /// Runs random walks until the planned number of events or time limit is reached, or the caller
   /// stops them.
   ///
-  /// @param enough polled periodically; returns true to stop
-  public void run(BooleanSupplier enough) {
-    var random = new SplittableRandom(plan.seed());
+  /// @param stop polled periodically; returns true to stop
+  public void run(BooleanSupplier stop) {
+    var random = new SplittableRandom(settings.seed());
     var workload = new Workload(model);
-    var late = plan.clock();
-    long whole = WHOLE_EVERY;
-    while (walk(
-        new Runner(model, workload, initial, random.split(), this::aborts),
-        () -> enough.getAsBoolean() || late.getAsBoolean())) {
-      if (events >= whole) {
+    var isOverdue = settings.clock();
+    long nextWholeCheck = WHOLE_EVERY;
+    while (runWalk(
+        new Runner(model, workload, initial, random.split(), this::recordAbort),
+        () -> stop.getAsBoolean() || isOverdue.getAsBoolean())) {
+      if (events >= nextWholeCheck) {
         checkWhole();
-        whole = events + WHOLE_EVERY;
+        nextWholeCheck = events + WHOLE_EVERY;
       }
     }
   }
@@ -75,26 +78,26 @@ public final class LargeFuzz {
   /// Does nothing if this fuzzer checks only assertions.
   public void checkWhole() {
     if (checkEvery > 0) {
-      inspector.whole(last);
+      checker.checkWhole(last);
     }
   }
 
   /// Runs one walk, and returns whether another should follow.
-  private boolean walk(Runner runner, BooleanSupplier enough) {
+  private boolean runWalk(Runner runner, BooleanSupplier stop) {
     walks++;
     walk = new ArrayList<>();
     last = initial;
     var checked = initial.mds().values().toJavaList();
     var steps = new int[checked.size()];
-    boolean over = false;
+    boolean stopped = false;
     // Limit the length, since a rank that retries forever keeps the cluster from becoming
     // quiescent.
-    while (events < plan.events() && walk.size() < (long) plan.steps() + STEPS) {
-      over = over || (events % BATCH == 0 && enough.getAsBoolean());
-      var event = runner.step(!over && walk.size() < plan.steps());
+    while (events < settings.events() && walk.size() < (long) settings.steps() + STEPS) {
+      stopped = stopped || (events % BATCH == 0 && stop.getAsBoolean());
+      var event = runner.step(!stopped && walk.size() < settings.steps());
       if (event == null) {
         if (checkEvery > 0) {
-          inspector.rest(last);
+          checker.checkAtRest(last);
         }
         break;
       }
@@ -105,14 +108,15 @@ public final class LargeFuzz {
       if (checkEvery > 0
           && event instanceof Event.AtRank at
           && ++steps[at.r().number()] % checkEvery == 0) {
-        inspector.changes(checked.set(at.r().number(), last.mds().get(at.r()).get()), before, last);
+        var lastChecked = checked.set(at.r().number(), last.mds().get(at.r()).get());
+        checker.checkChanges(lastChecked, before, last);
       }
     }
     longest = walk.size() > longest.size() ? walk : longest;
-    return !over && !walk.isEmpty() && events < plan.events() && !enough.getAsBoolean();
+    return !stopped && !walk.isEmpty() && events < settings.events() && !stop.getAsBoolean();
   }
 
-  private void aborts(Event event, Assertion assertion) {
+  private void recordAbort(Event event, Assertion assertion) {
     violations.computeIfAbsent(
         assertion.toString(), _ -> Stream.concat(walk.stream(), Stream.of(event)).toList());
   }

@@ -28,24 +28,26 @@ import tern.kernel.cluster.Model;
 /// A walk of a large cluster that ends in a violation. It can be reduced and drawn as a diagram.
 public final class LargeTrace {
   /// The maximum number of steps that a reduction may replay in total.
-  private static final long WORK = 300_000;
+  private static final long MAX_WORK = 300_000;
 
   /// The cost of evaluating an invariant, per directory of the cluster. The unit is the cost of
   /// replaying one step.
   private static final double INVARIANT_COST = 0.1;
 
-  private static final int LONGEST_STORY = 1_000;
+  private static final int MAX_DIAGRAM_STEPS = 1_000;
+
+  private static final int SHORTEST_SUFFIX = 64;
 
   private final Model model;
   private final Cluster initial;
-  private final KernelViolation breach;
+  private final KernelViolation violation;
   private List<Event> events;
   private long work;
 
   public LargeTrace(Model model, Cluster initial, String name, List<Event> events) {
     this.model = model;
     this.initial = initial;
-    this.breach = KernelViolation.named(name).orElseThrow();
+    this.violation = KernelViolation.named(name).orElseThrow();
     this.events = events;
   }
 
@@ -57,38 +59,55 @@ public final class LargeTrace {
   /// Then tries increasingly long suffixes of the walk; the workload moves between directories, so
   /// early steps rarely matter. Finally removes increasingly short runs of steps.
   public void reduce() {
+    trySmallModel();
+    trySuffixes();
+    tryCuts();
+  }
+
+  /// Tries a small model in which one directory migrates, and then one with nested migrations.
+  private void trySmallModel() {
     int walked = events.size();
     for (boolean nested : List.of(false, true)) {
       if (events.size() == walked) {
-        SmallReproducer.find(model, breach.name(), nested)
+        SmallReproducer.find(model, violation.name(), nested)
             .filter(it -> it.size() < walked)
             .ifPresent(this::attempt);
       }
     }
-    for (int end = 64; end < events.size() && work < WORK; end += end / 2) {
-      attempt(events.subList(events.size() - end, events.size()));
+  }
+
+  private void trySuffixes() {
+    for (int length = SHORTEST_SUFFIX;
+        length < events.size() && work < MAX_WORK;
+        length += length / 2) {
+      attempt(events.subList(events.size() - length, events.size()));
     }
+  }
+
+  /// Removes runs of steps, until a whole pass removes none.
+  private void tryCuts() {
     for (int before = Integer.MAX_VALUE; events.size() < before; ) {
       before = events.size();
       Cut.offer(
           before / 2,
           () -> events.size(),
           cut -> {
-            if (work < WORK) {
+            if (work < MAX_WORK) {
               attempt(cut.apply(events));
             }
           });
     }
   }
 
+  /// Replays `fewer`, and adopts its enabled events as the trace if they reproduce the violation.
   private void attempt(List<Event> fewer) {
     work +=
         fewer.size()
-            + (breach instanceof KernelViolation.Death
+            + (violation instanceof KernelViolation.Death
                 ? 0
                 : (long) (INVARIANT_COST * model.shape().parent().size()));
     var taken = new ArrayList<Event>();
-    if (shows(model, fewer, step -> taken.add(step.event()))) {
+    if (reproduces(model, fewer, step -> taken.add(step.event()))) {
       events = taken;
     }
   }
@@ -97,11 +116,12 @@ public final class LargeTrace {
   /// are not enabled are skipped.
   ///
   /// @param taken receives each step that is taken
-  private boolean shows(Model rules, List<Event> some, Consumer<Step<Cluster, Event>> taken) {
+  private boolean reproduces(
+      Model variant, List<Event> some, Consumer<Step<Cluster, Event>> taken) {
     var before = initial;
     var cluster = initial;
     for (var event : some) {
-      if (cluster.applyAlive(rules, event) instanceof Cluster.Outcome.Happened(var next)) {
+      if (cluster.applyAlive(variant, event) instanceof Cluster.Outcome.Happened(var next)) {
         taken.accept(new Step<>(event, next));
         before = cluster;
         cluster = next;
@@ -110,17 +130,17 @@ public final class LargeTrace {
         }
       }
     }
-    return breach.isIn(rules, before, cluster);
+    return violation.isIn(variant, before, cluster);
   }
 
   /// Returns the name of a repair that removes this violation, if there is one. Only the repairs of
   /// the known bugs in `findings` are tried.
   public Optional<String> repair(List<Finding> findings) {
     return findings.stream()
-        .filter(it -> it.property().equals(breach.name()))
+        .filter(it -> it.property().equals(violation.name()))
         .map(Finding::repair)
         .filter(it ->
-            !shows(
+            !reproduces(
                 new Model(
                     model.shape(),
                     model.bounds(),
@@ -131,23 +151,24 @@ public final class LargeTrace {
         .map(Repair::toString);
   }
 
-  /// Draws a sequence diagram, limited to the nodes that act and the directories that change.
+  /// Draws a sequence diagram, limited to the participants that act and the directories that
+  /// change.
   public String diagram(TraceConclusions.Repairs repairs, Paper paper, Detail detail) {
-    if (events.size() > LONGEST_STORY) {
+    if (events.size() > MAX_DIAGRAM_STEPS) {
       return Text.format(
-          "%s: %,d steps are too many for a diagram.\n", breach.name(), events.size());
+          "%s: %,d steps are too many for a diagram.\n", violation.name(), events.size());
     }
     var steps = new ArrayList<Step<Cluster, Event>>();
-    shows(model, events, steps::add);
-    var nodes = new HashSet<Object>();
+    reproduces(model, events, steps::add);
+    var participants = new HashSet<Object>();
     var dirs = new HashSet<Dir>();
     for (var step : steps) {
       if (step.event() instanceof Event.AtRank at) {
-        nodes.add(at.r());
+        participants.add(at.r());
         dirs.addAll(
             Slice.changed(initial.mds().get(at.r()).get(), step.next().mds().get(at.r()).get()));
       } else if (step.event() instanceof Event.AtClient at) {
-        nodes.add(at.c());
+        participants.add(at.c());
       }
     }
     var slice = Slice.of(model.rules().tree(), dirs);
@@ -155,27 +176,27 @@ public final class LargeTrace {
         new KernelMachine(model)
             .behaviour(
                 new Path<>(
-                    cut(initial, nodes, slice),
+                    cut(initial, participants, slice),
                     steps.stream()
-                        .map(it -> new Step<>(it.event(), cut(it.next(), nodes, slice)))
+                        .map(it -> new Step<>(it.event(), cut(it.next(), participants, slice)))
                         .toList()));
-    var story = TraceDescription.of(behaviour);
-    var ending = TraceConclusions.at(behaviour.last(), List.of(breach), repairs);
-    return Diagram.of(story, List.of(), ending, paper, detail);
+    var description = TraceDescription.of(behaviour);
+    var ending = TraceConclusions.at(behaviour.last(), List.of(violation), repairs);
+    return Diagram.of(description, List.of(), ending, paper, detail);
   }
 
-  private static Cluster cut(Cluster cluster, Set<Object> nodes, Slice slice) {
+  private static Cluster cut(Cluster cluster, Set<Object> participants, Slice slice) {
     return new Cluster(
-        some(cluster.mds(), nodes).mapValues(slice::cut),
-        some(cluster.net(), nodes),
-        some(cluster.maps(), nodes),
+        some(cluster.mds(), participants).mapValues(slice::cut),
+        some(cluster.net(), participants),
+        some(cluster.maps(), participants),
         cluster.monitor(),
-        some(cluster.clients(), nodes),
-        some(cluster.calls(), nodes),
+        some(cluster.clients(), participants),
+        some(cluster.calls(), participants),
         cluster.budget());
   }
 
-  private static <K, V> TreeMap<K, V> some(TreeMap<K, V> all, Set<Object> nodes) {
-    return all.filterKeys(nodes::contains);
+  private static <K, V> TreeMap<K, V> some(TreeMap<K, V> all, Set<Object> participants) {
+    return all.filterKeys(participants::contains);
   }
 }

@@ -23,7 +23,7 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
 /// Runs one random walk of a large cluster: picks a [StepSource], then tries its events. A source
-/// without an enabled event is set aside until its node changes, so no step scans the whole
+/// without an enabled event is set aside until its participant changes, so no step scans the whole
 /// cluster. Not thread-safe.
 final class Runner {
   /// The slowdown of a slow [StepSource], which takes steps `SLOW` times less often than a normal
@@ -40,9 +40,12 @@ final class Runner {
   private final Workload workload;
   private final SplittableRandom random;
   private final BiConsumer<Event, Assertion> aborts;
+
+  /// The random value that decides which sources are slow in this walk.
   private final long salt;
+
   private final List<StepSource> awake = new ArrayList<>();
-  private final Set<StepSource> listed = new HashSet<>();
+  private final Set<StepSource> awakeSet = new HashSet<>();
 
   /// The sources without an enabled event, by rank. Sources that do not run at a rank are under
   /// [Rank#NONE].
@@ -99,9 +102,12 @@ final class Runner {
     return event != null && take(event) ? event : null;
   }
 
+  /// Takes a step of the awake source at index `place`. Returns null if the source skips its turn,
+  /// or has no enabled event and falls asleep.
   private @Nullable Event takeFrom(int place) {
     var source = awake.get(place);
-    if (Subject.mix(salt, source.hashCode()) % SLOW == 0 && random.nextInt(SLOW) != 0) {
+    boolean isSlow = Subject.mix(salt, source.hashCode()) % SLOW == 0;
+    if (isSlow && random.nextInt(SLOW) != 0) {
       return null;
     }
     var events = source.events(cluster);
@@ -114,7 +120,7 @@ final class Runner {
     }
     awake.set(place, awake.getLast());
     awake.removeLast();
-    listed.remove(source);
+    awakeSet.remove(source);
     if (!events.isEmpty()) {
       asleep
           .computeIfAbsent(
@@ -139,6 +145,12 @@ final class Runner {
     }
     var before = cluster;
     cluster = next;
+    wakeAfter(event, before, next);
+    return true;
+  }
+
+  /// Wakes the sources that a step of the monitor or of a client may have enabled.
+  private void wakeAfter(Event event, Cluster before, Cluster next) {
     if (event instanceof Event.Listening at && isGone(before, at) == isGone(next, at)) {
       wake(new StepSource.Up(at.c(), at.r()));
       if (at instanceof Event.ClientHandleCaps) { // it may send to the migration's other rank
@@ -160,7 +172,6 @@ final class Runner {
       }
       wakeAll();
     }
-    return true;
   }
 
   private static boolean isGone(Cluster cluster, Event.AtClient event) {
@@ -191,7 +202,7 @@ final class Runner {
   }
 
   private void wake(StepSource source) {
-    if (listed.add(source)) {
+    if (awakeSet.add(source)) {
       awake.add(source);
     }
   }

@@ -3,8 +3,10 @@ package tern.checker.ceph.generated;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
@@ -42,25 +44,27 @@ record Slice(TreeSet<Dir> dirs) {
     if (before == after) {
       return;
     }
+    // Merge the two maps, which are sorted by key.
     var rest = before.iterator();
-    var old = rest.hasNext() ? rest.next() : null;
+    var old = nextOrNull(rest);
     for (var entry : after) {
-      boolean same = false;
-      for (;
-          !same && old != null && (old == entry || old._1.compareTo(entry._1) <= 0);
-          old = rest.hasNext() ? rest.next() : null) {
-        same = old == entry;
-        if (!same) {
-          dirs.add(old._1);
-        }
+      while (old != null && old != entry && old._1.compareTo(entry._1) <= 0) {
+        dirs.add(old._1);
+        old = nextOrNull(rest);
       }
-      if (!same) {
+      if (old == entry) {
+        old = nextOrNull(rest);
+      } else {
         dirs.add(entry._1);
       }
     }
-    for (; old != null; old = rest.hasNext() ? rest.next() : null) {
+    for (; old != null; old = nextOrNull(rest)) {
       dirs.add(old._1);
     }
+  }
+
+  private static <T> @Nullable T nextOrNull(Iterator<T> iterator) {
+    return iterator.hasNext() ? iterator.next() : null;
   }
 
   /// Returns all directories of the subtrees that a rank is exporting or importing.

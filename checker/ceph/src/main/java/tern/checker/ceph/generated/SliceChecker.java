@@ -20,7 +20,7 @@ import tern.kernel.invariant.QuietInvariants;
 /// reported once.
 final class SliceChecker {
   private final Model model;
-  private final List<Property> open = Invariants.mustHold().toJavaList();
+  private final List<Property> unviolated = Invariants.mustHold().toJavaList();
   private final Consumer<String> violated;
 
   SliceChecker(Model model, Consumer<String> violated) {
@@ -35,7 +35,7 @@ final class SliceChecker {
   /// @param since an earlier state of the rank
   /// @param before the cluster before the rank's last step
   /// @param after the cluster after that step
-  void changes(Mds since, Cluster before, Cluster after) {
+  void checkChanges(Mds since, Cluster before, Cluster after) {
     var tree = model.rules().tree();
     var m = after.mds().get(since.rank()).get();
     var dirs = Slice.changed(since, m);
@@ -46,28 +46,28 @@ final class SliceChecker {
     var small = slice.cut(model);
     var ranks = slice.holders(after).put(m.rank(), m).mapValues(slice::cut);
     var cut = ranks.get(m.rank()).get();
-    var earlier = with(after, ranks.put(m.rank(), slice.cut(before.mds().get(m.rank()).get())));
+    var earlier = withOnly(after, ranks.put(m.rank(), slice.cut(before.mds().get(m.rank()).get())));
     check(property ->
         switch (property.check()) {
           case Check.OfRank(var test) -> passes(() -> test.test(small, cut)) || test.test(model, m);
           case Check.OfRanks<?> _ ->
-              passes(() -> property.holds(small, with(after, ranks)))
+              passes(() -> property.holds(small, withOnly(after, ranks)))
                   || property.holds(model, after);
           default ->
-              property.allows(small, earlier, with(after, ranks))
+              property.allows(small, earlier, withOnly(after, ranks))
                   || property.allows(model, before, after);
         });
   }
 
   /// Checks every property of a state. Properties that compare ranks are checked on one top-level
   /// directory at a time.
-  void whole(Cluster cluster) {
+  void checkWhole(Cluster cluster) {
     var tree = model.rules().tree();
     boolean quiet = QuietInvariants.isQuiet(cluster);
     for (var home : tree.parent().keysIterator().groupBy(Slice::home).values()) {
       var slice = Slice.of(tree, home);
       var small = slice.cut(model);
-      var part = with(cluster, slice.holders(cluster).mapValues(slice::cut));
+      var part = withOnly(cluster, slice.holders(cluster).mapValues(slice::cut));
       check(property ->
           !comparesRanks(property)
               || (!quiet && property.check() instanceof Check.WhenQuiet)
@@ -81,7 +81,7 @@ final class SliceChecker {
   }
 
   /// Checks that no work was left unfinished. Call this when the cluster has no more steps to take.
-  void rest(Cluster cluster) {
+  void checkAtRest(Cluster cluster) {
     check(
         property -> !(property.check() instanceof Check.AtRest) || property.holds(model, cluster));
   }
@@ -91,9 +91,9 @@ final class SliceChecker {
   }
 
   private void check(Predicate<Property> holds) {
-    for (var property : List.copyOf(open)) {
+    for (var property : List.copyOf(unviolated)) {
       if (!holds.test(property)) {
-        open.remove(property);
+        unviolated.remove(property);
         violated.accept(property.name());
       }
     }
@@ -111,7 +111,7 @@ final class SliceChecker {
   }
 
   /// Returns a cluster with only these ranks, no clients and no messages in flight.
-  private static Cluster with(Cluster cluster, TreeMap<Rank, Mds> ranks) {
+  private static Cluster withOnly(Cluster cluster, TreeMap<Rank, Mds> ranks) {
     return new Cluster(
         ranks,
         TreeMap.empty(),

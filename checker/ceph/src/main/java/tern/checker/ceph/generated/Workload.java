@@ -37,18 +37,18 @@ final class Workload {
 
   /// The average interval, in random events, between attempts to generate a rare event such as a
   /// failure. A rare event is generated only if the budgets allow its kind.
-  private static final int RARE = 1_000;
+  private static final int RARE_INTERVAL = 1_000;
 
   /// The size of the hot spot, the part of the cluster that receives most of the load. The hot spot
   /// is a range of this many consecutive entries in `wishes`, the list of possible exports. On
-  /// average, it moves once every `STAY` random events.
-  private static final int HOT = 24;
+  /// average, it moves once every `HOT_SPOT_LIFETIME` random events.
+  private static final int HOT_SPOT_SIZE = 24;
 
-  private static final int STAY = 2_000;
+  private static final int HOT_SPOT_LIFETIME = 2_000;
 
   /// The average interval between random events that may happen anywhere in the cluster. All other
-  /// events go to the hot spot (see `HOT`).
-  private static final int COLD = 50;
+  /// events go to the hot spot (see `HOT_SPOT_SIZE`).
+  private static final int COLD_INTERVAL = 50;
 
   private int spot;
   private final Model model;
@@ -70,14 +70,14 @@ final class Workload {
   /// Returns a random event. Returns null if the pick is an export that clearly cannot start, which
   /// is true of most exports.
   @Nullable Event draw(Cluster cluster, SplittableRandom random) {
-    spot = random.nextInt(STAY) == 0 ? random.nextInt(wishes.size()) : spot;
+    spot = random.nextInt(HOT_SPOT_LIFETIME) == 0 ? random.nextInt(wishes.size()) : spot;
     var wish =
-        random.nextInt(COLD) == 0
+        random.nextInt(COLD_INTERVAL) == 0
             ? any(wishes, random)
-            : wishes.get((spot + random.nextInt(HOT)) % wishes.size());
+            : wishes.get((spot + random.nextInt(HOT_SPOT_SIZE)) % wishes.size());
     var r = wish.from();
     var d = wish.dir();
-    var rare = random.nextInt(RARE) == 0 ? rare(cluster, r, random) : List.<Event>of();
+    var rare = random.nextInt(RARE_INTERVAL) == 0 ? rare(cluster, r, random) : List.<Event>of();
     if (!rare.isEmpty()) {
       return any(rare, random);
     }

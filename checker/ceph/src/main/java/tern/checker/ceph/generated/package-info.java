@@ -1,5 +1,5 @@
 /// Runs random walks of clusters that are too large for Tern's ordinary explorer and fuzzer. No
-/// state is hashed or stored, and each step reads only the state of the node that takes it.
+/// state is hashed or stored, and each step reads only the state of the participant that takes it.
 @Internal
 @NullMarked
 package tern.checker.ceph.generated;

@@ -27,7 +27,7 @@ public record ExpectedKillResults(
   /// [tern.tla.UserError] if the file is invalid. Reef must give the results of Nautilus.
   public static ExpectedKillResults read(Path file, String protocol) {
     var fields = LocatedJson.read(file).object("unreached", "complaints");
-    var under =
+    var byProtocol =
         fields.get("complaints").object(Protocol.SEED.toString(), Protocol.SOUND.toString());
     var unreached = new TreeSet<KillPointPair>();
     for (var row : fields.get("unreached").array()) {
@@ -37,16 +37,12 @@ public record ExpectedKillResults(
       }
     }
     var complaints = new TreeMap<KillPointPair, List<String>>();
-    for (var cell :
-        under
-            .get(
-                (Protocol.of(protocol) == Protocol.SOUND ? Protocol.SOUND : Protocol.SEED)
-                    .toString())
-            .array()) {
-      var of = cell.object("exporter", "importer", "what");
+    var listed = Protocol.of(protocol) == Protocol.SOUND ? Protocol.SOUND : Protocol.SEED;
+    for (var cell : byProtocol.get(listed.toString()).array()) {
+      var entry = cell.object("exporter", "importer", "what");
       complaints.put(
-          new KillPointPair(of.get("exporter").count(), of.get("importer").count()),
-          of.get("what").array().stream().map(LocatedJson::string).toList());
+          new KillPointPair(entry.get("exporter").count(), entry.get("importer").count()),
+          entry.get("what").array().stream().map(LocatedJson::string).toList());
     }
     return new ExpectedKillResults(Optional.of(unreached), complaints);
   }

@@ -48,22 +48,25 @@ record FinalState(Model model, Wish wish, Cluster cluster) {
       return ranks.isEmpty() ? Owner.NOBODY : Owner.SEVERAL;
     }
     var rank = ranks.head();
-    return rank.equals(wish.from())
-        ? Owner.EXPORTER
-        : rank.equals(wish.to()) ? Owner.IMPORTER : Owner.OTHER;
+    if (rank.equals(wish.from())) {
+      return Owner.EXPORTER;
+    }
+    return rank.equals(wish.to()) ? Owner.IMPORTER : Owner.OTHER;
   }
 
   private boolean isSure(Mds m) {
-    return m.halted() ? stands(m, Standing.OWNED) : authority(m).equals(DirAuth.sole(m.rank()));
+    return m.halted()
+        ? journalRecords(m, Standing.OWNED)
+        : authority(m).equals(DirAuth.sole(m.rank()));
   }
 
   private boolean isInDoubt(Mds m) {
     return m.halted()
-        ? stands(m, Standing.AMBIGUOUS)
+        ? journalRecords(m, Standing.AMBIGUOUS)
         : authority(m).isAmbiguous() && authority(m).first().equals(m.rank());
   }
 
-  private boolean stands(Mds m, Standing standing) {
+  private boolean journalRecords(Mds m, Standing standing) {
     return m.durable().get(wish.dir()).contains(standing);
   }
 

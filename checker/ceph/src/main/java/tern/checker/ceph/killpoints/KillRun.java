@@ -31,10 +31,13 @@ final class KillRun {
   private final Wish wish;
   private final StateGraph<Cluster, Event> graph;
   private final Cursor<Cluster, Event> cursor;
+
+  /// The indices of the graph's questions that some state violates.
   private final int[] violated;
+
   private final EnumMap<Owner, Integer> ends = new EnumMap<>(Owner.class);
-  private final TreeSet<String> wrong = new TreeSet<>();
-  private int dead;
+  private final TreeSet<String> problems = new TreeSet<>();
+  private int crashedStates;
 
   private KillRun(Model model, KillPointPair pair, int threads, ExploreProgress progress) {
     this.model = model;
@@ -44,7 +47,7 @@ final class KillRun {
         new Explorer(threads)
             .explore(new ClusterSystem(model), ClusterQuestions.all(model), Limits.NONE, progress);
     this.cursor = graph.cursor();
-    this.violated = violated(graph);
+    this.violated = violatedQuestions(graph);
   }
 
   /// Explores `model` with a pair of kill points. The model must request exactly one export, and
@@ -53,7 +56,7 @@ final class KillRun {
     return new KillRun(model.killingAt(pair.points()), pair, threads, progress).summarise();
   }
 
-  private static int[] violated(StateGraph<Cluster, Event> graph) {
+  private static int[] violatedQuestions(StateGraph<Cluster, Event> graph) {
     var verdicts = graph.verdicts();
     return IntStream.range(0, verdicts.size())
         .filter(i -> verdicts.get(i).kind() != Kind.REACH && !verdicts.get(i).holds())
@@ -64,18 +67,18 @@ final class KillRun {
     for (int state = 0; state < graph.size(); state++) {
       cursor.go(state);
       var end = new FinalState(model, wish, cursor.state());
-      if (areDead(end)) {
-        dead++;
+      if (haveCrashed(end)) {
+        crashedStates++;
         recordViolations(state);
         if (!hasFairStep()) {
-          count(end);
+          recordOwner(end);
         }
       }
     }
-    return new KillResult(pair, graph.size(), dead, ends, wrong);
+    return new KillResult(pair, graph.size(), crashedStates, ends, problems);
   }
 
-  private boolean areDead(FinalState end) {
+  private boolean haveCrashed(FinalState end) {
     return (pair.exporter() == 0 || end.isDead(wish.from()))
         && (pair.importer() == 0 || end.isDead(wish.to()));
   }
@@ -84,12 +87,12 @@ final class KillRun {
     var names = graph.verdicts();
     for (int question : violated) {
       if (!graph.isTrue(question, state)) {
-        wrong.add(names.get(question).name());
+        problems.add(names.get(question).name());
       }
     }
     var failure = cursor.failure();
     if (failure != null) {
-      wrong.add(failure);
+      problems.add(failure);
     }
   }
 
@@ -102,17 +105,17 @@ final class KillRun {
   /// Records which rank owns the subtree in a final state. Also records a problem if that owner
   /// contradicts the exporter's journal, or if a rank has not recovered. Skips a state in which an
   /// assertion has failed.
-  private void count(FinalState end) {
+  private void recordOwner(FinalState end) {
     if (!end.cluster().isAlive()) {
       return;
     }
     var owner = end.owner();
     ends.merge(owner, 1, Integer::sum);
     if (owner != (end.exportIsDurable() ? Owner.IMPORTER : Owner.EXPORTER)) {
-      wrong.add(AGAINST_JOURNAL);
+      problems.add(AGAINST_JOURNAL);
     }
     if (!end.allRanksActive()) {
-      wrong.add(NOT_BACK);
+      problems.add(NOT_BACK);
     }
   }
 }

@@ -16,13 +16,13 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /// @param name the name of the model
 /// @param protocol the name of the protocol
 public record MatrixText(
-    String name, String protocol, Model model, KillMatrix matrix, ExpectedKillResults pins) {
+    String name, String protocol, Model model, KillMatrix matrix, ExpectedKillResults expected) {
   private static final String UNREACHED = "-";
 
-  /// Whether the matrix matches the expected results in `pins`: the same pairs of kill points are
-  /// unreachable, and each pair has the same problems.
+  /// Whether the matrix matches the expected results in `expected`: the same pairs of kill points
+  /// are unreachable, and each pair has the same problems.
   public boolean isAsExpected() {
-    return pins.differences(matrix).isEmpty();
+    return expected.differences(matrix).isEmpty();
   }
 
   /// Returns the report: the matrix, a legend of the kill points, and any problems.
@@ -119,10 +119,10 @@ public record MatrixText(
                 .formatted(cell.pair(), String.join(", ", cell.complaints()), cell.expected()));
       }
     }
-    var differences = pins.differences(matrix);
+    var differences = expected.differences(matrix);
     if (differences.isEmpty()) {
       lines.add(
-          pins.unreached().isPresent()
+          expected.unreached().isPresent()
               ? "The results match spec/killpoints.json."
               : "No expected results are recorded for this model.");
     } else {

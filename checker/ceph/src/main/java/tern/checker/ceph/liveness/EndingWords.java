@@ -26,13 +26,14 @@ record EndingWords(Model model, Set<FairSource> without) {
 
   /// Describes the earliest safety violation on a path, ignoring the path's last step. Returns
   /// empty if there is none.
-  Optional<TraceConclusion> before(Path<Cluster, Event> path) {
+  Optional<TraceConclusion> earlierViolation(Path<Cluster, Event> path) {
 
     for (int step = 1; step < path.length(); step++) {
 
-      var breaches = KernelViolation.in(model, path.state(step - 1), path.state(step));
-      if (!breaches.isEmpty()) {
-        var names = breaches.stream().map(KernelViolation::name).collect(Collectors.joining(", "));
+      var violations = KernelViolation.in(model, path.state(step - 1), path.state(step));
+      if (!violations.isEmpty()) {
+        var names =
+            violations.stream().map(KernelViolation::name).collect(Collectors.joining(", "));
         return Optional.of(
             new TraceConclusion(
                 true,
@@ -56,7 +57,7 @@ record EndingWords(Model model, Set<FairSource> without) {
         List.of(
             "At rest, either every export and import has ended and no message is in flight, or a rank has"
                 + " failed permanently and all unfinished work waits for it.",
-            possible("Enabled here", last)),
+            enabledSteps("Enabled here", last)),
         List.of(QuiescenceResult.PROPERTY));
   }
 
@@ -88,7 +89,7 @@ record EndingWords(Model model, Set<FairSource> without) {
       lines.add("Without it: " + property.withoutIt());
     }
     if (steps == 0) {
-      lines.add(possible("Enabled here, but not under weak fairness", path.last()));
+      lines.add(enabledSteps("Enabled here, but not under weak fairness", path.last()));
     } else {
       lines.add(where(path.length(), steps) + " " + FAIR);
     }
@@ -112,14 +113,14 @@ record EndingWords(Model model, Set<FairSource> without) {
 
   /// Describes the tasks that are still in progress at the end of a trace, and the enabled fair
   /// actions.
-  String goingOn(List<Obligation> tasks, List<Event> owed) {
+  String inProgress(List<Obligation> tasks, List<Event> fairSteps) {
     var names = tasks.stream().map(Obligation::what).collect(Collectors.joining(", "));
     return "Still in progress: "
         + names
-        + (owed.isEmpty() ? "." : "; enabled fair actions: " + calls(owed) + ".");
+        + (fairSteps.isEmpty() ? "." : "; enabled fair actions: " + calls(fairSteps) + ".");
   }
 
-  private String possible(String what, Cluster last) {
+  private String enabledSteps(String what, Cluster last) {
     var steps = last.steps(model).map(Cluster.Step::event).asJava();
     return steps.isEmpty() ? "No action is enabled here." : what + ": " + calls(steps) + ".";
   }

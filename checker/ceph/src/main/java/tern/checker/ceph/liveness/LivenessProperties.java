@@ -89,7 +89,7 @@ public final class LivenessProperties {
   /// export, an import, or a rank's recovery or shutdown.
   static List<Obligation> tasks(Model model, Cluster cluster) {
     var tasks = new ArrayList<Obligation>();
-    cluster.mds().valuesIterator().forEach(m -> addTasks(m, tasks));
+    cluster.mds().valuesIterator().forEach(m -> tasks.addAll(migrations(m)));
     cluster
         .monitor()
         .map()
@@ -115,7 +115,8 @@ public final class LivenessProperties {
         && (cluster.budget().standbys() > 0 || !map.state().containsValue(MdsMap.State.FAILED));
   }
 
-  private static void addTasks(Mds m, List<Obligation> tasks) {
+  private static List<Obligation> migrations(Mds m) {
+    var tasks = new ArrayList<Obligation>();
     for (var side : MigrationSide.values()) {
       var property = side == MigrationSide.EXPORT ? Property.EXPORT_ENDS : Property.IMPORT_ENDS;
       for (var it : side.all(m)) {
@@ -125,5 +126,6 @@ public final class LivenessProperties {
         tasks.add(new Obligation(property.toString(), what));
       }
     }
+    return tasks;
   }
 }

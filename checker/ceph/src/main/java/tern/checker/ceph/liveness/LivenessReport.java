@@ -89,7 +89,7 @@ public record LivenessReport(
 
   /// Returns the JSON value for the result of one liveness property. Other programs depend on these
   /// values.
-  private static String value(LivenessAnswer answer) {
+  private static String jsonValue(LivenessAnswer answer) {
     return answer == LivenessAnswer.UNLESS_FAILED ? "unless a rank dies" : words(answer);
   }
 
@@ -99,9 +99,9 @@ public record LivenessReport(
     lines.add(Text.format("%s %s%s: %,d states", model, protocol, unfair(), liveness.states()));
     var table = new TextTable(0);
     var rest = liveness.rest();
-    table.add("  " + QuiescenceResult.PROPERTY, words(rest.answer()), sentence(rest));
+    table.add("  " + QuiescenceResult.PROPERTY, words(rest.answer()), restSentence(rest));
     for (var ends : liveness.ends()) {
-      table.add("  " + ends.property(), words(ends.answer()), sentence(ends));
+      table.add("  " + ends.property(), words(ends.answer()), terminationSentence(ends));
     }
     lines.addAll(table.lines());
     lines.addAll(Paper.wrap("Liveness assumes " + fairness() + ".", Paper.LEAST, 2));
@@ -124,7 +124,7 @@ public record LivenessReport(
     return without.isEmpty() ? "" : " without fair " + names(without);
   }
 
-  private String sentence(QuiescenceResult<Cluster, Event> rest) {
+  private String restSentence(QuiescenceResult<Cluster, Event> rest) {
     if (rest.answer() == LivenessAnswer.HOLDS) {
       return "The cluster can come to rest from every state" + waiting(rest) + ".";
     }
@@ -151,19 +151,19 @@ public record LivenessReport(
             "; in %,d states that count as rest, a rank has failed permanently", rest.waiting());
   }
 
-  private static String sentence(TerminationResult<Cluster, Event> ends) {
-    var dead =
+  private static String terminationSentence(TerminationResult<Cluster, Event> ends) {
+    var afterAbort =
         ends.failed() == 0
             ? ""
             : Text.format(
                 "In %,d states one is still in progress after a rank has aborted. ", ends.failed());
-    return dead
+    return afterAbort
         + ends.lasso()
-            .map(LivenessReport::sentence)
-            .orElseGet(() -> dead.isEmpty() ? "Each one ends." : "Otherwise each one ends.");
+            .map(LivenessReport::lassoSentence)
+            .orElseGet(() -> afterAbort.isEmpty() ? "Each one ends." : "Otherwise each one ends.");
   }
 
-  private static String sentence(Lasso<Cluster, Event> lasso) {
+  private static String lassoSentence(Lasso<Cluster, Event> lasso) {
     int steps = lasso.stem().length();
     return "After %s %s stays in progress forever, %s."
         .formatted(
@@ -182,36 +182,36 @@ public record LivenessReport(
     without.forEach(kind -> unfair.add(kind.toString()));
     json.put("fairness", fairness());
     var properties = json.putArray("properties");
-    rest(properties.addObject());
-    liveness.ends().forEach(ends -> ends(properties.addObject(), ends));
+    putRest(properties.addObject());
+    liveness.ends().forEach(ends -> putTermination(properties.addObject(), ends));
     json.put("seconds", Units.rounded(seconds));
     return json;
   }
 
-  private void rest(ObjectNode json) {
+  private void putRest(ObjectNode json) {
     var rest = liveness.rest();
-    answer(json, QuiescenceResult.PROPERTY, rest.answer());
+    putAnswer(json, QuiescenceResult.PROPERTY, rest.answer());
     json.put("reachedFrom", rest.can()).put("died", rest.failed());
     json.put("leadToDeath", rest.doomed()).put("leadToNeither", rest.stuck());
-    rest.witness().ifPresent(path -> steps(json, "trace", story.behaviour(path)));
+    rest.witness().ifPresent(path -> putSteps(json, "trace", story.behaviour(path)));
   }
 
-  private void ends(ObjectNode json, TerminationResult<Cluster, Event> ends) {
-    answer(json, ends.property(), ends.answer());
+  private void putTermination(ObjectNode json, TerminationResult<Cluster, Event> ends) {
+    putAnswer(json, ends.property(), ends.answer());
     json.put("died", ends.failed());
     ends.lasso()
         .ifPresent(lasso -> {
           json.put("task", lasso.task().what());
-          steps(json, "stem", story.behaviour(lasso.stem()));
-          steps(json, "cycle", story.cycle(lasso));
+          putSteps(json, "stem", story.behaviour(lasso.stem()));
+          putSteps(json, "cycle", story.cycle(lasso));
         });
   }
 
-  private static void answer(ObjectNode json, String property, LivenessAnswer answer) {
-    json.put("name", property).put("answer", value(answer));
+  private static void putAnswer(ObjectNode json, String property, LivenessAnswer answer) {
+    json.put("name", property).put("answer", jsonValue(answer));
   }
 
-  private static void steps(ObjectNode json, String name, tern.tla.trace.ValuePath behaviour) {
+  private static void putSteps(ObjectNode json, String name, tern.tla.trace.ValuePath behaviour) {
     var steps = json.putArray(name);
     NdjsonTrace.steps(behaviour).forEach(steps::add);
   }

@@ -42,7 +42,7 @@ public record LivenessRun(
             Liveness.check(
                 graph,
                 LivenessProperties.demands(model, without),
-                done -> goOn(done, graph.size())))
+                done -> continueAfter(done, graph.size())))
         .map(liveness ->
             new LivenessReport(
                 name,
@@ -53,7 +53,8 @@ public record LivenessRun(
                 new LivenessStory(model, without)));
   }
 
-  private boolean goOn(int done, int all) {
+  /// Shows the progress of the check, and returns whether there is time left.
+  private boolean continueAfter(int done, int all) {
     progress.show(() -> Text.format("checking %,d of %,d states", done, all));
     return !deadline.isOver();
   }

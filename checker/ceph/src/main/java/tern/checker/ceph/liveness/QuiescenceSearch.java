@@ -2,7 +2,6 @@ package tern.checker.ceph.liveness;
 
 import java.util.ArrayDeque;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
@@ -15,13 +14,14 @@ import tern.kernel.invariant.QuietInvariants;
 /// because they lead towards quiescence.
 final class QuiescenceSearch {
   /// The maximum number of states to visit.
-  private static final int MOST = 5_000;
+  private static final int MAX_STATES = 5_000;
 
   private static final Property AT_REST =
       Invariants.mustHold().find(property -> property.name().equals("RestInv")).get();
 
   /// The result of a search for a quiescent state.
   enum Found {
+    /// A quiescent state is reachable.
     REST,
     /// An assertion failure is reachable, but no quiescent state is.
     FAILURE,
@@ -33,8 +33,7 @@ final class QuiescenceSearch {
 
   private final Model model;
   private final Set<Cluster> seen = new HashSet<>();
-  private final ArrayDeque<Cluster> ahead = new ArrayDeque<>();
-  private boolean fails;
+  private final ArrayDeque<Cluster> stack = new ArrayDeque<>();
 
   private QuiescenceSearch(Model model) {
     this.model = model;
@@ -47,36 +46,30 @@ final class QuiescenceSearch {
   }
 
   private Found run() {
-    while (!ahead.isEmpty()) {
-      if (seen.size() > MOST) {
+    boolean fails = false;
+    while (!stack.isEmpty()) {
+      if (seen.size() > MAX_STATES) {
         return Found.UNKNOWN;
       }
-      if (isRestOrGoesOn(ahead.pop())) {
+      var cluster = stack.pop();
+      if (!cluster.isAlive()) {
+        fails = true;
+        continue;
+      }
+      var steps = cluster.steps(model);
+      var fair = steps.filter(step -> cluster.isOwed(step.event()));
+      if (QuietInvariants.isQuiet(cluster) || (fair.isEmpty() && AT_REST.holds(model, cluster))) {
         return Found.REST;
       }
+      // The fair steps are pushed last, so that they are tried first.
+      steps.removeAll(fair).appendAll(fair).forEach(step -> add(step.next()));
     }
     return fails ? Found.FAILURE : Found.NOTHING;
   }
 
-  private boolean isRestOrGoesOn(Cluster cluster) {
-    if (!cluster.isAlive()) {
-      fails = true;
-      return false;
-    }
-    var steps = cluster.steps(model);
-    var owed = steps.filter(step -> cluster.isOwed(step.event()));
-    if (QuietInvariants.isQuiet(cluster) || (owed.isEmpty() && AT_REST.holds(model, cluster))) {
-      return true;
-    }
-    for (var some : List.of(steps.removeAll(owed), owed)) {
-      some.forEach(step -> add(step.next()));
-    }
-    return false;
-  }
-
   private void add(Cluster cluster) {
     if (seen.add(cluster)) {
-      ahead.push(cluster);
+      stack.push(cluster);
     }
   }
 }

@@ -3,6 +3,8 @@ package tern.checker.ceph.liveness;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -54,48 +56,49 @@ public final class TraceEnding {
   /// Explains the end of a behaviour, which must have no stuttering steps.
   public TraceConclusion of(ValuePath behaviour) {
     var path = KernelMachine.path(behaviour);
-    var wrong = wrong(behaviour, path);
+    var safety = safetyViolation(behaviour, path);
     if (behaviour.repeated().isPresent()) {
-      return repeated(wrong, path, behaviour.repeated().getAsInt());
+      return ofInfinite(safety, path, behaviour.repeated().getAsInt());
     }
-    return path.last().isAlive()
-            && QuiescenceSearch.from(model, path.last()) == QuiescenceSearch.Found.NOTHING
-        ? joined(wrong, words.stuck(path.last()))
-        : wrong.bad() ? wrong : open(path);
+    if (path.last().isAlive()
+        && QuiescenceSearch.from(model, path.last()) == QuiescenceSearch.Found.NOTHING) {
+      return joined(safety, words.stuck(path.last()));
+    }
+    return safety.bad() ? safety : ofFinite(path);
   }
 
   /// Explains the end of a behaviour that is stuck: its last state can reach neither quiescence nor
   /// an assertion failure.
   TraceConclusion ofStuck(ValuePath behaviour) {
     var path = KernelMachine.path(behaviour);
-    return joined(wrong(behaviour, path), words.stuck(path.last()));
+    return joined(safetyViolation(behaviour, path), words.stuck(path.last()));
   }
 
   /// Describes the safety violation in a behaviour's last step. If that step violates nothing,
   /// describes the behaviour's earliest safety violation instead.
-  private TraceConclusion wrong(ValuePath behaviour, Path<Cluster, Event> path) {
+  private TraceConclusion safetyViolation(ValuePath behaviour, Path<Cluster, Event> path) {
     var last = TraceConclusions.of(model, behaviour, repairs, "");
-    return last.bad() ? last : words.before(path).orElse(last);
+    return last.bad() ? last : words.earlierViolation(path).orElse(last);
   }
 
-  private static TraceConclusion joined(TraceConclusion wrong, TraceConclusion more) {
-    return wrong.bad() ? wrong.and(more) : more;
+  private static TraceConclusion joined(TraceConclusion safety, TraceConclusion more) {
+    return safety.bad() ? safety.and(more) : more;
   }
 
-  private TraceConclusion repeated(TraceConclusion wrong, Path<Cluster, Event> path, int steps) {
-    var repetition = TraceCycle.of(model, path, steps);
-    var endless = repetition.endless();
-    var denied = repetition.denied(without);
+  private TraceConclusion ofInfinite(TraceConclusion safety, Path<Cluster, Event> path, int steps) {
+    var cycle = TraceCycle.of(model, path, steps);
+    var endless = cycle.endless();
+    var denied = cycle.denied(without);
     var where = EndingWords.where(path.length(), steps);
     if (!path.last().isAlive()) {
-      return wrong.with(
+      return safety.with(
           endless.isEmpty()
               ? List.of()
               : List.of(
                   "Because no step follows the abort, " + EndingWords.neverEnd(endless) + "."));
     }
     if (!endless.isEmpty() && denied.isEmpty()) {
-      return joined(wrong, words.violated(endless, path, steps));
+      return joined(safety, words.violated(endless, path, steps));
     }
     var harmless =
         endless.isEmpty()
@@ -107,10 +110,10 @@ public final class TraceEnding {
                     + " That violates no liveness property, because the trace is not weakly fair.",
                 words.unfair(endless, denied),
                 List.of());
-    return wrong.bad() ? wrong.with(noted(harmless)) : harmless;
+    return safety.bad() ? safety.with(asNotes(harmless)) : harmless;
   }
 
-  private static List<String> noted(TraceConclusion ending) {
+  private static List<String> asNotes(TraceConclusion ending) {
     var notes = new ArrayList<>(List.of(ending.headline()));
     notes.addAll(ending.lines());
     return notes;
@@ -118,46 +121,65 @@ public final class TraceEnding {
 
   /// Explains the end of a trace that just stops: it has no safety violation, and is not marked as
   /// looping or stuttering forever.
-  private TraceConclusion open(Path<Cluster, Event> path) {
-    int earlier = earlier(path);
-    for (int steps : earlier < 0 ? new int[] {0} : new int[] {path.length() - earlier, 0}) {
-      var repetition = TraceCycle.of(model, path, steps);
-      var endless = repetition.endless();
-      if (!endless.isEmpty() && repetition.denied(without).isEmpty()) {
-        return new TraceConclusion(
-            true,
-            "The trace ends here. %s, %s: that violates %s."
-                .formatted(
-                    steps == 0
-                        ? "No fair action is enabled, and if no other step is taken"
-                        : "The last state equals the state %s, and if the steps since then repeat forever"
-                            .formatted(EndingWords.after(earlier)),
-                    EndingWords.neverEnd(endless),
-                    EndingWords.properties(endless)),
-            words.meaning(endless, path, steps),
-            List.of());
-      }
+  private TraceConclusion ofFinite(Path<Cluster, Event> path) {
+    var earlier = earlierOccurrence(path);
+    Optional<TraceConclusion> violation = Optional.empty();
+    if (earlier.isPresent()) {
+      var premise =
+          "The last state equals the state %s, and if the steps since then repeat forever"
+              .formatted(EndingWords.after(earlier.getAsInt()));
+      violation = violationIfRepeated(path, path.length() - earlier.getAsInt(), premise);
     }
-    var goingOn = LivenessProperties.tasks(model, path.last());
-    var again = earlier < 0 ? "" : ", in the same state as " + EndingWords.after(earlier);
-    return goingOn.isEmpty()
-        ? new TraceConclusion(false, "The trace ends here" + again + "; no property is violated.")
-        : new TraceConclusion(
-            false,
-            "The trace ends here%s; no property is violated so far.".formatted(again),
-            List.of(words.goingOn(goingOn, TraceCycle.of(model, path, 0).denied(Set.of()))),
-            List.of());
+    return violation
+        .or(() ->
+            violationIfRepeated(
+                path, 0, "No fair action is enabled, and if no other step is taken"))
+        .orElseGet(() -> withoutViolation(path, earlier));
+  }
+
+  /// Returns the liveness violation that results if the last `steps` steps of a path repeat
+  /// forever. With no steps, the behaviour stays in its last state.
+  ///
+  /// @param premise the beginning of a sentence that states this assumption
+  private Optional<TraceConclusion> violationIfRepeated(
+      Path<Cluster, Event> path, int steps, String premise) {
+    var cycle = TraceCycle.of(model, path, steps);
+    var endless = cycle.endless();
+    if (endless.isEmpty() || !cycle.denied(without).isEmpty()) {
+      return Optional.empty();
+    }
+    var headline =
+        "The trace ends here. %s, %s: that violates %s."
+            .formatted(premise, EndingWords.neverEnd(endless), EndingWords.properties(endless));
+    return Optional.of(
+        new TraceConclusion(true, headline, words.meaning(endless, path, steps), List.of()));
+  }
+
+  private TraceConclusion withoutViolation(Path<Cluster, Event> path, OptionalInt earlier) {
+    var inProgress = LivenessProperties.tasks(model, path.last());
+    var again =
+        earlier.isEmpty() ? "" : ", in the same state as " + EndingWords.after(earlier.getAsInt());
+    if (inProgress.isEmpty()) {
+      return new TraceConclusion(
+          false, "The trace ends here" + again + "; no property is violated.");
+    }
+    var fairSteps = TraceCycle.of(model, path, 0).denied(Set.of());
+    return new TraceConclusion(
+        false,
+        "The trace ends here%s; no property is violated so far.".formatted(again),
+        List.of(words.inProgress(inProgress, fairSteps)),
+        List.of());
   }
 
   /// Finds the most recent earlier occurrence of the path's last state, and returns the number of
-  /// steps that lead to that occurrence. Returns -1 if the last state occurs only once.
-  private static int earlier(Path<Cluster, Event> path) {
+  /// steps that lead to that occurrence. Returns empty if the last state occurs only once.
+  private static OptionalInt earlierOccurrence(Path<Cluster, Event> path) {
     for (int steps = path.length() - 1; steps >= 0; steps--) {
       if (path.state(steps).equals(path.last())) {
-        return steps;
+        return OptionalInt.of(steps);
       }
     }
-    return -1;
+    return OptionalInt.empty();
   }
 
   /// Returns the names of the fairness conditions in the TLA+ module `Liveness`. Omits the

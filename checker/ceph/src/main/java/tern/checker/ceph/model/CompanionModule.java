@@ -20,15 +20,15 @@ import tern.tla.support.Excerpt;
 /// the model uses and the spec lacks, and is read only when needed.
 final class CompanionModule {
   /// The maximum length of a quoted TLC error, which may contain whole values.
-  private static final int LONGEST = 250;
+  private static final int MAX_ERROR_LENGTH = 250;
 
   /// The key under which an operator's value is cached: the names of the module and the operator,
   /// and the texts of all modules that the operator may use.
-  private record Question(String module, List<String> texts, String operator) {}
+  private record CacheKey(String module, List<String> texts, String operator) {}
 
   /// Caches evaluated operators, because TLC takes a second to start and a command may read its
   /// model more than once.
-  private static final Map<Question, Value> ANSWERS = new ConcurrentHashMap<>();
+  private static final Map<CacheKey, Value> VALUES = new ConcurrentHashMap<>();
 
   private final Path spec;
   private final Path file;
@@ -70,8 +70,8 @@ final class CompanionModule {
 
   /// Evaluates an operator with TLC; throws a [UserError] if that fails.
   Value value(String operator) {
-    return ANSWERS.computeIfAbsent(
-        new Question(SpecModules.name(file), modules().parsed().texts(), operator),
+    return VALUES.computeIfAbsent(
+        new CacheKey(SpecModules.name(file), modules().parsed().texts(), operator),
         _ -> evaluate(operator));
   }
 
@@ -90,7 +90,7 @@ final class CompanionModule {
     try (SpecService service = SpecService.open(TlcJar.bundled(), root.with(config), 1)) {
       return service.constant(operator);
     } catch (TlcException e) {
-      throw new UserError(operator + ": " + Excerpt.of(e.fault().toString(), LONGEST), e);
+      throw new UserError(operator + ": " + Excerpt.of(e.fault().toString(), MAX_ERROR_LENGTH), e);
     } finally {
       Cleanup.delete(root.file().resolveSibling(""));
     }

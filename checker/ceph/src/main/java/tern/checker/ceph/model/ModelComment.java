@@ -7,26 +7,31 @@ import java.util.List;
 final class ModelComment {
   private static final String DECORATION = "\\(*)-=";
 
+  private static final String OPEN = "(*";
+  private static final String CLOSE = "*)";
+
   private ModelComment() {}
 
+  /// Returns the text of the comments before the first entry of a model file.
   static String of(String text) {
-    List<String> said = new ArrayList<>();
-    boolean inside = false;
-    for (String line : (Iterable<String>) text.lines()::iterator) {
-      String content = line.strip();
-      boolean begins = content.startsWith("(*");
-      boolean comment = inside || begins || content.startsWith("\\*") || content.startsWith("*");
-      if (!comment && !content.isEmpty()) {
-        break;
-      }
-      int end = inside || begins ? content.indexOf("*)", begins ? 2 : 0) : -1;
-      inside = (inside || begins) && end < 0;
-      said.add(undecorated(end < 0 ? content : content.substring(0, end)));
-      if (end >= 0 && end + 2 < content.length()) {
+    List<String> lines = new ArrayList<>();
+    boolean inBlock = false;
+    for (String line : text.lines().map(String::strip).toList()) {
+      boolean opensBlock = line.startsWith(OPEN);
+      if (inBlock || opensBlock) {
+        int close = line.indexOf(CLOSE, opensBlock ? OPEN.length() : 0);
+        inBlock = close < 0;
+        lines.add(undecorated(inBlock ? line : line.substring(0, close)));
+        if (!inBlock && close + CLOSE.length() < line.length()) {
+          break; // an entry follows on the same line
+        }
+      } else if (line.isEmpty() || line.startsWith("\\*") || line.startsWith("*")) {
+        lines.add(undecorated(line));
+      } else {
         break;
       }
     }
-    return String.join("\n", said).strip();
+    return String.join("\n", lines).strip();
   }
 
   private static String undecorated(String line) {

@@ -51,8 +51,11 @@ public record ModelFile(
   private static final String SUFFIX = ".cfg";
   private static final String REPAIRS = "Repairs";
 
-  /// The operator that gives `constant` its value was evaluated with the value `assumed` for
-  /// `used`.
+  /// An assumption under which the operator that defines a constant was evaluated.
+  ///
+  /// @param constant the constant that the operator defines
+  /// @param used another constant, which the operator reads
+  /// @param assumed the value that `used` had during the evaluation
   public record Dependency(String constant, String used, Value assumed) {}
 
   public ModelFile {
@@ -71,7 +74,7 @@ public record ModelFile(
     ModelNames names = new ModelNames(spec, path.resolveSibling(name + ".tla"), place);
     ConfigFile entries = new ConfigFile(place, text);
     Config config = ConfigSubset.of(entries, names::value);
-    SpecProperties properties = names.of(entries);
+    SpecProperties properties = names.properties(entries);
     return new ModelFile(
         name,
         path,
@@ -139,9 +142,9 @@ public record ModelFile(
       return ModelCodec.decode(changed.constants());
     } catch (CodecException e) {
       throw new UserError(
-          changed.constants().containsKey(e.first())
-              ? place(e.first(), changed) + ": " + e.getMessage()
-              : missing(e.first()),
+          changed.constants().containsKey(e.rootOfPath())
+              ? place(e.rootOfPath(), changed) + ": " + e.getMessage()
+              : missingConstant(e.rootOfPath()),
           e);
     }
   }
@@ -161,7 +164,7 @@ public record ModelFile(
 
   /// Returns the error message for a constant that the model file omits. The message suggests a
   /// line after which to add the constant.
-  private String missing(String constant) {
+  private String missingConstant(String constant) {
     String what = constant + ": the constant is missing";
     return lines.isEmpty()
         ? path + ": " + what
@@ -209,7 +212,7 @@ public record ModelFile(
           name + " is a TLA+ spec, which this command does not accept; use tern explore");
     }
     return read(
-        locate(directory, name).orElseThrow(() -> missing(directory, name)), spec(directory));
+        locate(directory, name).orElseThrow(() -> noSuchModel(directory, name)), spec(directory));
   }
 
   /// Finds the file for `name`, which is a file path or the name of a model in `directory`. If it
@@ -226,7 +229,7 @@ public record ModelFile(
     }
   }
 
-  private static UserError missing(Path directory, String name) {
+  private static UserError noSuchModel(Path directory, String name) {
     if (isPath(name)) {
       boolean there = name.indexOf('\0') < 0 && Files.isDirectory(Path.of(name));
       return new UserError(there ? name + " is a directory" : "no such file: " + Excerpt.of(name));

@@ -23,14 +23,14 @@ import tern.tla.support.Suggestions;
 /// or in a module beside the model file with the same base name. The TLA+ Toolbox writes such
 /// pairs, as `MC.cfg` and `MC.tla`. Modules are read only when needed.
 final class ModelNames {
-  private static final Set<String> CHECKED =
+  private static final Set<String> KERNEL_PROPERTIES =
       Invariants.mustHold()
           .toJavaStream()
           .map(Property::name)
           .collect(Collectors.toCollection(TreeSet::new));
 
   private final Path spec;
-  private final CompanionModule own;
+  private final CompanionModule companion;
   private final IntFunction<String> place;
   private @Nullable SpecModules modules;
 
@@ -41,7 +41,7 @@ final class ModelNames {
   /// @param place given a line number, returns the prefix for an error message about that line
   ModelNames(Path spec, Path beside, IntFunction<String> place) {
     this.spec = spec;
-    this.own = new CompanionModule(spec, beside);
+    this.companion = new CompanionModule(spec, beside);
     this.place = place;
   }
 
@@ -54,20 +54,21 @@ final class ModelNames {
   /// Returns the value of an operator that is defined in the module next to the model file. A
   /// simple literal is read directly; any other definition is evaluated with TLC.
   Value value(ConfigToken name) {
-    if (!own.exists()) {
+    if (!companion.exists()) {
       throw error(
           name,
-          "%s must be defined in %s, which does not exist".formatted(name.shown(), own.file()));
+          "%s must be defined in %s, which does not exist"
+              .formatted(name.shown(), companion.file()));
     }
-    var definition = own.modules().operator(name.text());
+    var definition = companion.modules().operator(name.text());
     if (definition == null) {
       throw error(
           name,
           "%s does not define %s%s"
               .formatted(
-                  own.file(),
+                  companion.file(),
                   name.shown(),
-                  Suggestions.suggestion(name.text(), own.modules().names())));
+                  Suggestions.suggestion(name.text(), companion.modules().names())));
     }
     try {
       return ConfigSubset.literal("", definition.body());
@@ -81,7 +82,8 @@ final class ModelNames {
     var all = new ArrayList<ModelFile.Dependency>();
     for (var it : file.assignments()) {
       if (it.isSubstitution()) {
-        own.assumedBy(it.value().getLast().text())
+        companion
+            .assumedBy(it.value().getLast().text())
             .forEach(
                 (used, value) -> all.add(new ModelFile.Dependency(it.name().text(), used, value)));
       }
@@ -91,7 +93,7 @@ final class ModelNames {
 
   private Value evaluate(ConfigToken name) {
     try {
-      return own.value(name.text());
+      return companion.value(name.text());
     } catch (UserError e) {
       throw new UserError(place.apply(name.line()) + ": " + e.getMessage(), e);
     }
@@ -100,34 +102,43 @@ final class ModelNames {
   /// Returns the properties that a model file names and that only TLC can check. Throws a
   /// [UserError] if the file names an undefined operator, or if the behaviours that it specifies
   /// differ from those of Tern's spec.
-  SpecProperties of(ConfigFile file) {
+  SpecProperties properties(ConfigFile file) {
     var behaviours = behaviours(file);
     var all = new ArrayList<Named>();
-    file.after("INVARIANT", "INVARIANTS").forEach(token -> add(all, token, true));
-    file.after("PROPERTY", "PROPERTIES").forEach(token -> add(all, token, false));
+    for (var token : file.after("INVARIANT", "INVARIANTS")) {
+      addIfNew(all, property(token, /* invariant= */ true));
+    }
+    for (var token : file.after("PROPERTY", "PROPERTIES")) {
+      addIfNew(all, property(token, /* invariant= */ false));
+    }
     boolean needed = all.stream().anyMatch(it -> modules().operator(it.name()) == null);
-    return new SpecProperties(behaviours, all, needed ? own.file() : null);
+    return new SpecProperties(behaviours, all, needed ? companion.file() : null);
   }
 
-  private void add(List<Named> all, ConfigToken token, boolean invariant) {
+  private Named property(ConfigToken token, boolean invariant) {
     requireOneMeaning(token);
-    var name = CHECKED.contains(token.text()) ? token.text() : operator(token);
-    boolean known = CHECKED.contains(name) || all.stream().anyMatch(it -> it.name().equals(name));
-    if (!known) {
-      all.add(new Named(name, invariant, place.apply(token.line())));
+    var name = KERNEL_PROPERTIES.contains(token.text()) ? token.text() : operator(token);
+    return new Named(name, invariant, place.apply(token.line()));
+  }
+
+  /// Adds a property to `all`, unless it is listed already or the kernel checks it.
+  private static void addIfNew(List<Named> all, Named property) {
+    var name = property.name();
+    if (!KERNEL_PROPERTIES.contains(name) && all.stream().noneMatch(it -> it.name().equals(name))) {
+      all.add(property);
     }
   }
 
   /// Rejects a name that has different definitions in the model's own module and in the spec.
   /// Otherwise the spec's definition would silently be checked instead of the user's.
   private void requireOneMeaning(ConfigToken token) {
-    var definition = own.exists() ? own.modules().operator(token.text()) : null;
+    var definition = companion.exists() ? companion.modules().operator(token.text()) : null;
     var other = definition == null ? null : modules().operator(token.text());
     if (definition != null && other != null && !other.isLike(definition)) {
       throw error(
           token,
           "%s has different definitions in %s and in the spec; choose another name"
-              .formatted(token.text(), own.file()));
+              .formatted(token.text(), companion.file()));
     }
   }
 
@@ -135,14 +146,15 @@ final class ModelNames {
   /// the spec first, and then in the module next to the model file.
   private String operator(ConfigToken token) {
     var ofSpec = modules().operator(token.text());
-    var definition = ofSpec == null && own.exists() ? own.modules().operator(token.text()) : ofSpec;
+    var definition =
+        ofSpec == null && companion.exists() ? companion.modules().operator(token.text()) : ofSpec;
     if (definition == null) {
       var all = new TreeSet<>(modules().names());
-      if (own.exists()) {
-        all.addAll(own.modules().names());
+      if (companion.exists()) {
+        all.addAll(companion.modules().names());
       }
       boolean near = !Suggestions.to(token.text(), all).isEmpty();
-      var names = near ? all : CHECKED;
+      var names = near ? all : KERNEL_PROPERTIES;
       throw error(
           token,
           "the spec does not define "
@@ -162,7 +174,7 @@ final class ModelNames {
   private boolean isOfSpec(String name) {
     var known = modules().parsed().declarations(name);
     return modules().names().contains(name)
-        && own.modules().parsed().declarations(name).stream()
+        && companion.modules().parsed().declarations(name).stream()
             .allMatch(it -> known.stream().anyMatch(it::isLike));
   }
 
@@ -170,28 +182,30 @@ final class ModelNames {
     var formula = file.after("SPECIFICATION");
     return formula.isEmpty()
         ? new Behaviours.InitNext(
-            same("INIT", "Init", file.after("INIT").getFirst()),
-            same("NEXT", "Next", file.after("NEXT").getFirst()))
-        : new Behaviours.Specification(same("SPECIFICATION", "Spec", formula.getFirst()));
+            requireEquivalent("INIT", "Init", file.after("INIT").getFirst()),
+            requireEquivalent("NEXT", "Next", file.after("NEXT").getFirst()))
+        : new Behaviours.Specification(
+            requireEquivalent("SPECIFICATION", "Spec", formula.getFirst()));
   }
 
   /// Checks that `token`, a name in the model file, denotes an operator equivalent to the spec's
-  /// operator `own`. Returns the name of the denoted operator, or throws a `UserError` if the two
-  /// differ.
+  /// operator `expected`. Returns the name of the denoted operator, or throws a `UserError` if the
+  /// two differ.
   ///
   /// @param keyword the keyword that precedes the name in the file
-  /// @param own the name of the spec's operator, such as `Spec`
-  private String same(String keyword, String own, ConfigToken token) {
-    if (token.is(own)) {
-      return own;
+  /// @param expected the name of the spec's operator, such as `Spec`
+  private String requireEquivalent(String keyword, String expected, ConfigToken token) {
+    if (token.is(expected)) {
+      return expected;
     }
     var name = operator(token);
-    boolean same = own.equals("Spec") ? modules().sameBehaviours(name) : modules().same(name, own);
+    boolean same =
+        expected.equals("Spec") ? modules().sameBehaviours(name) : modules().same(name, expected);
     if (!same) {
       throw error(
           token,
           "%s %s differs from the behaviour that the kernel implements; use %1$s %s"
-              .formatted(keyword, token.text(), own));
+              .formatted(keyword, token.text(), expected));
     }
     return name;
   }

@@ -14,7 +14,7 @@ import tern.tla.support.TextFiles;
 final class ModelText {
   /// The maximum size of a model file, in bytes. Even a model with long comments is several hundred
   /// times smaller.
-  static final int MOST_BYTES = 1 << 20;
+  static final int MAX_BYTES = 1 << 20;
 
   private ModelText() {}
 
@@ -24,8 +24,8 @@ final class ModelText {
       throw new UserError(file + " is a directory");
     }
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(MOST_BYTES + 1);
-      if (bytes.length > MOST_BYTES) {
+      byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+      if (bytes.length > MAX_BYTES) {
         throw new UserError(file + " is too large for a model: the limit is 1 MiB");
       }
       FilesInUse.reading(file);

@@ -1,5 +1,6 @@
 package tern.checker.ceph.model;
 
+import java.util.List;
 import java.util.Locale;
 import tern.kernel.invariant.Property;
 
@@ -28,13 +29,18 @@ public final class PropertySentence {
       case "Recovered" -> "A rank is active again after a failure or a stop.";
       case "AmbiguousImport" -> "A rank does not know whether its import has succeeded.";
       case "SessionStale" -> "A client's session is stale.";
-      default ->
-          name.startsWith("Export") || name.startsWith("Import")
-              ? "An %s is in the phase %s."
-                  .formatted(
-                      name.substring(0, 6).toLowerCase(Locale.ROOT),
-                      name.substring(6).toUpperCase(Locale.ROOT))
-              : "A rank is in the recovery state " + name.toLowerCase(Locale.ROOT) + ".";
+      default -> ofPhase(name);
     };
+  }
+
+  /// Returns the sentence for a goal that names a phase of a migration or of a recovery.
+  private static String ofPhase(String name) {
+    for (var side : List.of("Export", "Import")) {
+      if (name.startsWith(side)) {
+        var phase = name.substring(side.length()).toUpperCase(Locale.ROOT);
+        return "An %s is in the phase %s.".formatted(side.toLowerCase(Locale.ROOT), phase);
+      }
+    }
+    return "A rank is in the recovery state " + name.toLowerCase(Locale.ROOT) + ".";
   }
 }

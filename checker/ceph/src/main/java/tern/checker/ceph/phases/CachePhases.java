@@ -20,6 +20,9 @@ final class CachePhases {
   ///
   /// @param d the dirfrag, or the dirfrag that contains the inode
   static String owned(Mds m, Dir d) {
-    return isFrozen(m, d) ? FROZEN : isFreezing(m, d) ? FREEZING : OWNER;
+    if (isFrozen(m, d)) {
+      return FROZEN;
+    }
+    return isFreezing(m, d) ? FREEZING : OWNER;
   }
 }

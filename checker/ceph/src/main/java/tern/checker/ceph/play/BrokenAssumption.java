@@ -2,12 +2,17 @@ package tern.checker.ceph.play;
 
 import java.util.Locale;
 
-/// The way in which a step breaks a [Assumption], if it breaks one.
+/// The way in which a step breaks an [Assumption], if it breaks one.
 ///
 /// @param place the position, from 1, of the step's message in its channel
 public record BrokenAssumption(Kind kind, int place) {
   /// The value for a step that breaks no rule.
   public static final BrokenAssumption NONE = new BrokenAssumption(Kind.NONE, 1);
+
+  /// Returns the value for a step that takes no message out of order.
+  static BrokenAssumption of(Kind kind) {
+    return new BrokenAssumption(kind, 1);
+  }
 
   /// The ways in which a step can break a rule. Each has one template for the step's label and one
   /// for its explanation. In a template, `@` stands for the text that the step would have if it

@@ -24,7 +24,7 @@ record FaultyNetwork(Set<Assumption> broken) {
     var moves = new ArrayList<PlayStep>();
     for (var row : cluster.net()) {
       for (var channel : row._2) {
-        addRuleBreaches(model, cluster, new Channel(row._1, channel._1, channel._2), moves);
+        moves.addAll(faults(model, cluster, new Channel(row._1, channel._1, channel._2)));
       }
     }
     return moves;
@@ -40,40 +40,40 @@ record FaultyNetwork(Set<Assumption> broken) {
     }
   }
 
-  private void addRuleBreaches(
-      Model model, Cluster cluster, Channel channel, List<PlayStep> moves) {
+  private List<PlayStep> faults(Model model, Cluster cluster, Channel channel) {
+    var moves = new ArrayList<PlayStep>();
     var messages = channel.messages();
     for (int i = 1; i < messages.size() && broken.contains(Assumption.ORDER); i++) {
       var first = messages.get(i);
       var from = channel.with(cluster, messages.removeAt(i).prepend(first));
-      deliver(model, channel, first, new BrokenAssumption(Kind.OVERTAKES, i + 1), from, moves);
+      moves.addAll(
+          deliveries(model, channel, first, new BrokenAssumption(Kind.OVERTAKES, i + 1), from));
     }
     if (messages.isEmpty()) {
-      return;
+      return moves;
     }
     var head = messages.head();
     if (broken.contains(Assumption.LOSS)) {
       var event = Enabled.deliveries(channel.to(), channel.from(), head).head();
       var next = channel.with(cluster, messages.tail());
-      moves.add(new PlayStep(event, new BrokenAssumption(Kind.LOST, 1), cluster, next));
+      moves.add(new PlayStep(event, BrokenAssumption.of(Kind.LOST), cluster, next));
     }
     if (broken.contains(Assumption.DUPLICATION)) {
       var from = channel.with(cluster, messages.prepend(head));
-      deliver(model, channel, head, new BrokenAssumption(Kind.AGAIN, 1), from, moves);
+      moves.addAll(deliveries(model, channel, head, BrokenAssumption.of(Kind.AGAIN), from));
     }
+    return moves;
   }
 
-  private static void deliver(
-      Model model,
-      Channel channel,
-      Message head,
-      BrokenAssumption ruleBreach,
-      Cluster from,
-      List<PlayStep> moves) {
+  /// Returns the steps that receive `head`, which the state `from` has at the head of `channel`.
+  private static List<PlayStep> deliveries(
+      Model model, Channel channel, Message head, BrokenAssumption brokenAssumption, Cluster from) {
+    var moves = new ArrayList<PlayStep>();
     for (Event event : Enabled.deliveries(channel.to(), channel.from(), head)) {
       if (from.apply(model, event) instanceof Outcome.Happened(var next)) {
-        moves.add(new PlayStep(event, ruleBreach, from, next));
+        moves.add(new PlayStep(event, brokenAssumption, from, next));
       }
     }
+    return moves;
   }
 }

@@ -35,8 +35,9 @@ public final class HintSearch {
     void update(int done, int found);
   }
 
-  /// A state that was found, with the index of its predecessor and the step from there.
-  private record Reached(Cluster cluster, int before, @Nullable PlayStep by) {}
+  /// A state that was found, with its predecessor and the step from there; both are null at the
+  /// start.
+  private record Reached(Cluster cluster, @Nullable Reached before, @Nullable PlayStep by) {}
 
   private HintSearch() {}
 
@@ -44,20 +45,20 @@ public final class HintSearch {
   ///
   /// @param limit the maximum number of states to expand
   public static Result find(
-      PlayRules setting, Cluster start, Predicate<Cluster> goal, int limit, Progress progress) {
+      PlayRules rules, Cluster start, Predicate<Cluster> goal, int limit, Progress progress) {
     var seen = new HashSet<>(List.of(start));
-    var states = new ArrayList<>(List.of(new Reached(start, -1, null)));
+    var states = new ArrayList<>(List.of(new Reached(start, null, null)));
     for (int i = 0; i < states.size(); i++) {
       var cluster = states.get(i).cluster();
       if (goal.test(cluster)) {
-        return new Result(true, path(states, i), states.size(), false);
+        return new Result(true, pathTo(states.get(i)), states.size(), false);
       }
       if (i >= limit) {
         return new Result(false, List.of(), states.size(), false);
       }
-      for (var move : setting.moves(cluster)) {
+      for (var move : rules.moves(cluster)) {
         if (seen.add(move.next())) {
-          states.add(new Reached(move.next(), i, move));
+          states.add(new Reached(move.next(), states.get(i), move));
         }
       }
       if (i % INTERVAL == INTERVAL - 1) {
@@ -67,9 +68,9 @@ public final class HintSearch {
     return new Result(false, List.of(), states.size(), true);
   }
 
-  private static List<PlayStep> path(List<Reached> states, int end) {
+  private static List<PlayStep> pathTo(Reached end) {
     var path = new ArrayList<PlayStep>();
-    for (var at = states.get(end); at.by() != null; at = states.get(at.before())) {
+    for (Reached at = end; at != null && at.by() != null; at = at.before()) {
       path.add(at.by());
     }
     Collections.reverse(path);

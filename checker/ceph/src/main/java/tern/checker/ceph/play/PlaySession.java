@@ -10,7 +10,7 @@ import tern.kernel.cluster.Cluster;
 /// A run of the protocol on the browser page: the steps that the user has taken, and the resulting
 /// states.
 public final class PlaySession {
-  private final PlayRules setting;
+  private final PlayRules rules;
   private final List<Cluster> states = new ArrayList<>();
   private final List<PlayStep> moves = new ArrayList<>();
 
@@ -18,13 +18,13 @@ public final class PlaySession {
   /// before it takes one.
   private final Map<Integer, List<PlayStep>> possible = new HashMap<>();
 
-  public PlaySession(PlayRules setting) {
-    this.setting = setting;
-    states.add(Cluster.initial(setting.model()));
+  public PlaySession(PlayRules rules) {
+    this.rules = rules;
+    states.add(Cluster.initial(rules.model()));
   }
 
   public PlayRules setting() {
-    return setting;
+    return rules;
   }
 
   /// Returns the steps taken, in order.
@@ -43,7 +43,7 @@ public final class PlaySession {
 
   /// Returns the steps that are possible after the given number of steps.
   public List<PlayStep> next(int steps) {
-    return possible.computeIfAbsent(steps, it -> List.copyOf(setting.moves(state(it))));
+    return possible.computeIfAbsent(steps, it -> List.copyOf(rules.moves(state(it))));
   }
 
   /// Takes the step with this title, such as `ExportDir(r0, /a, r1)`. Spaces are ignored.

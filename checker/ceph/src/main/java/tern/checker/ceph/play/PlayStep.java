@@ -10,7 +10,7 @@ import tern.tla.trace.NamedCall;
 /// @param from the state to which the event is applied. If the step reorders or duplicates a
 ///   message, this state already includes that change to the channel.
 /// @param next the resulting state
-public record PlayStep(Event event, BrokenAssumption ruleBreach, Cluster from, Cluster next) {
+public record PlayStep(Event event, BrokenAssumption brokenAssumption, Cluster from, Cluster next) {
 
   /// Returns the spec's action for this step's event.
   public NamedCall call() {
@@ -20,6 +20,6 @@ public record PlayStep(Event event, BrokenAssumption ruleBreach, Cluster from, C
   /// Returns the step's title, such as `HandleExportCancel(r1, r0)`, with a suffix if the step
   /// breaks a rule.
   public String title() {
-    return call() + ruleBreach.suffix();
+    return call() + brokenAssumption.suffix();
   }
 }

@@ -67,12 +67,12 @@ record RuleViolations(Set<Assumption> broken) {
     var pinned =
         rank(next, mds.rank()).withDirfrag(dir, it -> it.withFreeze(frozen.freeze(), true));
     return Optional.of(
-        new PlayStep(event, new BrokenAssumption(Kind.FROZEN, 1), cluster, with(next, pinned)));
+        new PlayStep(event, BrokenAssumption.of(Kind.FROZEN), cluster, with(next, pinned)));
   }
 
   private static PlayStep changed(PlayStep move, Kind kind, Mds after) {
     return new PlayStep(
-        move.event(), new BrokenAssumption(kind, 1), move.from(), with(move.next(), after));
+        move.event(), BrokenAssumption.of(kind), move.from(), with(move.next(), after));
   }
 
   private static Mds rank(Cluster cluster, Rank rank) {

@@ -18,21 +18,26 @@ import tern.tla.support.ReadOnly;
 
 /// The happens-before relation of a trace. A step comes after
 ///
-/// - every earlier step of the same node;
+/// - every earlier step of the same participant;
 /// - the step that sent the message, or published the map, that it receives;
-/// - the step at another node that enables it: a rank's request for a state, the start or end of an
-///   incarnation, or a client's crash or blacklisting.
+/// - the step at another participant that enables it: a rank's request for a state, the start or
+///   end of an incarnation, or a client's crash or blacklisting.
 ///
 /// Nothing else orders steps; in particular, shared budgets do not. Steps are numbered from 1.
 ///
-/// A set of steps that includes the past of each of its steps is again a trace, in which every node
-/// behaves the same, because no step reads another node's state. See Lamport, "Time, clocks, and
-/// the ordering of events in a distributed system". The vector clocks are Mattern's and Fidge's.
+/// A set of steps that includes the past of each of its steps is again a trace, in which every
+/// participant behaves the same, because no step reads another participant's state. See Lamport,
+/// "Time, clocks, and the ordering of events in a distributed system". The vector clocks are
+/// Mattern's and Fidge's.
 public final class Causality {
+  /// The step number that stands for no step.
+  private static final int NO_STEP = 0;
+
   /// The causal links of one step.
   ///
-  /// @param at the node that takes the step
-  /// @param sentIn the step at another node that this step directly depends on, or 0
+  /// @param at the participant that takes the step
+  /// @param sentIn the step at another participant that this step directly depends on, or
+  ///   [#NO_STEP]
   /// @param past the steps that happen before this step, and the step itself
   private record Link(Participant at, int sentIn, BitSet past) {}
 
@@ -68,37 +73,37 @@ public final class Causality {
       int sentIn = taken != null ? taken.sentIn() : causality.enabling(step.event());
       var past = new BitSet();
       past.set(number);
-      causality.join(past, lastAt.getOrDefault(at, 0));
+      causality.join(past, lastAt.getOrDefault(at, NO_STEP));
       causality.join(past, sentIn);
       lastAt.put(at, number);
       causality.links.add(new Link(at, sentIn, past));
-      causality.note(number, before, step.event(), step.next());
+      causality.recordEnabling(number, before, step.event(), step.next());
       before = step.next();
     }
     return causality;
   }
 
-  /// Returns the number of the earlier step at another node that made `event` possible, or 0 if
-  /// there is none. Only dependencies without a message count. For example, the monitor can publish
-  /// a rank's new state only after the rank has asked for it.
+  /// Returns the number of the earlier step at another participant that made `event` possible, or
+  /// [#NO_STEP] if there is none. Only dependencies without a message count. For example, the
+  /// monitor can publish a rank's new state only after the rank has asked for it.
   private int enabling(Event event) {
     return switch (event) {
       case Event.FindIdleSessions(var r, var c) ->
           ended.getOrDefault(
-              Participant.of(c), closed.getOrDefault(new Event.ClientHandleSession(c, r), 0));
-      case Event.ApplyBlacklist it -> blacklisted.getOrDefault(Participant.of(it.c()), 0);
-      case Event.PublishStopped it -> asked.getOrDefault(Participant.of(it.r()), 0);
-      case Event.PublishWanted it -> asked.getOrDefault(Participant.of(it.r()), 0);
-      case Event.PublishFailed it -> begun.getOrDefault(Participant.of(it.r()), 0);
-      case Event.PublishReplay it -> ended.getOrDefault(Participant.of(it.r()), 0);
-      case Event.PublishStarting it -> ended.getOrDefault(Participant.of(it.r()), 0);
-      default -> 0;
+              Participant.of(c), closed.getOrDefault(new Event.ClientHandleSession(c, r), NO_STEP));
+      case Event.ApplyBlacklist it -> blacklisted.getOrDefault(Participant.of(it.c()), NO_STEP);
+      case Event.PublishStopped it -> asked.getOrDefault(Participant.of(it.r()), NO_STEP);
+      case Event.PublishWanted it -> asked.getOrDefault(Participant.of(it.r()), NO_STEP);
+      case Event.PublishFailed it -> begun.getOrDefault(Participant.of(it.r()), NO_STEP);
+      case Event.PublishReplay it -> ended.getOrDefault(Participant.of(it.r()), NO_STEP);
+      case Event.PublishStarting it -> ended.getOrDefault(Participant.of(it.r()), NO_STEP);
+      default -> NO_STEP;
     };
   }
 
-  /// Records the step's number if the step can enable a later event at another node, as a crash or
-  /// a request to the monitor can. [#enabling] looks these numbers up.
-  private void note(int number, Cluster before, Event event, Cluster after) {
+  /// Records the step's number if the step can enable a later event at another participant, as a
+  /// crash or a request to the monitor can. [#enabling] looks these numbers up.
+  private void recordEnabling(int number, Cluster before, Event event, Cluster after) {
     var at = Participant.at(event);
     if (event instanceof Event.BlacklistClient) {
       blacklisted.put(at, number);
@@ -122,7 +127,7 @@ public final class Causality {
   }
 
   private void join(BitSet past, int step) {
-    if (step > 0) {
+    if (step != NO_STEP) {
       past.or(links.get(step - 1).past());
     }
   }
@@ -136,17 +141,17 @@ public final class Causality {
     return links.size();
   }
 
-  /// Returns the node that takes a step.
+  /// Returns the participant that takes a step.
   public Participant at(int step) {
     return link(step).at();
   }
 
-  /// Returns the step at another node on which `step` directly depends, or empty if the trace has
-  /// none. That step either sent the message that `step` receives, or made `step` possible without
-  /// a message.
+  /// Returns the step at another participant on which `step` directly depends, or empty if the
+  /// trace has none. That step either sent the message that `step` receives, or made `step`
+  /// possible without a message.
   public OptionalInt sentIn(int step) {
     int sentIn = link(step).sentIn();
-    return sentIn == 0 ? OptionalInt.empty() : OptionalInt.of(sentIn);
+    return sentIn == NO_STEP ? OptionalInt.empty() : OptionalInt.of(sentIn);
   }
 
   /// Whether `earlier` happens before `later` or is the same step.
@@ -168,17 +173,18 @@ public final class Causality {
     return future;
   }
 
-  /// Returns the last step of `node` in the causal past of `step`, or 0 if there is none.
-  public int lastKnown(Participant node, int step) {
+  /// Returns the last step of `participant` in the causal past of `step`, or 0 if there is none.
+  public int lastKnown(Participant participant, int step) {
     var past = link(step).past();
     int last = past.length() - 1;
-    while (last > 0 && !at(last).equals(node)) {
+    while (last > 0 && !at(last).equals(participant)) {
       last = past.previousSetBit(last - 1);
     }
     return Math.max(last, 0);
   }
 
-  /// Returns the vector clock of a step: for each node, the number of its steps in the step's past.
+  /// Returns the vector clock of a step: for each participant, the number of its steps in the
+  /// step's past.
   public SortedMap<Participant, Integer> clock(int step) {
     var clock = new TreeMap<Participant, Integer>();
     link(step).past().stream().forEach(earlier -> clock.merge(at(earlier), 1, Integer::sum));

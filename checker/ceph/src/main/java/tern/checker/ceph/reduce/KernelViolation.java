@@ -71,7 +71,7 @@ public sealed interface KernelViolation {
             Invariants.mustHold()
                 .toJavaStream()
                 .map(it -> it.kind() == Property.Kind.PROP ? new Forbidden(it) : new Broken(it)))
-        .filter(breach -> breach.name().equals(name))
+        .filter(violation -> violation.name().equals(name))
         .findFirst();
   }
 
@@ -87,20 +87,20 @@ public sealed interface KernelViolation {
   /// Returns all violations of a step and of the state that it leads to: first the assertions, then
   /// the properties in the order of the spec.
   static List<KernelViolation> in(Model model, Cluster before, Cluster after) {
-    var breaches = new ArrayList<KernelViolation>();
-    deaths(after).forEach(assertion -> breaches.add(new Death(assertion)));
+    var violations = new ArrayList<KernelViolation>();
+    deaths(after).forEach(assertion -> violations.add(new Death(assertion)));
     for (var property : Invariants.violated(model, after)) {
       // NoAssertionInv is reported above, as one violation for each failed assertion.
       if (!property.name().equals("NoAssertionInv")) {
-        breaches.add(new Broken(property));
+        violations.add(new Broken(property));
       }
     }
     for (var property : Invariants.mustHold()) {
       if (!property.allows(model, before, after)) {
-        breaches.add(new Forbidden(property));
+        violations.add(new Forbidden(property));
       }
     }
-    return breaches;
+    return violations;
   }
 
   /// Returns the violations of the last step and the last state of a path.

@@ -21,38 +21,38 @@ public final class Reducer {
   /// A shortened counterexample, with the number of steps that were dropped from it.
   ///
   /// @param path the shortened trace
-  /// @param breaches the violations that both the original and the shortened trace have
+  /// @param violations the violations that both the original and the shortened trace have
   /// @param outside the number of steps that were dropped because they did not causally lead to the
   ///   violations
   /// @param unneeded the number of other dropped steps
   public record Reduced(
-      Path<Cluster, Event> path, List<KernelViolation> breaches, int outside, int unneeded) {
+      Path<Cluster, Event> path, List<KernelViolation> violations, int outside, int unneeded) {
     public Reduced {
-      breaches = List.copyOf(breaches);
+      violations = List.copyOf(violations);
     }
   }
 
   private final Model model;
-  private final List<KernelViolation> breaches;
+  private final List<KernelViolation> violations;
   private Path<Cluster, Event> path;
 
-  private Reducer(Model model, Path<Cluster, Event> path, List<KernelViolation> breaches) {
+  private Reducer(Model model, Path<Cluster, Event> path, List<KernelViolation> violations) {
     this.model = model;
     this.path = path;
-    this.breaches = breaches;
+    this.violations = violations;
   }
 
   /// Shortens a trace to the steps that are needed to reproduce the violations at its end. If there
   /// is no violation at the end, the earliest violations in the trace are used instead. Returns
   /// empty if the trace has no violation at all.
   public static Optional<Reduced> reduce(Model model, Path<Cluster, Event> path) {
-    var breaches = wrong(model, path);
-    return breaches.isEmpty()
+    var violations = violationsToKeep(model, path);
+    return violations.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Reducer(model, path, breaches).reduced());
+        : Optional.of(new Reducer(model, path, violations).reduced());
   }
 
-  private static List<KernelViolation> wrong(Model model, Path<Cluster, Event> path) {
+  private static List<KernelViolation> violationsToKeep(Model model, Path<Cluster, Event> path) {
     var found = KernelViolation.at(model, path);
     for (int step = 1; step <= path.length() && found.isEmpty(); step++) {
       found = KernelViolation.in(model, path.state(step - 1), path.state(step));
@@ -67,20 +67,20 @@ public final class Reducer {
     }
     int inside = path.length();
     Cut.minimise(() -> path.length(), this::tryWithout);
-    return new Reduced(path, breaches, all - inside, inside - path.length());
+    return new Reduced(path, violations, all - inside, inside - path.length());
   }
 
   /// Tries to drop all steps outside the causal past of the last step. Then tries to drop each
   /// remaining step, together with the steps that causally depend on it.
   private void dropOutside() {
-    var past = new Rerun(model, path, breaches).causality().past(path.length());
+    var past = new Rerun(model, path, violations).causality().past(path.length());
     var others = new BitSet();
     others.set(1, path.length() + 1);
     others.andNot(past);
     tryWithout(others);
     for (int step = path.length(); step > 0; step--) {
       if (step <= path.length()) {
-        tryWithout(new Rerun(model, path, breaches).causality().future(step));
+        tryWithout(new Rerun(model, path, violations).causality().future(step));
       }
     }
   }
@@ -92,7 +92,7 @@ public final class Reducer {
   }
 
   private void tryWithout(BitSet steps) {
-    new Rerun(model, path, breaches)
+    new Rerun(model, path, violations)
         .without(steps)
         .filter(left -> left.length() < path.length())
         .ifPresent(left -> path = left);

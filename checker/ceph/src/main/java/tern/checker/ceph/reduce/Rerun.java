@@ -62,7 +62,7 @@ final class Rerun {
   }
 
   private boolean isWanted(Cluster before, Cluster after) {
-    return wanted.stream().allMatch(breach -> breach.isIn(model, before, after));
+    return wanted.stream().allMatch(violation -> violation.isIn(model, before, after));
   }
 
   /// Returns the event with which to replay step `number` of the original trace.
@@ -76,7 +76,7 @@ final class Rerun {
       return Optional.of(event);
     }
     var published =
-        log.inFlight(Participant.MONITOR, Participant.at(map)).stream()
+        log.inFlight(Participant.monitor(), Participant.at(map)).stream()
             .map(InFlight::sentIn)
             .toList();
     int k = published.indexOf(causality.sentIn(number).orElse(0)) + 1;

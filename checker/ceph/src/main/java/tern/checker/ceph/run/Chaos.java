@@ -4,6 +4,7 @@ import io.vavr.collection.Vector;
 import io.vavr.control.Option;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import tern.checker.engine.Text;
@@ -20,25 +21,31 @@ import tern.runtime.daemon.ControlCommand;
 /// Injects migrations and faults into a cluster under load. It works in rounds: each round injects
 /// a migration or a fault, then waits until the cluster is idle again.
 final class Chaos {
-  private final RunSettings plan;
-  private final ProcessGroup fleet;
+  /// The length of a cycle of kills. The first kill of each cycle hits a rank that serves writes.
+  private static final int KILLS_PER_CYCLE = 4;
+
+  /// The number of migrations that get a line of their own in the log.
+  private static final int LOGGED_MIGRATIONS = 3;
+
+  private final RunSettings settings;
+  private final ProcessGroup processes;
   private final StatusPoller poller;
   private final Consumer<String> out;
   private final Random random;
   private int kills;
 
-  Chaos(RunSettings plan, ProcessGroup fleet, StatusPoller poller, Consumer<String> out) {
-    this.plan = plan;
-    this.fleet = fleet;
+  Chaos(RunSettings settings, ProcessGroup processes, StatusPoller poller, Consumer<String> out) {
+    this.settings = settings;
+    this.processes = processes;
     this.poller = poller;
     this.out = out;
-    random = new Random(plan.seed());
+    random = new Random(settings.seed());
   }
 
-  /// Runs the plan's migrations, and then its faults.
+  /// Runs the requested migrations, and then its faults.
   void run() {
-    handovers();
-    failures();
+    runMigrations();
+    runFaults();
   }
 
   /// Runs a short training workload for the JVM's ahead-of-time cache (see [WarmStart]). Restarts
@@ -56,31 +63,31 @@ final class Chaos {
     poller.awaitIdle();
   }
 
-  /// Migrates one directory, `plan.first()`, from rank to rank repeatedly, without faults.
-  private void handovers() {
+  /// Migrates one directory, `settings.busiestDir()`, from rank to rank repeatedly, without faults.
+  private void runMigrations() {
     int done = 0;
-    for (int i = 0; i < plan.handovers(); i++) {
-      for (var wish : pick(exports(plan.first()))) {
-        fleet.sleep(50);
-        fleet.ask(Names.of(wish.from()), export(wish));
+    for (int i = 0; i < settings.handovers(); i++) {
+      for (var wish : pick(exports(settings.busiestDir()))) {
+        processes.sleep(50);
+        processes.ask(Names.of(wish.from()), export(wish));
         poller.awaitIdle();
         done += poller.owner(wish.dir()).equals(wish.to()) ? 1 : 0;
-        if (i < 3) {
-          out.accept("migration %s: %s; %s".formatted(i + 1, words(wish), owner(wish.dir())));
+        if (i < LOGGED_MIGRATIONS) {
+          out.accept("migration %s: %s; %s".formatted(i + 1, describe(wish), owner(wish.dir())));
         }
       }
     }
-    out.accept(Text.format("migrations of %s under load: %,d", plan.first(), done));
+    out.accept(Text.format("migrations of %s under load: %,d", settings.busiestDir(), done));
   }
 
-  /// Runs the plan's kills, pauses, stops and directory changes in random order.
-  private void failures() {
+  /// Runs the requested kills, pauses, stops and directory changes in random order.
+  private void runFaults() {
     var rounds = new ArrayList<Runnable>();
-    rounds.addAll(Collections.<Runnable>nCopies(plan.kills(), this::kill));
-    rounds.addAll(Collections.<Runnable>nCopies(plan.pauses(), this::pause));
-    rounds.addAll(Collections.<Runnable>nCopies(plan.stops(), this::stop));
-    rounds.addAll(Collections.<Runnable>nCopies(plan.monitorKills(), this::killMonitor));
-    rounds.addAll(Collections.<Runnable>nCopies(plan.mkdirs(), this::mkdir));
+    rounds.addAll(Collections.<Runnable>nCopies(settings.kills(), this::kill));
+    rounds.addAll(Collections.<Runnable>nCopies(settings.pauses(), this::pause));
+    rounds.addAll(Collections.<Runnable>nCopies(settings.stops(), this::stop));
+    rounds.addAll(Collections.<Runnable>nCopies(settings.monitorKills(), this::killMonitor));
+    rounds.addAll(Collections.<Runnable>nCopies(settings.mkdirs(), this::mkdir));
     Collections.shuffle(rounds, random);
     rounds.forEach(Runnable::run);
   }
@@ -91,7 +98,8 @@ final class Chaos {
 
   private Vector<Rules.Wish> exports(Dir d) {
     var owner = poller.owner(d);
-    return plan.setup()
+    return settings
+        .setup()
         .shape()
         .exports()
         .toVector()
@@ -102,7 +110,7 @@ final class Chaos {
     return new Operation.Wish(new Event.ExportDir(wish.from(), wish.dir(), wish.to()));
   }
 
-  private static String words(Rules.Wish wish) {
+  private static String describe(Rules.Wish wish) {
     return "%s from r%s to r%s".formatted(wish.dir(), wish.from(), wish.to());
   }
 
@@ -115,13 +123,15 @@ final class Chaos {
   /// newly started process than in a warm one.
   private String startExports() {
     var exports =
-        plan.watched()
+        settings
+            .watched()
             .toVector()
-            .filter(d -> d.equals(plan.first()) || random.nextBoolean())
+            .filter(d -> d.equals(settings.busiestDir()) || random.nextBoolean())
             .flatMap(d -> pick(exports(d)));
-    exports.forEach(wish -> fleet.caller().ask(Names.of(wish.from()), export(wish), _ -> {}));
-    double millis = Math.pow(300 + 4.0 * plan.setup().slowDisk(), Math.sqrt(random.nextDouble()));
-    fleet.sleep(millis);
+    exports.forEach(wish -> processes.caller().ask(Names.of(wish.from()), export(wish), _ -> {}));
+    double millis =
+        Math.pow(300 + 4.0 * settings.setup().slowDisk(), Math.sqrt(random.nextDouble()));
+    processes.sleep(millis);
     return exports.isEmpty()
         ? "with nothing to export"
         : Text.format(
@@ -133,38 +143,61 @@ final class Chaos {
   }
 
   private void restart(String name) {
-    fleet.kill(name);
-    fleet.start(name);
+    processes.kill(name);
+    processes.start(name);
   }
 
   /// Kills and restarts a rank. Most kills happen during a migration, and some interrupt the
-  /// recovery from the previous kill. Every fourth kill instead hits the owner of `plan.first()`
-  /// while it is serving writes, to test for lost writes. A kill during a migration may not test
-  /// that, because a frozen subtree accepts no writes.
+  /// recovery from the previous kill. Every fourth kill instead hits the owner of
+  /// `settings.busiestDir()` while it is serving writes, to test for lost writes. A kill during a
+  /// migration may not test that, because a frozen subtree accepts no writes.
   private void kill() {
-    if (kills == plan.kills()) {
-      return;
+    if (kills == settings.kills()) {
+      return; // earlier rounds have used up the kills
     }
-    boolean serving = kills % 4 == 0;
-    var victim = serving ? Names.of(poller.owner(plan.first())) : anyRank();
-    fleet.sleep(serving ? 100 : 20);
-    var description =
-        "kill %s: %s, %s"
-            .formatted(
-                ++kills, victim, serving ? "while it serves " + plan.first() : startExports());
-    restart(victim);
-    while (kills > 4 && kills % 4 != 0 && kills < plan.kills() && random.nextInt(4) == 0) {
+    var description = kills % KILLS_PER_CYCLE == 0 ? killServingRank() : killDuringExports();
+    while (interruptsRecovery()) {
       out.accept(description);
-      int millis = random.nextInt(700);
-      fleet.sleep(millis);
-      victim = anyRank();
-      description = "kill %s: %s, %s ms after the previous kill".formatted(++kills, victim, millis);
-      restart(victim);
+      description = killDuringRecovery();
     }
-    recover(description);
+    awaitRecovery(description);
   }
 
-  private void recover(String description) {
+  private String killServingRank() {
+    var victim = Names.of(poller.owner(settings.busiestDir()));
+    processes.sleep(100);
+    return countedKill(victim, "while it serves " + settings.busiestDir());
+  }
+
+  private String killDuringExports() {
+    var victim = anyRank();
+    processes.sleep(20);
+    return countedKill(victim, startExports());
+  }
+
+  /// Decides whether the next kill comes before the cluster has recovered. That never happens in
+  /// the first cycle, nor to the first kill of a cycle.
+  private boolean interruptsRecovery() {
+    return kills > KILLS_PER_CYCLE
+        && kills % KILLS_PER_CYCLE != 0
+        && kills < settings.kills()
+        && random.nextInt(4) == 0;
+  }
+
+  private String killDuringRecovery() {
+    int millis = random.nextInt(700);
+    processes.sleep(millis);
+    return countedKill(anyRank(), millis + " ms after the previous kill");
+  }
+
+  /// Kills and restarts a rank, and returns a description for the log.
+  private String countedKill(String victim, String when) {
+    var description = "kill %s: %s, %s".formatted(++kills, victim, when);
+    restart(victim);
+    return description;
+  }
+
+  private void awaitRecovery(String description) {
     long start = System.nanoTime();
     try {
       poller.awaitIdle();
@@ -175,38 +208,38 @@ final class Chaos {
     out.accept(
         Text.format(
             "%s; recovered after %.1f s, %s",
-            description, (System.nanoTime() - start) / 1e9, owner(plan.first())));
+            description, (System.nanoTime() - start) / 1e9, owner(settings.busiestDir())));
   }
 
   private void pause() {
     var victim = pick(poller.ranks()).get();
     var when = startExports();
-    fleet.signal(Names.of(victim), "STOP");
-    fleet.await(
+    processes.signal(Names.of(victim), "STOP");
+    processes.await(
         "the monitor to mark " + Names.of(victim) + " as failed",
         () -> poller.isPublished(victim, State.FAILED));
-    fleet.signal(Names.of(victim), "CONT");
-    recover("pause: %s, %s".formatted(Names.of(victim), when));
+    processes.signal(Names.of(victim), "CONT");
+    awaitRecovery("pause: %s, %s".formatted(Names.of(victim), when));
   }
 
   private void killMonitor() {
     var when = startExports();
     restart(Names.MONITOR);
-    recover("kill of the monitor, " + when);
+    awaitRecovery("kill of the monitor, " + when);
   }
 
   private void stop() {
     var last = poller.ranks().last();
     var when = startExports();
     publish(new Event.PublishStopping(last));
-    fleet.await(Names.of(last) + " to stop", () -> poller.isPublished(last, State.STOPPED));
+    processes.await(Names.of(last) + " to stop", () -> poller.isPublished(last, State.STOPPED));
     poller.awaitIdle();
     publish(new Event.PublishStarting(last));
-    recover("stop and start: %s, %s".formatted(Names.of(last), when));
+    awaitRecovery("stop and start: %s, %s".formatted(Names.of(last), when));
   }
 
   private void publish(Event event) {
-    fleet.retryUntil(
+    processes.retryUntil(
         Names.MONITOR,
         new ControlCommand.Take(event, 0),
         "the monitor to take " + RunEvents.title(event),
@@ -217,30 +250,25 @@ final class Chaos {
   /// changes are refused.
   private void mkdir() {
     var name =
-        pick(plan.watched().toVector()).get().path().replaceFirst("/$", "")
+        pick(settings.watched().toVector()).get().path().replaceFirst("/$", "")
             + "/new"
             + random.nextInt(10);
     var renamed = new Dir(name + "x");
     startExports();
-    recover(
-        Vector.of(
-                TreeChange.make(new Dir(name)),
-                new TreeChange(new Dir(name), renamed),
-                TreeChange.remove(renamed))
-            .foldLeft(
-                "",
-                (description, change) ->
-                    description.contains("refused")
-                        ? description
-                        : description + ", " + reshape(change))
-            .substring(2));
-  }
-
-  private String reshape(TreeChange change) {
-    return change
-        + (fleet.ask(Names.MONITOR, new Operation.Reshape(change))
-                instanceof Answer.Refused(var why)
-            ? " is refused: " + why
-            : "");
+    var changes =
+        List.of(
+            TreeChange.make(new Dir(name)),
+            new TreeChange(new Dir(name), renamed),
+            TreeChange.remove(renamed));
+    var descriptions = new ArrayList<String>();
+    for (var change : changes) {
+      if (processes.ask(Names.MONITOR, new Operation.Reshape(change))
+          instanceof Answer.Refused(var why)) {
+        descriptions.add(change + " is refused: " + why);
+        break;
+      }
+      descriptions.add(change.toString());
+    }
+    awaitRecovery(String.join(", ", descriptions));
   }
 }

@@ -17,68 +17,77 @@ import tern.tla.UserError;
 /// One execution of `tern run`: starts the processes in an empty directory, applies load and
 /// faults, and produces the verdict.
 public final class ClusterRun {
+
+  /// The interval between two snapshots for the live view.
   private static final long FRAME_NANOS = 50_000_000;
+
+  /// The number of snapshots over which the rate of writes is averaged.
   private static final int FRAMES = 20;
 
-  private record Count(long nanos, long writes) {}
+  private record WriteCount(long nanos, long writes) {}
 
-  private final RunSettings plan;
-  private final ProcessGroup fleet;
+  private final RunSettings settings;
+  private final ProcessGroup processes;
   private final StatusPoller poller;
   private final Load load;
   private final Consumer<String> out;
   private final Consumer<ClusterSnapshot> view;
-  private final ArrayDeque<Count> counts =
-      new ArrayDeque<>(List.of(new Count(System.nanoTime(), 0)));
+  private final ArrayDeque<WriteCount> counts =
+      new ArrayDeque<>(List.of(new WriteCount(System.nanoTime(), 0)));
 
   ClusterRun(
-      RunSettings plan,
+      RunSettings settings,
       Path home,
-      ProcessGroup fleet,
+      ProcessGroup processes,
       Consumer<String> out,
       Consumer<ClusterSnapshot> view)
       throws IOException {
-    this.plan = plan;
-    this.fleet = fleet;
+    this.settings = settings;
+    this.processes = processes;
     this.out = out;
     this.view = view;
-    poller = new StatusPoller(plan, fleet);
-    load = new Load(plan, home, fleet.caller());
+    poller = new StatusPoller(settings, processes);
+    load = new Load(settings, home, processes.caller());
   }
 
-  /// Runs a plan, and leaves the journals, files, step logs and `merged.log` in `home`.
+  /// Runs a cluster, and leaves the journals, files, step logs and `merged.log` in `home`.
   ///
   /// @param out receives one line for each round
   /// @param view receives twenty snapshots a second
   public static RunResult run(
-      RunSettings plan, Path home, Jvm jvm, Consumer<String> out, Consumer<ClusterSnapshot> view)
+      RunSettings settings,
+      Path home,
+      Jvm jvm,
+      Consumer<String> out,
+      Consumer<ClusterSnapshot> view)
       throws IOException {
-    ClusterRun trial;
+    ClusterRun run;
     Optional<String> failure = Optional.empty();
     Optional<String> tooSlow = Optional.empty();
-    try (var fleet = new ProcessGroup(plan.setup(), home, _ -> jvm)) {
-      trial = new ClusterRun(plan, home, fleet, out, view);
+    try (var processes = new ProcessGroup(settings.setup(), home, _ -> jvm)) {
+      run = new ClusterRun(settings, home, processes, out, view);
       try {
-        failure = trial.run(Chaos::run);
+        failure = run.run(Chaos::run);
       } catch (StallTimeout.TooSlow e) {
         tooSlow = Optional.ofNullable(e.getMessage());
       }
     }
-    var freezes = new FreezeStats(plan.first(), plan.handovers());
+    var freezes = new FreezeStats(settings.busiestDir(), settings.handovers());
     var file = home.resolve("merged.log");
     try (var log = new PrintWriter(Files.newBufferedWriter(file))) {
-      var replay = new LogReplay(plan.setup(), freezes, log).replay(StepLog.merged(home));
+      var replay = new LogReplay(settings.setup(), freezes, log).replay(StepLog.merged(home));
       if (log.checkError()) {
         throw new UserError("cannot write " + file);
       }
       return new RunResult(
-          plan,
-          trial.load,
+          settings,
+          run.load,
           failure,
           tooSlow,
-          plan.watched()
+          settings
+              .watched()
               .toVector()
-              .map(d -> d + " at " + Names.of(trial.poller.owner(d)))
+              .map(d -> d + " at " + Names.of(run.poller.owner(d)))
               .mkString("one per directory: ", ", ", ""),
           replay,
           freezes);
@@ -87,24 +96,24 @@ public final class ClusterRun {
 
   /// Starts the processes and runs `script` under load. Returns the reason if the run ended early.
   Optional<String> run(Consumer<Chaos> script) throws IOException {
-    var shape = plan.setup().shape();
+    var shape = settings.setup().shape();
     out.accept(
         Text.format(
             "ranks: %d, clients: %d, writers: %d, files in %s: %,d, random seed: %d",
             shape.ranks(),
             shape.clients().size(),
             Load.WRITERS,
-            plan.first(),
-            plan.files(),
-            plan.seed()));
-    plan.setup().names().forEach(fleet::start);
-    fleet.whileWaiting(this::proceed);
+            settings.busiestDir(),
+            settings.files(),
+            settings.seed()));
+    settings.setup().names().forEach(processes::start);
+    processes.whileWaiting(this::proceed);
     try {
       poller.awaitIdle();
       load.setRunning(true);
-      script.accept(new Chaos(plan, fleet, poller, out));
+      script.accept(new Chaos(settings, processes, poller, out));
       load.setRunning(false);
-      fleet.await("the last writes to complete", load::isIdle);
+      processes.await("the last writes to complete", load::isIdle);
       poller.ranks().map(Names::of).forEach(this::writeBack);
       poller.awaitIdle();
       poller.audit();
@@ -116,11 +125,12 @@ public final class ClusterRun {
     }
   }
 
+  /// Makes a rank write its changed files back, until none is left.
   private void writeBack(String rank) {
     for (int left = Integer.MAX_VALUE; left > 0; ) {
       int before = left;
       left =
-          fleet
+          processes
               .retryUntil(
                   rank,
                   new ControlCommand.WriteBack(),
@@ -130,32 +140,34 @@ public final class ClusterRun {
     }
   }
 
+  /// Advances the load and the polling, and at intervals updates the view and replaces exited
+  /// ranks.
   private void proceed() {
     load.proceed();
     poller.proceed();
     long now = System.nanoTime();
     if (now - counts.getLast().nanos() > FRAME_NANOS) {
       var old = counts.size() < FRAMES ? counts.getFirst() : counts.removeFirst();
-      counts.add(new Count(now, load.writes()));
+      counts.add(new WriteCount(now, load.writes()));
       view.accept(
           new ClusterSnapshot(
               poller.boxes(),
               Math.round((load.writes() - old.writes()) * 1e9 / (now - old.nanos()))));
-      fleet.ended().forEach(this::replace);
+      processes.ended().forEach(this::replace);
     }
   }
 
   /// Restarts a rank that exited because the monitor marked it as failed. An assertion failure ends
   /// the run instead, as it is terminal in the model, and so does a journal that has lost records.
   private void replace(String name) {
-    var words = fleet.whyEnded(name);
-    if (words.contains("aborts on assertion") || words.contains("has an outdated journal")) {
-      throw new RunFailure(words);
+    var reason = processes.whyEnded(name);
+    if (reason.contains(ProcessGroup.ABORTED) || reason.contains(ProcessGroup.OUTDATED_JOURNAL)) {
+      throw new RunFailure(reason);
     }
-    if (!words.contains("has given it up")) {
-      throw new UserError(words);
+    if (!reason.contains(ProcessGroup.GIVEN_UP)) {
+      throw new UserError(reason);
     }
-    out.accept(words);
-    fleet.replace(name);
+    out.accept(reason);
+    processes.replace(name);
   }
 }

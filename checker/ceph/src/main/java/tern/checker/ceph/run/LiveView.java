@@ -12,14 +12,14 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Shows a run in progress, in a status line on the terminal and as JSON for the browser page.
 public final class LiveView implements AutoCloseable {
-  private static final int KEPT = 200;
+  private static final int MAX_LINES = 200;
 
   private final PrintWriter out;
   private final StatusLine progress = new StatusLine();
   private final ArrayDeque<String> lines = new ArrayDeque<>();
   private final CompletableFuture<Boolean> watched = new CompletableFuture<>();
   private final CompletableFuture<Boolean> fetched = new CompletableFuture<>();
-  private ClusterSnapshot picture = new ClusterSnapshot(List.of(), 0);
+  private ClusterSnapshot snapshot = new ClusterSnapshot(List.of(), 0);
   private List<String> verdict = List.of();
 
   public LiveView(PrintWriter out) {
@@ -30,7 +30,7 @@ public final class LiveView implements AutoCloseable {
   public synchronized void tell(String line) {
     print(line);
     lines.add(line);
-    if (lines.size() > KEPT) {
+    if (lines.size() > MAX_LINES) {
       lines.remove();
     }
   }
@@ -43,7 +43,7 @@ public final class LiveView implements AutoCloseable {
 
   /// Updates the status line and the snapshot for the page.
   public synchronized void show(ClusterSnapshot now) {
-    picture = now;
+    snapshot = now;
     progress.show(now::toString);
   }
 
@@ -61,7 +61,7 @@ public final class LiveView implements AutoCloseable {
         long rate,
         Collection<String> lines,
         List<String> verdict) {}
-    var frame = new Frame(picture.ranks(), picture.rate(), lines, verdict);
+    var frame = new Frame(snapshot.ranks(), snapshot.rate(), lines, verdict);
     var json = JsonMapper.shared().writeValueAsString(frame);
     (verdict.isEmpty() ? watched : fetched).complete(true);
     return json;

@@ -27,12 +27,15 @@ final class Load {
   static final int WRITERS = 8;
 
   /// The number of files to create in each directory that is written to. The exception is the
-  /// busiest directory, `plan.first()`, which gets `plan.files()` files.
-  private static final int FEW = 20;
+  /// busiest directory, `settings.busiestDir()`, which gets `settings.files()` files.
+  private static final int FILES_PER_OTHER_DIR = 20;
 
   private static final long RETRY_NANOS = 10_000_000;
 
-  private static final class Tracked {
+  /// The number of times that a request follows a hint to another rank, before it starts again.
+  private static final int MAX_HOPS = 3;
+
+  private static final class TrackedFile {
     final Dir dir;
     final String name;
     long acknowledged;
@@ -40,7 +43,7 @@ final class Load {
     boolean busy;
     boolean wrong;
 
-    Tracked(Dir dir, String name) {
+    TrackedFile(Dir dir, String name) {
       this.dir = dir;
       this.name = name;
     }
@@ -51,25 +54,25 @@ final class Load {
   private final Caller caller;
   private final Path root;
   private final Random random;
-  private final List<Tracked> files = new ArrayList<>();
+  private final List<TrackedFile> files = new ArrayList<>();
   private final Map<Dir, Rank> owners = new HashMap<>();
   private final Queue<Retry> retries = new ArrayDeque<>();
   private final List<String> wrong = new ArrayList<>();
-  private final int many;
+  private final int busiestFiles;
   private boolean running;
   private int busy;
   private long writes;
 
   /// Creates the load and the files that it will write to. Each file initially contains the number
   /// 0.
-  Load(RunSettings plan, Path home, Caller caller) throws IOException {
+  Load(RunSettings settings, Path home, Caller caller) throws IOException {
     this.caller = caller;
     root = Setup.files(home);
-    random = new Random(plan.seed());
-    many = plan.files();
-    create(plan.first(), many);
-    for (var d : plan.watched().remove(plan.first())) {
-      create(d, FEW);
+    random = new Random(settings.seed());
+    busiestFiles = settings.files();
+    create(settings.busiestDir(), busiestFiles);
+    for (var d : settings.watched().remove(settings.busiestDir())) {
+      create(d, FILES_PER_OTHER_DIR);
     }
   }
 
@@ -77,7 +80,7 @@ final class Load {
   private void create(Dir d, int count) throws IOException {
     int wanted = files.size() + count;
     for (int i = 0; files.size() < wanted; i++) {
-      var file = new Tracked(d, i + ".txt");
+      var file = new TrackedFile(d, i + ".txt");
       if (!Files.isDirectory(path(file))) {
         files.add(file);
         Files.writeString(path(file), "0");
@@ -85,7 +88,7 @@ final class Load {
     }
   }
 
-  private Path path(Tracked file) {
+  private Path path(TrackedFile file) {
     return FileStorage.path(root, file.dir).resolve(file.name);
   }
 
@@ -111,17 +114,13 @@ final class Load {
   }
 
   /// Retries failed requests, and assigns a file to each idle writer. Three in four writes go to
-  /// `plan.first()`, the directory that migrates most often.
+  /// `settings.busiestDir()`, the directory that migrates most often.
   void proceed() {
     while (!retries.isEmpty() && System.nanoTime() - retries.element().since() > RETRY_NANOS) {
       retries.remove().again().run();
     }
     while (running && busy < Math.min(WRITERS, files.size())) {
-      var file =
-          files.get(
-              random.nextInt(4) > 0 || many == files.size()
-                  ? random.nextInt(many)
-                  : random.nextInt(many, files.size()));
+      var file = randomFile();
       if (!file.busy) {
         file.busy = true;
         busy++;
@@ -130,28 +129,43 @@ final class Load {
     }
   }
 
-  private void read(Tracked file) {
+  /// Draws a file. The files of the busiest directory come first in `files`.
+  private TrackedFile randomFile() {
+    boolean inBusiest = random.nextInt(4) > 0 || busiestFiles == files.size();
+    return files.get(
+        inBusiest ? random.nextInt(busiestFiles) : random.nextInt(busiestFiles, files.size()));
+  }
+
+  /// Reads and checks a file, and then writes its next number.
+  private void read(TrackedFile file) {
     ask(
         file,
         new Operation.Read(file.dir, Bytes.of(file.name)),
         0,
         found -> {
           check(file, found.toString());
-          ask(
-              file,
-              new Operation.Write(
-                  file.dir, FileStorage.write(file.name, Bytes.of(Long.toString(++file.tried)))),
-              0,
-              _ -> {
-                file.acknowledged = file.tried;
-                file.busy = false;
-                busy--;
-                writes++;
-              });
+          write(file);
         });
   }
 
-  private void ask(Tracked file, Operation operation, int hops, Consumer<Bytes> then) {
+  private void write(TrackedFile file) {
+    var next = FileStorage.write(file.name, Bytes.of(Long.toString(++file.tried)));
+    ask(
+        file,
+        new Operation.Write(file.dir, next),
+        0,
+        _ -> {
+          file.acknowledged = file.tried;
+          file.busy = false;
+          busy--;
+          writes++;
+        });
+  }
+
+  /// Sends an operation to the presumed owner of a file, and passes its result to `then`.
+  ///
+  /// @param hops the number of hints that the operation has followed so far
+  private void ask(TrackedFile file, Operation operation, int hops, Consumer<Bytes> then) {
     caller.ask(
         Names.of(owners.getOrDefault(file.dir, Rank.ROOT)),
         operation,
@@ -161,7 +175,7 @@ final class Load {
           }
           switch (answer) {
             case Answer.Done(var result) -> then.accept(result);
-            case Answer.Elsewhere _ when hops < 3 -> ask(file, operation, hops + 1, then);
+            case Answer.Elsewhere _ when hops < MAX_HOPS -> ask(file, operation, hops + 1, then);
             case Answer.Refused(var why) when !answer.equals(Caller.NOBODY) ->
                 throw new RunFailure("a request in " + file.dir + " is refused: " + why);
             default -> retries.add(new Retry(System.nanoTime(), () -> read(file)));
@@ -169,7 +183,7 @@ final class Load {
         });
   }
 
-  private void check(Tracked file, String text) {
+  private void check(TrackedFile file, String text) {
     long number = text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
     if (number >= file.acknowledged && number <= file.tried) {
       file.acknowledged = number;

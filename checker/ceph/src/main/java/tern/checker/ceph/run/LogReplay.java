@@ -40,16 +40,22 @@ import tern.runtime.wire.Wire;
 /// - `BootStart`, for an incarnation that died before it booted;
 /// - `DropStale` and `DropCall`, as soon as they are enabled.
 final class LogReplay {
-  private final boolean everyState;
+  private final boolean checksEveryState;
   private final FreezeStats freezes;
   private final PrintWriter log;
   private final List<Event> events = new ArrayList<>();
   private final Map<String, String> violations = new LinkedHashMap<>();
+
+  /// The number of messages to each client from a crashed rank that the rank may never have sent.
   private final Map<Tuple2<Client, Rank>, Integer> orphans = new HashMap<>();
+
   private Model model;
   private Cluster cluster;
   private long nanos;
+
+  /// The number of the monitor's latest bulletin.
   private int bulletin;
+
   private int treeVersion;
   private int compared;
   private int checked;
@@ -58,7 +64,7 @@ final class LogReplay {
   LogReplay(Setup setup, FreezeStats freezes, PrintWriter log) {
     this.freezes = freezes;
     this.log = log;
-    everyState = setup.isSmall();
+    checksEveryState = setup.isSmall();
     model = setup.model();
     cluster = Cluster.initial(model);
   }
@@ -107,25 +113,18 @@ final class LogReplay {
     return cluster.mds().get(r).get();
   }
 
-  private void follow(StepLogEntry note) {
-    switch (note) {
+  private void follow(StepLogEntry entry) {
+    switch (entry) {
       case StepLogEntry.OfRank(Event.DropStale _, _, _) -> {}
       case StepLogEntry.OfRank(var event, var epoch, var digest) -> {
-        if (!(event instanceof Event.BootStart) || Instance.of(mds(event.r())) != Instance.RUNS) {
-          take(
-              event instanceof Event.Seeing seen
-                  ? Enabled.renumbered(
-                      seen,
-                      seeing(event.r(), map -> map.epoch() == epoch || !hasSeen(event, epoch)).k())
-                  : event);
-        }
+        takeAtRank(event, epoch);
         digest.forEach(
-            it -> compare(RunEvents.place(event), it == RunEvents.digest(event, cluster)));
+            it -> compare(RunEvents.processOf(event), it == RunEvents.digest(event, cluster)));
       }
       case StepLogEntry.OfClient(var event, var heard, var digest) -> {
         heard.forEach(call -> skipUnsent((Event.Listening) event, call));
         take(event);
-        compare(RunEvents.place(event), digest == RunEvents.digest(event, cluster));
+        compare(RunEvents.processOf(event), digest == RunEvents.digest(event, cluster));
       }
       case StepLogEntry.OfMonitor(var published) when published.number() > bulletin ->
           publish(published);
@@ -133,11 +132,24 @@ final class LogReplay {
       case StepLogEntry.Audited(var r, var version, var digest)
           when version == treeVersion && !mds(r).halted() -> {
         compare(Names.of(r), digest == Wire.digest(mds(r)));
-        if (!everyState && r.equals(Rank.ROOT)) {
+        if (!checksEveryState && r.equals(Rank.ROOT)) {
           check(cluster);
         }
       }
       case StepLogEntry.OfMonitor _, StepLogEntry.Audited _ -> {}
+    }
+  }
+
+  /// Takes an event that a rank has logged, together with the epoch of its MDS map afterwards.
+  private void takeAtRank(Event.AtRank event, int epoch) {
+    if (event instanceof Event.BootStart && Instance.of(mds(event.r())) == Instance.RUNS) {
+      return; // the replay has already inserted this step
+    }
+    if (event instanceof Event.Seeing seen) {
+      var handled = seeing(event.r(), map -> map.epoch() == epoch || !hasSeen(event, epoch));
+      take(Enabled.renumbered(seen, handled.k()));
+    } else {
+      take(event);
     }
   }
 
@@ -179,7 +191,7 @@ final class LogReplay {
   }
 
   private void halt(Rank r) {
-    if (tryTake(new Event.Halt(r)).isEmpty()) {
+    if (takeOrRefusal(new Event.Halt(r)).isEmpty()) {
       cluster
           .calls()
           .forEach((c, lines) -> orphans.put(Tuple.of(c, r), lines.get(r).get().down().size()));
@@ -224,22 +236,24 @@ final class LogReplay {
     cluster
         .net()
         .forEach((p, row) ->
-            row.forEach((r, channel) -> channel.forEach(_ -> tryTake(new Event.DropStale(r, p)))));
+            row.forEach(
+                (r, channel) -> channel.forEach(_ -> takeOrRefusal(new Event.DropStale(r, p)))));
     cluster
         .calls()
         .forEach((c, lines) ->
             lines.forEach(
-                (r, line) -> line.down().forEach(_ -> tryTake(new Event.DropCall(c, r)))));
+                (r, line) -> line.down().forEach(_ -> takeOrRefusal(new Event.DropCall(c, r)))));
   }
 
   private void take(Event event) {
-    tryTake(event)
+    takeOrRefusal(event)
         .ifPresent(guard -> {
           throw new RunFailure(RunEvents.title(event) + " is not enabled: " + guard);
         });
   }
 
-  private Optional<String> tryTake(Event event) {
+  /// Takes an event and returns empty, or else returns the guard that disables it.
+  private Optional<String> takeOrRefusal(Event event) {
     var before = cluster;
     switch (before.apply(model, event)) {
       case Cluster.Outcome.Disabled(var guard) -> {
@@ -250,7 +264,7 @@ final class LogReplay {
     events.add(event);
     logLine(Integer.toString(events.size()), RunEvents.title(event));
     freezes.step(nanos, event, before, cluster);
-    if (everyState || !cluster.isAlive()) {
+    if (checksEveryState || !cluster.isAlive()) {
       check(before);
     }
     return Optional.empty();

@@ -34,12 +34,20 @@ import tern.tla.support.TextFiles;
 /// Manages the processes of a run: starts them, kills them, and sends them requests. A run has a
 /// single thread, so it must do all its waiting in this class, which polls the sockets meanwhile.
 final class ProcessGroup implements AutoCloseable {
+  // Phrases in the last line of a process that stops itself; see whyEnded.
+  static final String ABORTED = "aborts on assertion";
+  static final String OUTDATED_JOURNAL = "has an outdated journal";
+  static final String GIVEN_UP = "has given it up";
+
+  /// The exit code of a process that stops itself.
+  private static final int STOPPED_ITSELF = 2;
+
   /// The number of ticks that a wait may last, on a disk that is not slowed down.
-  private static final int TIMEOUT = 450;
+  private static final int MAX_TICKS = 450;
 
   private final Path home;
   private final Function<String, Jvm> jvms;
-  private final StallTimeout patience;
+  private final StallTimeout timeout;
   private final Caller caller;
   private final Map<String, Process> processes = new LinkedHashMap<>();
 
@@ -52,7 +60,7 @@ final class ProcessGroup implements AutoCloseable {
   ProcessGroup(Setup setup, Path home, Function<String, Jvm> jvms) throws IOException {
     this.home = home;
     this.jvms = jvms;
-    patience = new StallTimeout(TIMEOUT + setup.slowDisk(), () -> System.nanoTime() / 1_000_000);
+    timeout = new StallTimeout(MAX_TICKS + setup.slowDisk(), () -> System.nanoTime() / 1_000_000);
     setup.write(home);
     // Ignore warnings, because killed processes leave truncated messages.
     caller =
@@ -91,7 +99,7 @@ final class ProcessGroup implements AutoCloseable {
 
   /// Starts the successor of a rank that has exited because the monitor gave it up.
   void replace(String name) {
-    patience.givenUp(name);
+    timeout.givenUp(name);
     start(name);
   }
 
@@ -147,7 +155,7 @@ final class ProcessGroup implements AutoCloseable {
         Vector.ofAll(output.lines())
             .reject(
                 line -> line.isBlank() || line.startsWith("\t") || line.startsWith(Daemon.WARNING));
-    if (code == 2 && !lines.isEmpty()) {
+    if (code == STOPPED_ITSELF && !lines.isEmpty()) {
       return lines.last();
     }
     return "%s exited with code %s".formatted(name, code)
@@ -155,10 +163,10 @@ final class ProcessGroup implements AutoCloseable {
   }
 
   void await(String what, BooleanSupplier done) {
-    int start = patience.now();
+    int start = timeout.now();
     while (!done.getAsBoolean()) {
-      starting.forEach(patience::starting);
-      patience.check(start, what);
+      starting.forEach(timeout::starting);
+      timeout.check(start, what);
       caller.poll(1);
       whileWaiting.run();
     }
@@ -170,36 +178,37 @@ final class ProcessGroup implements AutoCloseable {
   }
 
   /// Sends a request without waiting for the answer. A late answer is a sign of a slow machine.
-  void ask(String to, Operation operation, Consumer<Answer> then) {
-    int asked = patience.now();
+  void send(String to, Operation operation, Consumer<Answer> then) {
+    int asked = timeout.now();
     caller.ask(
         to,
         operation,
         answer -> {
           if (answer instanceof Answer.Done) {
             starting.remove(to);
-            patience.replied(to, asked);
+            timeout.replied(to, asked);
           }
           then.accept(answer);
         });
   }
 
+  /// Sends a request, and waits for the answer.
   Answer ask(String to, Operation operation) {
     var answers = new ArrayList<Answer>();
-    ask(to, operation, answers::add);
+    send(to, operation, answers::add);
     await("a reply from " + to, () -> !answers.isEmpty());
     return answers.getFirst();
   }
 
-  /// Sends a command (`order`) to a process repeatedly, until the process has carried it out and
-  /// reports a status that satisfies `wanted`.
+  /// Sends a command to a process repeatedly, until the process has carried it out and reports a
+  /// status that satisfies `wanted`.
   ProcessStatus retryUntil(
-      String to, ControlCommand order, String what, Predicate<ProcessStatus> wanted) {
+      String to, ControlCommand command, String what, Predicate<ProcessStatus> wanted) {
     var found = new ArrayList<ProcessStatus>();
     await(
         what,
         () -> {
-          status(ask(to, order.operation()))
+          status(ask(to, command.operation()))
               .filter(wanted)
               .ifPresentOrElse(found::add, () -> sleep(3));
           return !found.isEmpty();

@@ -17,7 +17,7 @@ final class RunEvents {
   }
 
   /// Returns the name of the process that takes an event.
-  static String place(Event event) {
+  static String processOf(Event event) {
     return switch (event) {
       case Event.AtRank at -> Names.of(at.r());
       case Event.AtClient at -> at.c().name();

@@ -14,8 +14,12 @@ import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /// The verdict of a run.
+///
+/// @param failure the failure of the cluster that ended the run, if any
+/// @param tooSlow the sign of an overloaded machine that ended the run, if any
+/// @param owners the final owner of each directory, as text
 public record RunResult(
-    RunSettings plan,
+    RunSettings settings,
     Load load,
     Optional<String> failure,
     Optional<String> tooSlow,
@@ -35,7 +39,7 @@ public record RunResult(
 
   private Optional<String> untested() {
     boolean disturbed =
-        plan.monitorKills() + replay.treeChanges() > 0
+        settings.monitorKills() + replay.treeChanges() > 0
             || occurred(Event.ExportLoggedFinish.class)
             || occurred(Event.Halt.class)
             || occurred(Event.PublishStopping.class);
@@ -44,7 +48,7 @@ public record RunResult(
           "the run tested nothing: %s; raise --handovers or --kill"
               .formatted(disturbed ? "no write was acknowledged" : "nothing migrated or failed"));
     }
-    return plan.setup().fault().toJavaOptional().flatMap(this::unexercised);
+    return settings.setup().fault().toJavaOptional().flatMap(this::unexercised);
   }
 
   /// Returns the reason why a fault could not have shown in this run, if there is one.
@@ -82,27 +86,9 @@ public record RunResult(
   /// Returns the verdict as lines of text.
   public List<String> lines() {
     var rows = new LinkedHashMap<String, String>();
-    var wrong = load.wrong();
-    var early = failure.or(() -> tooSlow.map(_ -> "the run ended early"));
-    rows.put(
-        "files",
-        Text.format(
-            "%,d writes acknowledged; %s; %s",
-            load.writes(),
-            early.isEmpty() ? Text.format("%,d files read back", load.size()) : "not read back",
-            wrong.isEmpty()
-                ? "none wrong"
-                : Text.format("%,d WRONG: %s", wrong.size(), wrong.getFirst())));
-    rows.put("owners", early.map(why -> "unknown: " + why).orElse(owners));
-    rows.put(
-        "replay",
-        replay
-            .divergence()
-            .map(where -> "DIVERGES " + where)
-            .orElse(
-                Text.format(
-                    "%,d steps, all allowed by the kernel; %,d process states match the model",
-                    replay.events().size(), replay.compared())));
+    rows.put("files", filesRow());
+    rows.put("owners", earlyEnd().map(why -> "unknown: " + why).orElse(owners));
+    rows.put("replay", replayRow());
     if (replay.treeChanges() + replay.unsent() > 0) {
       rows.put(
           "not in spec",
@@ -121,9 +107,7 @@ public record RunResult(
           "frozen",
           Text.format(
               "per migration: median %.1f ms, 90 %% within %.1f ms, longest %.1f ms",
-              millis.get(millis.size() / 2),
-              millis.get((millis.size() * 9 - 1) / 10),
-              millis.getLast()));
+              millis.get(millis.size() / 2), ninetiethPercentile(millis), millis.getLast()));
     }
     if (!freezes.crashesByPhase().isEmpty()) {
       rows.put(
@@ -136,6 +120,36 @@ public record RunResult(
             rows.entrySet().stream().map(row -> "%-12s%s".formatted(row.getKey(), row.getValue())),
             Stream.of(summary()))
         .toList();
+  }
+
+  /// Returns the reason why the run ended before its last round, if it did.
+  private Optional<String> earlyEnd() {
+    return failure.or(() -> tooSlow.map(_ -> "the run ended early"));
+  }
+
+  private String filesRow() {
+    var wrong = load.wrong();
+    return Text.format(
+        "%,d writes acknowledged; %s; %s",
+        load.writes(),
+        earlyEnd().isEmpty() ? Text.format("%,d files read back", load.size()) : "not read back",
+        wrong.isEmpty()
+            ? "none wrong"
+            : Text.format("%,d WRONG: %s", wrong.size(), wrong.getFirst()));
+  }
+
+  private String replayRow() {
+    return replay
+        .divergence()
+        .map(where -> "DIVERGES " + where)
+        .orElse(
+            Text.format(
+                "%,d steps, all allowed by the kernel; %,d process states match the model",
+                replay.events().size(), replay.compared()));
+  }
+
+  private static double ninetiethPercentile(List<Double> sorted) {
+    return sorted.get(Math.ceilDiv(9 * sorted.size(), 10) - 1);
   }
 
   private String summary() {

@@ -14,10 +14,10 @@ import tern.kernel.session.Client;
 import tern.runtime.daemon.Setup;
 
 /// The load and the faults of a run of real processes. Most of the load goes to one directory,
-/// `first()`.
+/// `busiestDir()`.
 ///
-/// @param files the number of files in `first()`
-/// @param handovers the number of times that `first()` migrates before the faults begin
+/// @param files the number of files in `busiestDir()`
+/// @param handovers the number of times that `busiestDir()` migrates before the faults begin
 /// @param kills the number of times that a rank is killed
 /// @param pauses the number of times that a rank is suspended until the monitor marks it as failed
 /// @param stops the number of times that the last rank stops and starts again
@@ -34,7 +34,14 @@ public record RunSettings(
     int monitorKills,
     int mkdirs,
     long seed) {
+
+  /// The number of subdirectories of a directory in the subtree `/a`.
   private static final int FAN_OUT = 16;
+
+  /// Returns the settings of a run that has load, but no migrations and no faults.
+  static RunSettings loadOnly(Setup setup, int files) {
+    return new RunSettings(setup, files, 0, 0, 0, 0, 0, 0, 0);
+  }
 
   /// Returns the default topology: a subtree `/a` with the given number of dirfrags, and the
   /// directories `/b`, `/b/n` and `/c`. These four directories can migrate to any rank, and every
@@ -75,7 +82,7 @@ public record RunSettings(
 
   /// Returns the directory that receives most of the load. Of the directories that can migrate, it
   /// is the first in sorted order; if none can migrate, it is the root.
-  Dir first() {
+  Dir busiestDir() {
     return watched().remove(Dir.ROOT).headOption().getOrElse(Dir.ROOT);
   }
 }

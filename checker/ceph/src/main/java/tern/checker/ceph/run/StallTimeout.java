@@ -11,15 +11,17 @@ import tern.runtime.Clock;
 /// other ticks, and as too slow after twice as many slow ticks.
 final class StallTimeout {
   /// The number of ticks after which a reply is late.
-  private static final int PROMPT = 10;
+  private static final int MAX_REPLY_TICKS = 10;
 
   private final int limit;
   private final LongSupplier millis;
   private final BitSet slow = new BitSet();
-  private String sign = "";
+  private String lastSignOfOverload = "";
   private long nextTick;
   private int now;
 
+  /// Creates a timeout.
+  ///
   /// @param limit the number of ticks that a wait may last on a machine that is fast enough
   /// @param millis the clock
   StallTimeout(int limit, LongSupplier millis) {
@@ -35,25 +37,25 @@ final class StallTimeout {
 
   /// Notes that a process has not finished starting.
   void starting(String name) {
-    slow(now, name + " is slow to start");
+    markSlow(now, name + " is slow to start");
   }
 
   /// Notes the reply to a request that was sent at the tick `asked`.
   void replied(String name, int asked) {
-    if (now - asked > PROMPT) {
-      slow(asked, name + " takes seconds to reply");
+    if (now - asked > MAX_REPLY_TICKS) {
+      markSlow(asked, name + " takes seconds to reply");
     }
   }
 
   /// Notes that the monitor has given up a live rank. Recovery starts afresh, so none of the time
   /// before shows that the cluster is stuck.
   void givenUp(String name) {
-    slow(0, "the monitor has given up " + name + ", although it was running");
+    markSlow(0, "the monitor has given up " + name + ", although it was running");
   }
 
-  private void slow(int since, String why) {
+  private void markSlow(int since, String why) {
     slow.set(since, now + 1);
-    sign = why;
+    lastSignOfOverload = why;
   }
 
   /// Advances the count, and ends the wait for `what` that began at the tick `start` if it has
@@ -73,7 +75,7 @@ final class StallTimeout {
     if (slowTicks > 2 * limit) {
       throw new TooSlow(
           "this machine is too slow: %s; try again with less load or a smaller cluster"
-              .formatted(sign));
+              .formatted(lastSignOfOverload));
     }
   }
 

@@ -23,37 +23,37 @@ final class StatusPoller {
 
   /// The interval between audits, which compare the ranks' states with the model. If the directory
   /// tree is large, `awaitIdle` calls `audit` once in this many calls; otherwise it never does.
-  private static final int AUDITED = 10;
+  private static final int AUDIT_INTERVAL = 10;
 
   private record Seen(long asked, ProcessStatus status) {}
 
-  private final RunSettings plan;
-  private final ProcessGroup fleet;
+  private final RunSettings settings;
+  private final ProcessGroup processes;
   private final Vector<String> names;
   private final TreeSet<Dir> dirs;
   private final Map<String, Seen> seen = new HashMap<>();
   private final Set<String> asking = new HashSet<>();
-  private int rests;
-  private long last = System.nanoTime();
+  private int idleWaits;
+  private long lastPoll = System.nanoTime();
 
-  StatusPoller(RunSettings plan, ProcessGroup fleet) {
-    this.plan = plan;
-    this.fleet = fleet;
-    names = plan.setup().names();
-    dirs = plan.watched();
+  StatusPoller(RunSettings settings, ProcessGroup processes) {
+    this.settings = settings;
+    this.processes = processes;
+    names = settings.setup().names();
+    dirs = settings.watched();
   }
 
   void proceed() {
     long now = System.nanoTime();
-    if (now - last > INTERVAL_NANOS) {
-      last = now;
-      names.forEach(name -> look(name, now));
+    if (now - lastPoll > INTERVAL_NANOS) {
+      lastPoll = now;
+      names.forEach(name -> poll(name, now));
     }
   }
 
-  private void look(String name, long now) {
+  private void poll(String name, long now) {
     if (asking.add(name)) {
-      fleet.ask(
+      processes.send(
           name,
           new ControlCommand.Look(dirs).operation(),
           answer -> {
@@ -70,7 +70,7 @@ final class StatusPoller {
   }
 
   Vector<Rank> ranks() {
-    return plan.setup().shape().allRanks().toVector();
+    return settings.setup().shape().allRanks().toVector();
   }
 
   /// Whether the monitor last reported that rank `r` has the state `state` in its MDS map.
@@ -94,24 +94,24 @@ final class StatusPoller {
   void awaitIdle() {
     long start = System.nanoTime();
     try {
-      fleet.await(
+      processes.await(
           "the cluster to become idle",
           () ->
               names.forAll(name -> seen.containsKey(name) && seen.get(name).asked() - start > 0)
                   && whyNotIdle().isEmpty());
     } catch (RunFailure e) {
-      throw fleet.ended().isEmpty()
+      throw processes.ended().isEmpty()
           ? new RunFailure(e.getMessage() + whyNotIdle().map(why -> ": " + why).getOrElse(""))
           : e;
     }
-    if (!plan.setup().isSmall() && rests++ % AUDITED == 0) {
+    if (!settings.setup().isSmall() && idleWaits++ % AUDIT_INTERVAL == 0) {
       audit();
     }
   }
 
   /// Makes each rank log a digest of its state, which the replay compares with the model.
   void audit() {
-    ranks().forEach(r -> fleet.ask(Names.of(r), new ControlCommand.Audit().operation()));
+    ranks().forEach(r -> processes.ask(Names.of(r), new ControlCommand.Audit().operation()));
   }
 
   private Option<String> whyNotIdle() {

@@ -38,15 +38,16 @@ public final class TraceDriver {
 
   private final Model model;
   private final List<Event> events;
-  private final ProcessGroup fleet;
+  private final ProcessGroup processes;
   private final Consumer<String> out;
   private Cluster cluster;
   private int bulletin = 1;
 
-  private TraceDriver(Model model, List<Event> events, ProcessGroup fleet, Consumer<String> out) {
+  private TraceDriver(
+      Model model, List<Event> events, ProcessGroup processes, Consumer<String> out) {
     this.model = model;
     this.events = events;
-    this.fleet = fleet;
+    this.processes = processes;
     this.out = out;
     cluster = Cluster.initial(model);
   }
@@ -69,20 +70,20 @@ public final class TraceDriver {
             Option.none(),
             model.bounds().unmounts() > 0,
             model.reef());
-    try (var fleet = new ProcessGroup(setup, home, _ -> jvm)) {
-      setup.names().forEach(fleet::start);
-      fleet.whileWaiting(() ->
-          fleet
+    try (var processes = new ProcessGroup(setup, home, _ -> jvm)) {
+      setup.names().forEach(processes::start);
+      processes.whileWaiting(() ->
+          processes
               .ended()
               .forEach(name -> {
-                var words = fleet.whyEnded(name);
-                throw words.contains("aborts on assertion")
+                var words = processes.whyEnded(name);
+                throw words.contains(ProcessGroup.ABORTED)
                     ? new RunFailure(words)
                     : new UserError(words);
               }));
-      var lead = new TraceDriver(model, events, fleet, out);
-      setup.names().forEach(lead::awaitReady);
-      return lead.run();
+      var driver = new TraceDriver(model, events, processes, out);
+      setup.names().forEach(driver::awaitReady);
+      return driver.run();
     } catch (RunFailure e) {
       return new Ending(false, List.of(), "DIVERGES: " + e.getMessage());
     } catch (StallTimeout.TooSlow e) {
@@ -102,7 +103,7 @@ public final class TraceDriver {
           "%3s  pid %-7s  %s%s"
               .formatted(
                   i + 1,
-                  fleet.pid(place(event)),
+                  processes.pid(processOf(event)),
                   RunEvents.title(event),
                   event instanceof Event.Halt ? ": kill -9" : ""));
       if (!next.isAlive()) {
@@ -117,8 +118,8 @@ public final class TraceDriver {
 
   /// Returns the name of the process that executes an event. The event `DropCall` is attributed to
   /// the monitor, because it discards a message to a client whose process may not exist.
-  private static String place(Event event) {
-    return event instanceof Event.DropCall ? Names.MONITOR : RunEvents.place(event);
+  private static String processOf(Event event) {
+    return event instanceof Event.DropCall ? Names.MONITOR : RunEvents.processOf(event);
   }
 
   private Ending ending(Cluster before, String how) {
@@ -131,9 +132,9 @@ public final class TraceDriver {
   }
 
   private Ending abort(Event event, Assertion assertion, int step) {
-    var words = place(event) + " aborts on assertion " + assertion;
+    var words = processOf(event) + " aborts on assertion " + assertion;
     try {
-      order(place(event), event);
+      execute(processOf(event), event);
     } catch (RunFailure e) {
       if (words.equals(e.getMessage())) {
         return new Ending(
@@ -144,7 +145,7 @@ public final class TraceDriver {
       throw e;
     }
     throw new RunFailure(
-        place(event) + " did not abort in " + RunEvents.title(event) + ", but the model does");
+        processOf(event) + " did not abort in " + RunEvents.title(event) + ", but the model does");
   }
 
   private void take(int index, Cluster next) {
@@ -153,11 +154,11 @@ public final class TraceDriver {
       case Event.Halt(var r) -> halt(r, index);
       case Event.SurviveJournal _, Event.DropCall _ -> {}
       case Event.AtClient last when next.clients().get(last.c()).get().gone() -> {
-        fleet.kill(last.c().name());
-        order(Names.MONITOR, new Event.ClientGone(last.c()));
+        processes.kill(last.c().name());
+        execute(Names.MONITOR, new Event.ClientGone(last.c()));
       }
       default -> {
-        if (order(place(event), event).digest() != RunEvents.digest(event, next)) {
+        if (execute(processOf(event), event).digest() != RunEvents.digest(event, next)) {
           throw new RunFailure(
               "after "
                   + RunEvents.title(event)
@@ -170,44 +171,45 @@ public final class TraceDriver {
     }
   }
 
-  private ProcessStatus order(String to, Event event) {
+  private ProcessStatus execute(String to, Event event) {
     int epoch = 0;
     if (event instanceof Event.AtRank at) {
       epoch = cluster.input(at) instanceof Input.Published(var map) ? map.epoch() : 0;
       if (Enabled.completedBy(cluster.mds().get(at.r()).get(), at)
           .exists(entry -> !(entry instanceof Entry.ExportGo))) {
-        save(to, 1);
+        syncJournal(to, 1);
       }
     }
     awaitReady(to);
     var status =
-        fleet.retryUntil(
+        processes.retryUntil(
             to, new ControlCommand.Take(event, epoch), RunEvents.title(event), _ -> true);
     bulletin = Math.max(bulletin, status.seen());
     return status;
   }
 
   private void awaitReady(String name) {
-    fleet.retryUntil(name, LOOK, name + " to be ready", it -> it.idle() && it.seen() >= bulletin);
+    processes.retryUntil(
+        name, LOOK, name + " to be ready", it -> it.idle() && it.seen() >= bulletin);
   }
 
-  private void save(String rank, int entries) {
-    fleet.ask(rank, new ControlCommand.Save(entries).operation());
+  private void syncJournal(String rank, int entries) {
+    processes.ask(rank, new ControlCommand.Save(entries).operation());
   }
 
   /// Kills and restarts rank `r`, for the `Halt` event at `index` in the trace. Before the kill,
   /// syncs to disk those of the rank's pending journal entries that survive the crash in the trace.
   private void halt(Rank r, int index) {
     var name = Names.of(r);
-    save(
+    syncJournal(
         name,
         Vector.ofAll(events)
             .drop(index + 1)
             .takeUntil(it -> it instanceof Event.BootStart boot && boot.r().equals(r))
             .count(new Event.SurviveJournal(r)::equals));
     awaitReady(name);
-    fleet.kill(name);
-    fleet.start(name);
+    processes.kill(name);
+    processes.start(name);
     awaitReady(name);
   }
 }

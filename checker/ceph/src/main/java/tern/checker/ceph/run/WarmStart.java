@@ -19,7 +19,9 @@ import tern.tla.support.Cleanup;
 /// Speeds up process starts with the JDK's ahead-of-time cache. Training the cache in a short run
 /// takes some seconds, so it is only done if many processes will start.
 public final class WarmStart {
-  private static final int WORTHWHILE = 30;
+  private static final int MIN_STARTS = 30;
+
+  private static final int TRAINING_FILES = 100;
 
   private WarmStart() {}
 
@@ -28,7 +30,7 @@ public final class WarmStart {
   ///
   /// @param starts the expected number of process starts
   public static Jvm of(Jvm plain, int starts) throws IOException {
-    if (starts < WORTHWHILE) {
+    if (starts < MIN_STARTS) {
       return plain;
     }
     var directory = Cleanup.temporaryDirectory();
@@ -45,7 +47,7 @@ public final class WarmStart {
   private static void train(Jvm jvm, Path home, Path cache) throws IOException {
     var setup =
         new Setup(
-            RunSettings.shape(3, 1, 1),
+            RunSettings.shape(/* ranks= */ 3, /* dirfrags= */ 1, /* clients= */ 1),
             TreeSet.empty(),
             TreeSet.of(Repair.values()),
             false,
@@ -53,15 +55,14 @@ public final class WarmStart {
             0,
             Option.none());
     var first = Names.of(Rank.ROOT);
-    try (var fleet =
+    try (var processes =
         new ProcessGroup(
             setup,
             home,
             name -> name.equals(first) ? jvm.with("-XX:AOTCacheOutput=" + cache) : jvm)) {
-      new ClusterRun(
-              new RunSettings(setup, 100, 0, 0, 0, 0, 0, 0, 0), home, fleet, _ -> {}, _ -> {})
+      new ClusterRun(RunSettings.loadOnly(setup, TRAINING_FILES), home, processes, _ -> {}, _ -> {})
           .run(Chaos::warmUp);
-      fleet.shutDown(first);
+      processes.shutDown(first);
     } catch (StallTimeout.TooSlow e) {
       throw new UserError(String.valueOf(e.getMessage()), e);
     }

@@ -1,8 +1,6 @@
 package tern.checker.ceph.situation;
 
-import io.vavr.collection.Vector;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -34,80 +32,83 @@ final class SituationClaim {
   /// A word that a predicate may use in place of the keyword `aborted`.
   private static final String DIED = "died";
 
-  private final SituationLexer words;
+  private final SituationLexer lexer;
   private final SituationNames names;
   private final Vocabulary vocabulary;
 
-  SituationClaim(SituationLexer words, Vocabulary vocabulary) {
-    this.words = words;
-    this.names = new SituationNames(words, vocabulary.names());
+  SituationClaim(SituationLexer lexer, Vocabulary vocabulary) {
+    this.lexer = lexer;
+    this.names = new SituationNames(lexer, vocabulary.names());
     this.vocabulary = vocabulary;
   }
 
   Predicate<PredicateInput> parse() {
-    String first = words.peek().text();
+    String first = lexer.peek().text();
     names.offerRanks();
     names.offerDirs();
-    if (words.accept("message")) {
-      return message();
+    if (lexer.accept("message")) {
+      return new MessageClaim(lexer, names).parse();
     }
     if (first.startsWith("/")) {
       return freeze(names.dir());
     }
-    Optional<String> property = words.among(vocabulary.properties());
+    Optional<String> property = lexer.among(vocabulary.properties());
     if (property.isPresent()) {
-      words.take();
+      lexer.take();
       return property(property.get());
     }
     if (names.isRank()) {
       // In "any aborted", "any" also matches the clients.
-      List<Participant> more = names.isAny() ? names.clients() : List.of();
-      return ofRank(names.ranks(), more);
+      List<Participant> clients = names.isAny() ? names.clients() : List.of();
+      return ofRank(names.ranks(), clients);
     }
     if (names.isClient()) {
       return ofClient(names.client());
     }
     if (first.endsWith("Prop")) {
-      throw words.wrong(
-          words.peek(),
+      throw lexer.errorAt(
+          lexer.peek(),
           OneLine.name(first)
               + " is a property of steps, not of states; use tern explore to find a violation");
     }
-    throw words.expected(
+    throw lexer.expected(
         names.expected() + "a directory, message or a property",
-        words.suggestion(vocabulary.properties()));
+        lexer.suggestion(vocabulary.properties()));
   }
 
   private Predicate<PredicateInput> ofClient(Participant client) {
-    if (words.accept(DIED) || words.oneOf(List.of("is", "aborted"), "").equals("aborted")) {
+    if (lexer.accept(DIED) || lexer.oneOf(List.of("is", "aborted")).equals("aborted")) {
       return aborted(List.of(client));
     }
-    words.expect("gone");
-    return view -> client.isHalted(view.state());
+    lexer.expect("gone");
+    return input -> client.isHalted(input.state());
   }
 
   private Predicate<PredicateInput> property(String name) {
-    Predicate<PredicateInput> holds = view -> view.holds().test(name);
-    return words.oneOf(List.of("fails", "holds"), name + " to be followed by").equals("fails")
+    Predicate<PredicateInput> holds = input -> input.holds().test(name);
+    return lexer.oneOf(List.of("fails", "holds"), name + " to be followed by").equals("fails")
         ? holds.negate()
         : holds;
   }
 
-  private Predicate<PredicateInput> ofRank(List<Participant> ranks, List<Participant> more) {
-    String verb = words.accept(DIED) ? DIED : words.oneOf(VERBS, "");
+  /// Parses the rest of a claim about one of `ranks`.
+  ///
+  /// @param clients the clients to which the verb `aborted` also applies
+  private Predicate<PredicateInput> ofRank(List<Participant> ranks, List<Participant> clients) {
+    String verb = lexer.accept(DIED) ? DIED : lexer.oneOf(VERBS);
     return switch (verb) {
-      case "not" -> migration(ranks, words.oneOf(List.of("exporting", "importing"), "")).negate();
+      case "not" -> migration(ranks, lexer.oneOf(List.of("exporting", "importing"))).negate();
       case "exporting", "importing" -> migration(ranks, verb);
       case "sees" -> sees(ranks);
-      case "aborted", DIED -> aborted(Stream.concat(ranks.stream(), more.stream()).toList());
+      case "aborted", DIED -> aborted(Stream.concat(ranks.stream(), clients.stream()).toList());
       case "is" -> {
-        String state = words.oneOf(Vocabulary.RANK_STATES, "");
+        String state = lexer.oneOf(Vocabulary.RANK_STATES);
         yield any(ranks, mds -> RankQueries.state(mds).equals(state));
       }
       case "holds" -> ofDir(ranks, Mds::holds);
       case "owns" -> ofDir(ranks, RankQueries::owns);
       case "works" -> {
-        words.expect("in");
+        lexer.expect("in");
         yield ofDir(ranks, RankQueries::works);
       }
       case "doubts" -> ofDir(ranks, (mds, dir) -> mds.ambiguousImports().containsKey(dir));
@@ -123,46 +124,29 @@ final class SituationClaim {
   }
 
   private Predicate<PredicateInput> migration(List<Participant> ranks, String verb) {
-    boolean export = verb.equals("exporting");
+    MigrationSide side = verb.equals("exporting") ? MigrationSide.EXPORT : MigrationSide.IMPORT;
+    boolean export = side == MigrationSide.EXPORT;
     Dir dir = names.dir();
-    List<Participant> peers = words.accept(export ? "to" : "from") ? names.ranks() : List.of();
-    String phase =
-        words.accept("is")
-            ? words.oneOf(
-                export ? Vocabulary.EXPORT_PHASES : Vocabulary.IMPORT_PHASES,
-                "a phase of an " + (export ? "export" : "import") + ":")
-            : "";
-    MigrationSide side = export ? MigrationSide.EXPORT : MigrationSide.IMPORT;
+    Optional<List<Participant>> peers =
+        lexer.accept(export ? "to" : "from") ? Optional.of(names.ranks()) : Optional.empty();
+    List<String> phases = export ? Vocabulary.EXPORT_PHASES : Vocabulary.IMPORT_PHASES;
+    Optional<String> phase =
+        lexer.accept("is")
+            ? Optional.of(lexer.oneOf(phases, "a phase of an " + side + ":"))
+            : Optional.empty();
     return any(
         ranks,
         mds ->
             side.of(mds, dir)
-                .filter(it -> peers.isEmpty() || peers.contains(Participant.of(it.peer())))
-                .filter(it -> phase.isEmpty() || it.phase().equals(phase))
+                .filter(it -> peers.isEmpty() || peers.get().contains(Participant.of(it.peer())))
+                .filter(it -> phase.isEmpty() || it.phase().equals(phase.get()))
                 .isPresent());
   }
 
   private Predicate<PredicateInput> sees(List<Participant> ranks) {
     Dir dir = names.dir();
-    words.expect("as");
-    String auth;
-    if (words.accept("inherited")) {
-      auth = Phrases.INHERITED;
-    } else if (words.accept("(")) {
-      StringBuilder pair = new StringBuilder("(");
-      if (words.accept("?")) {
-        pair.append('?');
-      } else {
-        pair.append(names.number());
-        if (words.accept(",")) {
-          pair.append(',').append(names.number());
-        }
-      }
-      words.expect(")");
-      auth = pair.append(')').toString();
-    } else {
-      throw words.expected("the authority: (0), (0,1), (?) or inherited");
-    }
+    lexer.expect("as");
+    String auth = authority();
     return any(
         ranks,
         mds ->
@@ -170,87 +154,68 @@ final class SituationClaim {
                 || RankQueries.authority(mds, dir).equals(auth));
   }
 
-  private Predicate<PredicateInput> aborted(List<Participant> nodes) {
-    if (!words.accept("on") && !words.accept("of")) {
-      return aborted(nodes, assertion -> !assertion.isEmpty());
+  /// Parses an authority, and returns it in the form of [Phrases#auth].
+  private String authority() {
+    if (lexer.accept("inherited")) {
+      return Phrases.INHERITED;
     }
-    SituationLexer.Word name = words.peek();
+    if (!lexer.accept("(")) {
+      throw lexer.expected("the authority: (0), (0,1), (?) or inherited");
+    }
+    StringBuilder pair = new StringBuilder("(");
+    if (lexer.accept("?")) {
+      pair.append('?');
+    } else {
+      pair.append(names.number());
+      if (lexer.accept(",")) {
+        pair.append(',').append(names.number());
+      }
+    }
+    lexer.expect(")");
+    return pair.append(')').toString();
+  }
+
+  private Predicate<PredicateInput> aborted(List<Participant> participants) {
+    if (!lexer.accept("on") && !lexer.accept("of")) {
+      return hasAborted(participants, _ -> true);
+    }
+    SituationLexer.Word name = lexer.peek();
     if (name.text().isEmpty()) {
-      words.offer(vocabulary.assertions());
-      throw words.expected("a name");
+      lexer.offer(vocabulary.assertions());
+      throw lexer.expected("a name");
     }
     String assertion =
-        words
+        lexer
             .among(vocabulary.assertions())
             .orElseThrow(() ->
-                words.wrong(
+                lexer.errorAt(
                     name,
                     "unknown assertion "
                         + OneLine.name(name.text())
-                        + words.suggestion(vocabulary.assertions())));
-    words.take();
-    return aborted(nodes, assertion::equals);
+                        + lexer.suggestion(vocabulary.assertions())));
+    lexer.take();
+    return hasAborted(participants, assertion::equals);
   }
 
-  private static Predicate<PredicateInput> aborted(
-      List<Participant> nodes, Predicate<String> assertion) {
-    return view ->
-        nodes.stream()
-            .anyMatch(node -> assertion.test(Objects.toString(node.assertion(view.state()), "")));
+  /// Returns a predicate that is true if a participant has failed an assertion with a wanted name.
+  private static Predicate<PredicateInput> hasAborted(
+      List<Participant> participants, Predicate<String> wanted) {
+    return input ->
+        participants.stream()
+            .anyMatch(participant -> {
+              var assertion = participant.assertion(input.state());
+              return assertion != null && wanted.test(assertion.toString());
+            });
   }
 
   private Predicate<PredicateInput> freeze(Dir dir) {
-    words.expect("is");
-    String freeze = words.oneOf(List.of("frozen", "freezing"), "");
-    words.expect("at");
+    lexer.expect("is");
+    String freeze = lexer.oneOf(List.of("frozen", "freezing"));
+    lexer.expect("at");
     return any(names.ranks(), mds -> RankQueries.freeze(mds, dir).equals(freeze));
   }
 
-  private Predicate<PredicateInput> message() {
-    SituationLexer.Word first = words.peek();
-    SituationMessage type = SituationMessage.named(words.oneOf(Vocabulary.MESSAGES, "a message:"));
-    if (type.isOfClients() && names.clients().isEmpty()) {
-      throw words.wrong(first, type.name() + " needs a client, and this model has none");
-    }
-    SituationLexer.Word saying = words.peek();
-    String answer = words.accept("saying") ? words.oneOf(List.of("yes", "no"), "") : "";
-    if (!answer.isEmpty() && type.answer() == null) {
-      throw words.wrong(saying, type.name() + " has no yes or no answer; remove \"saying\"");
-    }
-    SituationLexer.Word about = words.peek();
-    Dir dir = words.accept("about") ? names.dir() : null;
-    if (dir != null && type.subjects().isEmpty()) {
-      throw words.wrong(about, type.name() + " names no directory; remove \"about\"");
-    }
-    List<Participant> from = ends("from", type, type.fromClient());
-    SituationLexer.Word to = words.peek();
-    List<Participant> receivers = ends("to", type, type.toClient());
-    if (from.size() == 1 && from.equals(receivers) && names.allRanks().size() > 1) {
-      throw words.wrong(to, "no rank sends a message to itself");
-    }
-    Predicate<Object> wanted =
-        message ->
-            (answer.isEmpty() || type.saysYes(message) == answer.equals("yes"))
-                && (dir == null || type.isAbout(message, dir));
-    var channels = Vector.ofAll(from).crossProduct(receivers).toVector();
-    return view -> channels.exists(it -> type.inFlight(view.state(), it._1, it._2).exists(wanted));
-  }
-
-  /// Parses an optional `from` or `to` clause, and returns the nodes that it names. Without the
-  /// clause, returns all nodes that can send or receive this type of message.
-  private List<Participant> ends(String word, SituationMessage type, boolean client) {
-    if (!words.accept(word)) {
-      return client ? names.clients() : names.allRanks();
-    }
-    SituationLexer.Word named = words.peek();
-    List<Participant> nodes = names.nodes();
-    if (nodes.getFirst().isClient() != client) {
-      throw words.wrong(named, type.name() + " is only sent " + type.direction());
-    }
-    return nodes;
-  }
-
   private static Predicate<PredicateInput> any(List<Participant> ranks, Predicate<Mds> claim) {
-    return view -> ranks.stream().anyMatch(rank -> claim.test(rank.mds(view.state())));
+    return input -> ranks.stream().anyMatch(rank -> claim.test(rank.mds(input.state())));
   }
 }

@@ -64,15 +64,20 @@ final class SituationLexer {
   }
 
   /// Consumes and returns the next word if it is one of `texts`. Otherwise throws a syntax error
-  /// that lists `texts` after the introductory phrase `what`.
+  /// that lists `texts`.
+  String oneOf(Collection<String> texts) {
+    return takeOrExpect(texts, String.join(", ", texts));
+  }
+
+  /// Consumes a word as [#oneOf(Collection)] does. An error has the phrase `what` before its list.
   String oneOf(Collection<String> texts, String what) {
-    Optional<String> one = among(texts);
-    if (one.isEmpty()) {
-      String list = String.join(", ", texts);
-      throw expected((what + " " + list).strip(), suggestion(texts));
-    }
+    return takeOrExpect(texts, (what + " " + String.join(", ", texts)).strip());
+  }
+
+  private String takeOrExpect(Collection<String> texts, String expectation) {
+    var word = among(texts).orElseThrow(() -> expected(expectation, suggestion(texts)));
     take();
-    return one.get();
+    return word;
   }
 
   /// Returns the element of `texts` that equals the next word, without consuming the word.
@@ -126,7 +131,7 @@ final class SituationLexer {
 
   BadSituation expected(String what, String suggestion) {
     String found = next.text().isEmpty() ? "the end" : OneLine.name(next.text());
-    return wrong(next, "expected " + what + "; found " + found + suggestion);
+    return errorAt(next, "expected " + what + "; found " + found + suggestion);
   }
 
   /// Returns a "did you mean" suggestion for the next word, or an empty string.
@@ -135,7 +140,7 @@ final class SituationLexer {
   }
 
   /// Returns an error at the position of a word.
-  BadSituation wrong(Word word, String message) {
+  BadSituation errorAt(Word word, String message) {
     return new BadSituation(text.codePointCount(0, word.position()), message);
   }
 }

@@ -17,12 +17,10 @@ import tern.checker.ceph.codec.KernelReflection.Component;
 import tern.checker.ceph.describe.Participant;
 import tern.kernel.Dir;
 import tern.kernel.Message;
-import tern.kernel.Rank;
 import tern.kernel.cluster.Calls;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Network;
 import tern.kernel.session.Call;
-import tern.kernel.session.Client;
 
 /// A message type, as the predicates of `tern find` can refer to it. Everything here is derived
 /// from the kernel's record type, so this class needs no change for a new message.
@@ -102,15 +100,15 @@ public record SituationMessage(
     return client ? "client" : "rank";
   }
 
-  /// Returns the messages of this type that are in flight on the channel between two nodes.
+  /// Returns the messages of this type that are in flight on the channel between two participants.
   Vector<?> inFlight(Cluster state, Participant from, Participant to) {
     Vector<?> channel;
     if (isOfClients()) {
-      var client = new Client((fromClient ? from : to).client());
-      var line = Calls.line(state.calls(), client, new Rank((fromClient ? to : from).rank()));
+      var client = (fromClient ? from : to).asClient();
+      var line = Calls.line(state.calls(), client, (fromClient ? to : from).asRank());
       channel = fromClient ? line.up() : line.down();
     } else {
-      channel = Network.channel(state.net(), new Rank(from.rank()), new Rank(to.rank()));
+      channel = Network.channel(state.net(), from.asRank(), to.asRank());
     }
     return channel.filter(message -> message.getClass().getSimpleName().equals(name));
   }

@@ -15,15 +15,15 @@ final class SituationNames {
   private static final Pattern RANK = Pattern.compile("[rR]\\d{1,4}");
   private static final Pattern NUMBER = Pattern.compile("\\d{1,4}");
 
-  private final SituationLexer words;
+  private final SituationLexer lexer;
   private final ModelIdentifiers names;
   private final List<Participant> ranks;
   private final List<Participant> clients;
 
-  SituationNames(SituationLexer words, ModelIdentifiers names) {
-    this.words = words;
+  SituationNames(SituationLexer lexer, ModelIdentifiers names) {
+    this.lexer = lexer;
     this.names = names;
-    this.ranks = IntStream.range(0, names.ranks()).mapToObj(Participant::new).toList();
+    this.ranks = IntStream.range(0, names.ranks()).mapToObj(Participant::ofRank).toList();
     this.clients = names.clients().stream().map(Participant::ofClient).toList();
   }
 
@@ -47,61 +47,61 @@ final class SituationNames {
   /// Suggests the names of the ranks, and `any`, for auto-completing the next word of the
   /// predicate.
   void offerRanks() {
-    words.offer(ranks.stream().map(Participant::toString).toList());
-    words.offer(List.of(ANY));
+    lexer.offer(ranks.stream().map(Participant::toString).toList());
+    lexer.offer(List.of(ANY));
   }
 
   /// Suggests the paths of the directories for auto-completing the next word of the predicate.
   void offerDirs() {
-    words.offer(names.dirs());
+    lexer.offer(names.dirs());
   }
 
   Dir dir() {
     offerDirs();
-    SituationLexer.Word word = words.peek();
+    SituationLexer.Word word = lexer.peek();
     if (!word.text().startsWith("/")) {
-      throw words.expected("a directory: " + String.join(", ", names.dirs()));
+      throw lexer.expected("a directory: " + String.join(", ", names.dirs()));
     }
     if (!names.dirs().contains(word.text())) {
-      throw words.wrong(word, names.noDir(OneLine.name(word.text())));
+      throw lexer.errorAt(word, names.noDir(OneLine.name(word.text())));
     }
-    return new Dir(words.take().text());
+    return new Dir(lexer.take().text());
   }
 
   boolean isRank() {
     offerRanks();
-    String text = words.peek().text();
+    String text = lexer.peek().text();
     return text.equalsIgnoreCase(ANY) || RANK.matcher(text).matches();
   }
 
   boolean isAny() {
-    return words.peek().text().equalsIgnoreCase(ANY);
+    return lexer.peek().text().equalsIgnoreCase(ANY);
   }
 
   /// Parses a rank. Returns all ranks for `any`.
   List<Participant> ranks() {
     if (!isRank()) {
-      throw words.expected("a rank: " + names.allRanks() + ", any");
+      throw lexer.expected("a rank: " + names.allRanks() + ", any");
     }
-    return words.accept(ANY) ? ranks : List.of(ranks.get(existing(1)));
+    return lexer.accept(ANY) ? ranks : List.of(ranks.get(existingRank("r")));
   }
 
   boolean isClient() {
-    return words.among(names.clients()).isPresent();
+    return lexer.among(names.clients()).isPresent();
   }
 
   Participant client() {
-    return Participant.ofClient(words.oneOf(names.clients(), "a client:"));
+    return Participant.ofClient(lexer.oneOf(names.clients(), "a client:"));
   }
 
-  /// Parses the name of a rank or a client, and returns that node. Returns all ranks for the word
-  /// `any`.
-  List<Participant> nodes() {
+  /// Parses the name of a rank or a client, and returns that participant. Returns all ranks for the
+  /// word `any`.
+  List<Participant> participants() {
     if (isClient()) {
       return List.of(client());
     }
     if (!isRank() && !clients.isEmpty()) {
-      throw words.expected(
+      throw lexer.expected(
           "a rank or a client: %s, any, %s".formatted(names.allRanks(), clientNames()));
     }
     return ranks();
@@ -109,21 +109,21 @@ final class SituationNames {
 
   /// Parses a rank that is written as a plain number, such as `0` rather than `r0`.
   int number() {
-    if (!NUMBER.matcher(words.peek().text()).matches()) {
-      throw words.expected("a rank's number");
+    if (!NUMBER.matcher(lexer.peek().text()).matches()) {
+      throw lexer.expected("a rank's number");
     }
-    return existing(0);
+    return existingRank("");
   }
 
-  /// Consumes a word that names a rank, checks that the rank exists, and returns its number.
-  /// `digits` is the index in the word at which the number begins.
-  private int existing(int digits) {
-    SituationLexer.Word word = words.peek();
-    int rank = Integer.parseInt(word.text().substring(digits));
+  /// Consumes a word that names a rank, checks that the rank exists, and returns its number. The
+  /// number follows `prefix` in the word.
+  private int existingRank(String prefix) {
+    SituationLexer.Word word = lexer.peek();
+    int rank = Integer.parseInt(word.text().substring(prefix.length()));
     if (rank >= names.ranks()) {
-      throw words.wrong(word, names.noRank(word.text()));
+      throw lexer.errorAt(word, names.noRank(word.text()));
     }
-    words.take();
+    lexer.take();
     return rank;
   }
 

@@ -10,20 +10,20 @@ final class SituationParser {
   private static final int MAX_DEPTH = 200;
   private static final int MAX_CLAIMS = 10_000;
 
-  private final SituationLexer words;
+  private final SituationLexer lexer;
   private final SituationClaim claim;
   private int depth;
   private int claims;
 
-  SituationParser(SituationLexer words, Vocabulary vocabulary) {
-    this.words = words;
-    this.claim = new SituationClaim(words, vocabulary);
+  SituationParser(SituationLexer lexer, Vocabulary vocabulary) {
+    this.lexer = lexer;
+    this.claim = new SituationClaim(lexer, vocabulary);
   }
 
   Predicate<PredicateInput> parse() {
     Predicate<PredicateInput> situation = disjunction();
-    if (!words.peek().text().isEmpty()) {
-      throw words.expected("\"and\", \"or\" or the end of the predicate");
+    if (!lexer.peek().text().isEmpty()) {
+      throw lexer.expected("\"and\", \"or\" or the end of the predicate");
     }
     return situation;
   }
@@ -32,35 +32,35 @@ final class SituationParser {
     List<Predicate<PredicateInput>> parts = new ArrayList<>();
     do {
       parts.add(conjunction());
-    } while (words.accept("or"));
+    } while (lexer.accept("or"));
     return parts.size() == 1
         ? parts.getFirst()
-        : view -> parts.stream().anyMatch(part -> part.test(view));
+        : input -> parts.stream().anyMatch(part -> part.test(input));
   }
 
   private Predicate<PredicateInput> conjunction() {
     List<Predicate<PredicateInput>> parts = new ArrayList<>();
     do {
       parts.add(negation());
-    } while (words.accept("and"));
+    } while (lexer.accept("and"));
     return parts.size() == 1
         ? parts.getFirst()
-        : view -> parts.stream().allMatch(part -> part.test(view));
+        : input -> parts.stream().allMatch(part -> part.test(input));
   }
 
   private Predicate<PredicateInput> negation() {
     if (++depth > MAX_DEPTH) {
-      throw words.wrong(words.peek(), "nested more than " + MAX_DEPTH + " levels deep");
+      throw lexer.errorAt(lexer.peek(), "nested more than " + MAX_DEPTH + " levels deep");
     }
     Predicate<PredicateInput> situation;
-    if (words.accept("not")) {
+    if (lexer.accept("not")) {
       situation = negation().negate();
-    } else if (words.accept("(")) {
+    } else if (lexer.accept("(")) {
       situation = disjunction();
-      words.expect(")");
+      lexer.expect(")");
     } else {
       if (++claims > MAX_CLAIMS) {
-        throw words.wrong(words.peek(), Text.format("more than %,d claims", MAX_CLAIMS));
+        throw lexer.errorAt(lexer.peek(), Text.format("more than %,d claims", MAX_CLAIMS));
       }
       situation = claim.parse();
     }

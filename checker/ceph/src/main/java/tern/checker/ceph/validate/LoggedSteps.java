@@ -20,7 +20,7 @@ import tern.tla.trace.TraceFormatException;
 
 /// Decodes the lines of a log for one model.
 final class LoggedSteps {
-  private static final int MOST_CACHED = 10_000;
+  private static final int MAX_CACHED = 10_000;
 
   private final LogReader log;
   private final String file;
@@ -43,7 +43,7 @@ final class LoggedSteps {
     if (line == null) {
       return null;
     }
-    if (decoded.size() > MOST_CACHED) {
+    if (decoded.size() > MAX_CACHED) {
       decoded.clear();
     }
     var call = line.call();

@@ -28,7 +28,7 @@ final class PropertyCheck {
   private final Model model;
 
   /// Recently checked states, each in the slot that the hash of its last changed ranks selects.
-  private final @Nullable Checked[] clean = new Checked[1024];
+  private final @Nullable Checked[] recent = new Checked[1024];
 
   /// A state in which all invariants hold, apart from those named in `skipped`.
   private record Checked(Cluster state, List<String> skipped) {}
@@ -50,9 +50,9 @@ final class PropertyCheck {
   /// @param skipped the properties not to check; all others must hold in `before`
   List<String> violatedBy(Cluster before, Cluster after, List<String> skipped) {
     var step = new Step(before, after);
-    int slot = Math.floorMod(step.changed.hashCode(), clean.length);
+    int slot = Math.floorMod(step.changed.hashCode(), recent.length);
     var checked = new Checked(withoutAmounts(after), skipped);
-    boolean isNew = !checked.equals(clean[slot]);
+    boolean isNew = !checked.equals(recent[slot]);
     boolean quiet = isNew && QuietInvariants.isQuiet(after);
     var violated = new ArrayList<String>();
     for (var property : ALL) {
@@ -63,7 +63,7 @@ final class PropertyCheck {
       }
     }
     if (violated.isEmpty()) {
-      clean[slot] = checked;
+      recent[slot] = checked;
     }
     return violated;
   }

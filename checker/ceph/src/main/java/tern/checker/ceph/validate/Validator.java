@@ -27,7 +27,7 @@ import tern.tla.trace.TraceHeader;
 /// states is refused as too ambiguous.
 public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validator.Taken>> {
   /// The maximum number of candidates in which a correction is sought as the cause of a mismatch.
-  private static final int MOST_ATTRIBUTED = 100;
+  private static final int MAX_ATTRIBUTED = 100;
 
   private static final Seq<Taken> NO_STEPS = io.vavr.collection.List.empty();
 
@@ -143,8 +143,9 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
   /// Names the correction of the model that causes a mismatch in an older log, if one does.
   private RejectedLine attributed(RejectedLine mismatch, LoggedStep line) {
     return candidates.stream()
-        .limit(MOST_ATTRIBUTED)
-        .flatMap(it -> corrections.explain(it.state(), line.call(), line::differences).stream())
+        .limit(MAX_ATTRIBUTED)
+        .flatMap(
+            it -> corrections.explainRejection(it.state(), line.call(), line::differences).stream())
         .findFirst()
         .map(cause -> mismatch.because(cause.toString(), cause.correction()))
         .orElse(mismatch);
@@ -153,6 +154,7 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
   @Override
   protected List<Candidate<Cluster, Seq<Taken>>> successors(LoggedStep line) {
     var event = line.event();
+    // A line without an action may also stand for a step that changes nothing.
     var next =
         new ArrayList<Candidate<Cluster, Seq<Taken>>>(line.call() == null ? candidates : List.of());
     for (var from : candidates) {
@@ -162,13 +164,18 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
             next.add(after(from, new Taken(line.line(), step.event()), step.next()));
           }
         }
-      } else if ((from.past().isEmpty()
-              || from.state().assertionAt(from.past().head().event()) == null)
+      } else if (!hasAborted(from)
           && from.state().applyAlive(model, event) instanceof Cluster.Outcome.Happened(var after)) {
         next.add(after(from, new Taken(line.line(), event), after));
       }
     }
     return next;
+  }
+
+  /// Whether a candidate's last step has failed an assertion. No earlier step can have failed one.
+  private static boolean hasAborted(Candidate<Cluster, Seq<Taken>> candidate) {
+    var past = candidate.past();
+    return !past.isEmpty() && candidate.state().assertionAt(past.head().event()) != null;
   }
 
   private Candidate<Cluster, Seq<Taken>> after(
@@ -184,7 +191,7 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
       return candidate;
     }
     var after = candidate.state();
-    corrections.follow(step, before, new Cluster.Step(candidate.past().head().event(), after));
+    corrections.followStep(step, before, new Cluster.Step(candidate.past().head().event(), after));
     return mode == Mode.GENERATED
         ? candidate
         : candidate.violating(

@@ -14,10 +14,14 @@ import tern.kernel.Waiter;
 /// @param incarnation the incarnation of that rank
 /// @param dir the root of the subtree concerned, or [Dir#NONE]
 /// @param peer the other rank involved, or [Rank#NONE]
-/// @param attempt the number of the export attempt, or 0
+/// @param attempt the number of the export attempt, or [#NO_ATTEMPT]
 /// @param phase the name of the current phase, or empty
 record Activity(
     Kind kind, Rank at, int incarnation, Dir dir, Rank peer, int attempt, String phase) {
+  /// The attempt number of an activity that belongs to no export. Attempts are numbered from 1.
+  static final int NO_ATTEMPT = 0;
+
+  private static final String NO_PHASE = "";
 
   /// The kinds of activity. Each has two format strings: one for a title, and one for the subject
   /// of a sentence. The JSON field `kind` contains a constant's name in lower case.
@@ -68,28 +72,49 @@ record Activity(
   }
 
   /// Returns an activity of a rank that concerns no particular subtree or peer.
-  static Activity of(Kind kind, Mds m, String phase) {
-    return new Activity(kind, m.rank(), m.incarnation(), Dir.NONE, Rank.NONE, 0, phase);
+  static Activity inPhase(Kind kind, Mds m, String phase) {
+    return new Activity(kind, m.rank(), m.incarnation(), Dir.NONE, Rank.NONE, NO_ATTEMPT, phase);
   }
 
   /// Returns an activity of a rank that concerns one directory and has no phases.
-  static Activity of(Kind kind, Mds m, Dir d) {
-    return new Activity(kind, m.rank(), m.incarnation(), d, Rank.NONE, 0, "");
+  static Activity ofDir(Kind kind, Mds m, Dir d) {
+    return new Activity(kind, m.rank(), m.incarnation(), d, Rank.NONE, NO_ATTEMPT, NO_PHASE);
   }
 
   /// Returns the activity of a waiter that belongs to no migration. Its phase names the callback.
   static Activity ofWaiter(Mds m, Waiter waiter) {
     if (waiter.context() instanceof Context.EndLookUp(var d)) {
-      return of(Kind.LOOKUP, m, d);
+      return ofDir(Kind.LOOKUP, m, d);
     }
     var callback = waiter.context().getClass().getSimpleName();
     return new Activity(
-        Kind.WAITER, m.rank(), m.incarnation(), waiter.dirs().head(), Rank.NONE, 0, callback);
+        Kind.WAITER,
+        m.rank(),
+        m.incarnation(),
+        waiter.dirs().head(),
+        Rank.NONE,
+        NO_ATTEMPT,
+        callback);
   }
 
   /// Returns the activity of answering a request from rank `to` that rank `m` has deferred.
   static Activity ofReply(Mds m, Rank to) {
-    return new Activity(Kind.REPLY, m.rank(), m.incarnation(), Dir.NONE, to, 0, "");
+    return new Activity(Kind.REPLY, m.rank(), m.incarnation(), Dir.NONE, to, NO_ATTEMPT, NO_PHASE);
+  }
+
+  /// Returns the request that has outlived rank `m`'s export of `d` with the attempt number `tid`.
+  static Activity ofRequest(Mds m, Dir d, int tid) {
+    return new Activity(Kind.REQUEST, m.rank(), m.incarnation(), d, Rank.NONE, tid, NO_PHASE);
+  }
+
+  /// Returns the holding of auth pins at rank `m` for the export attempt `tid` of `exporter`.
+  static Activity ofGrant(Mds m, Rank exporter, int tid) {
+    return new Activity(Kind.GRANT, m.rank(), m.incarnation(), Dir.NONE, exporter, tid, NO_PHASE);
+  }
+
+  /// Returns an activity of a rank that has no subtree, no peer and no phases.
+  static Activity of(Kind kind, Mds m) {
+    return inPhase(kind, m, NO_PHASE);
   }
 
   /// Returns the export of `d` at a rank, in its current phase.
@@ -106,7 +131,7 @@ record Activity(
 
   /// Returns this activity without its phase, for a wait that lasts through several phases.
   Activity inAnyPhase() {
-    return new Activity(kind, at, incarnation, dir, peer, attempt, "");
+    return new Activity(kind, at, incarnation, dir, peer, attempt, NO_PHASE);
   }
 
   /// Returns the phase of an export or import entry, such as `WARNING`.
@@ -121,7 +146,7 @@ record Activity(
 
   /// Returns the title with the attempt number, such as `export of /a to r1 (t1)`.
   String label() {
-    return title() + (attempt == 0 ? "" : " (t" + attempt + ")");
+    return title() + (attempt == NO_ATTEMPT ? "" : " (t" + attempt + ")");
   }
 
   /// Returns the activity as the subject of a sentence, such as `r0's export of /a to r1,

@@ -45,7 +45,8 @@ record ClientAcks(ClusterView view, Rank r) {
         () ->
             fromClient(c, call -> call instanceof Call.FlushMsgAck(var acked) && acked >= seq)
                 .or(() -> toClient(c, it -> it instanceof Call.FlushMsg(var sent) && sent >= seq))
-                .or(() -> view.step(silence(c), List.of(new Event.FindIdleSessions(r, c)))),
+                .or(() ->
+                    view.explainedStep(silence(c), List.of(new Event.FindIdleSessions(r, c)))),
         c + " never acks the flush request, and the rank does not resend it");
   }
 
@@ -69,7 +70,7 @@ record ClientAcks(ClusterView view, Rank r) {
   private Optional<Blocker> fromClient(Client c, Predicate<Call> wanted) {
     var up = Calls.line(view.cluster().calls(), c, r).up();
     return up.exists(wanted)
-        ? view.step(behind(up, wanted), List.of(Enabled.hear(r, c, up.head())))
+        ? view.explainedStep(behind(up, wanted), List.of(Enabled.hear(r, c, up.head())))
         : Optional.empty();
   }
 
@@ -78,10 +79,12 @@ record ClientAcks(ClusterView view, Rank r) {
   private Optional<Blocker> toClient(Client c, Predicate<Call> wanted) {
     var down = Calls.line(view.cluster().calls(), c, r).down();
     return down.exists(wanted) && !isGone(c)
-        ? view.step(behind(down, wanted), Enabled.listen(c, r, Budget.NONE))
+        ? view.explainedStep(behind(down, wanted), Enabled.listen(c, r, Budget.NONE))
         : Optional.empty();
   }
 
+  /// Returns a clause that says that the wanted message is behind others, or an empty string if it
+  /// is at the head of its channel.
   private static String behind(Vector<Call> line, Predicate<Call> wanted) {
     var name = line.find(wanted).get().getClass().getSimpleName();
     return wanted.test(line.head()) ? "" : name + " is in flight, behind other messages";

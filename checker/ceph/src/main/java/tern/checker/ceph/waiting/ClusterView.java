@@ -47,7 +47,7 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
   }
 
   /// Returns the state of a rank in the monitor's map.
-  MdsMap.State standing(Rank r) {
+  MdsMap.State publishedState(Rank r) {
     return map().stateOf(r);
   }
 
@@ -82,7 +82,7 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
   }
 
   /// Returns the maps in flight to a rank, oldest first.
-  Vector<MdsMap> unseen(Rank r) {
+  Vector<MdsMap> mapsInFlight(Rank r) {
     return cluster.maps().get(r).get();
   }
 
@@ -96,9 +96,9 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
       }
       Enabled.hearings(cluster, r).forEach(all::add);
       Enabled.protocol(mds(r)).forEach(all::add);
-      Enabled.maps(mds(r), unseen(r).size()).forEach(all::add);
+      Enabled.maps(mds(r), mapsInFlight(r).size()).forEach(all::add);
       Enabled.blacklistings(mds(r), cluster.blacklisted()).forEach(all::add);
-      Enabled.halt(mds(r), standing(r), Budget.NONE).forEach(all::add);
+      Enabled.halt(mds(r), publishedState(r), Budget.NONE).forEach(all::add);
     }
     Enabled.clients(model.rules(), cluster).forEach(all::add);
     Enabled.monitor(cluster.monitor(), cluster.instances(), cluster.budget()).forEach(all::add);
@@ -116,7 +116,7 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
   /// returns it as a [Blocker].
   ///
   /// @param fact a clause for the report that explains why the step matters; may be empty
-  Optional<Blocker> step(String fact, Iterable<? extends Event> events) {
+  Optional<Blocker> explainedStep(String fact, Iterable<? extends Event> events) {
     return Blocker.first(
         events,
         event ->
@@ -126,21 +126,21 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
   }
 
   /// Returns, as a [Blocker], the first of `events` that is enabled and must eventually happen.
-  /// Unlike [#step(String, Iterable)], adds no explanation for the report.
+  /// Unlike [#explainedStep], adds no explanation for the report.
   Optional<Blocker> step(Event... events) {
-    return step("", List.of(events));
+    return explainedStep("", List.of(events));
   }
 
   /// Returns the step that runs the first callback in a rank's queue, if there is one.
-  Optional<Blocker> queue(Rank r, String fact) {
-    return step(fact, mds(r).contexts().take(1).map(context -> Enabled.run(r, context)));
+  Optional<Blocker> nextCallback(Rank r, String fact) {
+    return explainedStep(fact, mds(r).contexts().take(1).map(context -> Enabled.run(r, context)));
   }
 
   /// If rank `r` must empty its queue of callbacks before it does anything else, returns the step
   /// that runs the first callback. Otherwise returns empty.
-  Optional<Blocker> busy(Rank r) {
+  Optional<Blocker> drainingCallback(Rank r) {
     return mds(r).draining()
-        ? queue(r, "r" + r + " must first run its queued contexts")
+        ? nextCallback(r, "r" + r + " must first run its queued contexts")
         : Optional.empty();
   }
 
@@ -151,9 +151,10 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
 
   /// Like [#nextMap(Rank)], with a clause that explains why the map matters.
   Optional<Blocker> nextMap(Rank r, String fact) {
-    return unseen(r).isEmpty()
+    return mapsInFlight(r).isEmpty()
         ? Optional.empty()
-        : step(fact, Enabled.maps(mds(r), unseen(r).size())).or(() -> busy(r));
+        : explainedStep(fact, Enabled.maps(mds(r), mapsInFlight(r).size()))
+            .or(() -> drainingCallback(r));
   }
 
   /// Returns the delivery of rank `r`'s next MDS map as a [Blocker], if `r` has an outdated view of
@@ -162,15 +163,15 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
   Optional<Blocker> outdatedMap(Rank r, Rank q) {
     var known = mds(r).map();
     boolean current =
-        known.stateOf(q) == standing(q) && known.incarnationOf(q) == map().incarnationOf(q);
+        known.stateOf(q) == publishedState(q) && known.incarnationOf(q) == map().incarnationOf(q);
     return current
         ? Optional.empty()
-        : nextMap(r, "r%s has state %s in map %s".formatted(q, standing(q), map().epoch()));
+        : nextMap(r, "r%s has state %s in map %s".formatted(q, publishedState(q), map().epoch()));
   }
 
   /// If an entry that matches `wanted` is not durable yet, returns the rank's next journal write as
   /// a [Blocker].
-  Optional<Blocker> journal(Rank r, Predicate<Entry> wanted) {
+  Optional<Blocker> journalWrite(Rank r, Predicate<Entry> wanted) {
     var journal = mds(r).journal();
     int place = journal.indexWhere(wanted);
     if (place < 0) {
@@ -179,7 +180,8 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
     var entry = journal.get(place);
     boolean due = Entry.due(journal).contains(entry);
     var fact = due ? "" : EntryLabel.brief(entry) + " is behind other entries in the journal";
-    return step(fact, List.of(Enabled.complete(r, due ? entry : journal.head()))).or(() -> busy(r));
+    return explainedStep(fact, List.of(Enabled.complete(r, due ? entry : journal.head())))
+        .or(() -> drainingCallback(r));
   }
 
   /// If a message that matches `wanted` is in flight on a channel, returns the next step toward its
@@ -199,18 +201,18 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
                 MessageLabel.of(channel.get(place)).briefTitle(),
                 history.ofStep(from, to, place),
                 to);
-    return step(
+    return explainedStep(
             place == 0 ? "" : fact + ", behind other messages",
             Enabled.deliveries(to, from, channel.head()))
-        .or(() -> busy(to))
+        .or(() -> drainingCallback(to))
         .or(() -> nextMap(to, fact + ", which needs a newer map first"))
-        .or(() -> reversal(to, fact + ", which first waits for its journal"));
+        .or(() -> reversalWrite(to, fact + ", which first waits for its journal"));
   }
 
   /// Returns the next write to the journal of a rank, if a reversed import delays its rejoins.
-  private Optional<Blocker> reversal(Rank r, String fact) {
+  private Optional<Blocker> reversalWrite(Rank r, String fact) {
     return Rejoins.awaitsReversal(model.rules(), mds(r))
-        ? step(fact, List.of(Enabled.complete(r, mds(r).journal().head())))
+        ? explainedStep(fact, List.of(Enabled.complete(r, mds(r).journal().head())))
         : Optional.empty();
   }
 }

@@ -26,13 +26,13 @@ record ContextWaits(ClusterView view) {
   /// @param what the description of the wait that can never end, phrased to follow the words "waits
   ///   for"
   List<Wait> waits(Activity activity, Predicate<Context> mine, String what) {
-    return waits(activity, mine, new Wait(activity, what, Optional::empty, NO_CONTEXT));
+    return waitsOr(activity, mine, new Wait(activity, what, Optional::empty, NO_CONTEXT));
   }
 
   /// Returns the things that an activity's callbacks are waiting for. The predicate `mine` selects
   /// those callbacks. If it selects none, the result contains only the wait given as `otherwise`.
-  List<Wait> waits(Activity activity, Predicate<Context> mine, Wait otherwise) {
-    var waits = waits(activity, mine);
+  List<Wait> waitsOr(Activity activity, Predicate<Context> mine, Wait otherwise) {
+    var waits = ofCallbacks(activity, mine);
     return waits.isEmpty() ? List.of(otherwise) : waits;
   }
 
@@ -41,15 +41,18 @@ record ContextWaits(ClusterView view) {
   ///
   /// @param mine selects the activity's callbacks among all callbacks at its rank
   Optional<Blocker> blocker(Activity activity, Predicate<Context> mine) {
-    return Blocker.behind(waits(activity, mine));
+    return Blocker.behind(ofCallbacks(activity, mine));
   }
 
-  private List<Wait> waits(Activity activity, Predicate<Context> mine) {
+  private List<Wait> ofCallbacks(Activity activity, Predicate<Context> mine) {
     var r = activity.at();
     if (view.mds(r).contexts().exists(mine)) {
       return List.of(
           new Wait(
-              activity, "its context to run from the queue", () -> view.queue(r, ""), NO_CONTEXT));
+              activity,
+              "its context to run from the queue",
+              () -> view.nextCallback(r, ""),
+              NO_CONTEXT));
     }
     var waits = new ArrayList<Wait>();
     for (var waiter : view.mds(r).waiting().filter(w -> mine.test(w.context()))) {
@@ -135,10 +138,10 @@ record ContextWaits(ClusterView view) {
   /// neither.
   Optional<Blocker> migration(Rank r, Dir root) {
     if (view.mds(r).exports().containsKey(root)) {
-      return ExportWaits.of(view, r, root).task().blocker();
+      return ExportWaits.of(view, r, root).pending().blocker();
     }
     return view.mds(r).imports().containsKey(root)
-        ? ImportWaits.of(view, r, root).task().blocker()
+        ? ImportWaits.of(view, r, root).pending().blocker()
         : Optional.empty();
   }
 

@@ -22,7 +22,7 @@ record DiscoverWaits(ClusterView view) {
             c instanceof Context.RetryDiscoverPath(var dir, var want)
                 && dir.equals(above)
                 && leadsTo(want, d);
-    var asking = Activity.of(Activity.Kind.DISCOVER, view.mds(r), d);
+    var asking = Activity.ofDir(Activity.Kind.DISCOVER, view.mds(r), d);
     return new Wait(
         activity,
         "the inode of " + d,

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import tern.kernel.Context;
-import tern.kernel.Dir;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.exporting.Export;
@@ -26,8 +25,9 @@ record ExportPins(ClusterView view) {
                 .reply(
                     q,
                     "MMDSExportAuthPinAck for attempt t" + tid,
-                    x -> x instanceof Message.MMDSExportAuthPinAck it && it.tid() == tid,
-                    x -> x instanceof Message.MMDSExportAuthPin it && it.tid() == tid,
+                    message ->
+                        message instanceof Message.MMDSExportAuthPinAck it && it.tid() == tid,
+                    message -> message instanceof Message.MMDSExportAuthPin it && it.tid() == tid,
                     Optional::empty))
         .toList();
   }
@@ -35,9 +35,8 @@ record ExportPins(ClusterView view) {
   /// Returns the [PendingActivity] of a request that has outlived its export, with everything that
   /// the request waits for. An export starts such an internal request to take its auth pins.
   PendingActivity request(Rank r, int tid, AbortedRequest request) {
-    int incarnation = view.mds(r).incarnation();
-    var activity =
-        new Activity(Activity.Kind.REQUEST, r, incarnation, request.dir(), Rank.NONE, tid, "");
+
+    var activity = Activity.ofRequest(view.mds(r), request.dir(), tid);
     var q = request.awaited();
     if (!q.equals(Rank.NONE)) {
       return PendingActivity.of(
@@ -70,10 +69,9 @@ record ExportPins(ClusterView view) {
   PendingActivity grant(Rank at, Grant grant) {
     var r = grant.rank();
     int tid = grant.tid();
-    var activity =
-        new Activity(Activity.Kind.GRANT, at, view.mds(at).incarnation(), Dir.NONE, r, tid, "");
+    var activity = Activity.ofGrant(view.mds(at), r, tid);
     Predicate<Message> finish =
-        x -> x instanceof Message.MMDSExportRequestFinish it && it.tid() == tid;
+        message -> message instanceof Message.MMDSExportRequestFinish it && it.tid() == tid;
     var end =
         new Wait(
             activity,
@@ -94,7 +92,7 @@ record ExportPins(ClusterView view) {
     var m = view.mds(r);
     return m.exports()
         .find(e -> e._2.tid() == tid && e._2 instanceof Export.Requested)
-        .map(e -> ExportWaits.of(view, r, e._1).task())
+        .map(e -> ExportWaits.of(view, r, e._1).pending())
         .orElse(() -> m.remoteRequests().aborted().get(tid).map(it -> request(r, tid, it)))
         .toJavaOptional()
         .flatMap(PendingActivity::blocker);

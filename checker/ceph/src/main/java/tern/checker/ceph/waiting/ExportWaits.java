@@ -15,7 +15,7 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 
 /// Describes what one export is waiting for in its current phase.
-record ExportWaits(ClusterView view, Activity activity, MigrationWaits m) {
+record ExportWaits(ClusterView view, Activity activity, MigrationWaits migration) {
   /// Returns the export of `d` at rank `r`, which must exist.
   static ExportWaits of(ClusterView view, Rank r, Dir d) {
     var activity = Activity.ofExport(view.mds(r), d);
@@ -23,7 +23,7 @@ record ExportWaits(ClusterView view, Activity activity, MigrationWaits m) {
   }
 
   /// Returns the export with everything that it waits for.
-  PendingActivity task() {
+  PendingActivity pending() {
     return new PendingActivity(activity, waits());
   }
 
@@ -51,16 +51,20 @@ record ExportWaits(ClusterView view, Activity activity, MigrationWaits m) {
     return new ContextWaits(view)
         .waits(
             activity,
-            c -> c instanceof Context.DispatchExportDir(var dir, var tid, _) && m.is(dir, tid),
+            c ->
+                c instanceof Context.DispatchExportDir(var dir, var tid, _)
+                    && migration.is(dir, tid),
             "its locks");
   }
 
   private Wait discoverAck() {
-    return m.reply(
+    return migration.reply(
         activity.peer(),
         "MExportDirDiscoverAck",
-        x -> x instanceof Message.MExportDirDiscoverAck it && m.is(it.dir(), it.tid()),
-        x -> x instanceof Message.MExportDirDiscover it && m.is(it.dir(), it.tid()),
+        message ->
+            message instanceof Message.MExportDirDiscoverAck it && migration.is(it.dir(), it.tid()),
+        message ->
+            message instanceof Message.MExportDirDiscover it && migration.is(it.dir(), it.tid()),
         () -> importer(e -> e instanceof Import.Discovering));
   }
 
@@ -68,16 +72,17 @@ record ExportWaits(ClusterView view, Activity activity, MigrationWaits m) {
     return new ContextWaits(view)
         .waits(
             activity,
-            c -> c instanceof Context.ExportFrozen(var dir, var tid) && m.is(dir, tid),
+            c -> c instanceof Context.ExportFrozen(var dir, var tid) && migration.is(dir, tid),
             "a freeze of " + activity.dir());
   }
 
   private Wait prepAck() {
-    return m.reply(
+    return migration.reply(
         activity.peer(),
         "MExportDirPrepAck",
-        x -> x instanceof Message.MExportDirPrepAck it && m.is(it.dir(), it.tid()),
-        x -> x instanceof Message.MExportDirPrep it && m.is(it.dir(), it.tid()),
+        message ->
+            message instanceof Message.MExportDirPrepAck it && migration.is(it.dir(), it.tid()),
+        message -> message instanceof Message.MExportDirPrep it && migration.is(it.dir(), it.tid()),
         () -> importer(e -> e instanceof Import.Prepping));
   }
 
@@ -95,28 +100,28 @@ record ExportWaits(ClusterView view, Activity activity, MigrationWaits m) {
   }
 
   private Wait sync() {
-    return m.durable(
+    return migration.durable(
         "its journal to be flushed before the subtree is sent",
-        e -> e instanceof Entry.ExportGo(var dir, var tid) && m.is(dir, tid));
+        e -> e instanceof Entry.ExportGo(var dir, var tid) && migration.is(dir, tid));
   }
 
   private Wait ack() {
-    return m.reply(
+    return migration.reply(
         activity.peer(),
         "MExportDirAck",
-        x -> x instanceof Message.MExportDirAck it && m.is(it.dir(), it.tid()),
-        x -> x instanceof Message.MExportDir it && m.is(it.dir(), it.tid()),
+        message -> message instanceof Message.MExportDirAck it && migration.is(it.dir(), it.tid()),
+        message -> message instanceof Message.MExportDir it && migration.is(it.dir(), it.tid()),
         () -> importer(e -> e instanceof Import.Prepped || e instanceof Import.LoggingStart));
   }
 
   private Wait durable() {
-    return m.durable(
+    return migration.durable(
         "its EExport to be durable",
         e -> e instanceof Entry.EExport it && it.dir().equals(activity.dir()));
   }
 
   private Stream<Wait> notifyAcks(TreeSet<Rank> from, String purpose, Predicate<DirAuth> counts) {
-    return from.toJavaStream().map(q -> m.notifyAck(q, purpose, counts));
+    return from.toJavaStream().map(q -> migration.notifyAck(q, purpose, counts));
   }
 
   /// Returns a dependency on the import that corresponds to this export. The result is empty unless
@@ -124,8 +129,9 @@ record ExportWaits(ClusterView view, Activity activity, MigrationWaits m) {
   private Optional<Blocker> importer(Predicate<Import> phases) {
     var peer = activity.peer();
     var entry = view.mds(peer).imports().get(activity.dir()).filter(phases);
-    return view.isKnown(activity.at(), peer) && entry.exists(e -> m.isOtherEnd(e.peer(), e.tid()))
-        ? ImportWaits.of(view, peer, activity.dir()).task().blocker()
+    return view.isKnown(activity.at(), peer)
+            && entry.exists(e -> migration.isOtherEnd(e.peer(), e.tid()))
+        ? ImportWaits.of(view, peer, activity.dir()).pending().blocker()
         : Optional.empty();
   }
 }

@@ -23,16 +23,17 @@ record FreezeWaits(ClusterView view, Activity activity, Dir root) {
     var waits = new ArrayList<Wait>();
     for (var dirfrag : view.mds(activity.at()).cache()) {
       if (dirfrag._2.freeze().equals(root)) {
-        requests(dirfrag._1, waits);
-        migrations(dirfrag._1, waits);
+        waits.addAll(pinsOfRequests(dirfrag._1));
+        waits.addAll(pinsOfExports(dirfrag._1));
       }
     }
     return waits.isEmpty() ? List.of(pin("", Optional::empty)) : waits;
   }
 
-  /// Adds a wait for each auth pin on `d` that is held by a client's request, by a lock, or by an
-  /// import of caps.
-  private void requests(Dir d, List<Wait> waits) {
+  /// Returns a wait for each auth pin on `d` that is held by a client's request, by a lock, or by
+  /// an import of caps.
+  private List<Wait> pinsOfRequests(Dir d) {
+    var waits = new ArrayList<Wait>();
     var r = activity.at();
     var m = view.mds(r);
     if (m.clientPins().contains(d)) {
@@ -56,14 +57,16 @@ record FreezeWaits(ClusterView view, Activity activity, Dir root) {
     Predicate<Entry> importsCaps = e -> e instanceof Entry.ESessions it && it.dir().equals(d);
     if (m.journal().exists(importsCaps)) {
       var holder = ": an import of caps from a replica holds an auth pin on " + d;
-      waits.add(pin(holder, () -> view.journal(r, importsCaps)));
+      waits.add(pin(holder, () -> view.journalWrite(r, importsCaps)));
     }
+    return waits;
   }
 
-  /// Adds a wait for each auth pin on `d` that is held for an export other than the waiting
+  /// Returns a wait for each auth pin on `d` that is held for an export other than the waiting
   /// activity. The holder is either that export, or the internal request that the export started to
   /// take its pins.
-  private void migrations(Dir d, List<Wait> waits) {
+  private List<Wait> pinsOfExports(Dir d) {
+    var waits = new ArrayList<Wait>();
     var r = activity.at();
     var m = view.mds(r);
     var pins = new ExportPins(view);
@@ -82,9 +85,10 @@ record FreezeWaits(ClusterView view, Activity activity, Dir root) {
       if (e._2.pins().contains(d) || (e._1.equals(d) && pinsItsRoot(e._2))) {
         var export = ExportWaits.of(view, r, e._1);
         var holder = ": its %s holds an auth pin on %s".formatted(export.activity().title(), d);
-        waits.add(pin(holder, () -> export.task().blocker()));
+        waits.add(pin(holder, () -> export.pending().blocker()));
       }
     }
+    return waits;
   }
 
   private boolean isChild(Dir x, Dir d) {
@@ -124,6 +128,9 @@ record FreezeWaits(ClusterView view, Activity activity, Dir root) {
         .or(() -> new ContextWaits(view).blocker(Activity.ofReply(view.mds(q), r), deferred));
   }
 
+  /// Returns the wait for the release of one auth pin.
+  ///
+  /// @param holder a clause that names the holder of the pin, and continues the text of the wait
   private Wait pin(String holder, Supplier<Optional<Blocker>> blocker) {
     return new Wait(
         activity, "a freeze of " + root + holder, blocker, "the auth pin is never released");

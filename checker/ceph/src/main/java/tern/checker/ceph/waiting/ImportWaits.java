@@ -14,7 +14,7 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 
 /// Describes what one import is waiting for in its current phase.
-record ImportWaits(ClusterView view, Activity activity, MigrationWaits m) {
+record ImportWaits(ClusterView view, Activity activity, MigrationWaits migration) {
   /// Returns the import of `d` at rank `r`, which must exist.
   static ImportWaits of(ClusterView view, Rank r, Dir d) {
     var activity = Activity.ofImport(view.mds(r), d);
@@ -22,7 +22,7 @@ record ImportWaits(ClusterView view, Activity activity, MigrationWaits m) {
   }
 
   /// Returns the import with everything that it waits for.
-  PendingActivity task() {
+  PendingActivity pending() {
     return new PendingActivity(activity, waits());
   }
 
@@ -39,7 +39,10 @@ record ImportWaits(ClusterView view, Activity activity, MigrationWaits m) {
       case Import.Acking _ -> List.of(fromExporter("MExportDirFinish", this::isFinish));
       case Import.Finishing _ -> List.of(fromExporter("last MExportDirFinish", this::isLastFinish));
       case Import.Aborting e ->
-          e.bystanders().toJavaStream().map(q -> m.notifyAck(q, "abort", _ -> true)).toList();
+          e.bystanders()
+              .toJavaStream()
+              .map(q -> migration.notifyAck(q, "abort", _ -> true))
+              .toList();
     };
   }
 
@@ -49,19 +52,19 @@ record ImportWaits(ClusterView view, Activity activity, MigrationWaits m) {
             ? ContextWaits.NO_CONTEXT
             : "the importer declined the import but kept its entry; " + ContextWaits.NO_CONTEXT;
     return new ContextWaits(view)
-        .waits(
+        .waitsOr(
             activity,
             c ->
                 c instanceof Context.ResumeExportDiscover(var from, var message)
                     && from.equals(activity.peer())
-                    && m.is(message.dir(), message.tid()),
+                    && migration.is(message.dir(), message.tid()),
             new Wait(activity, "a lookup of the inode of " + activity.dir(), this::cancel, reason));
   }
 
   private Wait prep() {
     return fromExporter(
         "MExportDirPrep",
-        x -> x instanceof Message.MExportDirPrep it && it.dir().equals(activity.dir()));
+        message -> message instanceof Message.MExportDirPrep it && it.dir().equals(activity.dir()));
   }
 
   private List<Wait> bounds() {
@@ -71,7 +74,7 @@ record ImportWaits(ClusterView view, Activity activity, MigrationWaits m) {
             c ->
                 c instanceof Context.ResumeExportPrep(var from, var message)
                     && from.equals(activity.peer())
-                    && m.is(message.dir(), message.tid()),
+                    && migration.is(message.dir(), message.tid()),
             "replicas of the subtree's bounds");
   }
 
@@ -80,10 +83,10 @@ record ImportWaits(ClusterView view, Activity activity, MigrationWaits m) {
   /// a client connects.
   private Wait subtree() {
     Predicate<Message> subtree =
-        x -> x instanceof Message.MExportDir it && it.dir().equals(activity.dir());
+        message -> message instanceof Message.MExportDir it && it.dir().equals(activity.dir());
     Predicate<Context> deferred =
-        c -> c instanceof Context.RetryExportDir(_, var it) && m.is(it.dir(), it.tid());
-    return m.reply(
+        c -> c instanceof Context.RetryExportDir(_, var it) && migration.is(it.dir(), it.tid());
+    return migration.reply(
         activity.peer(),
         view.model().rules().settings().injectSessionRace()
             ? "MExportDir, which is deferred until a client connects"
@@ -94,7 +97,7 @@ record ImportWaits(ClusterView view, Activity activity, MigrationWaits m) {
   }
 
   private Wait durable() {
-    return m.durable(
+    return migration.durable(
         "its EImportStart to be durable",
         e -> e instanceof Entry.EImportStart it && it.dir().equals(activity.dir()));
   }
@@ -124,7 +127,7 @@ record ImportWaits(ClusterView view, Activity activity, MigrationWaits m) {
   }
 
   private Wait fromExporter(String name, Predicate<Message> wanted) {
-    return m.reply(activity.peer(), name, wanted, _ -> false, this::exporter);
+    return migration.reply(activity.peer(), name, wanted, _ -> false, this::exporter);
   }
 
   /// Finds what the import depends on at the exporter: an `MExportDirCancel` that is in flight, or
@@ -132,8 +135,9 @@ record ImportWaits(ClusterView view, Activity activity, MigrationWaits m) {
   private Optional<Blocker> exporter() {
     var peer = activity.peer();
     var entry = view.mds(peer).exports().get(activity.dir());
-    return view.isKnown(peer, activity.at()) && entry.exists(e -> m.isOtherEnd(e.peer(), e.tid()))
-        ? cancel().or(() -> ExportWaits.of(view, peer, activity.dir()).task().blocker())
+    return view.isKnown(peer, activity.at())
+            && entry.exists(e -> migration.isOtherEnd(e.peer(), e.tid()))
+        ? cancel().or(() -> ExportWaits.of(view, peer, activity.dir()).pending().blocker())
         : cancel();
   }
 
@@ -141,6 +145,7 @@ record ImportWaits(ClusterView view, Activity activity, MigrationWaits m) {
     return view.inFlight(
         activity.peer(),
         activity.at(),
-        x -> x instanceof Message.MExportDirCancel it && m.is(it.dir(), it.tid()));
+        message ->
+            message instanceof Message.MExportDirCancel it && migration.is(it.dir(), it.tid()));
   }
 }

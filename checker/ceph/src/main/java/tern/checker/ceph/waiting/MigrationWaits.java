@@ -34,12 +34,12 @@ record MigrationWaits(ClusterView view, Activity activity) {
     return reply(
         q,
         "MExportDirNotifyAck for the " + purpose,
-        x ->
-            x instanceof Message.MExportDirNotifyAck it
+        message ->
+            message instanceof Message.MExportDirNotifyAck it
                 && it.dir().equals(activity.dir())
                 && counts.test(it.newAuth()),
-        x ->
-            x instanceof Message.MExportDirNotify it
+        message ->
+            message instanceof Message.MExportDirNotify it
                 && it.dir().equals(activity.dir())
                 && it.wantsAck()
                 && counts.test(it.newAuth()),
@@ -92,6 +92,9 @@ record MigrationWaits(ClusterView view, Activity activity) {
   /// Returns the wait for a journal entry to become durable.
   Wait durable(String what, Predicate<Entry> entry) {
     return new Wait(
-        activity, what, () -> view.journal(activity.at(), entry), "the journal has no such entry");
+        activity,
+        what,
+        () -> view.journalWrite(activity.at(), entry),
+        "the journal has no such entry");
   }
 }

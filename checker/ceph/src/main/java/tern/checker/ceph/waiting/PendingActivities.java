@@ -13,54 +13,60 @@ import tern.kernel.Rank;
 final class PendingActivities {
   private PendingActivities() {}
 
-  /// Returns the tasks of a rank, in the order of the report.
-  static List<PendingActivity> tasks(ClusterView view, Rank r) {
+  /// Returns the activities of a rank, in the order of the report.
+  static List<PendingActivity> of(ClusterView view, Rank r) {
     var m = view.mds(r);
-    var tasks = new ArrayList<PendingActivity>();
-    new RecoveryWaits(view).pending(r).ifPresent(tasks::add);
+    var activities = new ArrayList<PendingActivity>();
+    new RecoveryWaits(view).pending(r).ifPresent(activities::add);
     if (view.runs(r)) {
-      new StopWaits(view, r).task().ifPresent(tasks::add);
-      tasks.addAll(migrations(view, r));
+      new StopWaits(view, r).pending().ifPresent(activities::add);
+      activities.addAll(migrations(view, r));
       m.remoteRequests()
           .aborted()
-          .forEach((tid, it) -> tasks.add(new ExportPins(view).request(r, tid, it)));
-      tasks.addAll(new ExportPins(view).grants(r));
-      recovery(view, m, tasks);
-      m.delayedExpires().keySet().forEach(d -> tasks.add(expires(view, m, d)));
-      tasks.addAll(waiters(view, m));
+          .forEach((tid, it) -> activities.add(new ExportPins(view).request(r, tid, it)));
+      activities.addAll(new ExportPins(view).grants(r));
+      activities.addAll(ofRecoveries(view, m));
+      m.delayedExpires().keySet().forEach(d -> activities.add(expires(view, m, d)));
+      activities.addAll(waiters(view, m));
     }
-    return tasks;
+    return activities;
   }
 
-  /// Returns the waits of all tasks of a rank.
+  /// Returns the waits of all activities of a rank.
   static List<Wait> waits(ClusterView view, Rank r) {
-    return tasks(view, r).stream().flatMap(task -> task.waits().stream()).toList();
+    return of(view, r).stream().flatMap(pending -> pending.waits().stream()).toList();
   }
 
   /// Returns the exports of a rank, followed by its imports.
   static List<PendingActivity> migrations(ClusterView view, Rank r) {
-    var tasks = new ArrayList<PendingActivity>();
-    view.mds(r).exports().keySet().forEach(d -> tasks.add(ExportWaits.of(view, r, d).task()));
-    view.mds(r).imports().keySet().forEach(d -> tasks.add(ImportWaits.of(view, r, d).task()));
-    return tasks;
+    var activities = new ArrayList<PendingActivity>();
+    view.mds(r)
+        .exports()
+        .keySet()
+        .forEach(d -> activities.add(ExportWaits.of(view, r, d).pending()));
+    view.mds(r)
+        .imports()
+        .keySet()
+        .forEach(d -> activities.add(ImportWaits.of(view, r, d).pending()));
+    return activities;
   }
 
-  /// Returns a task for each waiter that the waits of no migration or leftover request show.
+  /// Returns an activity for each waiter that the waits of no migration or leftover request show.
   private static List<PendingActivity> waiters(ClusterView view, Mds m) {
-    var tasks = new ArrayList<PendingActivity>();
-    for (var waiter : m.waiting().reject(it -> belongsToTask(m, it.context())).distinct()) {
+    var activities = new ArrayList<PendingActivity>();
+    for (var waiter : m.waiting().reject(it -> belongsToMigration(m, it.context())).distinct()) {
       var activity = Activity.ofWaiter(m, waiter);
       var waits =
           waiter
               .dirs()
               .toJavaStream()
               .map(d -> new ContextWaits(view).condition(activity, waiter.on(), d));
-      tasks.add(new PendingActivity(activity, waits.toList()));
+      activities.add(new PendingActivity(activity, waits.toList()));
     }
-    return tasks;
+    return activities;
   }
 
-  private static boolean belongsToTask(Mds m, Context context) {
+  private static boolean belongsToMigration(Mds m, Context context) {
     return switch (context) {
       case Context.DispatchExportDir(var d, var tid, _) ->
           exports(m, d, tid) || m.remoteRequests().aborted().containsKey(tid);
@@ -80,25 +86,27 @@ final class PendingActivities {
     return m.imports().get(d).exists(it -> it.peer().equals(from) && it.tid() == tid);
   }
 
-  /// Adds the tasks that a rank has because of its own recovery or that of another rank.
-  private static void recovery(ClusterView view, Mds m, List<PendingActivity> tasks) {
-    var resolves = new RecoveryMessages(view);
+  /// Returns the activities that a rank has because of its own recovery or that of another rank.
+  private static List<PendingActivity> ofRecoveries(ClusterView view, Mds m) {
+    var activities = new ArrayList<PendingActivity>();
+    var messages = new RecoveryMessages(view);
     m.ambiguousImports()
         .keySet()
         .filter(d -> !m.imports().containsKey(d))
-        .forEach(d -> tasks.add(ambiguousImport(view, m, d)));
+        .forEach(d -> activities.add(ambiguousImport(view, m, d)));
     if (RecoveryMessages.defersResolves(m)) {
-      tasks.add(resolves.deferredResolves(m.rank()));
+      activities.add(messages.deferredResolves(m.rank()));
     }
     if (m.state().isRecovering()) {
-      return;
+      return activities;
     }
     if (m.recovery().rejoinsPending()) {
-      tasks.add(resolves.deferredRejoins(m.rank()));
+      activities.add(messages.deferredRejoins(m.rank()));
     }
     if (!RecoveryMessages.missingAcks(m).isEmpty()) {
-      tasks.add(resolves.unacked(m.rank()));
+      activities.add(messages.unacked(m.rank()));
     }
+    return activities;
   }
 
   /// Returns the [PendingActivity] of an import whose outcome is unknown after journal replay. A
@@ -106,7 +114,7 @@ final class PendingActivities {
   /// that state, so the import stays ambiguous.
   private static PendingActivity ambiguousImport(ClusterView view, Mds m, Dir d) {
     return PendingActivity.of(
-        Activity.of(Activity.Kind.DOUBT, m, d),
+        Activity.ofDir(Activity.Kind.DOUBT, m, d),
         "the end of its resolve",
         () ->
             m.state().isAtLeast(State.REJOIN) || m.recovery().recoverySet().isEmpty()
@@ -119,7 +127,7 @@ final class PendingActivities {
   /// handles its deferred cache expire messages.
   private static PendingActivity expires(ClusterView view, Mds m, Dir d) {
     return PendingActivity.of(
-        Activity.of(Activity.Kind.EXPIRES, m, d),
+        Activity.ofDir(Activity.Kind.EXPIRES, m, d),
         "the end of the migration",
         () -> new ContextWaits(view).migration(m.rank(), d),
         "the rank has no migration of this subtree");

@@ -10,14 +10,14 @@ record PendingActivity(Activity activity, List<Wait> waits) {
     waits = List.copyOf(waits);
   }
 
-  /// Returns a task that waits for one thing. The parameters are those of [Wait].
+  /// Returns an activity that waits for one thing. The parameters are those of [Wait].
   static PendingActivity of(
       Activity activity, String what, Supplier<Optional<Blocker>> blocker, String reason) {
     return new PendingActivity(activity, List.of(new Wait(activity, what, blocker, reason)));
   }
 
-  /// Returns a dependency on this task's first wait, for use by another activity that this task
-  /// holds up. The result is empty if the task has no waits.
+  /// Returns a dependency on this activity's first wait, for use by another activity that this
+  /// activity holds up. The result is empty if the activity has no waits.
   Optional<Blocker> blocker() {
     return Blocker.behind(waits);
   }

@@ -95,7 +95,7 @@ record RecoveryMessages(ClusterView view) {
         Message.MMDSCacheRejoinAck.class,
         () ->
             view.inFlight(at, q, Message.MMDSCacheRejoin.class::isInstance)
-                .or(() -> view.journal(q, Entry.ERejoinSessions.class::isInstance))
+                .or(() -> view.journalWrite(q, Entry.ERejoinSessions.class::isInstance))
                 .or(() -> gathers ? Blocker.behind(recoveries().gathering(q)) : Optional.empty()));
   }
 
@@ -120,7 +120,7 @@ record RecoveryMessages(ClusterView view) {
   /// Explains why rank `q` never sends rank `at` a message of the given type.
   String whyNeverSent(Rank at, Rank q, Class<? extends Message> type) {
     var fate = view.history().fate(q, at, type::isInstance);
-    return switch (view.standing(q)) {
+    return switch (view.publishedState(q)) {
       case STOPPED ->
           "r%s has stopped and sends no more messages".formatted(q)
               + fate.map(it -> "; " + it).orElse("");
@@ -155,7 +155,7 @@ record RecoveryMessages(ClusterView view) {
   /// migrations to end, before it sends its resolve messages.
   PendingActivity deferredResolves(Rank q) {
     var m = view.mds(q);
-    var activity = Activity.of(Activity.Kind.RESOLVES, m, "");
+    var activity = Activity.of(Activity.Kind.RESOLVES, m);
     if (m.recovery().snapTable().resolves()) {
       return new PendingActivity(activity, List.of(snapTable(activity)));
     }
@@ -175,7 +175,7 @@ record RecoveryMessages(ClusterView view) {
   /// Returns the [PendingActivity] in which rank `q` waits to send its rejoin messages. All resolve
   /// messages must arrive first, and all lookups by inode number must finish.
   PendingActivity deferredRejoins(Rank q) {
-    var activity = Activity.of(Activity.Kind.REJOINS, view.mds(q), "");
+    var activity = Activity.of(Activity.Kind.REJOINS, view.mds(q));
     var waits = new ArrayList<>(resolves(activity));
     waits.addAll(recoveries().lookups(activity));
     return new PendingActivity(activity, waits);
@@ -184,7 +184,7 @@ record RecoveryMessages(ClusterView view) {
   /// Returns the [PendingActivity] in which surviving rank `r` waits for the acks of its rejoin
   /// messages.
   PendingActivity unacked(Rank r) {
-    var activity = Activity.of(Activity.Kind.UNANSWERED, view.mds(r), "");
+    var activity = Activity.of(Activity.Kind.UNANSWERED, view.mds(r));
     return new PendingActivity(activity, acks(activity));
   }
 }

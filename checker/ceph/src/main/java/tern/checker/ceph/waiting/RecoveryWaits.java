@@ -48,7 +48,7 @@ record RecoveryWaits(ClusterView view) {
     return Blocker.first(
         view.ranks(),
         q -> {
-          var state = view.standing(q);
+          var state = view.publishedState(q);
           return List.of(states).contains(state) || state == State.FAILED || isUnreported(q)
               ? blocker(q)
               : Optional.empty();
@@ -68,7 +68,7 @@ record RecoveryWaits(ClusterView view) {
   }
 
   private Activity activity(Rank r, String phase) {
-    return Activity.of(Activity.Kind.RECOVERY, view.mds(r), phase);
+    return Activity.inPhase(Activity.Kind.RECOVERY, view.mds(r), phase);
   }
 
   /// Returns a [PendingActivity] in which `activity` waits only for `event` to happen.
@@ -77,8 +77,9 @@ record RecoveryWaits(ClusterView view) {
     return Optional.of(PendingActivity.of(activity, what, () -> view.step(event), reason));
   }
 
+  /// Returns the recovery of a rank whose process has crashed.
   private Optional<PendingActivity> halted(Rank r) {
-    return switch (view.standing(r)) {
+    return switch (view.publishedState(r)) {
       case STOPPED -> Optional.empty();
       case FAILED ->
           step(
@@ -95,8 +96,9 @@ record RecoveryWaits(ClusterView view) {
     };
   }
 
+  /// Returns the recovery of a rank whose process runs, or empty if the rank is not recovering.
   private Optional<PendingActivity> running(Rank r) {
-    if (view.standing(r) == State.FAILED) {
+    if (view.publishedState(r) == State.FAILED) {
       return step(
           activity(r, "FAILED"),
           "its process to exit",
@@ -136,13 +138,13 @@ record RecoveryWaits(ClusterView view) {
   /// another state, or ignores its request because its map is old.
   boolean awaitsMap(Rank r) {
     var cluster = view.cluster();
-    return view.standing(r) != view.mds(r).state()
+    return view.publishedState(r) != view.mds(r).state()
         || (cluster.monitor().asked().containsKey(r) && cluster.behind().contains(r));
   }
 
   /// Returns a rank's wait for a newer MDS map, for a reason that [#awaitsMap] gives.
   Wait ownMap(Activity activity) {
-    var standing = view.standing(activity.at());
+    var standing = view.publishedState(activity.at());
     return new Wait(
         activity,
         standing == view.mds(activity.at()).state()
@@ -221,7 +223,7 @@ record RecoveryWaits(ClusterView view) {
           new Wait(
               activity,
               "its clients' sessions to open, including those for imported caps",
-              () -> view.journal(r, Entry.ERejoinSessions.class::isInstance),
+              () -> view.journalWrite(r, Entry.ERejoinSessions.class::isInstance),
               "the journal has no such entry"));
     }
     return waits;

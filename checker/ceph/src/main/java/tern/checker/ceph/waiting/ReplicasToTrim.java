@@ -19,7 +19,7 @@ import tern.kernel.importing.Import;
 record ReplicasToTrim(StopWaits stop) {
   /// Returns one wait for each dirfrag of which the rank has a replica.
   List<Wait> waits() {
-    var cache = stop.m().cache();
+    var cache = stop.mds().cache();
     return cache.toJavaStream().filter(it -> !it._2.auth()).map(it -> dirfrag(it._1)).toList();
   }
 
@@ -47,18 +47,18 @@ record ReplicasToTrim(StopWaits stop) {
   /// still cached, the dirfrag is the obstacle. Otherwise returns the first thing that still needs
   /// the inode.
   private Optional<Blocker> inodeUser(Dir d) {
-    if (!stop.m().holds(d)) {
+    if (!stop.mds().holds(d)) {
       return Blocker.behind(users(d));
     }
     return Blocker.behind(
-        stop.m().dirfrag(d).auth() ? new SubtreesToDrain(stop).subtreeOf(d) : dirfrag(d));
+        stop.mds().dirfrag(d).auth() ? new SubtreesToDrain(stop).subtreeOf(d) : dirfrag(d));
   }
 
   /// Returns one wait for each thing that keeps the dirfrag or the inode of `d` in the cache.
   private List<Wait> users(Dir d) {
     var view = stop.view();
     var tree = view.tree();
-    var m = stop.m();
+    var m = stop.mds();
     var waits = new ArrayList<Wait>();
     tree.childrenOf(d).filter(m.inodes()::containsKey).forEach(x -> waits.add(inode(x)));
     if (isInodeAuth(tree, m, d) && !d.equals(Dir.ROOT)) {
@@ -104,7 +104,7 @@ record ReplicasToTrim(StopWaits stop) {
     return new Wait(
         stop.activity(),
         "the end of the imports that pin the file in " + d,
-        () -> Blocker.behind(stop.migrations(root -> stop.m().imports().get(root).exists(pins))),
+        () -> Blocker.behind(stop.migrations(root -> stop.mds().imports().get(root).exists(pins))),
         "a reverted import has left the file pinned");
   }
 

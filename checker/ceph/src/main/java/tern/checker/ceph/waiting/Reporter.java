@@ -1,6 +1,5 @@
 package tern.checker.ceph.waiting;
 
-import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,24 +12,18 @@ import java.util.stream.Stream;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.describe.PendingStepLabels;
 import tern.checker.ceph.reduce.Causality;
-import tern.checker.ceph.waiting.WaitingReport.Death;
 import tern.checker.ceph.waiting.WaitingReport.Ending;
+import tern.checker.ceph.waiting.WaitingReport.OfActivity;
 import tern.checker.ceph.waiting.WaitingReport.OfRank;
-import tern.checker.ceph.waiting.WaitingReport.OfTask;
 import tern.checker.ceph.waiting.WaitingReport.OfWait;
 import tern.checker.ceph.waiting.WaitingReport.Since;
 import tern.checker.ceph.waiting.WaitingReport.Verdict;
 import tern.checker.engine.Path;
-import tern.kernel.Effect;
 import tern.kernel.Event;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
-import tern.kernel.client.ClientState;
-import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.kernel.cluster.Network;
-import tern.kernel.session.Client;
 
 /// Builds the [WaitingReport] for the last state of a history.
 final class Reporter {
@@ -39,81 +32,33 @@ final class Reporter {
   private final ClusterView view;
   private final WaitSearch search;
 
-  /// A cache of the tasks that each rank had after each earlier step. The report searches these
-  /// tasks to find the step in which a wait began.
+  /// A cache of the activities that each rank had after each earlier step. The report searches
+  /// these activities to find the step in which a wait began.
   private final Map<Rank, Map<Integer, List<PendingActivity>>> earlier = new HashMap<>();
 
   Reporter(Model model, TracePrefix history, WaitSearch search) {
     this.model = model;
     this.history = history;
-    this.view = new ClusterView(model, withoutDead(history.state(history.steps())), history);
+    this.view =
+        new ClusterView(model, Aborts.asCrashes(model, history.state(history.steps())), history);
     this.search = search;
-  }
-
-  /// Returns a copy of the cluster in which each rank or client that has failed an assertion has
-  /// crashed instead. This is necessary because no step is enabled in a state with a failed
-  /// assertion.
-  private Cluster withoutDead(Cluster cluster) {
-    var now = cluster;
-    for (var m : cluster.mds().values()) {
-      if (m.assertion() != null) {
-        now =
-            now.withMds(
-                    now.mds().put(m.rank(), m.withAssertion(null).blank(model.rules().firstMap())))
-                .withNet(
-                    Network.post(
-                        now.net(), m.rank(), Vector.of(new Effect.LoseMail(TreeMap.empty()))))
-                .withMaps(now.maps().put(m.rank(), Vector.empty()));
-      }
-    }
-    for (var client : cluster.clients()) {
-      if (client._2.assertion() != null) {
-        now = without(now, client._1);
-      }
-    }
-    return now;
-  }
-
-  private Cluster without(Cluster cluster, Client c) {
-    var living =
-        cluster
-            .withClients(cluster.clients().mapValues(ClientState::revived))
-            .withBudget(cluster.budget().with(Budget.Kind.GONE, cluster.budget().gone() + 1));
-    return ClusterView.of(model, living).after(new Event.ClientGone(c)).orElse(living);
   }
 
   WaitingReport report() {
     int steps = history.steps();
-    var ranks = view.ranks().stream().map(this::rank).toList();
-    return new WaitingReport(steps, history.cite(steps), deaths(history.state(steps)), ranks);
+    var ranks = view.ranks().stream().map(this::describeRank).toList();
+    return new WaitingReport(steps, history.cite(steps), Aborts.in(history.state(steps)), ranks);
   }
 
-  private static List<Death> deaths(Cluster state) {
-    var died = new ArrayList<Death>();
-    for (var m : state.mds().values()) {
-      var assertion = m.assertion();
-      if (assertion != null) {
-        died.add(new Death("r" + m.rank(), m.rank().number(), assertion));
-      }
-    }
-    for (var client : state.clients()) {
-      var assertion = client._2.assertion();
-      if (assertion != null) {
-        died.add(new Death(client._1.name(), -1, assertion));
-      }
-    }
-    return List.copyOf(died);
-  }
-
-  private OfRank rank(Rank r) {
-    var tasks = PendingActivities.tasks(view, r).stream().map(this::task).toList();
-    return new OfRank(r.number(), standing(r), tasks);
+  private OfRank describeRank(Rank r) {
+    var activities = PendingActivities.of(view, r).stream().map(this::describeActivity).toList();
+    return new OfRank(r.number(), standing(r), activities);
   }
 
   /// Returns a text such as `active, map 3`, with the monitor's view of the rank if that differs.
   private String standing(Rank r) {
     var m = view.mds(r);
-    var published = view.standing(r);
+    var published = view.publishedState(r);
     return switch (view.instance(r)) {
       case HALTED -> published == State.STOPPED ? "stopped" : "not running";
       case UNBOOTED -> "not running yet";
@@ -124,17 +69,17 @@ final class Reporter {
     };
   }
 
-  private OfTask task(PendingActivity task) {
-    var activity = task.activity();
-    return new OfTask(
+  private OfActivity describeActivity(PendingActivity pending) {
+    var activity = pending.activity();
+    return new OfActivity(
         activity.kind().name().toLowerCase(Locale.ROOT),
         activity.label(),
         activity.dir().path(),
         activity.peer().number(),
         activity.attempt(),
         activity.phase(),
-        since(activity.at(), it -> it.activity().equals(activity)),
-        task.waits().stream().map(this::decide).toList());
+        beginOfActivity(activity.at(), it -> it.activity().equals(activity)),
+        pending.waits().stream().map(this::decide).toList());
   }
 
   private OfWait decide(Wait wait) {
@@ -151,10 +96,14 @@ final class Reporter {
                 .distinctBy(Event::getClass)
                 .tail();
         yield new OfWait(
-            wait.what(), since(key), chain.lines(), step(next), others.map(this::step).asJava());
+            wait.what(),
+            beginOfWait(key),
+            chain.lines(),
+            endingBy(next),
+            others.map(this::endingBy).asJava());
       }
       case STUCK, ABORTS -> {
-        var last = Chain.of(later(path, key));
+        var last = Chain.of(waitAfter(path, key));
         var ending =
             last.cycle().isEmpty()
                 ? result.aborted().map(Reporter::abort).orElse(never())
@@ -170,7 +119,7 @@ final class Reporter {
         var guess = chain.reason().map(it -> "possible cause: " + it).stream().toList();
         var text =
             "could not decide: the search reached its limit of " + search.limit() + " states";
-        yield endless(wait, chain.lines(), guess, Ending.without(Verdict.UNDECIDED, text));
+        yield endless(wait, chain.lines(), guess, Ending.withoutStep(Verdict.UNDECIDED, text));
       }
     };
   }
@@ -179,7 +128,7 @@ final class Reporter {
   /// consists of the lines in `first`, followed by those in `then`.
   private OfWait endless(Wait wait, List<String> first, List<String> then, Ending ending) {
     var lines = Stream.concat(first.stream(), then.stream()).toList();
-    return new OfWait(wait.what(), since(wait.key()), lines, ending, List.of());
+    return new OfWait(wait.what(), beginOfWait(wait.key()), lines, ending, List.of());
   }
 
   /// Returns the earliest step of a path on which the path's last step causally depends. Returns
@@ -197,7 +146,7 @@ final class Reporter {
 
   /// Returns the wait identified by `key` as it will be after the steps of `path`. The path starts
   /// in the state that the report describes.
-  private Wait later(Path<Cluster, Event> path, Wait.Key key) {
+  private Wait waitAfter(Path<Cluster, Event> path, Wait.Key key) {
     return PendingActivities.waits(
             new ClusterView(model, path.last(), history.then(path)), key.activity().at())
         .stream()
@@ -218,10 +167,10 @@ final class Reporter {
         : List.of("if the trace continues with " + String.join(", ", steps) + ", then:");
   }
 
-  private Ending step(Event event) {
+  private Ending endingBy(Event event) {
     return new Ending(
-        Verdict.SOMEBODY,
-        actor(event),
+        Verdict.CAN_END,
+        category(event),
         Actions.call(event).toString(),
         PendingStepLabels.of(event, view.cluster(), history.log()),
         List.of());
@@ -229,7 +178,7 @@ final class Reporter {
 
   /// Returns the category of a step, such as `message` or `journal`, for the report's JSON field
   /// `kind`.
-  private static String actor(Event event) {
+  private static String category(Event event) {
     return switch (event) {
       case Event.Delivery _ -> "message";
       case Event.Seeing _ -> "map";
@@ -248,12 +197,12 @@ final class Reporter {
   }
 
   private static Ending never() {
-    return Ending.without(Verdict.NOBODY, "stuck: the wait never ends");
+    return Ending.withoutStep(Verdict.STUCK, "stuck: the wait never ends");
   }
 
   private static Ending abort(Cluster state) {
-    var death = deaths(state).getFirst();
-    return Ending.without(
+    var death = Aborts.in(state).getFirst();
+    return Ending.withoutStep(
         Verdict.ABORT,
         "only an abort ends the wait: %s fails the assertion %s"
             .formatted(death.who(), death.assertion()));
@@ -272,21 +221,21 @@ final class Reporter {
         activities.stream().map(activity -> "r" + activity.at()).distinct().toList());
   }
 
-  private Since since(Wait.Key key) {
-    return since(
-        key.activity().at(), task -> task.waits().stream().anyMatch(w -> w.key().equals(key)));
+  private Since beginOfWait(Wait.Key key) {
+    return beginOfActivity(
+        key.activity().at(),
+        pending -> pending.waits().stream().anyMatch(w -> w.key().equals(key)));
   }
 
-  /// Finds the step in which rank `r` began a task that matches `wanted`. Only the latest
-  /// uninterrupted period with such a task counts.
-  private Since since(Rank r, Predicate<PendingActivity> wanted) {
-    var tasks = earlier.computeIfAbsent(r, _ -> new HashMap<>());
+  /// Finds the step in which rank `r` began an activity that matches `wanted`. Only the latest
+  /// uninterrupted period with such an activity counts.
+  private Since beginOfActivity(Rank r, Predicate<PendingActivity> wanted) {
+    var activities = earlier.computeIfAbsent(r, _ -> new HashMap<>());
     int since =
         history.since(step ->
-            tasks
+            activities
                 .computeIfAbsent(
-                    step,
-                    _ -> PendingActivities.tasks(ClusterView.of(model, history.state(step)), r))
+                    step, _ -> PendingActivities.of(ClusterView.of(model, history.state(step)), r))
                 .stream()
                 .anyMatch(wanted));
     return new Since(since, history.cite(since));

@@ -18,18 +18,18 @@ import tern.kernel.session.Client;
 record StopWaits(ClusterView view, Rank r) {
   /// Returns the rank's shutdown with everything that it waits for, or empty if the rank is not
   /// stopping.
-  Optional<PendingActivity> task() {
-    boolean stopping = view.standing(r) == State.STOPPING || m().state() == State.STOPPING;
-    return stopping && view.instance(r) == Instance.RUNS && view.standing(r) != State.FAILED
+  Optional<PendingActivity> pending() {
+    boolean stopping = view.publishedState(r) == State.STOPPING || mds().state() == State.STOPPING;
+    return stopping && view.instance(r) == Instance.RUNS && view.publishedState(r) != State.FAILED
         ? Optional.of(new PendingActivity(activity(), waits()))
         : Optional.empty();
   }
 
   Activity activity() {
-    return Activity.of(Activity.Kind.STOP, m(), "");
+    return Activity.of(Activity.Kind.STOP, mds());
   }
 
-  Mds m() {
+  Mds mds() {
     return view.mds(r);
   }
 
@@ -47,8 +47,8 @@ record StopWaits(ClusterView view, Rank r) {
     var all = new ArrayList<>(migrations(_ -> true));
     all.addAll(new SubtreesToDrain(this).waits());
     all.addAll(new ReplicasToTrim(this).waits());
-    m().sessionMap().sessions().keySet().forEach(c -> all.add(session(c)));
-    if (!m().journal().isEmpty()) {
+    mds().sessionMap().sessions().keySet().forEach(c -> all.add(session(c)));
+    if (!mds().journal().isEmpty()) {
       all.add(durable("its journal to be durable", _ -> true));
     }
     if (all.isEmpty()) {
@@ -67,7 +67,7 @@ record StopWaits(ClusterView view, Rank r) {
 
   /// Returns the wait for a journal entry that matches `wanted` to become durable.
   Wait durable(String what, Predicate<Entry> wanted) {
-    return new Wait(activity(), what, () -> view.journal(r, wanted), "its journal is empty");
+    return new Wait(activity(), what, () -> view.journalWrite(r, wanted), "its journal is empty");
   }
 
   /// Returns one [Wait] for the end of each of the rank's exports and imports. Only migrations
@@ -82,7 +82,7 @@ record StopWaits(ClusterView view, Rank r) {
   /// Returns the wait for the end of a client's session, which also releases the client's caps.
   Wait session(Client c) {
     var what = "the session of " + c + " to end";
-    return switch (m().sessionMap().sessions().get(c).get().state()) {
+    return switch (mds().sessionMap().sessions().get(c).get().state()) {
       case CLOSED, OPENING, OPEN, STALE ->
           new Wait(
               activity(),
@@ -93,7 +93,9 @@ record StopWaits(ClusterView view, Rank r) {
           new Wait(
               activity(),
               what,
-              () -> view.journal(r, e -> e instanceof Entry.ESession it && it.client().equals(c)),
+              () ->
+                  view.journalWrite(
+                      r, e -> e instanceof Entry.ESession it && it.client().equals(c)),
               "the journal has no entry that closes the session");
     };
   }
@@ -104,6 +106,6 @@ record StopWaits(ClusterView view, Rank r) {
     return view.step(new Event.ShutdownSessions(r))
         .or(() -> Blocker.behind(new SubtreesToDrain(this).waits()))
         .or(() -> Blocker.behind(migrations(_ -> true)))
-        .or(() -> view.journal(r, _ -> true));
+        .or(() -> view.journalWrite(r, _ -> true));
   }
 }

@@ -13,7 +13,7 @@ record SubtreesToDrain(StopWaits stop) {
   /// Returns one [Wait] for each dirfrag that the rank still has authority for, except the roots of
   /// exports in progress.
   List<Wait> waits() {
-    var m = stop.m();
+    var m = stop.mds();
     return m.cache()
         .toJavaStream()
         .filter(it -> it._2.auth() && !m.exports().containsKey(it._1))
@@ -23,7 +23,7 @@ record SubtreesToDrain(StopWaits stop) {
 
   /// Returns the wait for the export of the subtree that contains `d`.
   Wait subtreeOf(Dir d) {
-    return exported(subtreeRoot(stop.view().tree(), stop.m(), d));
+    return exported(subtreeRoot(stop.view().tree(), stop.mds(), d));
   }
 
   private Wait exported(Dir d) {
@@ -35,7 +35,7 @@ record SubtreesToDrain(StopWaits stop) {
   }
 
   private String reason() {
-    if (stop.m().readonly()) {
+    if (stop.mds().readonly()) {
       return "the rank is read-only, and cannot export";
     }
     return mayDrain()
@@ -50,7 +50,7 @@ record SubtreesToDrain(StopWaits stop) {
 
   private Optional<Blocker> blocker(Dir d) {
     var view = stop.view();
-    var m = stop.m();
+    var m = stop.mds();
     var r = stop.r();
     if (!subtreeRoot(view.tree(), m, d).equals(d)) {
       return Blocker.behind(subtreeOf(d));

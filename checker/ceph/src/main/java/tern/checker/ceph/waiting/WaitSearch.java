@@ -35,7 +35,7 @@ import tern.kernel.cluster.Model;
 /// One instance caches states and transitions for all the waits that it decides.
 final class WaitSearch {
   /// The number of states that a report's search visits for one wait before it gives up.
-  static final int LIMIT = 5_000;
+  static final int MAX_STATES = 5_000;
 
   /// The number of states that a search visits breadth first before it switches to depth first.
   /// Breadth first finds short paths. Depth first is better when many steps are enabled and the
@@ -187,11 +187,11 @@ final class WaitSearch {
     private Result run() {
       var end = follow(start);
       while (end.isEmpty() && !frontier.isEmpty() && seen.size() < limit) {
-        boolean broad = seen.size() < BREADTH_FIRST;
-        var open = broad ? frontier.getFirst() : frontier.getLast();
+        boolean breadthFirst = seen.size() < BREADTH_FIRST;
+        var open = breadthFirst ? frontier.getFirst() : frontier.getLast();
         if (open.untried().hasNext()) {
           end = open.visit().after(open.untried().next()).flatMap(this::follow);
-        } else if (broad) {
+        } else if (breadthFirst) {
           frontier.removeFirst();
         } else {
           frontier.removeLast();

@@ -1,9 +1,8 @@
 package tern.checker.ceph.waiting;
 
-import java.util.Locale;
 import tern.checker.ceph.waiting.WaitingReport.Ending;
+import tern.checker.ceph.waiting.WaitingReport.OfActivity;
 import tern.checker.ceph.waiting.WaitingReport.OfRank;
-import tern.checker.ceph.waiting.WaitingReport.OfTask;
 import tern.checker.ceph.waiting.WaitingReport.OfWait;
 import tern.checker.ceph.waiting.WaitingReport.Verdict;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,63 +25,63 @@ public final class WaitingJson {
     report
         .died()
         .forEach(death -> {
-          var one = died.addObject();
-          if (death.rank() < 0) {
-            one.put("client", death.who());
+          var entry = died.addObject();
+          if (death.who().isClient()) {
+            entry.put("client", death.who().asClient().name());
           } else {
-            one.put("rank", death.rank());
+            entry.put("rank", death.who().asRank().number());
           }
-          one.put("assertion", death.assertion().toString());
+          entry.put("assertion", death.assertion().toString());
         });
     var ranks = object.putArray("ranks");
-    report.ranks().forEach(rank -> put(ranks.addObject(), rank));
+    report.ranks().forEach(rank -> putRank(ranks.addObject(), rank));
     return object.toString();
   }
 
-  private static void put(ObjectNode object, OfRank rank) {
+  private static void putRank(ObjectNode object, OfRank rank) {
     object.put("rank", rank.rank()).put("standing", rank.standing());
-    var tasks = object.putArray("tasks");
-    rank.tasks().forEach(task -> put(tasks.addObject(), task));
+    var activities = object.putArray("tasks");
+    rank.activities().forEach(activity -> putActivity(activities.addObject(), activity));
   }
 
-  /// Writes the fields of a task, and omits the fields that do not apply to its kind.
-  private static void put(ObjectNode object, OfTask task) {
-    object.put("kind", task.kind()).put("label", task.label());
-    if (!task.dir().isEmpty()) {
-      object.put("dir", task.dir());
+  /// Writes the fields of an activity, and omits the fields that do not apply to its kind.
+  private static void putActivity(ObjectNode object, OfActivity activity) {
+    object.put("kind", activity.kind()).put("label", activity.label());
+    if (!activity.dir().isEmpty()) {
+      object.put("dir", activity.dir());
     }
-    if (task.peer() >= 0) {
-      object.put("peer", task.peer());
+    if (activity.peer() >= 0) {
+      object.put("peer", activity.peer());
     }
-    if (task.attempt() > 0) {
-      object.put("attempt", task.attempt());
+    if (activity.attempt() != Activity.NO_ATTEMPT) {
+      object.put("attempt", activity.attempt());
     }
-    if (!task.phase().isEmpty()) {
-      object.put("phase", task.phase());
+    if (!activity.phase().isEmpty()) {
+      object.put("phase", activity.phase());
     }
-    object.put("since", task.since().step());
+    object.put("since", activity.since().step());
     var waits = object.putArray("waits");
-    task.waits().forEach(missing -> put(waits.addObject(), missing));
+    activity.waits().forEach(wait -> putWait(waits.addObject(), wait));
   }
 
-  private static void put(ObjectNode object, OfWait missing) {
-    var ending = missing.ending();
+  private static void putWait(ObjectNode object, OfWait wait) {
+    var ending = wait.ending();
     object
-        .put("for", missing.what())
-        .put("since", missing.since().step())
-        .put("verdict", ending.verdict().name().toLowerCase(Locale.ROOT));
+        .put("for", wait.what())
+        .put("since", wait.since().step())
+        .put("verdict", ending.verdict().json());
     var chain = object.putArray("chain");
-    missing.chain().forEach(chain::add);
-    if (ending.verdict() == Verdict.SOMEBODY) {
-      put(object.putObject("by"), ending);
+    wait.chain().forEach(chain::add);
+    if (ending.verdict() == Verdict.CAN_END) {
+      putStep(object.putObject("by"), ending);
     } else {
       object.put("why", ending.text());
     }
     var others = object.putArray("others");
-    missing.others().forEach(other -> put(others.addObject(), other));
+    wait.others().forEach(other -> putStep(others.addObject(), other));
   }
 
-  private static void put(ObjectNode object, Ending ending) {
+  private static void putStep(ObjectNode object, Ending ending) {
     object.put("kind", ending.kind()).put("event", ending.event()).put("text", ending.text());
   }
 }

@@ -1,6 +1,7 @@
 package tern.checker.ceph.waiting;
 
 import java.util.List;
+import tern.checker.ceph.describe.Participant;
 import tern.checker.engine.Path;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
@@ -17,16 +18,13 @@ import tern.kernel.cluster.Model;
 public record WaitingReport(int step, String after, List<Death> died, List<OfRank> ranks) {
 
   /// A rank or client that has failed an assertion.
-  ///
-  /// @param who its name, such as `r0` or `c1`
-  /// @param rank the rank's number, or -1 for a client
-  public record Death(String who, int rank, Assertion assertion) {}
+  public record Death(Participant who, Assertion assertion) {}
 
   /// The unfinished activities of one rank.
   ///
   /// @param rank the rank's number
   /// @param standing the rank's state in a few words, such as `active, map 3`
-  public record OfRank(int rank, String standing, List<OfTask> tasks) {}
+  public record OfRank(int rank, String standing, List<OfActivity> activities) {}
 
   /// An unfinished activity of a rank, with its waits.
   ///
@@ -37,7 +35,7 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
   /// @param attempt the number of the export attempt, or 0
   /// @param phase the current phase, or empty
   /// @param since the step in which the activity entered that phase
-  public record OfTask(
+  public record OfActivity(
       String kind,
       String label,
       String dir,
@@ -69,35 +67,47 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
   ///   step
   /// @param event the step as a trace names it; empty if there is no step
   /// @param text the step or the verdict in plain words
-  /// @param circle the ranks of a deadlock, in order: each waits for the next, and the last waits
+  /// @param cycle the ranks of a deadlock, in order: each waits for the next, and the last waits
   ///   for the first. The list is empty for other verdicts
   public record Ending(
-      Verdict verdict, String kind, String event, String text, List<String> circle) {
+      Verdict verdict, String kind, String event, String text, List<String> cycle) {
 
     /// Returns a verdict with its text, but without a next step or a deadlock cycle.
-    static Ending without(Verdict verdict, String text) {
+    static Ending withoutStep(Verdict verdict, String text) {
       return new Ending(verdict, "", "", text, List.of());
     }
   }
 
   /// The possible answers to whether a wait can end. Only steps that must eventually happen are
-  /// taken into account. The JSON field `verdict` contains a constant's name in lower case.
+  /// taken into account.
   public enum Verdict {
     /// The wait can end, and a step toward its end is enabled.
-    SOMEBODY,
+    CAN_END("somebody"),
     /// The wait cannot end, and the cause is not a deadlock.
-    NOBODY,
+    STUCK("nobody"),
     /// The wait cannot end, because it depends on waits that form a cycle.
-    DEADLOCK,
+    DEADLOCK("deadlock"),
     /// The wait cannot end, and the steps that must eventually happen lead to a failed assertion.
-    ABORT,
+    ABORT("abort"),
     /// The search reached its state limit before it found an answer.
-    UNDECIDED
+    UNDECIDED("undecided");
+
+    private final String json;
+
+    Verdict(String json) {
+      this.json = json;
+    }
+
+    /// Returns the value of the JSON field `verdict`.
+    String json() {
+      return json;
+    }
   }
 
   /// Returns the report on the state after the first `steps` steps of a trace.
   public static WaitingReport of(Model model, Path<Cluster, Event> path, int steps) {
-    return new Reporter(model, TracePrefix.of(path, steps), new WaitSearch(model, WaitSearch.LIMIT))
+    return new Reporter(
+            model, TracePrefix.of(path, steps), new WaitSearch(model, WaitSearch.MAX_STATES))
         .report();
   }
 }

@@ -2,8 +2,8 @@ package tern.checker.ceph.waiting;
 
 import java.util.List;
 import tern.checker.ceph.waiting.WaitingReport.Ending;
+import tern.checker.ceph.waiting.WaitingReport.OfActivity;
 import tern.checker.ceph.waiting.WaitingReport.OfRank;
-import tern.checker.ceph.waiting.WaitingReport.OfTask;
 import tern.checker.ceph.waiting.WaitingReport.OfWait;
 import tern.checker.ceph.waiting.WaitingReport.Since;
 import tern.checker.ceph.waiting.WaitingReport.Verdict;
@@ -31,7 +31,7 @@ public final class WaitingText {
                     .formatted(death.who(), death.assertion(), death.who()),
                 Ink.BAD,
                 0));
-    report.ranks().forEach(text::rank);
+    report.ranks().forEach(text::printRank);
     text.print(summary(report), Ink.BOLD, 0);
     return text.out.toString();
   }
@@ -39,58 +39,58 @@ public final class WaitingText {
   private static String summary(WaitingReport report) {
     var waits =
         report.ranks().stream()
-            .flatMap(rank -> rank.tasks().stream())
-            .flatMap(task -> task.waits().stream())
+            .flatMap(rank -> rank.activities().stream())
+            .flatMap(activity -> activity.waits().stream())
             .toList();
-    long open = waits.stream().filter(it -> it.ending().verdict() == Verdict.UNDECIDED).count();
+    long undecided =
+        waits.stream().filter(it -> it.ending().verdict() == Verdict.UNDECIDED).count();
     long never =
-        waits.stream().filter(it -> it.ending().verdict() != Verdict.SOMEBODY).count() - open;
+        waits.stream().filter(it -> it.ending().verdict() != Verdict.CAN_END).count() - undecided;
     if (waits.isEmpty()) {
       return "Nothing is waiting.";
     }
-    if (open > 0) {
+    if (undecided > 0) {
       return "%s of %s waits can never end, and %s could not be decided."
-          .formatted(never, waits.size(), open);
+          .formatted(never, waits.size(), undecided);
     }
     return never == 0
         ? "Every wait can end."
         : "%s of %s waits can never end.".formatted(never, waits.size());
   }
 
-  private void rank(OfRank rank) {
+  private void printRank(OfRank rank) {
     var name = "r%s, %s".formatted(rank.rank(), rank.standing());
-    print(rank.tasks().isEmpty() ? name + ": no waits" : name, Ink.NORMAL, 0);
-    rank.tasks().forEach(this::task);
+    print(rank.activities().isEmpty() ? name + ": no waits" : name, Ink.NORMAL, 0);
+    rank.activities().forEach(this::printActivity);
   }
 
-  private void task(OfTask task) {
-    var phase = task.phase().isEmpty() ? "" : ", " + task.phase();
+  private void printActivity(OfActivity activity) {
+    var phase = activity.phase().isEmpty() ? "" : ", " + activity.phase();
     print(
-        "  %s%s, since %s, waits for".formatted(task.label(), phase, task.since().cited()),
+        "  %s%s, since %s, waits for".formatted(activity.label(), phase, activity.since().cited()),
         Ink.NORMAL,
         4);
-    task.waits().forEach(missing -> missing(task, missing));
+    activity.waits().forEach(wait -> printWait(activity, wait));
   }
 
-  private void missing(OfTask task, OfWait missing) {
-    print("    " + missing.what() + since(task.since(), missing.since()), Ink.MESSAGE, 6);
-    missing.chain().forEach(link -> print("      ← " + link, Ink.NORMAL, 8));
-    ending(missing.ending());
-    missing
-        .others()
+  private void printWait(OfActivity activity, OfWait wait) {
+    print("    " + wait.what() + since(activity.since(), wait.since()), Ink.MESSAGE, 6);
+    wait.chain().forEach(link -> print("      ← " + link, Ink.NORMAL, 8));
+    printEnding(wait.ending());
+    wait.others()
         .forEach(other ->
             print("      ▷ or %s: %s".formatted(other.event(), other.text()), Ink.FAINT, 8));
   }
 
-  private static String since(Since phase, Since missing) {
-    return phase.step() == missing.step() ? "" : ", since " + missing.cited();
+  private static String since(Since phase, Since wait) {
+    return phase.step() == wait.step() ? "" : ", since " + wait.cited();
   }
 
-  private void ending(Ending ending) {
+  private void printEnding(Ending ending) {
     switch (ending.verdict()) {
-      case SOMEBODY ->
+      case CAN_END ->
           print("      ▶ %s: %s".formatted(ending.event(), ending.text()), Ink.NORMAL, 8);
-      case NOBODY, DEADLOCK, ABORT -> print("      ✗ " + ending.text(), Ink.BAD, 8);
+      case STUCK, DEADLOCK, ABORT -> print("      ✗ " + ending.text(), Ink.BAD, 8);
       case UNDECIDED -> print("      ? " + ending.text(), Ink.NORMAL, 8);
     }
   }

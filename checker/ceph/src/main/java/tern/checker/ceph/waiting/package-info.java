@@ -2,10 +2,10 @@
 /// state of the cluster, and whether each wait can end.
 ///
 /// ```text
-/// Task    = Activity Wait*       an activity, such as an export, and everything that it needs
-/// Wait    = what Blocker?     one missing thing
-/// Blocker = Pending event     a step that is enabled, such as the delivery of a message
-///         | Behind Wait       another wait
+/// PendingActivity = Activity Wait*   an activity, such as an export, and everything that it needs
+/// Wait            = what Blocker?    one missing thing
+/// Blocker         = Pending event    a step that is enabled, such as the delivery of a message
+///                 | Behind Wait      another wait
 /// ```
 ///
 /// [PendingActivities] and the classes that it calls describe only the given state, and predict

@@ -253,7 +253,7 @@ class CodecTest {
   }
 
   @Test
-  void anErrorNamesThePlace() {
+  void aDecodingErrorGivesThePathToTheInvalidValue() {
     var exports =
         Value.function(Map.of(value("/a"), record("state", value("FROZEN"), "tid", Value.of(1))));
     assertProblem("exports[\"/a\"].state: no such alternative: \"FROZEN\"", "exports", exports);
@@ -304,7 +304,7 @@ class CodecTest {
   }
 
   @Test
-  void lookUpsAreWrittenOnlyWhileThereAreAny() {
+  void anEmptyMapOfLookUpsIsOmitted() {
     var info = new OpenIno(Rank.ROOT, TreeSet.empty(), Rank.NONE, Rank.NONE);
     var looking = FULL.withRecovery(FULL.recovery().withOpenInos(TreeMap.of(Dir.ROOT, info)));
     assertEquals(looking, MDS.decode(MDS.encode(looking)));

@@ -27,7 +27,7 @@ final class ActionsTest {
   }
 
   @Test
-  void everyActionOfTheSpecHasItsReasonAndNoOtherHas() throws Exception {
+  void exactlyTheActionsOfTheSpecHaveAReason() throws Exception {
     List<String> told =
         Actions.all().stream()
             .map(action ->
@@ -40,8 +40,8 @@ final class ActionsTest {
   @Test
   void everyReasonIsASentence() {
     for (Actions.Action action : Actions.all()) {
-      for (boolean refused : List.of(true, false)) {
-        String reason = action.reason(refused);
+      for (var course : Actions.Course.values()) {
+        String reason = action.reason(course);
         assertTrue(reason.matches("[A-Z].*[a-z]\\."), action.name() + ": " + reason);
         assertTrue(reason.length() <= 110, action.name() + " is long: " + reason);
       }

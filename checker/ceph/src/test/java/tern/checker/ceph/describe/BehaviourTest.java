@@ -80,7 +80,7 @@ final class BehaviourTest {
   }
 
   @Test
-  void moreStepsThanThereAreCannotBeRepeated() {
+  void aLoopCannotBeLongerThanItsTrace() {
     var bad =
         assertThrows(
             TraceFormatException.class, () -> TraceReplay.run(trace(2, "off", "red"), LIGHT));
@@ -88,7 +88,7 @@ final class BehaviourTest {
   }
 
   @Test
-  void stepsInWhichNothingHappensAreNotCounted() {
+  void stutteringStepsAreNotCounted() {
     var behaviour = ValuePath.of(trace(4, "off", "off", "red", "red", "green", "green", "red"));
     assertEquals(OptionalInt.of(2), behaviour.withoutStuttering().repeated());
     var still = ValuePath.of(trace(1, "off", "red", "red")).withoutStuttering();

@@ -18,7 +18,10 @@ final class EverydayWordsTest {
               action.name(),
               Collections.nCopies(Actions.parameters(action.name()).size(), Value.of(1)));
       assertFalse(
-          List.of(Actions.label(call), Actions.plainly(call, false), Actions.plainly(call, true))
+          List.of(
+                  Actions.label(call),
+                  Actions.plainly(call, Actions.Course.PROCEEDS),
+                  Actions.plainly(call, Actions.Course.REFUSES))
               .contains(""),
           action.name());
     }

@@ -68,7 +68,7 @@ class ClusterDiffTest {
   @ParameterizedTest
   @ValueSource(strings = {"cancel", "drain", "late", "stopping-exporter"})
   @Tag("exhaustive")
-  void statesAndStepsDifferAsValuesDo(String name) {
+  void aDiffOfTwoGraphsAgreesWithAComparisonOfTheirValues(String name) {
     var seed = graph(name);
     var sound = graph(name, Repair.values());
     var diff = GraphDiff.of(seed, sound);

@@ -139,7 +139,7 @@ final class FindingsTest {
   }
 
   @Test
-  void eachRepairHasAFindingAndANeed() {
+  void eachRepairHasAFindingAndEvidenceThatItIsNeeded() {
     for (var repair : Repair.values()) {
       assertTrue(FINDINGS.all().stream().anyMatch(f -> f.repair() == repair), repair.toString());
       assertTrue(FINDINGS.needs().stream().anyMatch(n -> n.repair() == repair), repair.toString());

@@ -94,14 +94,14 @@ final class ImpactTest {
 
   /// The file need not name a function that follows from the assertion or the repair.
   @Test
-  void theFunctionIsThatOfTheAssertionElseThatOfTheRepair() {
+  void aFindingsFunctionComesFromItsAssertionOrElseItsRepair() {
     assertEquals("MDCache::handle_cache_expire", find("late-expire").source().function());
     assertEquals("Migrator::import_reverse", find("kept-cap").source().function());
     assertEquals(Component.MDSRank, find("stops-again").source().component());
   }
 
   @Test
-  void anAbortIsSeenWithItsFunction() {
+  void theSymptomOfAnAbortNamesItsFunction() {
     assertEquals(
         "A rank aborts, and a standby takes over. The assertion is in Migrator::handle_export_cancel.",
         find("unknown-cancel").seen());

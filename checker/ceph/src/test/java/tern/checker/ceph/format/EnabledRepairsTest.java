@@ -30,7 +30,7 @@ final class EnabledRepairsTest {
   }
 
   @Test
-  void aSetOfRepairsIsLabelledByTheFewerOfThoseInForceAndThoseThatAreNot() {
+  void aLabelListsTheEnabledOrTheDisabledRepairsWhicheverAreFewer() {
     assertLabelled(EnumSet.noneOf(Repair.class), "seed", "protocol seed");
     assertLabelled(EnumSet.allOf(Repair.class), "sound", "protocol sound");
     assertLabelled(

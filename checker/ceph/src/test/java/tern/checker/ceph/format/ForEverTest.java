@@ -66,7 +66,7 @@ final class ForEverTest {
   }
 
   @Test
-  void nothingHappensAnyMoreAfterTheLastStep() {
+  void aStutteringEndIsShownAfterTheLastStep() {
     String text = diagram(OptionalInt.of(0));
     int mark = line("∞ from here on, nothing more happens.", text);
     assertTrue(line("  3   ", text) < mark && mark < line("✗", text), text);

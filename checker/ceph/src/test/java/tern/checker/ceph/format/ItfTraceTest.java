@@ -85,7 +85,7 @@ final class ItfTraceTest {
   }
 
   @Test
-  void everyPlaceHasTheSameKindInEveryState() {
+  void eachFieldHasTheSameItfTypeInEveryState() {
     Map<String, String> kinds = new TreeMap<>();
     JSON.readTree(write(WALK)).path("states").forEach(state -> kinds(state, "", kinds));
     assertEquals("#map", kinds.get(".clients"));

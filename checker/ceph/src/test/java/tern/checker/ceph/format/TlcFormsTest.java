@@ -127,7 +127,7 @@ final class TlcFormsTest {
   }
 
   @Test
-  void theCharactersOfAStringStay() {
+  void charactersInsideAStringAreNotSubstituted() {
     String text = PLAIN.replace("/a", "\u00ab\u2192\u00bb");
     Value mds =
         Value.record(Map.of("a", Value.tuple(Value.of(3)), "b", Value.of("\u00ab\u2192\u00bb")));
@@ -146,7 +146,7 @@ final class TlcFormsTest {
   }
 
   @Test
-  void aLineMayBeBroken() {
+  void aWrappedLineOfAStateIsRead() {
     assertSame(PLAIN.replace(" of module ", " of module\n").replace("|-> ", "|->\n"));
     assertSame(PLAIN.replace("line 15,", "line\n15,").replace("\"/a", "\"/\na"));
   }
@@ -199,7 +199,7 @@ final class TlcFormsTest {
   }
 
   @Test
-  void anInitialStateMayBeWrong() {
+  void aViolationInTheInitialStateIsRead() {
     assertEquals(
         List.of(new RecordedStep(2, null, state(Value.of(1)))),
         TraceFile.parse(

@@ -103,7 +103,7 @@ final class TlcJsonTraceTest {
   }
 
   @Test
-  void theStepBackIsRepeated() {
+  void theStepThatClosesALoopIsPartOfTheCycle() {
     Trace lasso = TraceFile.parse("t", dump(4, 2));
     assertEquals(OptionalInt.of(3), lasso.repeated());
     assertEquals(5, lasso.steps().size());

@@ -37,11 +37,11 @@ final class TlcTextTest {
     TraceReplay.Agreement agreement =
         assertInstanceOf(TraceReplay.Agreement.class, TraceReplay.run(trace, machine));
 
-    List<StepDescription> scenes = TraceDescription.of(agreement.behaviour()).scenes();
+    List<StepDescription> scenes = TraceDescription.of(agreement.behaviour()).steps();
     assertEquals("HandleExportCancel(r1, r0)", scenes.getLast().title());
     assertEquals(
         List.of("✗ aborts on assertion HandleExportCancelUnknown"), scenes.getLast().changes());
-    List<StepDescription> alone = TraceDescription.of(ValuePath.of(trace)).scenes();
+    List<StepDescription> alone = TraceDescription.of(ValuePath.of(trace)).steps();
     assertEquals(
         scenes.stream().map(StepDescription::changes).toList(),
         alone.stream().map(StepDescription::changes).toList());

@@ -90,7 +90,7 @@ final class TraceModuleTest {
   }
 
   @Test
-  void aCycleGoesRoundAndViolatesTheProperty() throws Exception {
+  void tlcConfirmsThatAFairCycleViolatesItsProperty() throws Exception {
     String report = cycle("ExportEndsProp", List.of(), "Start", "Turn", "Turn");
     assertTrue(report.contains("Temporal properties were violated"), report);
     assertTrue(report.contains("Back to state"), report);

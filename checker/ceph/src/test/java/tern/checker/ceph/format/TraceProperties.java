@@ -154,10 +154,10 @@ final class TraceProperties {
         IntStream.range(0, 1_000)
             .mapToObj(seed -> Walk.of(MACHINES.get(2), 25, new Random(seed)))
             .filter(it ->
-                TraceDescription.of(it.behaviour()).scenes().stream()
+                TraceDescription.of(it.behaviour()).steps().stream()
                     .anyMatch(this::isUnheardSnapshot))
             .findFirst();
-    aStoryNeedsNoActionNames(walk.orElseThrow());
+    aTraceIsDescribedWithoutItsActionNames(walk.orElseThrow());
   }
 
   private boolean isUnheardSnapshot(StepDescription scene) {
@@ -168,9 +168,9 @@ final class TraceProperties {
   /// described.
   @Property(tries = 25)
   @Tag("exhaustive")
-  void aStoryNeedsNoActionNames(@ForAll("walks") Walk walk) {
+  void aTraceIsDescribedWithoutItsActionNames(@ForAll("walks") Walk walk) {
     var steps = KernelMachine.path(walk.behaviour()).steps();
-    List<StepDescription> named = TraceDescription.of(walk.behaviour()).scenes();
+    List<StepDescription> named = TraceDescription.of(walk.behaviour()).steps();
     List<StepDescription> nameless =
         TraceDescription.of(
                 new ValuePath(
@@ -178,7 +178,7 @@ final class TraceProperties {
                     walk.moves().stream()
                         .map(move -> new ValuePath.Move(null, move.next()))
                         .toList()))
-            .scenes();
+            .steps();
     assertEquals(walk.moves().size(), named.size());
     for (int i = 0; i < named.size(); i++) {
       StepDescription scene = named.get(i);
@@ -231,8 +231,8 @@ final class TraceProperties {
                     new NamedCall("PublishEpoch"), with(before, "monitor", Value.of("busy"))),
                 new ValuePath.Move(null, after)));
     TraceDescription story = TraceDescription.of(edited);
-    assertEquals("PublishEpoch", story.scenes().getFirst().title());
-    assertEquals(List.of("monitor: \"idle\" → \"busy\""), story.scenes().getFirst().changes());
+    assertEquals("PublishEpoch", story.steps().getFirst().title());
+    assertEquals(List.of("monitor: \"idle\" → \"busy\""), story.steps().getFirst().changes());
     String diagram =
         Diagram.of(
             story, Legend.of(HEAD, "", edited), TraceConclusions.of(edited, ""), Paper.PLAIN);
@@ -247,7 +247,7 @@ final class TraceProperties {
     Value after = with(before, "mds", Value.function(Map.of(Int.of(0), first)));
     TraceDescription story =
         TraceDescription.of(new ValuePath(before, List.of(new ValuePath.Move(null, after))));
-    String change = story.scenes().getFirst().changes().getFirst();
+    String change = story.steps().getFirst().changes().getFirst();
     assertTrue(change.startsWith("mds[1]: ") && change.endsWith(" → absent"), change);
   }
 

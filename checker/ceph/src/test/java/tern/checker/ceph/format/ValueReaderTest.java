@@ -45,7 +45,7 @@ final class ValueReaderTest {
   }
 
   @Test
-  void theFirstOfTwoMappingsCounts() {
+  void theFirstMappingOfADuplicateKeyWins() {
     assertEquals(ValueReader.parse("(0 :> 1)"), ValueReader.parse("(0 :> 1 @@ 0 :> 2)"));
   }
 

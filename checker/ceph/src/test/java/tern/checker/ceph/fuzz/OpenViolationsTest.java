@@ -74,7 +74,7 @@ final class OpenViolationsTest {
   /// its own rejoin ack as missing.
   @ParameterizedTest
   @ValueSource(strings = {"equal-caps", "restarted-holder", "own-ack"})
-  void beyondTheBoundsOfTheModelsTheseAreNoViolations(String name) {
+  void storedTracesBeyondTheModelsBoundsViolateNothing(String name) {
     assertFalse(violates(Path.of("src/test/resources/traces", name + ".ndjson")));
   }
 

@@ -77,14 +77,14 @@ final class LargeFuzzTest {
           KernelViolation.in(MODEL, INITIAL, after).stream()
               .map(KernelViolation::name)
               .collect(Collectors.toSet());
-      inspector.changes(m, INITIAL, after);
+      inspector.checkChanges(m, INITIAL, after);
       assertFalse(found.isEmpty());
       assertEquals(
           expected.stream()
               .filter(it -> !it.matches("Quiet.*|ReplicaMapInv"))
               .collect(Collectors.toSet()),
           found);
-      inspector.whole(after);
+      inspector.checkWhole(after);
       assertEquals(expected, found);
     }
   }

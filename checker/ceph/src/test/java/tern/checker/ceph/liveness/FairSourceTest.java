@@ -102,7 +102,7 @@ class FairSourceTest {
   }
 
   @Test
-  void theSpecIsFairToTheseKindsAndNoOther() throws Exception {
+  void theSpecHasExactlyTheKernelsFairnessConditions() throws Exception {
     var conjuncts = spec().split("FairSpec == Spec", 2)[1].split("\n", 2)[0];
     var names =
         Pattern.compile("/\\\\ (\\w+)")
@@ -114,7 +114,7 @@ class FairSourceTest {
   }
 
   @Test
-  void thePropertiesAreTheSpecsWithTheirSentences() throws Exception {
+  void theLivenessPropertiesAndTheirSentencesMatchTheSpec() throws Exception {
     var text = spec().replaceAll("\\(\\*|\\*\\)", " ").replaceAll("\\s+", " ");
     for (var property : LivenessProperties.Property.values()) {
       var told =

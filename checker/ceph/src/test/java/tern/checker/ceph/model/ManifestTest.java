@@ -37,7 +37,7 @@ final class ManifestTest {
   }
 
   @Test
-  void everythingIsRead() throws IOException {
+  void everyFieldOfAManifestIsRead() throws IOException {
     Manifest.Entry entry = read(TEXT).entry("one").orElseThrow();
     assertEquals(Manifest.Size.DEFAULT, entry.size());
     assertEquals(

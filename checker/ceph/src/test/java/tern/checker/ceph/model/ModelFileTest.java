@@ -261,7 +261,7 @@ final class ModelFileTest {
 
   @Test
   void aFileThatIsTooLargeIsRefused() throws IOException {
-    var file = Files.write(directory.resolve("large.cfg"), new byte[ModelText.MOST_BYTES + 1]);
+    var file = Files.write(directory.resolve("large.cfg"), new byte[ModelText.MAX_BYTES + 1]);
     assertEquals(
         file + " is too large for a model: the limit is 1 MiB",
         assertThrows(UserError.class, () -> ModelFile.read(file, spec())).getMessage());

@@ -25,7 +25,7 @@ final class RecordedTimesTest {
   }
 
   @Test
-  void everythingIsRead() throws IOException {
+  void theMethodAndTheTimeOfEachModelAreRead() throws IOException {
     assertEquals(new RecordedTimes("By hand.", Map.of("one", 3L)), read("{\"one\": 3}"));
   }
 
@@ -38,7 +38,7 @@ final class RecordedTimesTest {
   }
 
   @Test
-  void aModelThatIsGoneIsAnError() {
+  void aTimeForAModelOutsideTheManifestIsAnError() {
     var error = assertThrows(UserError.class, () -> read("{\"one\": 3, \"two\": 4}"));
     assertEquals(
         directory.resolve("seconds.json") + ":1:49: models.two: unknown field; valid names: one",

@@ -32,7 +32,7 @@ final class CausalityProperties {
   /// be replayed alone.
   @Property(tries = 40)
   @Tag("exhaustive")
-  void thePastOfAStepIsABehaviourInWhichItsNodeDoesTheSame(@ForAll("walks") Walks walk) {
+  void replayingTheCausalPastOfAStepGivesItsNodeTheSameState(@ForAll("walks") Walks walk) {
     var causality = Causality.of(walk.path());
     for (int step = 1; step <= walk.path().length(); step++) {
       var at = causality.at(step);
@@ -84,7 +84,8 @@ final class CausalityProperties {
     }
     var path = reduced.get().path();
     assertTrue(
-        names(KernelViolation.at(walk.model(), path)).containsAll(names(reduced.get().breaches())));
+        names(KernelViolation.at(walk.model(), path))
+            .containsAll(names(reduced.get().violations())));
     var cluster = path.initial();
     for (var step : path.steps()) {
       cluster = take(walk.model(), cluster, step.event());
@@ -93,7 +94,7 @@ final class CausalityProperties {
     for (int step = 1; step <= path.length(); step++) {
       var one = new BitSet();
       one.set(step);
-      var left = new Rerun(walk.model(), path, reduced.get().breaches()).without(one);
+      var left = new Rerun(walk.model(), path, reduced.get().violations()).without(one);
       assertTrue(left.isEmpty() || left.get().length() == path.length(), "without step " + step);
     }
   }

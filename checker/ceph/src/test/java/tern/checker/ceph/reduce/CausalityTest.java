@@ -52,7 +52,7 @@ final class CausalityTest {
   @Test
   void aVectorClockCountsThePastNodeByNode() {
     assertEquals(
-        Map.of(Participant.of(R0), 3, Participant.of(R1), 3, Participant.MONITOR, 1),
+        Map.of(Participant.of(R0), 3, Participant.of(R1), 3, Participant.monitor(), 1),
         CANCEL.clock(7));
     assertEquals(Map.of(Participant.of(R0), 3), CANCEL.clock(3));
   }

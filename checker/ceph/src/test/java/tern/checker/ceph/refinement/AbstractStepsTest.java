@@ -89,7 +89,7 @@ final class AbstractStepsTest {
   }
 
   @Test
-  void tlcRefusesAStepThatTheTextLacks() throws IOException {
+  void tlcRefusesAStepThatTheAbstractSpecLacks() throws IOException {
     var start = new Refinement("", Models.named("attempts-recover")).starts().getFirst();
     var skipped = start.with(0, start.rank(0).in("exporting", 1));
 

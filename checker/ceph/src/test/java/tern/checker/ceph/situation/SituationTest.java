@@ -140,7 +140,7 @@ final class SituationTest {
   }
 
   @Test
-  void migrations() {
+  void claimsAboutMigrationsAreEvaluated() {
     assertHolds("r0 exporting /a");
     assertHolds("r0 exporting /a to r1 is WARNING");
     assertHolds("r0 Exporting /a is warning");
@@ -154,7 +154,7 @@ final class SituationTest {
   }
 
   @Test
-  void ownersAndFreezes() {
+  void claimsAboutOwnersAndFreezesAreEvaluated() {
     assertHolds("r0 sees /a as (0,1)");
     assertHolds("r0 sees /a/b as inherited");
     assertHolds("r0 sees /a/b as ( 0 , 1 )");
@@ -172,7 +172,7 @@ final class SituationTest {
   }
 
   @Test
-  void ranksMessagesAndProperties() {
+  void claimsAboutRanksMessagesAndPropertiesAreEvaluated() {
     assertHolds("r0 is stopping");
     assertHolds("any is active");
     assertHolds("r1 died");
@@ -193,7 +193,7 @@ final class SituationTest {
   }
 
   @Test
-  void clientsAndTheirMessages() {
+  void claimsAboutClientsAndTheirMessagesAreEvaluated() {
     assertHolds("message CapImport about /a from r1 to c1");
     assertHoldsNot("message CapImport from r0");
     assertHoldsNot("message CapImport to c2");
@@ -208,7 +208,7 @@ final class SituationTest {
   }
 
   @Test
-  void notBindsClosestThenAndThenOr() {
+  void operatorPrecedenceIsNotThenAndThenOr() {
     assertHolds("r0 died and r0 died or r1 died");
     assertHoldsNot("r0 died and (r0 died or r1 died)");
     assertHolds("not r0 died and r1 died");

@@ -41,13 +41,13 @@ final class VocabularyTest {
   }
 
   @Test
-  void phasesAreTheKernelsAndThoseThatTakeAFailure() {
+  void thePhasesOfAPredicateIncludeThoseOfFailedMigrations() {
     assertEquals(phases(Export.class, "CANCELLING"), new TreeSet<>(Vocabulary.EXPORT_PHASES));
     assertEquals(phases(Import.class, "ABORTING"), new TreeSet<>(Vocabulary.IMPORT_PHASES));
   }
 
   @Test
-  void messagesAndStatesAreTheKernels() {
+  void theMessagesAndRankStatesOfAPredicateMatchTheKernel() {
     var messages = alternatives(Message.class);
     messages.addAll(alternatives(Call.class));
     assertEquals(messages, new TreeSet<>(Vocabulary.MESSAGES));

@@ -101,7 +101,7 @@ final class EveryStateTest {
   }
 
   private static void assertReports(Model model, List<Cluster> states) {
-    var search = new WaitSearch(model, WaitSearch.LIMIT);
+    var search = new WaitSearch(model, WaitSearch.MAX_STATES);
     var verdicts = new Verdicts(model);
     for (var state : states) {
       var report = new Reporter(model, TracePrefix.of(state), search).report();
@@ -111,17 +111,18 @@ final class EveryStateTest {
       if (state.isAlive()) {
         var view = ClusterView.of(model, state);
         var waits = Verdicts.waits(view);
-        var owed = state.enabled(model).filter(state::isOwed);
+        var fairSteps = state.enabled(model).filter(state::isOwed);
         var reported = Reports.waits(report);
         assertEquals(waits.size(), reported.size(), text);
         for (int i = 0; i < waits.size(); i++) {
-          assertVerdict(owed, verdicts.canEnd(state, waits.get(i).key()), reported.get(i), text);
+          assertVerdict(
+              fairSteps, verdicts.canEnd(state, waits.get(i).key()), reported.get(i), text);
         }
         assertEveryActivityIsListed(view);
         if (Stream.of("RestInv", "WaitersInv")
             .anyMatch(name -> !Invariants.named(name).holds(model, state))) {
           assertTrue(
-              reported.stream().anyMatch(it -> it.ending().verdict() != Verdict.SOMEBODY), text);
+              reported.stream().anyMatch(it -> it.ending().verdict() != Verdict.CAN_END), text);
         }
       }
     }
@@ -129,13 +130,14 @@ final class EveryStateTest {
 
   /// Checks that a wait is decided correctly, and comes with an enabled step or with a reason. The
   /// text of an abort names the assertion, which is its reason.
-  private static void assertVerdict(Vector<Event> owed, boolean canEnd, OfWait wait, String text) {
+  private static void assertVerdict(
+      Vector<Event> fairSteps, boolean canEnd, OfWait wait, String text) {
     var ending = wait.ending();
     assertTrue(ending.verdict() != Verdict.UNDECIDED, text);
-    assertEquals(canEnd, ending.verdict() == Verdict.SOMEBODY, text);
+    assertEquals(canEnd, ending.verdict() == Verdict.CAN_END, text);
     if (canEnd) {
 
-      assertTrue(owed.exists(it -> Actions.call(it).toString().equals(ending.event())), text);
+      assertTrue(fairSteps.exists(it -> Actions.call(it).toString().equals(ending.event())), text);
     } else if (ending.verdict() != Verdict.ABORT) {
       assertFalse(wait.chain().isEmpty() || wait.chain().getLast().isEmpty(), text);
     }
@@ -145,7 +147,7 @@ final class EveryStateTest {
   private static void assertEveryActivityIsListed(ClusterView view) {
     for (var r : view.ranks()) {
       var found = new HashSet<String>();
-      for (var task : PendingActivities.tasks(view, r)) {
+      for (var task : PendingActivities.of(view, r)) {
         assertFalse(task.waits().isEmpty(), task.activity().subject());
         found.add(task.activity().kind() + " " + task.activity().dir());
       }
@@ -153,7 +155,7 @@ final class EveryStateTest {
       var expected = new HashSet<String>();
       m.exports().keySet().forEach(d -> expected.add("EXPORT " + d));
       m.imports().keySet().forEach(d -> expected.add("IMPORT " + d));
-      if (view.standing(r).isRecovering()) {
+      if (view.publishedState(r).isRecovering()) {
         expected.add("RECOVERY ");
       }
       if (view.runs(r) && m.recovery().resolvesPending()) {
@@ -165,7 +167,7 @@ final class EveryStateTest {
 
   @Test
   @Tag("exhaustive")
-  void theseStatesCoverEveryPhase() {
+  void theCheckedStatesCoverEveryPhase() {
     var missing = new HashSet<String>();
     Role.EXPORTER.phases().forEach(phase -> missing.add("EXPORT " + phase));
     Role.IMPORTER.phases().forEach(phase -> missing.add("IMPORT " + phase));

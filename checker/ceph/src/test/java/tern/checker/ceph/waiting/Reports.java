@@ -45,7 +45,7 @@ final class Reports {
   /// Returns the waits of all tasks in a report, in order.
   static List<WaitingReport.OfWait> waits(WaitingReport report) {
     return report.ranks().stream()
-        .flatMap(rank -> rank.tasks().stream())
+        .flatMap(rank -> rank.activities().stream())
         .flatMap(task -> task.waits().stream())
         .toList();
   }

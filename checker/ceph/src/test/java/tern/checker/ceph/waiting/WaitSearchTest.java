@@ -36,7 +36,7 @@ final class WaitSearchTest {
 
   /// Returns the last wait of the first task of a kind at a rank.
   private static OfWait waitOf(WaitingReport report, int rank, String kind) {
-    var tasks = report.ranks().get(rank).tasks().stream();
+    var tasks = report.ranks().get(rank).activities().stream();
     return tasks.filter(it -> it.kind().equals(kind)).findFirst().orElseThrow().waits().getLast();
   }
 
@@ -49,15 +49,15 @@ final class WaitSearchTest {
           crossed-requests | 0 | import |  6 |  9 | DEADLOCK | r1's reply to r0 waits for /b to unfreeze
           crossed-requests | 1 | import |  8 |  9 | DEADLOCK | r0's reply to r1 waits for /a to unfreeze
           crossed-requests | 0 | export |  9 |  9 | DEADLOCK | r0's reply to r1 waits for /a to unfreeze
-          cancelled-other  | 0 | export | 39 | 42 | NOBODY   | r1 will never reply
-          lost-flush       | 0 | export | 10 | 10 | NOBODY   | c1 never acks the flush
-          lost-flush       | 1 | import | 10 | 10 | NOBODY   | c1 never acks the flush
+          cancelled-other  | 0 | export | 39 | 42 | STUCK   | r1 will never reply
+          lost-flush       | 0 | export | 10 | 10 | STUCK   | c1 never acks the flush
+          lost-flush       | 1 | import | 10 | 10 | STUCK   | c1 never acks the flush
           """)
   void aWaitIsStuckBeforeTheClusterComesToRest(
       String name, int rank, String kind, int first, int last, Verdict verdict, String reason) {
     var finding = finding(name);
     for (int step = first; step <= last; step++) {
-      var wait = waitOf(report(finding, step, WaitSearch.LIMIT), rank, kind);
+      var wait = waitOf(report(finding, step, WaitSearch.MAX_STATES), rank, kind);
       assertEquals(verdict, wait.ending().verdict(), wait::toString);
       assertTrue(wait.chain().getLast().contains(reason), wait::toString);
     }
@@ -65,24 +65,24 @@ final class WaitSearchTest {
 
   @Test
   void aDeadlockThatIsInevitableNamesTheStepsThatCompleteIt() {
-    var wait = waitOf(report(finding("crossed-requests"), 9, WaitSearch.LIMIT), 0, "export");
+    var wait = waitOf(report(finding("crossed-requests"), 9, WaitSearch.MAX_STATES), 0, "export");
     assertEquals(
         "if the trace continues with step 10 HandleExportDiscoverAck(r1, r0), then:",
         wait.chain().getFirst());
-    assertEquals(List.of("r0", "r1"), wait.ending().circle());
+    assertEquals(List.of("r0", "r1"), wait.ending().cycle());
   }
 
   @Test
   void aWaitThatOnlyAnAbortEndsNamesTheAssertion() {
     var ending =
-        waitOf(report(finding("cancelled-prep"), 38, WaitSearch.LIMIT), 0, "export").ending();
+        waitOf(report(finding("cancelled-prep"), 38, WaitSearch.MAX_STATES), 0, "export").ending();
     assertEquals(Verdict.ABORT, ending.verdict());
     assertEquals(
         "only an abort ends the wait: r1 fails the assertion HandleExportPrepEntry", ending.text());
   }
 
   @Test
-  void aSearchThatReachesItsLimitSaysSo() {
+  void aSearchThatReachesItsLimitIsUndecided() {
     var report = report(finding("crossed-requests"), 6, 3);
     var ending = waitOf(report, 0, "import").ending();
     assertEquals(Verdict.UNDECIDED, ending.verdict());

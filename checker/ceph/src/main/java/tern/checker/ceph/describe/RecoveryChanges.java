@@ -1,0 +1,58 @@
+package tern.checker.ceph.describe;
+
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
+import java.util.List;
+import java.util.function.Function;
+import tern.kernel.Mds;
+import tern.kernel.Rank;
+import tern.kernel.recovery.Recovery;
+
+/// Describes how one step has changed the progress of a recovery at a rank.
+final class RecoveryChanges extends Changes<Mds> {
+  RecoveryChanges(Mds before, Mds after) {
+    super(before, after);
+  }
+
+  List<String> describe() {
+    var old = before.recovery();
+    var now = after.recovery();
+    sayIf(
+        differs(Mds::durableError),
+        "replay of its journal would abort on assertion " + after.durableError());
+    describeAwaited(Recovery::resolveGather, "resolves");
+    describeAwaited(Recovery::rejoinGather, "rejoins");
+    describeAwaited(Recovery::rejoinAckGather, "rejoin acks");
+    sayIf(now.snapTable().awaited() && !old.snapTable().awaited(), "waits for the snapshot table");
+    sayIf(old.snapTable().awaited() && !now.snapTable().awaited(), "has the snapshot table");
+    sayIf(now.resolvesPending() && !old.resolvesPending(), "delays sending its resolves");
+    sayIf(now.rejoinsPending() && !old.rejoinsPending(), "delays sending its rejoins");
+    for (var held : now.deferred()) {
+      int earlier = old.deferred().getOrElse(held._1, Vector.empty()).size();
+      held._2
+          .drop(earlier)
+          .forEach(
+              it -> say("holds back " + MessageLabel.of(it).briefTitle() + " for r" + held._1));
+    }
+    for (var other : now.otherAmbiguousImports()) {
+      var known = old.otherAmbiguousImports().getOrElse(other._1, TreeMap.empty());
+      for (var dir : other._2.keySet().reject(known::containsKey)) {
+        say("knows that r" + other._1 + " has an ambiguous import of " + dir);
+      }
+    }
+    return lines;
+  }
+
+  /// Describes a change in the set of ranks whose recovery messages this rank is waiting for. The
+  /// rank itself is not listed: it is in that set only while it opens its client sessions.
+  private void describeAwaited(Function<Recovery, TreeSet<Rank>> gather, String messages) {
+    var now = gather.apply(after.recovery()).remove(after.rank());
+    if (!now.equals(gather.apply(before.recovery()).remove(after.rank()))) {
+      say(
+          now.isEmpty()
+              ? "waits for no more " + messages
+              : "waits for " + messages + " from " + Phrases.ranks(now));
+    }
+  }
+}
