@@ -1,10 +1,15 @@
 package tern.checker.ceph.liveness;
 
-import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -17,6 +22,7 @@ import tern.checker.ceph.codec.SmallModel;
 import tern.checker.ceph.model.Manifest.Size;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.engine.liveness.LivenessAnswer;
+import tern.checker.engine.liveness.QuiescenceResult;
 import tern.checker.engine.liveness.TerminationResult;
 import tern.checker.value.Value;
 import tern.kernel.Event;
@@ -29,6 +35,9 @@ import tern.kernel.cluster.Model;
 class KernelLivenessTest {
   private static final List<Repair> SEED = List.of();
   private static final List<Repair> SOUND = List.of(Repair.values());
+
+  private static final Path KNOWN_ANSWERS =
+      SmallModel.SPEC.resolveSibling("checker/ceph/src/test/resources/liveness/known-answers.csv");
 
   private static Model model(String name, List<Repair> repairs) {
     var file = ModelFile.find(SmallModel.SPEC.resolve("models"), name);
@@ -58,7 +67,7 @@ class KernelLivenessTest {
   }
 
   @ParameterizedTest
-  @MethodSource("tern.checker.ceph.spec.FairModels#twins")
+  @MethodSource("tern.checker.ceph.spec.FairModels#oneUnfairSource")
   void aMigrationNeedNotEndWhenOneSourceOfStepsIsNotFair(
       String model, FairSource without, String property) {
     var report = check(model, SOUND, without);
@@ -72,46 +81,29 @@ class KernelLivenessTest {
     assertEquals(holds, ends(check(model, SEED), property).answer() == LivenessAnswer.HOLDS);
   }
 
-  /// Pins the answers of the small models in which not everything holds, without and with repairs.
-  /// Each letter is the initial of a [LivenessAnswer]: first for `RestReachable`, and then for each
-  /// of [LivenessProperties.Property].
+  /// Pins the answers of the small models, without and with repairs. A property that
+  /// `known-answers.csv` does not list must hold.
   @Test
   @Tag("exhaustive")
-  void theSmallModelsHaveTheirKnownAnswers() {
-    assertEquals(
-        """
-        attempts UUUHH HHHHH
-        cancel UUUHU HHHHH
-        client-recovers UHUHH HHHHH
-        client-resets VVVHH HHHHH
-        comes-back VHVHH HHHHH
-        crossing-for-ever VVVHH HVVHH
-        detour UUUHH HHHHH
-        drain VHVHH HHHHH
-        empty-stops VHVHH HHHHH
-        late UHUHH HHHHH
-        pinned VUVHU HHHHH
-        queue-drained VHVHH HHHHH
-        recovers-again UUUHH HHHHH
-        restarts UUUHU HHHHH
-        restarts-twice UHHHU HHHHH
-        session-race HVVHH HVVHH
-        stopping-exporter VUVHU HHHHH
-        stopping-importer UUUHU HHHHH
-        stopping-recovers VHHVU HHHHH
-        """,
-        ModelFile.upTo(SmallModel.SPEC.resolve("models"), Size.DEFAULT).stream()
-            .map(ModelFile::name)
-            .sorted()
-            .map(name -> "%s %s %s\n".formatted(name, initials(name, SEED), initials(name, SOUND)))
-            .filter(line -> !line.endsWith(" HHHHH HHHHH\n"))
-            .collect(joining()));
+  void theSmallModelsHaveTheirKnownAnswers() throws IOException {
+    var rows = new ArrayList<>(List.of("model,protocol,property,answer"));
+    for (var file : ModelFile.upTo(SmallModel.SPEC.resolve("models"), Size.DEFAULT)) {
+      rows.addAll(exceptions(file.name(), "seed", SEED));
+      rows.addAll(exceptions(file.name(), "sound", SOUND));
+    }
+    assertIterableEquals(Files.readAllLines(KNOWN_ANSWERS), rows);
   }
 
-  private static String initials(String model, List<Repair> repairs) {
-    return check(model, repairs).liveness().answers().stream()
-        .map(answer -> answer.name().substring(0, 1))
-        .collect(joining());
+  /// Returns a row of `known-answers.csv` for each property whose answer is not `HOLDS`.
+  private static List<String> exceptions(String model, String protocol, List<Repair> repairs) {
+    var liveness = check(model, repairs).liveness();
+    var answers = new LinkedHashMap<String, LivenessAnswer>();
+    answers.put(QuiescenceResult.PROPERTY, liveness.rest().answer());
+    liveness.ends().forEach(it -> answers.put(it.property(), it.answer()));
+    return answers.entrySet().stream()
+        .filter(it -> it.getValue() != LivenessAnswer.HOLDS)
+        .map(it -> String.join(",", model, protocol, it.getKey(), it.getValue().name()))
+        .toList();
   }
 
   @Test

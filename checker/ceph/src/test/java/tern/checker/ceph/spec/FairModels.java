@@ -16,7 +16,7 @@ public final class FairModels {
 
   /// Returns triples of a model, a source of fair steps, and a property that fails under `sound` if
   /// that source is not fair.
-  public static Stream<Arguments> twins() {
+  public static Stream<Arguments> oneUnfairSource() {
     return Stream.of(
         Arguments.of("handover", FairSource.CHANNELS, "ExportEndsProp"),
         Arguments.of("handover", FairSource.CHANNELS, "ImportEndsProp"),

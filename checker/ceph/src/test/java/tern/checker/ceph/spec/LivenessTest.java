@@ -41,7 +41,7 @@ class LivenessTest {
 
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
-  @MethodSource("tern.checker.ceph.spec.FairModels#twins")
+  @MethodSource("tern.checker.ceph.spec.FairModels#oneUnfairSource")
   @Tag("exhaustive")
   void aMigrationNeedNotEndWhenOneSourceOfStepsIsNotFair(
       String model, FairSource without, String property) {
