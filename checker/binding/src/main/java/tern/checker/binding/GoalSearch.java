@@ -39,13 +39,13 @@ public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states) {
     }
   }
 
-  /// Explores states until a limit is reached. What a user's code throws is recorded in the graph.
+  /// Explores states until a limit is reached. The graph records any exception of a user's code.
   public static <S, N, E> StateGraph<S, E> explore(
       String name, NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
-    return explore(explorer().catching(), name, system, questions, limits);
+    return exploreWith(explorer().catching(), name, system, questions, limits);
   }
 
-  private static <S, N, E> StateGraph<S, E> explore(
+  private static <S, N, E> StateGraph<S, E> exploreWith(
       Explorer explorer,
       String name,
       NodeSystem<S, N, ?, E> system,
@@ -59,9 +59,10 @@ public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states) {
   /// Explores every state; throws if a limit is reached first, or if the protocol throws.
   public static <S, N, E> StateGraph<S, E> all(
       String name, NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
-    return warn(requireComplete(name, explore(explorer(), name, system, questions, limits)));
+    return warn(requireComplete(name, exploreWith(explorer(), name, system, questions, limits)));
   }
 
+  /// Prints a warning if the graph has states that are equal but distinguishable, and returns it.
   private static <S, E> StateGraph<S, E> warn(StateGraph<S, E> graph) {
     graph.twinWarning(false).ifPresent(it -> System.err.println("Warning: " + it + "."));
     return graph;

@@ -54,33 +54,35 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
           number(diff.right().states()),
           number(diff.left().statesAlone()),
           number(diff.right().statesAlone()),
-          diff.equal() ? "equal" : report.kinds());
+          diff.equal() ? "equal" : report.changedActions());
     }
     return table.lines();
   }
 
-  private String kinds() {
+  private String changedActions() {
     return diff.changes().stream().map(Change::action).distinct().collect(Collectors.joining(", "));
   }
 
   /// Returns the detailed text of this report, without example traces.
   public List<String> lines() {
     var lines = new ArrayList<String>();
-    var l = diff.left();
-    var r = diff.right();
+    var before = diff.left();
+    var after = diff.right();
     if (diff.equal()) {
       lines.add(
           Text.format(
               "%s: equal under %s and %s: %,d states, %,d steps",
-              model, left, right, l.states(), l.steps()));
+              model, left, right, before.states(), before.steps()));
       return lines;
     }
     lines.add("%s: from %s to %s".formatted(model, left, right));
     lines.add("");
     var sizes = new TextTable(1);
     sizes.add("", left, right, "only " + left, "only " + right);
-    sizes.add(row("states", l.states(), r.states(), l.statesAlone(), r.statesAlone()));
-    sizes.add(row("steps", l.steps(), r.steps(), l.allStepsAlone(), r.allStepsAlone()));
+    sizes.add(
+        row("states", before.states(), after.states(), before.statesAlone(), after.statesAlone()));
+    sizes.add(
+        row("steps", before.steps(), after.steps(), before.allStepsAlone(), after.allStepsAlone()));
     lines.addAll(sizes.lines());
     lines.add("");
     lines.addAll(actions());
@@ -94,7 +96,7 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
     for (var change : diff.changes()) {
       changes.add(
           "  " + change.action(),
-          words(change.kind()),
+          describe(change.kind()),
           Text.count(change.states(), "time"),
           "first in step " + change.way().length());
     }
@@ -120,7 +122,7 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
     return actions;
   }
 
-  private String words(Kind kind) {
+  private String describe(Kind kind) {
     return switch (kind) {
       case OTHER -> "leads elsewhere";
       case GONE -> "only under " + left;
@@ -130,7 +132,7 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
 
   /// Returns the one-line heading of a change's example trace.
   public String title(Change<S, E> change) {
-    return change.action() + " " + words(change.kind()) + ":";
+    return change.action() + " " + describe(change.kind()) + ":";
   }
 
   /// Returns this report as one line of JSON.
@@ -139,14 +141,14 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
   public String json(Function<Path<S, E>, ValuePath> behaviour) {
     var json =
         JsonNodeFactory.instance.objectNode().put("model", this.model).put("equal", diff.equal());
-    side(json.putObject("left"), left, diff.left());
-    side(json.putObject("right"), right, diff.right());
+    addSide(json.putObject("left"), left, diff.left());
+    addSide(json.putObject("right"), right, diff.right());
     var changes = json.putArray("changes");
     for (var change : diff.changes()) {
       var object = changes.addObject();
       object
           .put("action", change.action())
-          .put("change", words(change.kind()))
+          .put("change", describe(change.kind()))
           .put("states", change.states())
           .put("steps", change.way().length());
       var trace = object.putArray("trace");
@@ -155,7 +157,7 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
     return json.toString();
   }
 
-  private static void side(ObjectNode json, String protocol, Side side) {
+  private static void addSide(ObjectNode json, String protocol, Side side) {
     json.put("protocol", protocol).put("states", side.states()).put("steps", side.steps());
     json.put("statesAlone", side.statesAlone()).put("stepsAlone", side.allStepsAlone());
     var actions = json.putObject("actionsAlone");

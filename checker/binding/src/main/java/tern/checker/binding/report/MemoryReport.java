@@ -2,6 +2,7 @@ package tern.checker.binding.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import tern.checker.engine.Footprint;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
@@ -18,7 +19,7 @@ public final class MemoryReport {
   private final List<Footprint> parts;
   private final long states;
   private final long heap;
-  private final long peak;
+  private final OptionalLong peakResidentSet;
 
   /// Measures the memory in use. Triggers a garbage collection.
   public MemoryReport(StateGraph<?, ?> graph) {
@@ -26,14 +27,14 @@ public final class MemoryReport {
     this.states = graph.extent().size();
     System.gc();
     this.heap = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-    this.peak = ResidentSet.peak().orElse(0);
+    this.peakResidentSet = ResidentSet.peak();
   }
 
   private long bytesOfStates() {
     return parts.stream().limit(OF_STATES).mapToLong(Footprint::bytes).sum();
   }
 
-  private double eachState() {
+  private double bytesPerState() {
     return (double) bytesOfStates() / states;
   }
 
@@ -47,9 +48,11 @@ public final class MemoryReport {
     lines.add(
         Text.format(
             "  visited set, index and paths: %.1f bytes per state; heap in use: %s%s",
-            eachState(),
+            bytesPerState(),
             Units.bytes(heap),
-            peak == 0 ? "" : "; peak resident set: " + Units.bytes(peak)));
+            peakResidentSet.isEmpty()
+                ? ""
+                : "; peak resident set: " + Units.bytes(peakResidentSet.getAsLong())));
     return lines;
   }
 
@@ -62,11 +65,9 @@ public final class MemoryReport {
           .put("number", part.entries())
           .put("bytes", part.bytes());
     }
-    json.put("bytesPerState", Math.round(eachState() * 100) / 100.0);
+    json.put("bytesPerState", Math.round(bytesPerState() * 100) / 100.0);
     json.put("heap", heap);
-    if (peak > 0) {
-      json.put("peakResidentSet", peak);
-    }
+    peakResidentSet.ifPresent(bytes -> json.put("peakResidentSet", bytes));
     return json;
   }
 }

@@ -13,7 +13,10 @@ package tern.checker.binding.report;
 ///   that settles the question
 public record PropertyReport(
     String name, String kind, boolean holds, long states, boolean decided) {
+  public static final String INVARIANT = "invariant";
+  public static final String STEP = "step";
   public static final String REACH = "reach";
+  public static final String TEMPORAL = "temporal";
 
   /// Creates the result of a property whose check is conclusive: `decided` is true.
   public PropertyReport(String name, String kind, boolean holds, long states) {

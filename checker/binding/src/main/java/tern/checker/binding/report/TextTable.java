@@ -11,14 +11,14 @@ import tern.harness.Plain;
 /// would be wider than a terminal.
 public final class TextTable {
   private static final int COLUMNS = Paper.LEAST;
-  private static final int LEAST_TEXT = 20;
+  private static final int MIN_WRAP_WIDTH = 20;
 
-  private final int heads;
+  private final int headerRows;
   private final List<List<String>> rows = new ArrayList<>();
 
-  /// Creates a table whose first `heads` rows are headers.
-  public TextTable(int heads) {
-    this.heads = heads;
+  /// Creates a table whose first `headerRows` rows are headers.
+  public TextTable(int headerRows) {
+    this.headerRows = headerRows;
   }
 
   /// Adds a row. Every row must have as many cells as the first.
@@ -48,7 +48,7 @@ public final class TextTable {
   }
 
   private static List<String> wrap(String text, int indent) {
-    return Paper.wrap(text, Math.max(COLUMNS - indent, LEAST_TEXT), 0);
+    return Paper.wrap(text, Math.max(COLUMNS - indent, MIN_WRAP_WIDTH), 0);
   }
 
   private int width(int column) {
@@ -56,8 +56,8 @@ public final class TextTable {
   }
 
   private boolean isNumeric(int column) {
-    return rows.size() > heads
-        && rows.stream().skip(heads).allMatch(row -> isNumber(row.get(column)));
+    return rows.size() > headerRows
+        && rows.stream().skip(headerRows).allMatch(row -> isNumber(row.get(column)));
   }
 
   private static boolean isNumber(String cell) {

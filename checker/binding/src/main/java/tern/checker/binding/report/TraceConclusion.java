@@ -24,6 +24,7 @@ public record TraceConclusion(
     List<String> violated,
     List<String> fair,
     List<String> details) {
+  private static final int MAX_DIFFERENCES = 20;
   private static final String UNCHECKED = " (unchecked): ";
 
   public TraceConclusion {
@@ -48,8 +49,9 @@ public record TraceConclusion(
   public static TraceConclusion of(Trace trace, TraceReplay.Divergence divergence) {
     var place = trace.file() + ":" + divergence.line() + ": step " + divergence.step();
     var problem = divergence.correction() == null ? " cannot be taken: " : ": ";
-    return new TraceConclusion(true, place + problem + divergence.what())
-        .with(divergence.differences().stream().limit(20).map(Object::toString).toList())
+    var differences = divergence.differences().stream().limit(MAX_DIFFERENCES);
+    return new TraceConclusion(/* bad= */ true, place + problem + divergence.what())
+        .with(differences.map(Object::toString).toList())
         .with(divergence.correction() == null ? List.of() : unchecked(trace, divergence));
   }
 

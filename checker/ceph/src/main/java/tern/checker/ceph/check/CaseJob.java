@@ -59,19 +59,19 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
             PropertyResults.violations(graph)));
   }
 
-  private SpecResults withoutTlc(StateGraph<Cluster, Event> graph, TlcOnlyResults named) {
-    boolean pinned = work.expected() != null && !work.expected().graphHash().isEmpty();
-    if (!graph.complete() || (work.large() && !pinned)) {
-      return SpecResults.none(notCompared(graph), "", named);
+  private SpecResults withoutTlc(StateGraph<Cluster, Event> graph, TlcOnlyResults tlcOnly) {
+    boolean hasExpectedHash = work.expected() != null && !work.expected().graphHash().isEmpty();
+    if (!graph.complete() || (work.large() && !hasExpectedHash)) {
+      return SpecResults.none(notCompared(graph), "", tlcOnly);
     }
     return digest(graph)
-        .map(digest -> SpecResults.none(new Outcome.Alone(), digest.graphHash(), named))
-        .orElseGet(() -> SpecResults.none(new Outcome.Unfinished(0), "", named));
+        .map(digest -> SpecResults.none(new Outcome.Alone(), digest.graphHash(), tlcOnly))
+        .orElseGet(() -> SpecResults.none(new Outcome.Unfinished(0), "", tlcOnly));
   }
 
   private SpecResults withTlc(StateGraph<Cluster, Event> graph, TlcUse use, TlcInputs inputs) {
     if (!graph.complete() || work.large()) {
-      return withoutTlc(graph, checkNamed(graph));
+      return withoutTlc(graph, checkTlcOnly(graph));
     }
     var slot = CacheSlot.of(use, inputs, spec.runs());
     return slot.flatMap(CacheSlot::read)
@@ -98,7 +98,7 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
     return Optional.of(
         new SpecResults(
             entry.result(secondsSince(begin)),
-            true,
+            /* cached= */ true,
             new Outcome.Equal(certificate),
             hash,
             TlcOnlyResults.holding(work, graph.size())));
@@ -113,20 +113,21 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
   private SpecResults fromTlc(StateGraph<Cluster, Event> graph, Consumer<TlcCache.Entry> cache) {
     var compared = compare(graph);
     var outcome = compared.outcome();
-    var named = outcome instanceof Outcome.Different ? TlcOnlyResults.NONE : checkNamed(graph);
+    var tlcOnly =
+        outcome instanceof Outcome.Different ? TlcOnlyResults.NONE : checkTlcOnly(graph);
     if (outcome instanceof Outcome.Equal(var certificate)
         && compared.tlc().verdict() instanceof Verdict.Holds
-        && named.complete()
-        && named.violations().isEmpty()
+        && tlcOnly.complete()
+        && tlcOnly.violations().isEmpty()
         && spec.warnings().isEmpty()) {
       cache.accept(TlcCache.Entry.of(compared.tlc(), certificate.repeated(), compared.digest()));
     }
-    return SpecResults.of(compared.tlc(), outcome, named);
+    return SpecResults.of(compared.tlc(), outcome, tlcOnly);
   }
 
   /// Runs TLC on the properties that the model file names and the kernel does not define. Stops at
   /// the deadline.
-  private TlcOnlyResults checkNamed(StateGraph<Cluster, Event> graph) {
+  private TlcOnlyResults checkTlcOnly(StateGraph<Cluster, Event> graph) {
     if (work.properties().all().isEmpty()) {
       return TlcOnlyResults.NONE;
     }
@@ -136,12 +137,12 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
 
   private Compared compare(StateGraph<Cluster, Event> graph) {
     try {
-      var first = compare(graph, spec);
+      var first = compareInOneRun(graph, spec);
       if (!isCutShort(first)) {
         return first;
       }
       // TLC stops at a violation, so compare the remaining states in a run without properties.
-      var second = compare(graph, spec.withoutProperties());
+      var second = compareInOneRun(graph, spec.withoutProperties());
       return new Compared(first.tlc(), second.outcome(), second.digest());
     } catch (TlcException e) {
       throw new UserError(work.model() + ": " + e.getMessage(), e);
@@ -153,7 +154,7 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
         && !(compared.tlc().verdict() instanceof Verdict.Cancelled);
   }
 
-  private Compared compare(StateGraph<Cluster, Event> graph, SpecJob job) {
+  private Compared compareInOneRun(StateGraph<Cluster, Event> graph, SpecJob job) {
     var conformance = new Conformance<>(graph, new AsInSpec(), progress("comparing"));
     var result = job.run(conformance, graph.size());
     return new Compared(result, conformance.outcome(result.verdict()), conformance.digest());

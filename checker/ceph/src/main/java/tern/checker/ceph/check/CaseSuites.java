@@ -44,17 +44,20 @@ public final class CaseSuites {
   static List<PropertyCase> cases(CaseReport report) {
     var cases = new ArrayList<PropertyCase>();
     for (var property : report.properties()) {
-      cases.add(
-          property.decided()
-              ? property.isReach() ? reach(report, property) : holding(report, property)
-              : skipped(property.name(), undecided(report, property)));
+      if (!property.decided()) {
+        cases.add(skipped(property.name(), undecided(report, property)));
+      } else if (property.isReach()) {
+        cases.add(reach(report, property));
+      } else {
+        cases.add(holding(report, property));
+      }
     }
     for (var violation : report.violations()) {
       if (cases.stream().noneMatch(it -> it.name().equals(violation.property()))) {
         cases.add(violated(report, violation));
       }
     }
-    missing(report).forEach(cases::add);
+    cases.addAll(missingViolations(report));
     cases.add(whole(report));
     return cases;
   }
@@ -77,7 +80,7 @@ public final class CaseSuites {
     }
     return switch (property.kind()) {
       case PropertyReport.REACH -> "out of time; not found so far";
-      case "temporal" -> "not checked: TLC did not finish";
+      case PropertyReport.TEMPORAL -> "not checked: TLC did not finish";
       default -> "out of time; not violated so far";
     };
   }
@@ -124,7 +127,7 @@ public final class CaseSuites {
   }
 
   /// Returns a test case for each violation that is expected in `manifest.json` but was not found.
-  private static List<PropertyCase> missing(CaseReport report) {
+  private static List<PropertyCase> missingViolations(CaseReport report) {
     var expected = report.work().expected();
     if (expected == null) {
       return List.of();

@@ -25,10 +25,10 @@ public record Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, Stat
 
   /// Checks all cases and returns their reports in the same order.
   ///
-  /// @param first receives each report as soon as it is ready
+  /// @param whenReady receives each report as soon as it is ready
   /// @param inOrder receives the reports in the order of `cases`, each as early as possible
   public List<CaseReport> check(
-      List<Case> cases, Consumer<CaseReport> first, Consumer<CaseReport> inOrder) {
+      List<Case> cases, Consumer<CaseReport> whenReady, Consumer<CaseReport> inOrder) {
     var progressLine =
         new ProgressLine(progress, cases.size(), cases.stream().mapToLong(Case::cost).sum());
     var waiting = new HashMap<Integer, CaseReport>();
@@ -46,11 +46,10 @@ public record Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, Stat
         var report = ManifestCheck.check(work, done.found(), version, done.warnings());
         progressLine.finish(work, work.cost());
         progress.clear();
-        first.accept(report);
+        whenReady.accept(report);
         waiting.put(done.number(), report);
-        for (var next = waiting.get(reports.size());
-            next != null;
-            next = waiting.get(reports.size())) {
+        while (waiting.containsKey(reports.size())) {
+          var next = waiting.get(reports.size());
           inOrder.accept(next);
           reports.add(next);
         }

@@ -40,36 +40,36 @@ public final class ConformReport implements CommandResult {
       "deadlock was not checked, since a bounded model has last states; the invariant RestInv finds a stuck migration";
 
   private final Case work;
-  private final KernelResults findings;
+  private final KernelResults kernel;
   private final Outcome outcome;
-  private final TlcOnlyResults named;
+  private final TlcOnlyResults tlcOnly;
   private final ComparisonScope scope;
   private final double seconds;
 
   private ConformReport(
       Case work, CaseJob.Found found, TlcJar tlc, List<TlcWarning> warnings, double seconds) {
     this.work = work;
-    this.findings = found.kernel();
+    this.kernel = found.kernel();
     this.outcome = found.spec().outcome();
-    this.named = found.spec().named();
+    this.tlcOnly = found.spec().tlcOnly();
     this.scope = scope(tlc, warnings);
     this.seconds = seconds;
   }
 
   private ComparisonScope scope(TlcJar tlc, List<TlcWarning> warnings) {
-    var ofSteps =
-        findings.properties().stream()
+    var namesByIsStep =
+        kernel.properties().stream()
             .collect(
                 partitioningBy(
-                    property -> property.kind().equals("step"),
+                    property -> property.kind().equals(PropertyReport.STEP),
                     mapping(PropertyReport::name, toList())));
     return new ComparisonScope(
         tlc.version(),
-        ofSteps.getOrDefault(false, List.of()),
+        namesByIsStep.getOrDefault(false, List.of()),
         List.of(),
         work.properties().all().stream().map(Named::name).toList(),
-        ofSteps.getOrDefault(true, List.of()),
-        named.properties().stream()
+        namesByIsStep.getOrDefault(true, List.of()),
+        tlcOnly.properties().stream()
             .filter(PropertyReport::holds)
             .map(PropertyReport::name)
             .toList(),
@@ -95,16 +95,18 @@ public final class ConformReport implements CommandResult {
 
   @Override
   public Optional<String> pageCommand() {
-    return CounterexamplePage.command(work.words(), named.violations());
+    return CounterexamplePage.command(work.words(), tlcOnly.violations());
   }
 
   @Override
   public boolean holds() {
-    if (!(outcome instanceof Outcome.Different
-        || (outcome instanceof Outcome.Equal && named.complete()))) {
+    if (outcome instanceof Outcome.Different) {
+      return false;
+    }
+    if (!(outcome instanceof Outcome.Equal) || !tlcOnly.complete()) {
       throw new UserError("the comparison ran out of time; raise the limit with --time");
     }
-    return outcome instanceof Outcome.Equal && named.violations().isEmpty();
+    return tlcOnly.violations().isEmpty();
   }
 
   /// Returns the report, which begins with the size of the state graph if spec and kernel are
@@ -112,20 +114,20 @@ public final class ConformReport implements CommandResult {
   /// properties that only TLC checks follow.
   @Override
   public String text(Paper paper, Detail detail, Set<String> printed) {
-    var lines = new ArrayList<>(compared(detail));
-    for (var property : named.properties()) {
+    var lines = new ArrayList<>(comparisonLines(detail));
+    for (var property : tlcOnly.properties()) {
       if (property.holds()) {
         lines.add(property.name() + " holds");
       }
     }
-    named.violations().forEach(violation -> lines.addAll(violation.lines()));
+    tlcOnly.violations().forEach(violation -> lines.addAll(violation.lines()));
     return CommandResult.text(lines.stream().map(Plain::of).toList());
   }
 
-  private List<String> compared(Detail detail) {
+  private List<String> comparisonLines(Detail detail) {
     return switch (outcome) {
       case Outcome.Equal(var certificate) ->
-          detail == Detail.FULL ? certificate(certificate) : brief(certificate);
+          detail == Detail.FULL ? fullLines(certificate) : briefLines(certificate);
       case Outcome.Different(var mismatch, var states) -> {
         var lines = new ArrayList<String>();
         lines.add(Text.format("%s: spec and kernel differ, after %,d equal states", work, states));
@@ -139,7 +141,7 @@ public final class ConformReport implements CommandResult {
     };
   }
 
-  private List<String> brief(Certificate certificate) {
+  private List<String> briefLines(Certificate certificate) {
     var verdict =
         Text.format(
             "%s: spec and kernel have the same %,d states, %,d steps and property values",
@@ -148,10 +150,10 @@ public final class ConformReport implements CommandResult {
         .toList();
   }
 
-  private List<String> certificate(Certificate certificate) {
+  private List<String> fullLines(Certificate certificate) {
     var table = new TextTable(1);
     table.add("", "spec", "kernel");
-    table.add("states", number(certificate.states()), number(findings.counts().distinct()));
+    table.add("states", number(certificate.states()), number(kernel.counts().distinct()));
     table.add(
         "transitions",
         number(certificate.specActions().values().stream().mapToLong(count -> count).sum()),
@@ -194,8 +196,8 @@ public final class ConformReport implements CommandResult {
       case Outcome.Unfinished(var states) -> json.put("states", states);
     }
     if (!work.properties().all().isEmpty()) {
-      json.set("properties", ReportJson.properties(named.properties()));
-      json.set("violations", ReportJson.violations(named.violations(), _ -> ""));
+      json.set("properties", ReportJson.properties(tlcOnly.properties()));
+      json.set("violations", ReportJson.violations(tlcOnly.violations(), _ -> ""));
     }
     ResultJson.addScope(json, scope, outcome instanceof Outcome.Equal);
     return json.put("equal", outcome instanceof Outcome.Equal)

@@ -119,22 +119,22 @@ public final class ExploreReport implements CommandResult {
 
   private List<String> statistics() {
     var lines = new ArrayList<String>();
-    var claims = new TextTable(0);
+    var verdicts = new TextTable(0);
     for (var property : properties) {
-      claims.add(
+      verdicts.add(
           "  " + property.name(), property.kind(), outcome(property), number(property.states()));
     }
-    section(lines, "Properties, with the number of states in which each is true", claims.lines());
+    section(lines, "Properties, with the number of states in which each is true", verdicts.lines());
     var actions = new TextTable(0);
     graph.actionCounts().forEach((action, count) -> actions.add("  " + action, number(count)));
     section(lines, "Actions", actions.lines());
     section(lines, "Memory", memory.lines());
     lines.add("");
-    lines.add(pace());
+    lines.add(timing());
     return lines;
   }
 
-  private String pace() {
+  private String timing() {
     return extent.resumed() == 0
         ? Text.format("%.1f s, %,.0f states per second", seconds, extent.size() / seconds)
         : Text.format(
@@ -149,11 +149,11 @@ public final class ExploreReport implements CommandResult {
   }
 
   private static String outcome(PropertyReport property) {
-    var outcome =
-        property.isReach()
-            ? property.holds() ? "found" : "not found"
-            : property.holds() ? "holds" : "VIOLATED";
-    return property.decided() ? outcome : outcome + " so far";
+    var suffix = property.decided() ? "" : " so far";
+    if (property.isReach()) {
+      return (property.holds() ? "found" : "not found") + suffix;
+    }
+    return (property.holds() ? "holds" : "VIOLATED") + suffix;
   }
 
   private String completeness() {

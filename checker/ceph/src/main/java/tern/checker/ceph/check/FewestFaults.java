@@ -81,16 +81,19 @@ public record FewestFaults(
     return budgets;
   }
 
-  private static void spend(Budget bounds, Budget so, int place, int left, List<Budget> budgets) {
+  /// Adds to `budgets` each way to complete `partial` by sharing `left` events among the kinds from
+  /// the index `place` on.
+  private static void spend(
+      Budget bounds, Budget partial, int place, int left, List<Budget> budgets) {
     if (place == KINDS.size()) {
       if (left == 0) {
-        budgets.add(so);
+        budgets.add(partial);
       }
       return;
     }
     var kind = KINDS.get(place);
     for (int amount = Math.min(left, bounds.left(kind)); amount >= 0; amount--) {
-      spend(bounds, so.with(kind, amount), place + 1, left - amount, budgets);
+      spend(bounds, partial.with(kind, amount), place + 1, left - amount, budgets);
     }
   }
 
@@ -99,14 +102,14 @@ public record FewestFaults(
   ///
   /// @param bounds the model's bounds
   public String sentence(Budget bounds) {
-    var needs = least.stream().map(it -> needs(it, KINDS)).collect(Collectors.joining("; or "));
-    var spared =
+    var needs = least.stream().map(it -> listCounts(it, KINDS)).collect(Collectors.joining("; or "));
+    var unneeded =
         KINDS.stream()
             .filter(kind -> bounds.left(kind) > 0)
             .filter(kind -> least.stream().allMatch(budget -> budget.left(kind) == 0))
-            .map(kind -> "no " + noun(kind, true))
+            .map(kind -> "no " + noun(kind, /* one= */ true))
             .collect(Collectors.joining(", "));
-    return "Needs at least " + needs + (spared.isEmpty() ? "." : "; " + spared + ".");
+    return "Needs at least " + needs + (unneeded.isEmpty() ? "." : "; " + unneeded + ".");
   }
 
   /// Summarises the faults and external events among `events`, including the export attempts of a
@@ -115,6 +118,7 @@ public record FewestFaults(
     var spent = Budget.NONE;
     var failing = new HashSet<Rank>();
     for (var event : events) {
+      // A failure has two events, halting and being declared failed; only the first is counted.
       boolean second = event instanceof Event.Failing half && !failing.add(half.r());
       if (event instanceof Event.PublishReplay takeover) {
         failing.remove(takeover.r());
@@ -122,10 +126,10 @@ public record FewestFaults(
       var kind = Budget.spentBy(event, second);
       spent = kind == null ? spent : spent.with(kind, spent.left(kind) + 1);
     }
-    return needs(spent, List.of(Kind.values()));
+    return listCounts(spent, List.of(Kind.values()));
   }
 
-  private static String needs(Budget budget, List<Kind> kinds) {
+  private static String listCounts(Budget budget, List<Kind> kinds) {
     var needs =
         kinds.stream()
             .filter(kind -> budget.left(kind) > 0)

@@ -26,7 +26,7 @@ final class ManifestCheck {
   private final SpecResults compared;
   private final @Nullable TlcResult tlc;
   private final KernelResults kernel;
-  private final TlcOnlyResults named;
+  private final TlcOnlyResults tlcOnly;
   private final List<Counterexample> violations;
   private final List<String> differences = new ArrayList<>();
 
@@ -35,7 +35,7 @@ final class ManifestCheck {
     this.compared = found.spec();
     this.tlc = compared.tlc();
     this.kernel = found.kernel();
-    this.named = compared.named();
+    this.tlcOnly = compared.tlcOnly();
     this.violations = new ArrayList<>(kernel.violations());
   }
 
@@ -45,34 +45,19 @@ final class ManifestCheck {
   }
 
   private CaseReport report(String tlcVersion, List<TlcWarning> warnings) {
-    boolean finished = (tlc == null || addTlc(tlc)) && named.complete();
-    violations.addAll(named.violations());
+    if (tlc != null) {
+      addTlcViolations(tlc);
+    }
+    violations.addAll(tlcOnly.violations());
     @Nullable Mismatch mismatch = null;
-    var hash = compared.graphHash();
-    long repeated = 0;
-    switch (compared.outcome()) {
-      case Outcome.Equal(var certificate) -> repeated = certificate.repeated();
-      case Outcome.Different(var found, var states) -> {
-        differences.add(Text.format("spec and kernel differ, after %,d equal states", states));
-        mismatch = found;
-        // TLC was stopped at the mismatch, but the kernel's results are complete.
-        finished = true;
-      }
-      case Outcome.Alone _ -> {}
-      case Outcome.Unfinished _ -> finished = false;
+    if (compared.outcome() instanceof Outcome.Different(var found, var states)) {
+      differences.add(Text.format("spec and kernel differ, after %,d equal states", states));
+      mismatch = found;
     }
-    var spec = tlc == null ? null : counts(tlc, repeated);
-    if (finished && tlc != null && spec != null) {
-      compareCounts(tlc, spec);
-    }
-    var expected = work.expected();
-    if (finished && expected != null) {
-      compare(expected, hash);
-    }
-    if (finished) {
-      work.reaches().stream()
-          .filter(name -> !isReached(name))
-          .forEach(name -> differences.add(name + " is not reached, but the manifest expects it"));
+    var spec = tlc == null ? null : specCounts(tlc);
+    if (isFinished()) {
+      compareCounts();
+      compareWithManifest();
     }
     return new CaseReport(
         work,
@@ -81,31 +66,50 @@ final class ManifestCheck {
         compared.outcome() instanceof Outcome.Equal,
         compared.cached(),
         kernel.actions(),
-        hash,
+        compared.graphHash(),
         properties(),
         violations,
         differences,
         (tlc == null ? 0 : tlc.seconds()) + kernel.counts().seconds(),
         mismatch,
-        verdict(finished),
-        tlc != null || named.properties().stream().anyMatch(PropertyReport::decided)
+        verdict(),
+        tlc != null || tlcOnly.properties().stream().anyMatch(PropertyReport::decided)
             ? tlcVersion
             : null,
         warnings);
   }
 
-  private static Counts counts(TlcResult tlc, long repeated) {
-    return new Counts(tlc.distinct(), tlc.transitions() - repeated, tlc.depth(), tlc.seconds());
+  /// Whether the results are complete enough to be compared with the expected ones.
+  private boolean isFinished() {
+    boolean tlcCancelled = tlc != null && tlc.verdict() instanceof Verdict.Cancelled;
+    return switch (compared.outcome()) {
+      // TLC was stopped at the mismatch, but the kernel's results are complete.
+      case Outcome.Different _ -> true;
+      case Outcome.Unfinished _ -> false;
+      case Outcome.Equal _, Outcome.Alone _ -> !tlcCancelled && tlcOnly.complete();
+    };
   }
 
-  private void compareCounts(TlcResult tlc, Counts spec) {
-    if (counted(tlc) && differences.isEmpty() && !spec.sameSize(kernel.counts())) {
+  /// Returns TLC's counts, without the steps that it generated more than once.
+  private Counts specCounts(TlcResult result) {
+    long repeated = compared.outcome() instanceof Outcome.Equal(var it) ? it.repeated() : 0;
+    return new Counts(
+        result.distinct(), result.transitions() - repeated, result.depth(), result.seconds());
+  }
+
+  /// Compares TLC's counts with the kernel's, unless another difference is already known.
+  private void compareCounts() {
+    if (tlc == null || !exploredAll(tlc) || !differences.isEmpty()) {
+      return;
+    }
+    var spec = specCounts(tlc);
+    if (!spec.sameSize(kernel.counts())) {
       differences.add("TLC counts %s, the kernel %s".formatted(text(spec), text(kernel.counts())));
     }
   }
 
-  /// Adds the violations that only TLC found, and returns whether TLC finished before the deadline.
-  private boolean addTlc(TlcResult tlc) {
+  /// Adds the violations that only TLC found.
+  private void addTlcViolations(TlcResult tlc) {
     switch (tlc.verdict()) {
       case Verdict.InvariantViolated(var name, var behaviour) -> addSafety(name, behaviour);
       case Verdict.StepPropertyViolated(var name, var behaviour) -> addSafety(name, behaviour);
@@ -113,16 +117,12 @@ final class ManifestCheck {
           violations.add(new Counterexample(String.join(", ", names), trace(behaviour)));
       case Verdict.Deadlock(var behaviour) ->
           violations.add(new Counterexample("Deadlock", trace(behaviour)));
-      case Verdict.Holds _, Verdict.Failed _ -> {}
-      case Verdict.Cancelled _ -> {
-        return false;
-      }
+      case Verdict.Holds _, Verdict.Failed _, Verdict.Cancelled _ -> {}
     }
-    return true;
   }
 
   /// Whether TLC explored the whole graph instead of stopping at a violation.
-  private static boolean counted(TlcResult tlc) {
+  private static boolean exploredAll(TlcResult tlc) {
     return tlc.verdict() instanceof Verdict.Holds
         || tlc.verdict() instanceof Verdict.TemporalViolated;
   }
@@ -148,26 +148,47 @@ final class ManifestCheck {
 
   private List<PropertyReport> properties() {
     var all = new ArrayList<>(kernel.properties());
-    var failed =
-        violations.stream().map(Counterexample::property).collect(Collectors.joining(", "));
     for (var name : SpecJob.temporal(work)) {
-      boolean counted = tlc != null && counted(tlc);
-      boolean violated = List.of(failed.split(", ")).contains(name);
-      boolean holds = counted && !violated;
+      boolean explored = tlc != null && exploredAll(tlc);
+      boolean violated = isViolated(name);
+      boolean holds = explored && !violated;
       long states = holds ? kernel.counts().distinct() : 0;
-      all.add(new PropertyReport(name, "temporal", holds, states, counted || violated));
+      boolean decided = explored || violated;
+      all.add(new PropertyReport(name, PropertyReport.TEMPORAL, holds, states, decided));
     }
-    all.addAll(named.properties());
+    all.addAll(tlcOnly.properties());
     return all;
   }
 
-  private void compare(Expected expected, String hash) {
+  /// Whether a property is violated, alone or as one of several that TLC reports together.
+  private boolean isViolated(String property) {
+    return violations.stream().anyMatch(it -> it.property().equals(property))
+        || (tlc != null
+            && tlc.verdict() instanceof Verdict.TemporalViolated(var names, _)
+            && names.contains(property));
+  }
+
+  private void compareWithManifest() {
+    var expected = work.expected();
+    if (expected != null) {
+      compareGraph(expected);
+      compareViolations(expected);
+    }
+    work.reaches().stream()
+        .filter(name -> !isReached(name))
+        .forEach(name -> differences.add(name + " is not reached, but the manifest expects it"));
+  }
+
+  private void compareGraph(Expected expected) {
     expect("distinct states", expected.distinct(), kernel.counts().distinct());
     expect("transitions", expected.transitions(), kernel.counts().transitions());
     expect("depth", expected.depth(), kernel.counts().depth());
-    if (!hash.isEmpty()) {
-      expect("graph hash", expected.graphHash(), hash);
+    if (!compared.graphHash().isEmpty()) {
+      expect("graph hash", expected.graphHash(), compared.graphHash());
     }
+  }
+
+  private void compareViolations(Expected expected) {
     var known =
         expected.violations().stream()
             .collect(Collectors.toMap(Manifest.Violation::property, Function.identity()));
@@ -203,11 +224,11 @@ final class ManifestCheck {
     }
   }
 
-  private CaseVerdict verdict(boolean finished) {
+  private CaseVerdict verdict() {
     if (!differences.isEmpty()) {
       return CaseVerdict.DIFFERENT;
     }
-    if (!finished) {
+    if (!isFinished()) {
       return CaseVerdict.UNFINISHED;
     }
     if (work.expected() != null) {

@@ -10,34 +10,34 @@ import tern.tla.support.StatusLine;
 /// activity of each running case.
 final class ProgressLine {
   private final StatusLine progress;
-  private final long all;
+  private final long totalCost;
   private final Map<String, Supplier<String>> running = new LinkedHashMap<>();
   private final long begin = System.nanoTime();
   private final int cases;
-  private long done;
+  private long finishedCost;
   private int finished;
   private double lastFinish;
 
   /// Creates a progress line.
   ///
   /// @param cases the number of cases to check
-  /// @param all the sum of the estimated costs of those cases
-  ProgressLine(StatusLine progress, int cases, long all) {
+  /// @param totalCost the sum of the estimated costs of those cases
+  ProgressLine(StatusLine progress, int cases, long totalCost) {
     this.progress = progress;
     this.cases = cases;
-    this.all = all;
+    this.totalCost = totalCost;
   }
 
   /// Sets the current activity of a case.
-  synchronized void show(Case work, Supplier<String> what) {
-    running.put(work.toString(), what);
+  synchronized void show(Case work, Supplier<String> activity) {
+    running.put(work.toString(), activity);
     progress.show(this::line);
   }
 
-  /// Removes a finished case from the line and counts its cost, `weight`, as done.
-  synchronized void finish(Case work, long weight) {
+  /// Removes a finished case from the line and counts its `cost` as done.
+  synchronized void finish(Case work, long cost) {
     running.remove(work.toString());
-    done += weight;
+    finishedCost += cost;
     finished++;
     lastFinish = seconds();
     progress.show(this::line);
@@ -45,14 +45,18 @@ final class ProgressLine {
 
   private synchronized String line() {
     var line = new StringBuilder();
-    line.append("%s of %s done%s".formatted(finished, cases, left()));
+    line.append("%s of %s done%s".formatted(finished, cases, timeLeft()));
     running.forEach(
-        (work, what) -> line.append(" | ").append(work).append(": ").append(what.get()));
+        (work, activity) -> line.append(" | ").append(work).append(": ").append(activity.get()));
     return line.toString();
   }
 
-  private String left() {
-    double left = done == 0 ? 0 : lastFinish * (all - done) / done - (seconds() - lastFinish);
+  private String timeLeft() {
+    if (finishedCost == 0) {
+      return "";
+    }
+    double leftAtLastFinish = lastFinish * (totalCost - finishedCost) / finishedCost;
+    double left = leftAtLastFinish - (seconds() - lastFinish);
     return left <= 0 ? "" : Text.format(", about %.0f s left", left);
   }
 

@@ -30,8 +30,13 @@ final class PropertyResults {
                 verdict.kind().name().toLowerCase(Locale.ROOT),
                 verdict.holds(),
                 verdict.states(),
-                graph.complete() || verdict.holds() == (verdict.kind() == Question.Kind.REACH)))
+                graph.complete() || hasWitness(verdict.kind(), verdict.holds())))
         .toList();
+  }
+
+  /// Whether one state settles a verdict: it reaches a goal, or violates any other property.
+  private static boolean hasWitness(Question.Kind kind, boolean holds) {
+    return kind == Question.Kind.REACH ? holds : !holds;
   }
 
   /// Returns a shortest path to each violation, by the name of its property or assertion.

@@ -15,15 +15,16 @@ public final class ReportTable {
   private static final String LARGEST = "999,999";
   private static final String UNKNOWN = "?";
 
-  private final int model;
-  private final int states;
-  private final int steps;
-  private boolean begun;
+  private final int modelWidth;
+  private final int statesWidth;
+  private final int stepsWidth;
+  private boolean hasHeader;
 
   public ReportTable(List<Case> cases) {
-    model = cases.stream().mapToInt(work -> name(work).length()).reduce(MODEL.length(), Math::max);
-    states = width(cases, Expected::distinct);
-    steps = width(cases, Expected::transitions);
+    modelWidth =
+        cases.stream().mapToInt(work -> name(work).length()).reduce(MODEL.length(), Math::max);
+    statesWidth = width(cases, Expected::distinct);
+    stepsWidth = width(cases, Expected::transitions);
   }
 
   private static int width(List<Case> cases, ToLongFunction<Expected> count) {
@@ -39,10 +40,10 @@ public final class ReportTable {
   /// Returns the row of a report, preceded by the header if it is the first row.
   public List<String> next(CaseReport report) {
     var row = row(report);
-    if (begun) {
+    if (hasHeader) {
       return List.of(row);
     }
-    begun = true;
+    hasHeader = true;
     return List.of(line(MODEL, "states", "steps", "depth", "equal", "s", "result"), row);
   }
 
@@ -59,7 +60,9 @@ public final class ReportTable {
   }
 
   private String line(Object... cells) {
-    var format = "%%-%ss  %%%ds  %%%ds  %%5s  %%-5s  %%5s  %%s".formatted(model, states, steps);
+    var format =
+        "%%-%ss  %%%ds  %%%ds  %%5s  %%-5s  %%5s  %%s"
+            .formatted(modelWidth, statesWidth, stepsWidth);
     return format.formatted(cells).stripTrailing();
   }
 

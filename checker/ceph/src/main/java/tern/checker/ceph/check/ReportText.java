@@ -35,30 +35,30 @@ public final class ReportText {
   /// Returns the lines that `tern check` prints below its table of `reports`.
   public static List<String> of(List<CaseReport> reports, Paper paper, Detail detail) {
     var text = new ReportText(reports, paper, detail);
-    text.violations();
-    text.undecided();
-    text.differences();
-    text.warnings();
-    text.properties();
-    text.meaning();
-    text.summary();
+    text.addViolations();
+    text.addUndecided();
+    text.addDifferences();
+    text.addWarnings();
+    text.addProperties();
+    text.addMeaning();
+    text.addSummary();
     return text.lines.stream().map(Plain::of).toList();
   }
 
-  private void violations() {
+  private void addViolations() {
     var found = new ArrayList<String>();
     for (var report : reports) {
       if (!report.violations().isEmpty()) {
         found.add("  " + report.work());
-        found.addAll(violations(report));
+        found.addAll(violationRows(report));
       }
     }
-    section("Violations", found);
+    addSection("Violations", found);
     for (var report : reports) {
       report.violations().stream()
           .filter(violation -> report.work().properties().has(violation.property()))
           .forEach(violation ->
-              section(
+              addSection(
                   report.work() + ": " + violation.lines().getFirst(),
                   steps(report.work(), violation)));
     }
@@ -75,7 +75,7 @@ public final class ReportText {
         .orElse(violation.lines().subList(1, violation.steps() + 1));
   }
 
-  private static List<String> violations(CaseReport report) {
+  private static List<String> violationRows(CaseReport report) {
     var table = new TextTable(0);
     for (var violation : report.violations()) {
       var repair = report.repair(violation);
@@ -88,7 +88,7 @@ public final class ReportText {
   }
 
   /// Adds the section that lists the cases that ran out of time.
-  private void undecided() {
+  private void addUndecided() {
     var found = new ArrayList<String>();
     for (var report : reports) {
       if (report.verdict() == CaseVerdict.UNFINISHED) {
@@ -103,10 +103,10 @@ public final class ReportText {
                         : "%s of %s properties are undecided".formatted(open, all.size())));
       }
     }
-    section("Out of time", found);
+    addSection("Out of time", found);
   }
 
-  private void differences() {
+  private void addDifferences() {
     var found = new ArrayList<String>();
     for (var report : reports) {
       for (var difference : report.differences()) {
@@ -117,68 +117,72 @@ public final class ReportText {
             .forEach(line -> found.add("    " + line));
       }
     }
-    section("Unexpected results", found);
+    addSection("Unexpected results", found);
     if (reports.stream().anyMatch(report -> report.work().expected() == null)) {
-      section("", List.of(NOT_COMPARED));
+      addParagraph(List.of(NOT_COMPARED));
     }
   }
 
-  private void warnings() {
+  private void addWarnings() {
     var warnings = reports.stream().flatMap(report -> report.tlcWarnings().stream());
-    section("Warnings", warnings.distinct().map(warning -> "  " + warning).toList());
+    addSection("Warnings", warnings.distinct().map(warning -> "  " + warning).toList());
   }
 
-  private void section(String title, List<String> content) {
+  private void addSection(String title, List<String> content) {
+    if (!content.isEmpty()) {
+      addParagraph(List.of(title));
+      lines.addAll(content);
+    }
+  }
+
+  private void addParagraph(List<String> content) {
     if (!content.isEmpty()) {
       lines.add("");
-      if (!title.isEmpty()) {
-        lines.add(title);
-      }
       lines.addAll(content);
     }
   }
 
   /// Adds the sections that name the properties that hold in each case that has them. Tern's own
   /// are listed only in full detail.
-  private void properties() {
+  private void addProperties() {
     var holds = new LinkedHashMap<String, Boolean>();
     reports.stream()
         .flatMap(report -> report.properties().stream())
         .filter(it -> !it.isReach())
         .forEach(it -> holds.merge(it.name(), it.holds() && it.decided(), Boolean::logicalAnd));
     holds.values().removeIf(it -> !it);
-    var own =
+    var byIsFromFile =
         holds.keySet().stream()
             .collect(
                 Collectors.partitioningBy(
                     name -> reports.stream().anyMatch(it -> it.work().properties().has(name))));
     if (detail == Detail.FULL) {
-      names("Properties that hold", own.getOrDefault(false, List.of()));
+      addNames("Properties that hold", byIsFromFile.getOrDefault(false, List.of()));
     }
-    names("Properties of your file that hold", own.getOrDefault(true, List.of()));
+    addNames("Properties of your file that hold", byIsFromFile.getOrDefault(true, List.of()));
   }
 
-  private void names(String title, List<String> names) {
+  private void addNames(String title, List<String> names) {
     if (!names.isEmpty()) {
-      section(title, Paper.wrap("  " + String.join(", ", names), paper.width(), 2));
+      addSection(title, Paper.wrap("  " + String.join(", ", names), paper.width(), 2));
     }
   }
 
-  private void meaning() {
+  private void addMeaning() {
     var sentences = PlainVerdict.of(reports).stream();
-    section("", sentences.flatMap(it -> Paper.wrap(it, paper.width(), 2).stream()).toList());
+    addParagraph(sentences.flatMap(it -> Paper.wrap(it, paper.width(), 2).stream()).toList());
   }
 
-  private void summary() {
+  private void addSummary() {
     var verdicts =
         Arrays.stream(CaseVerdict.values())
-            .filter(verdict -> of(verdict).findAny().isPresent())
-            .map(verdict -> of(verdict).count() + " " + verdict + known(verdict))
+            .filter(verdict -> withVerdict(verdict).findAny().isPresent())
+            .map(verdict -> withVerdict(verdict).count() + " " + verdict + known(verdict))
             .collect(Collectors.joining(", "));
-    section("", List.of(verdicts));
+    addParagraph(List.of(verdicts));
     if (detail == Detail.FULL) {
-      goals();
-      provenance();
+      addGoals();
+      addProvenance();
     }
     if (reports.stream().anyMatch(CaseReport::kernelOnly)) {
       lines.add("Kernel only: the spec and the properties that need TLC were not checked");
@@ -186,7 +190,7 @@ public final class ReportText {
   }
 
   /// Adds TLC's version, and the number of results that come from the cache.
-  private void provenance() {
+  private void addProvenance() {
     reports.stream()
         .flatMap(report -> Stream.ofNullable(report.tlcVersion()))
         .findFirst()
@@ -203,7 +207,7 @@ public final class ReportText {
   /// with this verdict. Returns an empty string if there are none, or if the verdict is not
   /// `AS_EXPECTED`.
   private String known(CaseVerdict verdict) {
-    int known = of(verdict).mapToInt(report -> report.violations().size()).sum();
+    int known = withVerdict(verdict).mapToInt(report -> report.violations().size()).sum();
     return verdict == CaseVerdict.AS_EXPECTED && known > 0
         ? " (" + Text.count(known, "known violation") + ")"
         : "";
@@ -211,7 +215,7 @@ public final class ReportText {
 
   /// Adds a line that counts the reachability goals (properties that should be true in some state)
   /// reached by at least one case.
-  private void goals() {
+  private void addGoals() {
     var goals =
         reports.stream()
             .flatMap(report -> report.properties().stream())
@@ -224,7 +228,7 @@ public final class ReportText {
     }
   }
 
-  private Stream<CaseReport> of(CaseVerdict verdict) {
+  private Stream<CaseReport> withVerdict(CaseVerdict verdict) {
     return reports.stream().filter(report -> report.verdict() == verdict);
   }
 }

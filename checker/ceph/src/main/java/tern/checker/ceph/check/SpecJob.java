@@ -102,10 +102,10 @@ record SpecJob(
     var temporal = temporal(work);
     var properties = new ArrayList<>(temporal);
     if (work.sound()) {
-      properties.addAll(supposed(work, Kind.PROP));
+      properties.addAll(expectedToHold(work, Kind.PROP));
     }
-    var config =
-        work.config().checking(work.sound() ? supposed(work, Kind.INV) : List.of(), properties);
+    List<String> invariants = work.sound() ? expectedToHold(work, Kind.INV) : List.of();
+    var config = work.config().checking(invariants, properties);
     return temporal.isEmpty() ? config : config.over(FAIR);
   }
 
@@ -113,15 +113,15 @@ record SpecJob(
   /// TLC can check them.
   static List<String> temporal(Case work) {
     var expected = work.expected();
-    var ours = Invariants.all().map(Property::name).toJavaSet();
+    var kernelProperties = Invariants.all().map(Property::name).toJavaSet();
     return expected == null
         ? List.of()
-        : expected.properties().stream().filter(name -> !ours.contains(name)).toList();
+        : expected.properties().stream().filter(it -> !kernelProperties.contains(it)).toList();
   }
 
   /// Returns the names of the properties of this kind that TLC should check. Properties with a
   /// known violation are left out, because TLC would stop at the violation.
-  private static List<String> supposed(Case work, Kind kind) {
+  private static List<String> expectedToHold(Case work, Kind kind) {
     var violated = new HashSet<String>();
     var expected = work.expected();
     if (expected != null) {

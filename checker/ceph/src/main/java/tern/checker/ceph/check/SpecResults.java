@@ -10,22 +10,22 @@ import tern.checker.tlc.TlcResult;
 /// @param cached whether TLC's result comes from the cache
 /// @param graphHash the hash to compare with the expected hash in `manifest.json`; empty if there
 ///   is none
-/// @param named the results for the model file's additional properties, which only TLC can check
+/// @param tlcOnly the results for the model file's additional properties, which only TLC can check
 record SpecResults(
     @Nullable TlcResult tlc,
     boolean cached,
     Outcome outcome,
     String graphHash,
-    TlcOnlyResults named) {
+    TlcOnlyResults tlcOnly) {
 
   /// Returns the results of a run of TLC.
-  static SpecResults of(@Nullable TlcResult tlc, Outcome outcome, TlcOnlyResults named) {
+  static SpecResults of(@Nullable TlcResult tlc, Outcome outcome, TlcOnlyResults tlcOnly) {
     var hash = outcome instanceof Outcome.Equal(var certificate) ? certificate.graphHash() : "";
-    return new SpecResults(tlc, false, outcome, hash, named);
+    return new SpecResults(tlc, /* cached= */ false, outcome, hash, tlcOnly);
   }
 
   /// Returns the results of a case whose graph was not compared with the spec.
-  static SpecResults none(Outcome outcome, String graphHash, TlcOnlyResults named) {
-    return new SpecResults(null, false, outcome, graphHash, named);
+  static SpecResults none(Outcome outcome, String graphHash, TlcOnlyResults tlcOnly) {
+    return new SpecResults(null, /* cached= */ false, outcome, graphHash, tlcOnly);
   }
 }

@@ -32,10 +32,12 @@ public final class TlcCache {
   /// blocks of 4 KB.
   static final int CAPACITY = 4096;
 
-  private static final int LONGEST_ENTRY = 512;
+  private static final int MAX_ENTRY_BYTES = 512;
   private static final Pattern ENTRY =
       Pattern.compile(
-          "((\\d{1,18}) (\\d{1,18}) (\\d{1,18}) (\\d{1,9}) (\\d{1,18}) (\\w+) (\\w+)) (\\w+)\n");
+          "(?<fields>(?<distinct>\\d{1,18}) (?<generated>\\d{1,18}) (?<initial>\\d{1,18}) "
+              + "(?<depth>\\d{1,9}) (?<repeated>\\d{1,18}) (?<graphHash>\\w+) (?<truthHash>\\w+)) "
+              + "(?<checksum>\\w+)\n");
 
   /// Matches the names of entries, and of temporary files that a killed process may have left.
   private static final Pattern OWN_FILE =
@@ -79,19 +81,19 @@ public final class TlcCache {
 
   Optional<Entry> get(String key) {
     var file = directory.resolve(key);
-    var fields = ENTRY.matcher(read(file));
-    if (!fields.matches() || !fields.group(9).equals(checksum(key, fields.group(1)))) {
+    var line = ENTRY.matcher(read(file));
+    if (!line.matches() || !line.group("checksum").equals(checksum(key, line.group("fields")))) {
       return Optional.empty();
     }
     markUsed(file);
     return Optional.of(
         new Entry(
-            Long.parseLong(fields.group(2)),
-            Long.parseLong(fields.group(3)),
-            Long.parseLong(fields.group(4)),
-            Integer.parseInt(fields.group(5)),
-            Long.parseLong(fields.group(6)),
-            new GraphDigest(fields.group(7), fields.group(8))));
+            Long.parseLong(line.group("distinct")),
+            Long.parseLong(line.group("generated")),
+            Long.parseLong(line.group("initial")),
+            Integer.parseInt(line.group("depth")),
+            Long.parseLong(line.group("repeated")),
+            new GraphDigest(line.group("graphHash"), line.group("truthHash"))));
   }
 
   private static String read(Path file) {
@@ -100,7 +102,7 @@ public final class TlcCache {
       return "";
     }
     try (var in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(LONGEST_ENTRY), ISO_8859_1);
+      return new String(in.readNBytes(MAX_ENTRY_BYTES), ISO_8859_1);
     } catch (IOException _) {
       return "";
     }

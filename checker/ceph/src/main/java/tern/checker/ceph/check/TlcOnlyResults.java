@@ -17,7 +17,7 @@ import tern.tla.support.Excerpt;
 record TlcOnlyResults(
     List<PropertyReport> properties, List<Counterexample> violations, boolean complete) {
   /// The maximum length of a quoted TLC error, which may contain whole states.
-  private static final int LONGEST = 250;
+  private static final int MAX_ERROR_LENGTH = 250;
 
   static final TlcOnlyResults NONE = new TlcOnlyResults(List.of(), List.of(), true);
 
@@ -104,7 +104,8 @@ record TlcOnlyResults(
       case Verdict.Failed(var fault, _) ->
           throw new UserError(
               "%s: TLC cannot check %s: %s"
-                  .formatted(named.place(), named.name(), Excerpt.of(fault.toString(), LONGEST)));
+                  .formatted(
+                      named.place(), named.name(), Excerpt.of(fault.toString(), MAX_ERROR_LENGTH)));
       case Verdict.Holds _, Verdict.Cancelled _ -> Behaviour.NONE;
     };
   }
@@ -122,6 +123,6 @@ record TlcOnlyResults(
   }
 
   private static String kind(Named named) {
-    return named.invariant() ? "invariant" : "temporal";
+    return named.invariant() ? PropertyReport.INVARIANT : PropertyReport.TEMPORAL;
   }
 }
