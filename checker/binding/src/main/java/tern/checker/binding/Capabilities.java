@@ -15,12 +15,9 @@ import tern.checker.engine.NodeSystem;
 import tern.harness.Paper;
 import tern.tla.trace.ValuePath;
 
-/// The optional parts of a [Binding]. A command refuses an option if the binding lacks the part
-/// that the option needs.
+/// The optional parts of a [Binding]. Ceph's models have them all. A user's class or spec has
+/// none, and commands refuse the options that would need them.
 public interface Capabilities<S, N, E> {
-  /// No optional part, as for a user's class.
-  Capabilities<?, ?, ?> NONE = new Capabilities<>() {};
-
   /// Whether the protocol has variants and repairs, whose results a manifest lists.
   default boolean hasVariants() {
     return false;

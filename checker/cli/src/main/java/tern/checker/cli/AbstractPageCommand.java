@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.binding.Binding;
 import tern.checker.binding.PageStart;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.Units;
@@ -89,8 +91,8 @@ abstract class AbstractPageCommand extends ProtocolCommand {
     }
     var foreign = name == null ? null : foreignTrace(Path.of(name));
     if (name == null || foreign != null || name.endsWith(".json")) {
-      refuse(
-          option -> !option.matches("--output|--serve|--port"),
+      refuseAllBut(
+          List.of("--output", "--serve", "--port"),
           "%1$s requires a model or a class, as in tern " + spec.name() + " MODEL %1$s ...");
       if (foreign != null) {
         return PageFile.of(foreign);
@@ -118,27 +120,32 @@ abstract class AbstractPageCommand extends ProtocolCommand {
       return null;
     }
     var text = TraceReader.text(file);
-    return isForeign(text) && TraceReader.looksLikeTrace(text)
-        ? open(models, file, null).foreign()
-        : null;
+    if (!TraceOrigin.isForeign(text) || !TraceReader.looksLikeTrace(text)) {
+      return null;
+    }
+    var opened = new TraceOpener(this, models, /* model= */ null).open(file);
+    return opened instanceof OpenTrace.Foreign(var view) ? view : null;
+  }
+
+  /// Returns the class or model that a task of a lesson names. A built-in model takes precedence
+  /// over a class of the same name.
+  private Binding<?, ?, ?> bindForTask(String model, SortedMap<String, String> set) {
+    boolean loadsClass =
+        isClass(model)
+            && (ModelFile.isPath(model) || !ModelFile.isThere(ModelOptions.directory(), model));
+    return loadsClass ? load(model, set) : ModelOptions.with(model, set);
   }
 
   private Course course() {
     refuse(
-        option -> option.matches("--steps|--goal"),
+        List.of("--steps", "--goal"),
         "%s cannot be combined with --lesson; a task has the settings begin and goal");
-    refuse(
-        option -> name == null && option.matches("--set|--protocol|--repair"),
-        "%s requires a model or a class before --lesson");
-    var course =
-        new Course(
-            name == null ? null : bind(models, name),
-            (model, set) ->
-                isClass(model)
-                        && (ModelFile.isPath(model)
-                            || !ModelFile.isThere(ModelOptions.directory(), model))
-                    ? load(model, set)
-                    : ModelOptions.with(model, set));
+    if (name == null) {
+      refuse(
+          List.of("--set", "--protocol", "--repair"),
+          "%s requires a model or a class before --lesson");
+    }
+    var course = new Course(name == null ? null : bind(models, name), this::bindForTask);
     for (int i = 0; i < lessons.size(); i++) {
       var file = lessons.get(i);
       var label = String.valueOf(i + 1);

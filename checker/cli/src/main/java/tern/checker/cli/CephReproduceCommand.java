@@ -112,16 +112,15 @@ final class CephReproduceCommand extends Subcommand {
   private List<Reproduction> results = List.of();
 
   /// Whether the command line was accepted, so that an error is the fault of the Ceph under test.
-  private boolean begun;
+  private boolean commandLineAccepted;
 
   @Override
   public Integer call() {
     try {
       int status = super.call();
-      var statuses = results.stream().map(Reproduction::bisectStatus).toList();
-      return !bisect ? status : statuses.contains(1) ? 1 : Collections.max(statuses);
+      return bisect ? bisectStatus() : status;
     } catch (UserError e) {
-      if (!bisect || !begun) {
+      if (!bisect || !commandLineAccepted) {
         throw e;
       }
       note(OneLine.of(String.valueOf(e.getMessage())));
@@ -129,14 +128,21 @@ final class CephReproduceCommand extends Subcommand {
     }
   }
 
+  /// Returns the exit code for `git bisect run`. One bad result outweighs any without a verdict.
+  private int bisectStatus() {
+    var statuses = results.stream().map(Reproduction::bisectStatus).toList();
+    return statuses.contains(Main.VIOLATED) ? Main.VIOLATED : Collections.max(statuses);
+  }
+
   @Override
   boolean run() {
     Units.within("--jobs", jobs, 1, MAX_JOBS);
     var findings = Findings.of(ModelOptions.spec());
     var plans = plans(findings);
-    begun = givenOptions().contains("--ceph-root"); // a failed build leaves the root incomplete
+    // An incomplete --ceph-root is the result of a failed build, not of a bad command line.
+    commandLineAccepted = isGiven("--ceph-root");
     var lab = new Lab(new ClusterSetup(ceph.root(), mds, settings, remedy), Programs.onPath());
-    begun = true;
+    commandLineAccepted = true;
     if (mds != null && !(Files.isRegularFile(mds) && Files.isExecutable(mds))) {
       throw new UserError("--mds: %s is not an executable file".formatted(mds));
     }
@@ -144,20 +150,26 @@ final class CephReproduceCommand extends Subcommand {
         new PlanRunner(lab::run, jobs, Optional.ofNullable(output))
             .run(plans, new Printer(findings));
     if (!json && results.size() > 1) {
-      long confirmed = results.stream().filter(Reproduction::isConfirmed).count();
-      print("%s of %s plans confirmed".formatted(confirmed, results.size()));
-      for (var it : results) {
-        var health = it.run().health() == null ? "" : "; " + it.run().health();
-        var unmatched = it.isMatched(findings) ? "" : ", but its crash is not matched";
-        if (!it.isConfirmed() || !unmatched.isEmpty()) {
-          print("  " + it.plan().finding() + ": " + it.verdict() + health + unmatched);
-        }
-      }
+      printSummary(findings);
     }
     if (all) {
       reportMissingPlans(findings);
     }
     return results.stream().allMatch(it -> it.isConfirmed() && it.isMatched(findings));
+  }
+
+  /// Counts the confirmed plans, and lists those that are not confirmed or not matched.
+  private void printSummary(Findings findings) {
+    long confirmed = results.stream().filter(Reproduction::isConfirmed).count();
+    print("%s of %s plans confirmed".formatted(confirmed, results.size()));
+    for (var result : results) {
+      boolean matched = result.isMatched(findings);
+      if (!result.isConfirmed() || !matched) {
+        var health = result.run().health() == null ? "" : "; " + result.run().health();
+        var unmatched = matched ? "" : ", but its crash is not matched";
+        print("  " + result.plan().finding() + ": " + result.verdict() + health + unmatched);
+      }
+    }
   }
 
   private List<Plan> plans(Findings findings) {

@@ -28,6 +28,7 @@ import tern.checker.ceph.check.Shard;
 import tern.checker.ceph.check.TlcCache;
 import tern.checker.ceph.check.TlcUse;
 import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
@@ -76,7 +77,7 @@ final class CheckCommand extends BindingCommand {
 
   /// The system property with Tern's cache directory. Only the launcher sets it, so tests and other
   /// programs never use the user's cache.
-  private static final String CACHE = "tern.cache";
+  private static final String CACHE_PROPERTY = "tern.cache";
 
   @Parameters(
       arity = "0..*",
@@ -88,6 +89,7 @@ final class CheckCommand extends BindingCommand {
               + "small built-in models).")
   private List<String> models = List.of();
 
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
       names = "--all",
       description =
@@ -105,6 +107,7 @@ final class CheckCommand extends BindingCommand {
   private boolean large;
 
   @Topic(Heading.MODEL)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
       names = "--protocol",
       paramLabel = "PROTOCOL",
@@ -116,6 +119,7 @@ final class CheckCommand extends BindingCommand {
   private @Nullable Protocol protocol;
 
   @Topic(Heading.MODEL)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
       names = "--repair",
       paramLabel = "NAME",
@@ -137,6 +141,7 @@ final class CheckCommand extends BindingCommand {
               + "spec/models/manifest.json passes, with a note (default: no report).")
   private @Nullable Path junitXml;
 
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
       names = "--shard",
       paramLabel = "K/N",
@@ -180,12 +185,16 @@ final class CheckCommand extends BindingCommand {
       ignore("--tlc", "--kernel-only skips TLC");
     }
     if (models.size() == 1 && isClass(models.getFirst())) {
-      return check(symmetry.applyTo(load(models.getFirst(), set.over(Map.of()))));
+      return checkClass(symmetry.applyTo(load(models.getFirst(), set.over(Map.of()))));
     }
+    return checkModels();
+  }
+
+  private boolean checkModels() {
     refuseClassOptions();
     formats.checkClassOnly(this);
-    refuse(
-        option -> option.matches(StopOptions.NAMES),
+    refuseIf(
+        OptionFilters.declaredIn(StopOptions.class),
         "%s applies only to a class here; for a model, use tern explore");
     if (!models.isEmpty()) {
       ignore("--all", "only the named models are checked");
@@ -197,19 +206,19 @@ final class CheckCommand extends BindingCommand {
     if (all && !kernelOnly) {
       TimeEstimate.of(ModelOptions.spec(), cases, CORES).ifPresent(err()::println);
     }
-    var reports = json ? json(cases, deadline) : table(cases, deadline);
+    var reports = json ? checkAndPrintJson(cases, deadline) : checkAndPrintTable(cases, deadline);
     if (junitXml != null) {
       OutputFile.write(junitXml, CaseSuites.xml(reports));
     }
     return allHold(reports);
   }
 
-  private boolean check(ClassBinding binding) {
+  private boolean checkClass(ClassBinding binding) {
     formats.check(json);
     ignore("--fresh", "TLC's results for a class are never cached");
     ignore("--large", "a class is compared with TLC whatever its size");
     if (kernelOnly) {
-      SpecOption.NAMES.forEach(option -> ignore(option, "--kernel-only skips TLC"));
+      ignoreIf(OptionFilters.declaredIn(SpecOption.class), "--kernel-only skips TLC");
     }
     var limits = time.limits(binding.limits());
     var explorer = new Explorer(CORES).catching().stopping(stop.earlyStop());
@@ -234,13 +243,13 @@ final class CheckCommand extends BindingCommand {
     return printer.finish(check);
   }
 
-  private List<CaseReport> json(List<Case> cases, Deadline deadline) {
-    return check(cases, deadline, _ -> {}, report -> print(ReportJson.line(report)));
+  private List<CaseReport> checkAndPrintJson(List<Case> cases, Deadline deadline) {
+    return checkCases(cases, deadline, _ -> {}, report -> print(ReportJson.line(report)));
   }
 
-  private List<CaseReport> table(List<Case> cases, Deadline deadline) {
+  private List<CaseReport> checkAndPrintTable(List<Case> cases, Deadline deadline) {
     var table = new ReportTable(cases);
-    var reports = check(cases, deadline, report -> print(table.next(report)), _ -> {});
+    var reports = checkCases(cases, deadline, report -> print(table.next(report)), _ -> {});
     print(ReportText.of(reports, formats.paper(), detail()));
     reports.stream()
         .filter(report -> !report.violations().isEmpty())
@@ -267,18 +276,20 @@ final class CheckCommand extends BindingCommand {
     print(Plain.of("To check that migrations and recoveries end: " + liveness));
   }
 
-  private List<CaseReport> check(
+  /// Checks the cases in parallel, and passes on each report as [Checker#check] does.
+  private List<CaseReport> checkCases(
       List<Case> cases,
       Deadline deadline,
-      Consumer<CaseReport> first,
+      Consumer<CaseReport> whenReady,
       Consumer<CaseReport> inOrder) {
     var use = tlcUse();
     List<CaseReport> reports;
     try (var progress = new StatusLine()) {
-      reports = new Checker(tlc.jar(), use, CORES, deadline, progress).check(cases, first, inOrder);
+      var checker = new Checker(tlc.jar(), use, CORES, deadline, progress);
+      reports = checker.check(cases, whenReady, inOrder);
     }
     if (use instanceof TlcUse.Cached(var cache, _)) {
-      cache.problem().ifPresent(problem -> err().println("tern: " + Plain.of(problem)));
+      cache.problem().ifPresent(problem -> note(Plain.of(problem)));
     }
     return reports;
   }
@@ -287,13 +298,14 @@ final class CheckCommand extends BindingCommand {
     if (kernelOnly) {
       return new TlcUse.Never();
     }
-    var directory = System.getProperty(CACHE, "");
+    var directory = System.getProperty(CACHE_PROPERTY, "");
     return directory.isEmpty()
         ? new TlcUse.Uncached()
         : new TlcUse.Cached(new TlcCache(Path.of(directory, "tlc")), fresh);
   }
 
-  private boolean allHold(List<CaseReport> reports) {
+  /// Whether every case is as expected. Throws a [UserError] if only a lack of time is in the way.
+  private static boolean allHold(List<CaseReport> reports) {
     var verdicts = reports.stream().map(CaseReport::verdict).toList();
     if (verdicts.contains(CaseVerdict.DIFFERENT) || verdicts.contains(CaseVerdict.VIOLATED)) {
       return false;

@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 import tern.checker.binding.Binding;
 import tern.checker.binding.Capabilities;
 import tern.checker.ceph.CephBinding;
+import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.CheckpointFile;
 import tern.checker.engine.Checkpoints;
@@ -31,6 +32,8 @@ import tern.tla.trace.TraceHeader;
 /// The options of `tern explore` that save an exploration to a checkpoint file and resume it.
 final class CheckpointOptions {
   @Topic(Heading.SAVED_STATE)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
+  @NotOnSpark
   @Option(
       names = "--checkpoint",
       paramLabel = "FILE",
@@ -40,6 +43,8 @@ final class CheckpointOptions {
   private @Nullable Path checkpoint;
 
   @Topic(Heading.SAVED_STATE)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
+  @NotOnSpark
   @Option(
       names = "--checkpoint-interval",
       paramLabel = "TIME",
@@ -47,6 +52,8 @@ final class CheckpointOptions {
   private @Nullable Duration interval;
 
   @Topic(Heading.SAVED_STATE)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
+  @NotOnSpark
   @Option(
       names = "--resume",
       paramLabel = "FILE",
@@ -57,7 +64,9 @@ final class CheckpointOptions {
               + " from the initial state).")
   private @Nullable Path resume;
 
-  private String note = "";
+  /// The note that an outdated checkpoint was set aside; null if none was.
+  private @Nullable String restartNote;
+
 
   private volatile @Nullable CheckpointFile file;
   private volatile @Nullable Checkpoints<?, ?, ?> checkpoints;
@@ -103,7 +112,7 @@ final class CheckpointOptions {
     } else {
       saved.close();
       var old = OutputFile.setAside(path);
-      note =
+      restartNote =
           path
               + " was written by another version of Tern, so the exploration starts again; the old checkpoint is kept as "
               + old;
@@ -116,8 +125,8 @@ final class CheckpointOptions {
   /// needed, and arranges for the exploration to be saved if the process is interrupted. Prints a
   /// note to `err` if an outdated checkpoint could not be resumed.
   void begin(Binding<?, ?, ?> binding, PrintWriter err) {
-    if (!note.isEmpty()) {
-      err.println("tern: " + note);
+    if (restartNote != null) {
+      err.println("tern: " + restartNote);
     }
     if (checkpoint != null) {
       file = CheckpointFile.create(checkpoint, SavedModel.identity(binding, checkpoint));
@@ -168,6 +177,6 @@ final class CheckpointOptions {
   }
 
   private Path path() {
-    return resume != null ? resume : checkpoint != null ? checkpoint : Path.of("");
+    return Objects.requireNonNull(resume != null ? resume : checkpoint);
   }
 }

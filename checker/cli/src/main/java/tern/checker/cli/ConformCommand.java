@@ -43,8 +43,8 @@ final class ConformCommand extends BindingCommand {
     }
     formats.check(json);
     var result =
-        bind(models.withTlc(), name)
+        bind(models.withoutTlcNote(), name)
             .conform(tlc.jar(), time.limits(Limits.NONE).time(), module.file, module.options());
-    return print(result, formats);
+    return new ResultPrinter(this, formats).print(result);
   }
 }

@@ -79,15 +79,31 @@ final class DiffCommand extends BindingCommand {
     }
     var labels = words.stream().skip(words.size() - 2L).map(Protocol::withoutAlias).toList();
     var heads = labels.stream().map(this::head).toList();
-    boolean one = words.size() == 3;
+    if (words.size() == 2) {
+      return compareSmallModels(heads, labels);
+    }
+    var left = models.choose(words.getFirst(), heads.getFirst());
+    var right = models.choose(words.getFirst(), heads.getLast());
+    return compareInDetail(left.name(), left, right, labels).diff().equal();
+  }
+
+  /// Compares two protocols on each small model, and prints a line for each. Returns whether all
+  /// graphs are equal.
+  private boolean compareSmallModels(List<TraceHeader> heads, List<String> labels) {
     var reports = new ArrayList<DiffReport<?, ?>>();
     try {
-      for (var name : one ? words.subList(0, 1) : ModelOptions.smallModels()) {
+      for (var name : ModelOptions.smallModels()) {
         var left = models.choose(name, heads.getFirst());
-        reports.add(compare(left.name(), left, models.choose(name, heads.getLast()), labels, one));
+        var right = models.choose(name, heads.getLast());
+        refuseTraceFormats();
+        var report = compare(left.name(), left, right, labels);
+        if (json) {
+          print(report.json(left::behaviour));
+        }
+        reports.add(report);
       }
     } finally { // a later model may run out of time
-      if (!one && !json && !reports.isEmpty()) {
+      if (!json && !reports.isEmpty()) {
         print(DiffReport.table(reports));
       }
     }
@@ -107,12 +123,12 @@ final class DiffCommand extends BindingCommand {
     var first = words.getFirst();
     if (words.size() == 2 && words.stream().allMatch(this::isClass)) {
       var components = set.over(Map.of());
-      return compare(
-          "the protocol", load(first, components), load(words.getLast(), components), words, true);
+      return compareInDetail(
+          "the protocol", load(first, components), load(words.getLast(), components), words);
     }
     var labels = words.subList(1, words.size());
     if (labels.size() == 2 && labels.stream().allMatch(word -> word.contains("="))) {
-      return compare(first, variant(labels.getFirst()), variant(labels.getLast()), labels, true);
+      return compareInDetail(first, variant(labels.getFirst()), variant(labels.getLast()), labels);
     }
     throw new UserError(
         "expected two classes, or one class and two lists of components, such as org.example.Commit managers=2 managers=3");
@@ -129,33 +145,37 @@ final class DiffCommand extends BindingCommand {
 
   private <S, E> StateGraph<S, E> graph(Binding<S, ?, E> binding) {
     var limits = binding.limits();
-    var left = givenOptions().contains("--time") ? deadline.left() : limits.time();
+    var left = isGiven("--time") ? deadline.left() : limits.time();
     return binding.comparableGraph(new Limits(limits.states(), left, limits.heap()));
   }
 
-  /// Compares the state graphs of two protocol variants, and returns the report. Also prints the
-  /// report, unless the caller will print it as one row of a table of several models.
+  private void refuseTraceFormats() {
+    formats.checkTable("name a model, without --json");
+  }
+
   private <S, N, E> DiffReport<S, E> compare(
-      String name,
-      Binding<S, N, E> left,
-      Binding<S, N, E> right,
-      List<String> labels,
-      boolean alone) {
-    if (!alone || json) {
-      formats.checkTable("name a model, without --json");
-    }
+      String name, Binding<S, N, E> left, Binding<S, N, E> right, List<String> labels) {
     var diff = GraphDiff.of(graph(left), graph(right));
-    var report = new DiffReport<>(name, labels.getFirst(), labels.getLast(), diff);
-    var changes = diff.changes();
+    return new DiffReport<>(name, labels.getFirst(), labels.getLast(), diff);
+  }
+
+  /// Compares two variants of one protocol, and prints the report with a trace for each change.
+  private <S, N, E> DiffReport<S, E> compareInDetail(
+      String name, Binding<S, N, E> left, Binding<S, N, E> right, List<String> labels) {
+    if (json) {
+      refuseTraceFormats();
+    }
+    var report = compare(name, left, right, labels);
+    var changes = report.diff().changes();
     if (json) {
       print(report.json(left::behaviour));
-    } else if (alone && !formats.printsDiagram() && !changes.isEmpty()) {
-      formats.print(left.view(changes.getFirst(), right, labels, true), out());
-    } else if (alone) {
+    } else if (!formats.printsDiagram() && !changes.isEmpty()) {
+      formats.print(left.view(changes.getFirst(), right, labels, /* first= */ true), out());
+    } else {
       print(report.lines());
       for (int i = 0; i < changes.size(); i++) {
         print(List.of("", report.title(changes.get(i))));
-        formats.print(left.view(changes.get(i), right, labels, i == 0), out());
+        formats.print(left.view(changes.get(i), right, labels, /* first= */ i == 0), out());
       }
     }
     return report;

@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,8 +18,10 @@ import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.format.ExplainedTrace;
 import tern.checker.ceph.format.Legend;
 import tern.checker.ceph.format.TraceFile;
+import tern.checker.ceph.format.TraceFormat;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.liveness.TraceEnding;
+import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 import tern.tla.UserError;
 import tern.tla.trace.Trace;
@@ -45,6 +49,10 @@ import tern.tla.trace.ValuePath;
       "  tern explain cancel.ndjson --format tla --output Cancel.tla",
     })
 final class ExplainCommand extends ProtocolCommand {
+  /// The formats in which a trace of an unknown spec can be shown.
+  private static final Set<TraceFormat> FOREIGN_FORMATS =
+      Set.of(TraceFormat.TERMINAL, TraceFormat.MERMAID, TraceFormat.HTML);
+
   private static final String CUT_SHORT = "a correction of the model cuts the trace short";
 
   @Parameters(paramLabel = "FILE", description = "The trace file.")
@@ -58,6 +66,7 @@ final class ExplainCommand extends ProtocolCommand {
           "Read the file as a trace of MODEL, which may be a Java class or a TLA+ spec FILE.tla (default: the model that the trace names).")
   private @Nullable String model;
 
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
       names = "--reduce",
       description =
@@ -65,6 +74,7 @@ final class ExplainCommand extends ProtocolCommand {
               + "and replay the remaining steps on the Java kernel (default: off).")
   private boolean reduce;
 
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
       names = "--fewest-faults",
       description =
@@ -73,6 +83,7 @@ final class ExplainCommand extends ProtocolCommand {
   private boolean fewestFaults;
 
   @Topic(Heading.SEARCH)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
       names = "--without",
       paramLabel = "SOURCES",
@@ -98,37 +109,49 @@ final class ExplainCommand extends ProtocolCommand {
       throw new UserError(
           "--fewest-faults cannot be combined with --waiting; remove one of the two options");
     }
-    var opened = open(models, file, model);
-    if (opened.foreign() != null) {
-      var needs = " needs the trace's model, which the file does not name; add --model MODEL";
-      refuse(option -> !option.matches("--format|--output|--width"), "%s" + needs);
-      if (!formats.format().toString().matches("terminal|mermaid|html")) {
-        throw new UserError("--format " + formats.format() + needs);
-      }
-      formats.print(opened.foreign(), out());
-      return true;
-    }
+    return switch (new TraceOpener(this, models, model).open(file)) {
+      case OpenTrace.Foreign(var view) -> explainForeign(view);
+      case OpenTrace.WithoutModel(var trace) -> namingFile(() -> explainWithoutModel(trace));
+      case OpenTrace.Bound bound -> namingFile(() -> explain(bound));
+    };
+  }
+
+  /// Runs `explanation`, and makes sure that an error in the trace's format names the file.
+  private boolean namingFile(BooleanSupplier explanation) {
     try {
-      return explain(opened.trace(), opened.binding());
+      return explanation.getAsBoolean();
     } catch (TraceFormatException e) {
       var message = String.valueOf(e.getMessage());
       throw message.contains(file.toString()) ? e : new UserError(file + ": " + message, e);
     }
   }
 
-  /// Shows a trace, and returns false if a correction of the model cuts it short.
-  private boolean explain(Trace trace, @Nullable Binding<?, ?, ?> binding) {
-    if (binding == null) {
-      formats.print(withoutModel(trace), out());
-      return true;
+  private boolean explainForeign(TraceView view) {
+    var needs = " needs the trace's model, which the file does not name; add --model MODEL";
+    refuseIf(OptionFilters.declaredIn(FormatOptions.class).negate(), "%s" + needs);
+    if (!FOREIGN_FORMATS.contains(formats.format())) {
+      throw new UserError("--format " + formats.format() + needs);
     }
+    formats.print(view, out());
+    return true;
+  }
+
+  private boolean explainWithoutModel(Trace trace) {
+    formats.print(withoutModel(trace), out());
+    return true;
+  }
+
+  /// Shows a trace, and returns false if a correction of the model cuts it short.
+  private boolean explain(OpenTrace.Bound opened) {
+    var trace = opened.trace();
+    var binding = opened.binding();
     binding.requireViewable(trace);
     if (formats.isPage() && !reduce) {
       binding.requireFitsPage(trace);
     }
-    var outcome = replay(binding, trace);
+    var outcome = opened.replay(this::note);
     if (outcome instanceof TraceReplay.Divergence cut && cut.correction() != null) {
-      explainOlder(binding, trace, cut);
+      explainOlder(opened, cut);
       return false;
     }
     if (outcome instanceof TraceReplay.Divergence(_, int line, int step, var what, _, _)) {
@@ -147,16 +170,17 @@ final class ExplainCommand extends ProtocolCommand {
 
   /// Shows an older trace, of which the model allows only the beginning. That has no violation to
   /// reduce or to search for, so of the analyses only `--waiting` applies.
-  private void explainOlder(Binding<?, ?, ?> binding, Trace trace, TraceReplay.Divergence cut) {
+  private void explainOlder(OpenTrace.Bound opened, TraceReplay.Divergence cut) {
+    var binding = opened.binding();
     if (waiting.wanted() || !formats.printsDiagram()) {
-      noteCorrection(trace, cut);
+      opened.correctionNote(cut).ifPresent(this::note);
     }
     ignore("--reduce", CUT_SHORT);
     ignore("--fewest-faults", CUT_SHORT);
     if (waiting.wanted()) {
       waiting.print(binding, cut.behaviour().withoutStuttering(), formats, json, out());
     } else {
-      formats.print(binding.view(trace, cut), out());
+      formats.print(binding.view(opened.trace(), cut), out());
     }
   }
 
@@ -166,7 +190,7 @@ final class ExplainCommand extends ProtocolCommand {
       CephTrace.requirePageLength(trace);
     }
     if (needsModel() || !trace.hasStates()) {
-      throw new UserError(file + " does not name its model; add --model MODEL");
+      throw TraceOpener.missingModel(file);
     }
     var behaviour = ValuePath.of(trace);
     var ending = TraceConclusions.of(behaviour, TraceEnding.unknown(behaviour));

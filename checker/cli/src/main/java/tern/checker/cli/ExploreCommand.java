@@ -67,6 +67,7 @@ final class ExploreCommand extends ProtocolCommand {
   private String name = "";
 
   @Topic(Heading.OUTPUT)
+  @NotOnSpark
   @Option(
       names = "--dot",
       paramLabel = "FILE",
@@ -77,6 +78,7 @@ final class ExploreCommand extends ProtocolCommand {
   private @Nullable Path dot;
 
   @Topic(Heading.SEARCH)
+  @NotOnSpark
   @Option(
       names = "--threads",
       paramLabel = "NUMBER",
@@ -104,8 +106,7 @@ final class ExploreCommand extends ProtocolCommand {
   boolean run() {
     onSpark = spark.check();
     if (onSpark) {
-      refuse(
-          it -> it.matches(SparkExploreOptions.LOCAL_ONLY), "%s cannot be combined with --spark");
+      refuseIf(OptionFilters.notOnSpark(), "%s cannot be combined with --spark");
     }
     Units.within("--threads", threads, 1, MAX_THREADS);
     var _ = limits.earlyStop(); // validate before any file is written
@@ -129,16 +130,22 @@ final class ExploreCommand extends ProtocolCommand {
   private <S, N, E> boolean explore(Binding<S, N, E> binding) {
     var effectiveLimits = limits.limits(onSpark ? Limits.NONE : binding.limits());
     if (dot != null) {
-      OutputFile.write(
-          dot,
-          binding
-              .dot()
-              .orElseThrow(() ->
-                  new UserError(
-                      "%s has more than %s states, too many for --dot; lower a bound with --set"
-                          .formatted(binding.name(), Binding.MOST_DRAWN))));
+      OutputFile.write(dot, binding.dot().orElseThrow(() -> tooLargeToDraw(binding)));
     }
     checkpointOptions.begin(binding, err());
+    printExpectedSize(binding);
+    try (var check = binding.beginCheck(effectiveLimits)) {
+      return search(binding, check, effectiveLimits);
+    }
+  }
+
+  private static UserError tooLargeToDraw(Binding<?, ?, ?> binding) {
+    return new UserError(
+        "%s has more than %s states, too many for --dot; lower a bound with --set"
+            .formatted(binding.name(), Binding.MOST_DRAWN));
+  }
+
+  private void printExpectedSize(Binding<?, ?, ?> binding) {
     var size = binding.expectedSize();
     if (size.isPresent() && detail() == Detail.FULL && !json && formats.printsDiagram()) {
       print(
@@ -149,9 +156,6 @@ final class ExploreCommand extends ProtocolCommand {
               size.get().states(),
               size.get().transitions(),
               size.get().depth()));
-    }
-    try (var check = binding.beginCheck(effectiveLimits)) {
-      return search(binding, check, effectiveLimits);
     }
   }
 
@@ -167,24 +171,12 @@ final class ExploreCommand extends ProtocolCommand {
     var result = check.finish(graph, (System.nanoTime() - begin) / 1e9);
     boolean holds = printer.finish(result);
     var stop = graph.stopped();
-    if (stop.isPresent() && !json) {
-      var hint =
-          onSpark
-              ? spark.continuationHint()
-              : continuationHint(binding, stop.get(), effectiveLimits);
-      var report = formats.printsDiagram() ? out() : err();
-      report.println(
-          "%nStopped by %s. %s".formatted(limits.limitName(stop.get(), effectiveLimits), hint));
-      report.println(
-          "The search is INCOMPLETE and found %s. Liveness was not checked."
-              .formatted(holds ? "no violation so far" : "a violation"));
-      if (!holds && !onSpark && stop.get() != Stop.VIOLATION) {
-        report.println("To stop at the first violation, add --until first.");
+    if (!json) {
+      if (stop.isPresent()) {
+        printStop(binding, stop.get(), effectiveLimits, holds);
+      } else if ((onSpark || !binding.evaluatesLiveness()) && (holds || formats.printsDiagram())) {
+        print(conclusion(result));
       }
-    } else if ((onSpark || !binding.evaluatesLiveness())
-        && !json
-        && (holds || formats.printsDiagram())) {
-      print(conclusion(result));
     }
     if (requireComplete && holds && stop.isPresent()) {
       out().flush();
@@ -194,6 +186,19 @@ final class ExploreCommand extends ProtocolCommand {
               limits.limitName(stop.get(), effectiveLimits), graph.extent().size()));
     }
     return holds;
+  }
+
+  /// Prints which limit has stopped the search, and how to continue.
+  private void printStop(Binding<?, ?, ?> binding, Stop why, Limits reached, boolean holds) {
+    var hint = onSpark ? spark.continuationHint() : continuationHint(binding, why, reached);
+    var report = formats.printsDiagram() ? out() : err();
+    report.println("%nStopped by %s. %s".formatted(limits.limitName(why, reached), hint));
+    report.println(
+        "The search is INCOMPLETE and found %s. Liveness was not checked."
+            .formatted(holds ? "no violation so far" : "a violation"));
+    if (!holds && !onSpark && why != Stop.VIOLATION) {
+      report.println("To stop at the first violation, add --until first.");
+    }
   }
 
   /// Returns the last lines for a complete search that has not checked liveness.

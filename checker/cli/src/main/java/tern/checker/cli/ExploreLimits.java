@@ -27,6 +27,7 @@ final class ExploreLimits {
   @Mixin private TimeOption time = new TimeOption();
 
   @Topic(Heading.LIMITS)
+  @NotOnSpark
   @Option(
       names = "--max-memory",
       paramLabel = "SIZE",

@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
 import tern.checker.binding.GoalSearch;
 import tern.checker.ceph.situation.Situation;
+import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Text;
@@ -65,6 +66,7 @@ final class FindCommand extends ProtocolCommand {
   private @Nullable Path trace;
 
   @Topic(Heading.SEARCH)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
       names = "--fewest-faults",
       description =

@@ -1,43 +1,27 @@
 package tern.checker.cli;
 
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Detail;
-import tern.checker.binding.GoalSearch;
 import tern.checker.binding.Installation;
-import tern.checker.binding.report.TraceConclusion;
-import tern.checker.ceph.CephBinding;
-import tern.checker.ceph.CephTrace;
-import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.findings.Finding;
 import tern.checker.ceph.findings.Findings;
-import tern.checker.ceph.findings.Findings.Need;
 import tern.checker.ceph.findings.ReplayedFinding;
 import tern.checker.ceph.findings.Unmodelled;
 import tern.checker.ceph.format.TraceFormat;
 import tern.checker.cli.Topic.Heading;
-import tern.checker.engine.Limits;
 import tern.checker.lab.crash.Symptoms;
 import tern.checker.lab.report.Advice;
 import tern.checker.lab.report.BugReport;
 import tern.checker.lab.report.FindingsList;
 import tern.checker.lab.report.FindingsText;
-import tern.harness.Paper;
 import tern.kernel.Repair;
 import tern.tla.UserError;
-import tern.tla.support.OutputFile;
 import tern.tla.support.StatusLine;
-import tern.tla.trace.NdjsonTrace;
-import tern.tla.trace.TraceHeader;
-import tern.tla.trace.ValuePath;
 
 /// The command `tern findings`, which lists, shows or regenerates the counterexamples found in the
 /// model of Ceph.
@@ -110,7 +94,7 @@ final class FindingsCommand extends Subcommand {
 
   private void checkOptions() {
     if (report) {
-      allowOnly("--report", "--output");
+      allowOnly("--report", List.of("--output"));
       if (name == null) {
         throw new UserError("--report needs the name of a finding; tern findings lists them");
       }
@@ -127,30 +111,30 @@ final class FindingsCommand extends Subcommand {
     var unmodelled =
         findings.unmodelled().stream().filter(it -> it.name().equals(text)).findFirst();
     if (unmodelled.isPresent()) {
-      show(findings, unmodelled.get());
-    } else if (report || findings.has(text) || !showCandidates(findings, text)) {
-      show(findings, findings.named(text, this::note));
-    }
-  }
-
-  private void show(Findings findings, Finding finding) {
-    var model = choose(finding);
-    var witness = ReplayedFinding.read(directory(), finding, model.model());
-    if (report) {
-      formats.print(_ -> BugReport.of(ModelOptions.spec(), findings, witness), out());
-    } else if (json) {
-      print(FindingsText.json(witness));
-    } else if (formats.format() == TraceFormat.TERMINAL && detail() == Detail.BRIEF) {
-      var ending = view(model, witness).account().ending();
-      var brief =
-          new TraceConclusion(ending.bad(), ending.headline()).with(FindingsText.summary(finding));
-      formats.print(model.view(witness.behaviour(), brief), out());
+      showUnmodelled(findings, unmodelled.get());
+    } else if (report || findings.has(text)) {
+      showFinding(findings, text);
     } else {
-      formats.print(view(model, witness), out());
+      lookUpSymptom(findings, text);
     }
   }
 
-  private void show(Findings findings, Unmodelled bug) {
+  private void showFinding(Findings findings, String findingName) {
+    var finding = findings.named(findingName, this::note);
+    var model = FindingTraces.model(finding);
+    var replayed = FindingTraces.replay(finding, model);
+    if (report) {
+      formats.print(_ -> BugReport.of(ModelOptions.spec(), findings, replayed), out());
+    } else if (json) {
+      print(FindingsText.json(replayed));
+    } else if (formats.format() == TraceFormat.TERMINAL && detail() == Detail.BRIEF) {
+      formats.print(FindingTraces.briefView(model, replayed), out());
+    } else {
+      formats.print(FindingTraces.fullView(model, replayed), out());
+    }
+  }
+
+  private void showUnmodelled(Findings findings, Unmodelled bug) {
     if (report) {
       formats.print(_ -> BugReport.of(findings, bug), out());
     } else {
@@ -159,21 +143,22 @@ final class FindingsCommand extends Subcommand {
     }
   }
 
-  /// Prints the candidates for a symptom. Returns false if `text` may be a mistyped name instead.
-  private boolean showCandidates(Findings findings, String text) {
+  /// Prints the candidates for a symptom. A single word that matches no symptom is looked up as a
+  /// name instead, because it may be a mistyped one.
+  private void lookUpSymptom(Findings findings, String text) {
     var candidates = Symptoms.search(findings, text);
-    if (candidates.isEmpty() && text.matches("[\\w-]*")) {
-      return false;
-    } else if (candidates.isEmpty()) {
+    if (!candidates.isEmpty()) {
+      formats.checkTable("name a finding");
+      print(
+          json
+              ? candidates.stream().map(it -> Advice.json(it, false).toString()).toList()
+              : Advice.candidates(candidates));
+    } else if (text.matches("[\\w-]*")) {
+      showFinding(findings, text);
+    } else {
       throw new UserError(
           "no finding has this symptom; try fewer words, or tern ceph crash FILE for a crash");
     }
-    formats.checkTable("name a finding");
-    print(
-        json
-            ? candidates.stream().map(it -> Advice.json(it, false).toString()).toList()
-            : Advice.candidates(candidates));
-    return true;
   }
 
   /// Lists all findings, and returns their replayed traces.
@@ -197,102 +182,30 @@ final class FindingsCommand extends Subcommand {
 
   /// Returns whether each repair is necessary, and reports those that are not.
   private boolean checkRepairs(Findings findings, List<ReplayedFinding> witnesses) {
-    var unneeded =
+    var unconfirmed =
         findings.needs().stream()
-            .filter(need ->
-                witnesses.stream().noneMatch(w -> w.shows(need, ModelOptions.spec()))
-                    && !isNeeded(need))
+            .filter(need -> witnesses.stream().noneMatch(it -> it.shows(need, ModelOptions.spec())))
+            .filter(need -> !FindingTraces.isConfirmedBySearch(need))
             .toList();
-    unneeded.forEach(need ->
-        err()
-            .println(
-                "tern: with all repairs except %s, expected a shortest violation of %s in %s steps in model %s, but found none of that length; update spec/findings.json"
-                    .formatted(need.repair(), need.property(), need.steps(), need.model())));
+    for (var need : unconfirmed) {
+      note(
+          "with all repairs except %s, expected a shortest violation of %s in %s steps in model %s, but found none of that length; update spec/findings.json"
+              .formatted(need.repair(), need.property(), need.steps(), need.model()));
+    }
     if (!json) {
       print("%s findings, %s repairs".formatted(witnesses.size(), Repair.values().length));
     }
-    return unneeded.isEmpty();
-  }
-
-  private static CephBinding choose(Finding finding) {
-    return new ModelOptions().choose(finding.model(), finding.head());
-  }
-
-  private static boolean isNeeded(Need need) {
-    var head =
-        new TraceHeader(
-            need.model(),
-            "seed",
-            Finding.allBut(need.repair()).stream()
-                .filter(it -> !need.supersededBy().contains(it))
-                .toList(),
-            TraceHeader.UNKNOWN.set(),
-            need.property());
-    var found = shortestWay(new ModelOptions().choose(need.model(), head), need.situation());
-    return found.stream().anyMatch(way -> way.moves().size() == need.steps());
-  }
-
-  private static Optional<ValuePath> shortestWay(CephBinding ceph, String situation) {
-    return GoalSearch.find(ceph.name(), ceph.system(), ceph.situation(situation), Limits.NONE)
-        .path()
-        .map(ceph::behaviour);
-  }
-
-  private static Path directory() {
-    return ModelOptions.spec().resolve("findings");
+    return unconfirmed.isEmpty();
   }
 
   private void regenerate(List<Finding> findings) {
+    findings.forEach(FindingTraces::requireWritable);
     for (var finding : findings) {
-      if (finding.shortest()) {
-        OutputFile.check(ReplayedFinding.trace(directory(), finding));
-      }
-      OutputFile.check(ReplayedFinding.text(directory(), finding));
+      var replayed = FindingTraces.regenerate(finding);
+      print(
+          json
+              ? FindingsText.json(replayed)
+              : "%s: %s steps".formatted(finding.name(), replayed.behaviour().moves().size()));
     }
-    findings.forEach(this::write);
-  }
-
-  private void write(Finding finding) {
-    var chosen = choose(finding);
-    var way =
-        finding.shortest()
-            ? shortestWay(chosen, finding.situation()).orElseThrow(() -> unreachable(finding))
-            : ReplayedFinding.read(directory(), finding, chosen.model()).behaviour();
-    var witness = ReplayedFinding.of(finding, way, chosen.model());
-    var files = new TreeMap<Path, String>();
-    files.put(
-        ReplayedFinding.text(directory(), finding),
-        view(chosen, witness).diagram(Paper.PLAIN, Detail.FULL));
-    if (finding.shortest()) {
-      files.put(
-          ReplayedFinding.trace(directory(), finding),
-          NdjsonTrace.write(finding.head(), way, false));
-    }
-    OutputFile.write(files);
-    print(
-        json
-            ? FindingsText.json(witness)
-            : "%s: %s steps".formatted(finding.name(), way.moves().size()));
-  }
-
-  private static UserError unreachable(Finding finding) {
-    return new UserError(
-        "%s: %s is not reachable in %s"
-            .formatted(finding.name(), finding.situation(), finding.model()));
-  }
-
-  private static CephTrace view(CephBinding chosen, ReplayedFinding witness) {
-    var finding = witness.finding();
-    var behaviour = witness.behaviour();
-    TraceConclusions.Repairs repairs =
-        violated ->
-            Optional.of(finding.repair().toString())
-                .filter(_ -> violated.equals(finding.property()));
-    var ending = TraceConclusions.of(chosen.model(), behaviour, repairs, finding.consequence());
-    var account = chosen.view(behaviour, ending.with(FindingsText.notes(finding))).account();
-    var legend = new ArrayList<>(FindingsText.evidence(finding));
-    legend.add("");
-    legend.addAll(account.legend());
-    return new CephTrace(account.withLegend(legend));
   }
 }

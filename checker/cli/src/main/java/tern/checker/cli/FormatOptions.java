@@ -108,8 +108,8 @@ final class FormatOptions {
 
   /// Rejects these options in a command that has a single trace only for a class.
   void checkClassOnly(Subcommand owner) {
-    owner.refuse(
-        option -> option.matches("--format|--output|--width"),
+    owner.refuseIf(
+        OptionFilters.declaredIn(FormatOptions.class),
         "%s applies only to a class here; for a trace of a model, use tern explore or tern find");
   }
 

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,6 +21,7 @@ import tern.checker.ceph.fuzz.FindingBenchmark;
 import tern.checker.ceph.fuzz.FindingBenchmarkReport;
 import tern.checker.ceph.generated.ClusterSize;
 import tern.checker.ceph.model.ModelFile;
+import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageFile;
@@ -49,6 +52,53 @@ import tern.tla.trace.TraceHeader;
 final class FuzzCommand extends ProtocolCommand {
   private static final int MAX_SCALE = 1_000_000;
 
+  /// The options that may accompany `--swarm`.
+  private static final List<String> WITH_SWARM =
+      List.of(
+          "--protocol",
+          "--repair",
+          "--set",
+          "--time",
+          "--events",
+          "--random-seed",
+          "--threads",
+          "--steps",
+          "--scheduler",
+          "--until",
+          "--output",
+          "--json");
+
+  /// The options that may accompany `--ranks`.
+  private static final List<String> WITH_RANKS =
+      List.of(
+          "--directories",
+          "--clients",
+          "--check-every",
+          "--protocol",
+          "--repair",
+          "--set",
+          "--time",
+          "--events",
+          "--random-seed",
+          "--steps",
+          "--until",
+          "--output",
+          "--log",
+          "--json");
+
+  /// The options that may accompany `--replay`.
+  private static final List<String> WITH_REPLAY =
+      List.of(
+          "--protocol",
+          "--repair",
+          "--set",
+          "--scale",
+          "--network",
+          "--class-path",
+          "--config",
+          "--library",
+          "--tlc");
+
   @Parameters(
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
@@ -60,6 +110,7 @@ final class FuzzCommand extends ProtocolCommand {
   private List<String> words = List.of();
 
   @Topic(Heading.MODEL)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
       names = "--scale",
       paramLabel = "N",
@@ -76,6 +127,7 @@ final class FuzzCommand extends ProtocolCommand {
           "Write the longest random walk to FILE, as a trace for tern validate (default: no file).")
   private @Nullable Path log;
 
+  @NotOnSpark
   @Option(
       names = "--replay",
       paramLabel = "FILE.steps",
@@ -85,6 +137,7 @@ final class FuzzCommand extends ProtocolCommand {
               + "and options, which the command line may override (default: off).")
   private @Nullable Path replay;
 
+  @NotOnSpark
   @Option(
       names = "--findings",
       description =
@@ -93,6 +146,7 @@ final class FuzzCommand extends ProtocolCommand {
               + " of MODEL. Exits with 1 if a bug is missed (default: off).")
   private boolean findings;
 
+  @NotOnSpark
   @Option(
       names = "--swarm",
       description =
@@ -100,7 +154,7 @@ final class FuzzCommand extends ProtocolCommand {
               + "length, and many briefly. --set fixes a constant in all of them (default: off).")
   private boolean swarm;
 
-  @Mixin private GeneratedClusterOptions large = new GeneratedClusterOptions();
+  @Mixin private GeneratedClusterOptions cluster = new GeneratedClusterOptions();
 
   @Mixin FuzzOptions options = new FuzzOptions();
 
@@ -112,18 +166,18 @@ final class FuzzCommand extends ProtocolCommand {
   boolean run() {
     Units.within("--scale", scale, 1, MAX_SCALE);
     if (spark.wanted()) {
-      refuse(it -> it.matches("--findings|--ranks|--replay|--swarm"), "%s does not run on Spark");
+      refuseIf(OptionFilters.notOnSpark(), "%s does not run on Spark");
     }
     if (findings) {
-      allowOnly("--findings", "--events --scheduler --json");
+      allowOnly("--findings", List.of("--events", "--scheduler", "--json"));
       return benchmark();
     }
     if (swarm) {
-      return !findsInSwarm();
+      return !fuzzSwarm();
     }
     OutputFile.checkAny(log);
     try {
-      return !large.size().map(this::findsInCluster).orElseGet(this::findsInModels);
+      return !cluster.size().map(this::fuzzCluster).orElseGet(this::fuzzModels);
     } catch (UncheckedIOException e) { // thrown when the corpus cannot be read or written
       throw new UserError(
           e.getMessage() + ": " + TextFiles.reason(Objects.requireNonNull(e.getCause())), e);
@@ -141,54 +195,55 @@ final class FuzzCommand extends ProtocolCommand {
     var strategy = options.plan(1, CampaignSettings.STEPS).strategy();
     var known = Findings.of(ModelOptions.spec());
     var named = words.stream().map(name -> known.named(name, this::note)).toList();
-    print(json ? List.of() : List.of(FindingBenchmarkReport.head()));
+    if (!json) {
+      print(FindingBenchmarkReport.head());
+    }
     var trials = new ArrayList<FindingBenchmark>();
     for (var finding : known.all()) {
       if (named.isEmpty() || named.contains(finding)) {
-        trials.add(
+        var trial =
             FindingBenchmark.of(
-                ModelOptions.spec(), finding, options.events(FindingBenchmark.EVENTS), strategy));
-        print(
-            json
-                ? FindingBenchmarkReport.json(trials.getLast())
-                : FindingBenchmarkReport.row(trials.getLast()));
+                ModelOptions.spec(), finding, options.events(FindingBenchmark.EVENTS), strategy);
+        trials.add(trial);
+        print(json ? FindingBenchmarkReport.json(trial) : FindingBenchmarkReport.row(trial));
       }
     }
     var report = new FindingBenchmarkReport(trials);
-    print(json ? List.of() : List.of(report.summary()));
+    if (!json) {
+      print(report.summary());
+    }
     return report.found() == trials.size();
   }
 
-  private boolean findsInSwarm() {
+  /// Fuzzes random models, and returns whether a violation was found.
+  private boolean fuzzSwarm() {
     if (!words.isEmpty()) {
       throw new UserError("--swarm draws its own models; remove " + words.getFirst());
     }
-    allowOnly(
-        "--swarm",
-        "--protocol --repair --set --time --events --random-seed --threads --steps --scheduler --until --output --json");
-    var _ = options.output();
+    allowOnly("--swarm", WITH_SWARM);
+    options.prepareOutput();
     return new SwarmRun(models, this).run();
   }
 
-  private boolean findsInCluster(ClusterSize size) {
+  /// Fuzzes a generated cluster, and returns whether a violation was found.
+  private boolean fuzzCluster(ClusterSize size) {
     if (!words.isEmpty()) {
       throw new UserError(
           "--ranks generates its own cluster and takes no model; remove " + words.getFirst());
     }
-    allowOnly(
-        "--ranks",
-        "--directories --clients --check-every --protocol --repair --set --time --events --random-seed --steps --until --output --log --json");
-    var _ = options.output();
+    allowOnly("--ranks", WITH_RANKS);
+    options.prepareOutput();
     return new GeneratedClusterRun(
-            models.generate(size, TraceHeader.UNKNOWN), large.checkEvery(), this)
+            models.generate(size, TraceHeader.UNKNOWN), cluster.checkEvery(), this)
         .run(log);
   }
 
-  private boolean findsInModels() {
+  /// Fuzzes the named models, or replays a file. Returns whether anything was found.
+  private boolean fuzzModels() {
     if (replay != null) {
       return replay(replay);
     }
-    var names = names();
+    var names = modelNames();
     requireSingleClass(names);
     if (log != null && names.size() > 1) {
       throw new UserError("--log applies to a single model; name only one");
@@ -198,29 +253,39 @@ final class FuzzCommand extends ProtocolCommand {
           "--log cannot be combined with --network, because the spec has no steps for network faults");
     }
     var plan = options.plan(names.size(), CampaignSettings.STEPS);
-    var situation = String.join(" ", words.subList(names.size(), words.size()));
-    // Bind all models first, so that bad input is reported before any fuzzing starts.
-    var runs = new ArrayDeque<FuzzRun>();
+    var predicate = String.join(" ", words.subList(names.size(), words.size()));
+    // Prepare all models first, so that bad input is reported before any fuzzing starts.
+    var runs = new ArrayDeque<Supplier<FuzzRun>>();
     for (var name : new LinkedHashSet<>(names)) {
-      runs.add(new FuzzRun(scaled(bind(models, name)), situation, options.faults(), scale, this));
+      var task = new FuzzTask(scaled(bind(models, name)), predicate, options.faults(), scale);
+      var target = task.newTarget();
+      runs.add(() -> new FuzzRun(task, target, plan, this));
     }
     if (options.wantsPage() && !options.faults().isEmpty() && !isClass(names.getFirst())) {
       throw new UserError(
           "the page cannot show network faults of a model; remove --format or --network");
     }
-    var _ = options.output();
-    boolean found = false;
-    var out = out();
+    options.prepareOutput();
+    return runInTurn(runs);
+  }
+
+  /// Starts one run after another, and returns whether any found something. Each run leaves the
+  /// queue when it starts, so that its memory is free for the next.
+  private boolean runInTurn(Queue<Supplier<FuzzRun>> runs) {
+    var standardOutput = out();
     if (options.wantsPage()) {
-      refuse("--json"::equals, "%s cannot be combined with --format");
+      refuse(List.of("--json"), "%s cannot be combined with --format");
       OutputFile.checkAny(options.page());
-      spec.commandLine().setOut(options.page() == null ? err() : out); // the page may go there
+      // Without a file, the page takes standard output, so the report goes to standard error.
+      spec.commandLine().setOut(options.page() == null ? err() : standardOutput);
     }
+    boolean found = false;
     while (!runs.isEmpty() && !(found && options.untilFirst())) {
-      var run = runs.remove();
-      found |= run.run(plan, log);
+      var run = runs.remove().get();
+      found |= run.run(log);
       if (options.wantsPage()) {
-        run.first().ifPresent(it -> Browser.deliver(PageFile.of(it), options.page(), out));
+        run.firstTrace()
+            .ifPresent(it -> Browser.deliver(PageFile.of(it), options.page(), standardOutput));
       }
     }
     return found;
@@ -232,34 +297,32 @@ final class FuzzCommand extends ProtocolCommand {
 
   /// Replays a list of steps with the settings in its header, which the command line overrides.
   private boolean replay(Path file) {
-    allowOnly(
-        "--replay",
-        "--protocol --repair --set --scale --network --class-path --config --library --tlc");
+    allowOnly("--replay", WITH_REPLAY);
     var saved = StepsFile.read(file);
     if (words.isEmpty() && !saved.hasHeader()) {
       throw new UserError(
           file + " does not name its model; use tern fuzz MODEL --network FAULT --replay FILE");
     }
-    if (!words.isEmpty() && names().size() > 1) {
+    if (!words.isEmpty() && modelNames().size() > 1) {
       throw new UserError("--replay applies to a single model; name only one");
     }
     var head = saved.head();
     var name =
         words.isEmpty() ? models.resolve(String.valueOf(head.model()), file) : words.getFirst();
     var binding = bind(models, name, head);
-    return new FuzzRun(
+    var task =
+        new FuzzTask(
             saved.hasHeader() ? binding : scaled(binding), // a header has the scaled budgets
             words.size() > 1 ? String.join(" ", words.subList(1, words.size())) : saved.predicate(),
             options.faults().isEmpty() ? saved.network() : options.faults(),
-            Math.max(scale, saved.faults()),
-            this)
-        .replay(file, saved);
+            Math.max(scale, saved.faults()));
+    return new FuzzReplay(file, saved, task, this).run();
   }
 
   /// Returns the model names among the command-line arguments. The names may be followed by a
   /// predicate on states, which is left out. The trailing arguments count as a predicate if, joined
   /// together, they contain a space, `=`, `<` or `>`.
-  private List<String> names() {
+  private List<String> modelNames() {
     if (words.isEmpty()) {
       throw new UserError(
           "no model given; name a model, such as cancel (see tern models), or give --ranks or --findings");

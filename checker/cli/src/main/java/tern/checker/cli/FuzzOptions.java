@@ -25,7 +25,7 @@ import tern.tla.support.TextFiles;
 
 /// The options of `tern fuzz` that apply both to Ceph's models and to a user's class.
 final class FuzzOptions {
-  private static final Duration TIME = Duration.ofSeconds(30);
+  private static final Duration DEFAULT_TIME = Duration.ofSeconds(30);
 
   @Topic(Heading.LIMITS)
   @Option(
@@ -143,17 +143,18 @@ final class FuzzOptions {
   /// Returns the fuzzing plan for one model.
   ///
   /// @param models the number of models that share the time limit
-  /// @param longest the default for `--steps`
-  CampaignSettings plan(int models, int longest) {
+  /// @param defaultSteps the default for `--steps`
+  CampaignSettings plan(int models, int defaultSteps) {
     seed = seed == null ? CampaignSettings.drawSeed() : seed;
-    var all = Objects.requireNonNullElse(time, events == null ? TIME : Limits.NONE.time());
+    var defaultTime = events == null ? DEFAULT_TIME : Limits.NONE.time();
+    var totalTime = Objects.requireNonNullElse(time, defaultTime);
     try {
       return new CampaignSettings(
           seed,
           events(Long.MAX_VALUE),
-          all.dividedBy(models),
+          totalTime.dividedBy(models),
           threads == null ? 1 : threads,
-          steps == null ? longest : steps,
+          steps == null ? defaultSteps : steps,
           strategy);
     } catch (IllegalArgumentException e) {
       throw new UserError("--" + e.getMessage(), e);
@@ -185,7 +186,7 @@ final class FuzzOptions {
     return format == TraceFormat.HTML;
   }
 
-  /// Returns the file for that page, if one is named.
+  /// Returns the file for the page of `--format html`, if one is named.
   @Nullable Path page() {
     return output;
   }
@@ -204,28 +205,33 @@ final class FuzzOptions {
     if (corpus == null) {
       return Optional.empty();
     }
-    var all = directory(corpus);
+    var root = createDirectory(corpus);
     var stem = Path.of(model).getFileName();
     var candidates =
         keys.stream()
             .map(key ->
-                all.resolve("%s-%08x".formatted(stem, (key.toString() + faults()).hashCode())))
+                root.resolve("%s-%08x".formatted(stem, (key.toString() + faults()).hashCode())))
             .toList();
     return Optional.of(
-        directory(
+        createDirectory(
             candidates.stream().filter(Files::exists).findFirst().orElse(candidates.getFirst())));
   }
 
-  /// Returns the `--output` directory, if given. The first call creates it if it is missing.
-  Optional<ViolationFiles> output() {
+  /// Creates the `--output` directory if it is missing, and checks that it can be written.
+  void prepareOutput() {
     if (files == null && output != null && !wantsPage()) {
-      files = new ViolationFiles(directory(output));
+      files = new ViolationFiles(createDirectory(output));
       OutputFile.check(output.resolve("violation.txt"));
     }
+  }
+
+  /// Returns the [prepared][#prepareOutput] `--output` directory, if given.
+  Optional<ViolationFiles> output() {
+    prepareOutput();
     return Optional.ofNullable(files);
   }
 
-  private static Path directory(Path path) {
+  private static Path createDirectory(Path path) {
     try {
       if (!Files.isWritable(Files.createDirectories(path))) {
         throw new UserError("cannot write to " + path + ": it is write-protected");

@@ -64,10 +64,11 @@ final class FuzzReport {
     this.model = model;
     this.output = output;
     this.events = events;
-    var title = model + binding.title().substring(binding.name().length());
+    var title = binding.protocol().isEmpty() ? model : model + " (" + binding.protocol() + ")";
     (output.json ? output.err : output.out)
         .println(Plain.of("Fuzzing %s, --random-seed %s".formatted(title, plan.seed())));
-    binding.head().set().forEach(binding.identify(json).put("model", model).putObject("set")::put);
+    binding.identify(json).put("model", model);
+    binding.head().set().forEach(json.putObject("set")::put);
     json.put("randomSeed", plan.seed()).put("threads", plan.threads());
   }
 
@@ -175,10 +176,10 @@ final class FuzzReport {
 
   /// Prints the summary of the run, and returns whether a violation was found.
   ///
-  /// @param more extra text for the line of totals, printed after the number of random walks
+  /// @param totalsSuffix the text that follows the number of random walks in the line of totals
   /// @param notes the lines to print at the end
   /// @param fields the JSON fields that are specific to the kind of run
-  boolean finish(long walks, String more, List<String> notes, ObjectNode fields) {
+  boolean finish(long walks, String totalsSuffix, List<String> notes, ObjectNode fields) {
     json.setAll(fields)
         .put("events", events.getAsLong())
         .put("walks", walks)
@@ -188,7 +189,7 @@ final class FuzzReport {
     var found = violations.isEmpty() ? "" : ": " + Text.count(violations.size(), "violation");
     lines.add(
         Text.format(
-            "%,d events in %s%s%s", events.getAsLong(), Text.count(walks, "walk"), more, found));
+            "%,d events in %s%s%s", events.getAsLong(), Text.count(walks, "walk"), totalsSuffix, found));
     lines.addAll(notes);
     (output.json ? List.of(json.toString()) : lines).forEach(output.out::println);
     output.out.flush();

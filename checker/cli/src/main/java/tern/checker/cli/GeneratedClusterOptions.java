@@ -12,6 +12,7 @@ import tern.tla.UserError;
 /// The options of `tern fuzz --ranks`, which fuzzes a large generated cluster instead of a model.
 final class GeneratedClusterOptions {
   @Topic(Heading.CLUSTER)
+  @NotOnSpark
   @Option(
       names = "--ranks",
       paramLabel = "N",

@@ -33,14 +33,14 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
     var report = new FuzzReport(ceph, plan, command.output(), fuzz::events);
     var reported = new HashSet<String>();
     fuzz.run(() -> {
-      addNew(fuzz, initial, reported, report);
+      publishNew(fuzz, initial, reported, report);
       report.show(() -> fuzz.violations().size() + " found");
       return command.options.untilFirst() && !fuzz.violations().isEmpty();
     });
-    addNew(fuzz, initial, reported, report);
+    publishNew(fuzz, initial, reported, report);
     report.stopClock();
     fuzz.checkWhole();
-    addNew(fuzz, initial, reported, report);
+    publishNew(fuzz, initial, reported, report);
     boolean found = report.finish(fuzz.walks(), "", List.of(), FuzzReport.fields());
     if (log != null) {
       OutputFile.write(log, EventLog.text(ceph.head(), fuzz.longest()));
@@ -49,17 +49,18 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
   }
 
   /// Saves, shrinks and reports the violations whose names are not yet in `reported`.
-  private void addNew(LargeFuzz fuzz, Cluster initial, Set<String> reported, FuzzReport report) {
+  private void publishNew(
+      LargeFuzz fuzz, Cluster initial, Set<String> reported, FuzzReport report) {
     var found =
         fuzz.violations().entrySet().stream()
             .limit(command.options.untilFirst() ? 1 : Long.MAX_VALUE)
             .filter(it -> reported.add(it.getKey()))
             .toList();
-    found.forEach(it -> report.keep(it.getKey(), words(it.getKey()), text(it.getValue())));
-    found.forEach(it -> add(it.getKey(), it.getValue(), initial, report));
+    found.forEach(it -> report.keep(it.getKey(), fileNameWords(it.getKey()), text(it.getValue())));
+    found.forEach(it -> publish(it.getKey(), it.getValue(), initial, report));
   }
 
-  private String words(String name) {
+  private String fileNameWords(String name) {
     return ceph.head().model() + " " + name;
   }
 
@@ -67,9 +68,9 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
     return new ViolationFiles.TraceText(".ndjson", _ -> EventLog.text(ceph.head(), events));
   }
 
-  private void add(String name, List<Event> walk, Cluster initial, FuzzReport report) {
+  private void publish(String name, List<Event> walk, Cluster initial, FuzzReport report) {
     var trace = new LargeTrace(ceph.model(), initial, name, walk);
-    var walked = Text.format("(shrunk from %,d)", trace.events().size());
+    var details = Text.format("(shrunk from %,d)", trace.events().size());
     trace.reduce();
     var events = trace.events();
     var repair = trace.repair(Findings.of(ModelOptions.spec()).all());
@@ -77,10 +78,10 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
     var file =
         report.publish(
             name,
-            words(name),
+            fileNameWords(name),
             (paper, detail) -> trace.diagram(_ -> repair, paper, detail),
             text(events),
             steps);
-    report.add(name, repair.orElse(""), events.size(), walked, file, steps, FuzzReport.fields());
+    report.add(name, repair.orElse(""), events.size(), details, file, steps, FuzzReport.fields());
   }
 }

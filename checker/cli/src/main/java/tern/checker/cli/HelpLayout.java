@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
-import java.lang.reflect.AnnotatedElement;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -89,8 +88,6 @@ final class HelpLayout {
 
   /// Returns the heading that an option's [Topic] names.
   static Heading heading(OptionSpec option) {
-    var topic =
-        option.userObject() instanceof AnnotatedElement it ? it.getAnnotation(Topic.class) : null;
-    return topic == null ? Heading.OPTIONS : topic.value();
+    return OptionFilters.annotation(option, Topic.class).map(Topic::value).orElse(Heading.OPTIONS);
   }
 }

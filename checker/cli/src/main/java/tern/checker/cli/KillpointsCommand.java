@@ -78,8 +78,8 @@ final class KillpointsCommand extends Subcommand {
     var chosen = models.choose(name);
     requireSuitableModel(chosen);
     var matrix = explore(chosen, pairs);
-    var pins = pins(chosen);
-    var text = new MatrixText(name, chosen.protocol(), chosen.model(), matrix, pins);
+    var expected = expectedResults(chosen);
+    var text = new MatrixText(name, chosen.protocol(), chosen.model(), matrix, expected);
     (json ? List.of(text.json()) : text.lines()).forEach(out()::println);
     return text.isAsExpected();
   }
@@ -136,7 +136,7 @@ final class KillpointsCommand extends Subcommand {
   /// Reads the results that this command is expected to produce from `spec/killpoints.json`. That
   /// file covers only the unmodified default model, with no repairs (`seed`) or all repairs
   /// (`sound`). For any other model, returns [ExpectedKillResults#NONE].
-  private ExpectedKillResults pins(CephBinding chosen) {
+  private ExpectedKillResults expectedResults(CephBinding chosen) {
     boolean changed = !chosen.head().set().isEmpty() || !chosen.head().repairs().isEmpty();
     return changed || !name.equals(MODEL)
         ? ExpectedKillResults.NONE

@@ -1,7 +1,5 @@
 package tern.checker.cli;
 
-import static java.util.stream.Collectors.joining;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -9,14 +7,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tern.checker.binding.CommandResult;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.liveness.FairSource;
-import tern.checker.ceph.liveness.LivenessReport;
 import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
-import tern.checker.cli.html.PageHint;
-import tern.tla.support.FoundSoFar;
 import tern.tla.trace.TraceHeader;
 
 /// The command `tern liveness`, which checks liveness properties under fairness.
@@ -51,6 +46,7 @@ final class LivenessCommand extends BindingCommand {
   private List<String> names = List.of();
 
   @Topic(Heading.SEARCH)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
       names = "--without",
       paramLabel = "SOURCES",
@@ -72,11 +68,11 @@ final class LivenessCommand extends BindingCommand {
     }
     var binding = bind(models, names.getFirst());
     var limits = time.limits(binding.limits());
-    return print(
+    var result =
         without.isEmpty()
             ? binding.liveness(limits)
-            : binding.analysis().orElseThrow().liveness(FairSource.names(without), limits),
-        formats);
+            : binding.analysis().orElseThrow().liveness(FairSource.names(without), limits);
+    return new ResultPrinter(this, formats).print(result);
   }
 
   /// Checks several of Ceph's models, and prints a line for each.
@@ -85,29 +81,8 @@ final class LivenessCommand extends BindingCommand {
     requireSingleClass(names);
     refuseClassOptions();
     var deadline = time.deadline();
-    var reports = new ArrayList<LivenessReport>();
-    var hint = "";
-    var found = new FoundSoFar();
-    try {
-      for (var ceph : chosen()) {
-        var report = ceph.liveness(new TreeSet<>(without), deadline);
-        reports.add(report);
-        if (json) {
-          print(report.json().toString());
-        } else if (!report.holds()) {
-          found.add(CommandResult.text(report.lines()));
-          var options = without.stream().map(source -> " --without " + source).collect(joining());
-          hint =
-              hint.isEmpty() ? "liveness " + ceph.arguments() + options + " --format html" : hint;
-        }
-      }
-    } finally { // a later model may run out of time
-      if (!json && !reports.isEmpty()) {
-        print(LivenessReport.table(reports));
-        PageHint.print(hint, out());
-      }
-    }
-    return reports.stream().allMatch(LivenessReport::holds);
+    return new LivenessTable(without, json, out())
+        .check(chosen(), model -> model.liveness(new TreeSet<>(without), deadline));
   }
 
   /// Returns the models named on the command line, or the small built-in models if none is named.
@@ -117,8 +92,8 @@ final class LivenessCommand extends BindingCommand {
     if (!names.isEmpty()) {
       return names.stream().map(models::choose).toList();
     }
-    boolean one = givenOptions().contains("--protocol") || givenOptions().contains("--repair");
-    var protocols = one ? List.of(Protocol.SEED) : Protocol.USUAL;
+    boolean variantGiven = isGiven("--protocol") || isGiven("--repair");
+    var protocols = variantGiven ? List.of(Protocol.SEED) : Protocol.USUAL;
     return ModelOptions.smallModels().stream()
         .flatMap(name ->
             protocols.stream().map(it -> models.choose(name, TraceHeader.of(it.toString()))))

@@ -25,6 +25,7 @@ import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.model.ModelPath;
+import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 import tern.harness.Plain;
 import tern.kernel.Repair;
@@ -44,7 +45,11 @@ public final class ModelOptions {
           + "(alias 'repaired') is that protocol with all of Tern's repairs; 'reef' is Ceph Reef's "
           + "protocol, with its bugs";
 
+  /// The result of [StoredTrace#fit] that no other set of repairs can improve.
+  private static final int WHOLE_TRACE_FITS = Integer.MAX_VALUE;
+
   @Topic(Heading.MODEL)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
       names = "--protocol",
       paramLabel = "PROTOCOL",
@@ -56,6 +61,7 @@ public final class ModelOptions {
   private @Nullable Protocol protocol;
 
   @Topic(Heading.MODEL)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
       names = "--repair",
       paramLabel = "NAME",
@@ -69,7 +75,7 @@ public final class ModelOptions {
   @Spec(Target.MIXEE)
   private @Nullable CommandSpec command;
 
-  private boolean uncheckedNoted;
+  private boolean suppressTlcNote;
 
   /// Returns the directory of the TLA+ spec.
   public static Path spec() {
@@ -92,7 +98,7 @@ public final class ModelOptions {
   /// Returns the model with the given name or file path, with only `set` applied.
   public static CephBinding with(String name, SortedMap<String, String> set) {
     return new ModelOptions()
-        .chooseForSpec(name, new TraceHeader(name, null, List.of(), set, null));
+        .configure(name, new TraceHeader(name, null, List.of(), set, null));
   }
 
   /// Returns the model with the given name or file path, with the options applied.
@@ -102,7 +108,7 @@ public final class ModelOptions {
 
   /// Returns the model `name`, configured for replaying `trace`. The settings come from the trace's
   /// header, and the command-line options override them.
-  CephBinding choose(String name, Trace trace) {
+  CephBinding chooseForTrace(String name, Trace trace) {
     boolean fromHeader =
         name.equals(trace.head().model())
             && (command == null
@@ -133,17 +139,30 @@ public final class ModelOptions {
   /// earlier set of repairs, to its end or to a correction of the model, and `--protocol` is not
   /// given, uses that set and prints a note.
   CephBinding chooseCompatible(String name, Trace trace) {
-    var chosen = choose(name, trace);
+    var chosen = chooseForTrace(name, trace);
     HeaderValidation.requireNames(trace, chosen.model(), TraceEnding.properties());
-    var head = trace.head();
-    if (protocol != null || protocol(head) != Protocol.SOUND) {
+    if (protocol != null || protocol(trace.head()) != Protocol.SOUND) {
       return chosen;
     }
-    var model = String.valueOf(chosen.head().model());
-    var best = chosen;
-    int bestFit = fit(chosen, trace);
+    var best = withBestFittingRepairs(chosen, trace);
+    if (!best.protocol().equals(chosen.protocol())) {
+      note(
+          Plain.of(
+              "%s was written when the protocol sound had fewer repairs; reading it as %s"
+                  .formatted(trace.file(), best.protocol())));
+    }
+    return best;
+  }
+
+  /// Returns `sound`, or its model with the repairs of an earlier release if `trace` gets further
+  /// with those.
+  private CephBinding withBestFittingRepairs(CephBinding sound, Trace trace) {
+    var head = trace.head();
+    var model = String.valueOf(sound.head().model());
+    var best = sound;
+    int bestFit = fit(sound, trace);
     for (var fewer : EnabledRepairs.formerlySound()) {
-      if (bestFit == Integer.MAX_VALUE) {
+      if (bestFit == WHOLE_TRACE_FITS) {
         break;
       }
       var former =
@@ -156,15 +175,10 @@ public final class ModelOptions {
         bestFit = fit;
       }
     }
-    if (!best.protocol().equals(chosen.protocol())) {
-      note(
-          Plain.of(
-              "%s was written when the protocol sound had fewer repairs; reading it as %s"
-                  .formatted(trace.file(), best.protocol())));
-    }
     return best;
   }
 
+  /// Returns how far a model allows a trace, as [StoredTrace#fit] measures it.
   private static int fit(CephBinding chosen, Trace trace) {
     try {
       return StoredTrace.fit(chosen.replay(trace));
@@ -173,14 +187,14 @@ public final class ModelOptions {
     }
   }
 
-  /// Returns the named model. The settings come from the trace header `trace`, and the command-line
-  /// options override them. If the model has properties that only TLC can check, prints a note
-  /// about them, at most once per command.
-  CephBinding choose(String name, TraceHeader trace) {
-    var chosen = chooseForSpec(name, trace);
+  /// Returns the named model. The settings come from `header`, and the command-line options
+  /// override them. If the model has properties that only TLC can check, prints a note about them,
+  /// at most once per command.
+  CephBinding choose(String name, TraceHeader header) {
+    var chosen = configure(name, header);
     var tlcOnly = chosen.file().properties().all();
-    if (!tlcOnly.isEmpty() && !uncheckedNoted) {
-      uncheckedNoted = true;
+    if (!tlcOnly.isEmpty() && !suppressTlcNote) {
+      suppressTlcNote = true;
       note(
           "%s: skipping %s, which only TLC can check; run tern check %s"
               .formatted(
@@ -210,14 +224,13 @@ public final class ModelOptions {
 
   /// Suppresses the note that some of a model's properties can only be checked by TLC. Commands
   /// that do run TLC call this.
-  ModelOptions withTlc() {
-    uncheckedNoted = true;
+  ModelOptions withoutTlcNote() {
+    suppressTlcNote = true;
     return this;
   }
 
-  /// Returns the named model. The settings come from the trace header `trace`, and the command-line
-  /// options override them.
-  private CephBinding chooseForSpec(String name, TraceHeader trace) {
+  /// Reads the named model, and applies first the settings in `header` and then the options.
+  private CephBinding configure(String name, TraceHeader header) {
     if (ClassPath.isClassName(name, false) && !ModelFile.isThere(directory(), name)) {
       throw new UserError(
           name
@@ -231,46 +244,46 @@ public final class ModelOptions {
     }
     FilesInUse.reading(directory().resolve("manifest.json")); // read later for the expected results
     var file = ModelFile.find(directory(), name);
-    var protocol = this.protocol == null ? protocol(trace) : this.protocol;
-    var changes = set.over(trace.set());
-    var extra = new TreeSet<>(trace.repairs());
-    repairs.forEach(repair -> extra.add(repair.toString()));
-    var config =
-        file.changed(changes.entrySet().stream().map(Object::toString).toList(), protocol, extra);
+    var protocol = this.protocol == null ? protocol(header) : this.protocol;
+    var changes = set.over(header.set());
+    var allRepairs = new TreeSet<>(header.repairs());
+    repairs.forEach(repair -> allRepairs.add(repair.toString()));
+    var assignments = changes.entrySet().stream().map(Object::toString).toList();
+    var config = file.changed(assignments, protocol, allRepairs);
     var head =
         new TraceHeader(
             escapeLeadingDash(name),
             protocol.toString(),
-            List.copyOf(extra),
+            List.copyOf(allRepairs),
             changes,
-            trace.violates());
+            header.violates());
     return new CephBinding(file, config, file.model(config), head);
   }
 
   /// Generates a model of a cluster of the given size, and applies the command-line options to it.
   /// Parsing those options needs a `.cfg` file. A generated cluster has none, so this method uses
   /// the file of the built-in model `handover`.
-  CephBinding generate(ClusterSize size, TraceHeader trace) {
-    var small = chooseForSpec("handover", trace);
-    var head = small.head();
+  CephBinding generate(ClusterSize size, TraceHeader header) {
+    var template = configure("handover", header);
+    var head = template.head();
     if (head.set().containsKey("Shape")) {
       throw new UserError(size + " is a generated cluster, so its Shape cannot be set");
     }
     var bounds = ClusterSize.budgets();
     for (var kind : Budget.Kind.values()) {
       if (head.set().keySet().stream().anyMatch(("Max" + kind)::equalsIgnoreCase)) {
-        bounds = bounds.with(kind, small.model().bounds().left(kind));
+        bounds = bounds.with(kind, template.model().bounds().left(kind));
       }
     }
     return new CephBinding(
-        small.file(),
-        small.config(),
-        Model.of(size.shape(), small.model().kills(), bounds, small.model().repairs())
-            .withReef(small.model().reef()),
+        template.file(),
+        template.config(),
+        Model.of(size.shape(), template.model().kills(), bounds, template.model().repairs())
+            .withReef(template.model().reef()),
         new TraceHeader(size.toString(), head.protocol(), head.repairs(), head.set(), null));
   }
 
-  private static Protocol protocol(TraceHeader trace) {
-    return trace.protocol() == null ? Protocol.SEED : Protocol.of(trace.protocol());
+  private static Protocol protocol(TraceHeader header) {
+    return header.protocol() == null ? Protocol.SEED : Protocol.of(header.protocol());
   }
 }

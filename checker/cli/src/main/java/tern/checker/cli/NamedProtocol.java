@@ -33,22 +33,30 @@ record NamedProtocol(EnumSet<Repair> repairs, boolean reef) {
     while (matcher.find() && (matcher.end() > matcher.start() || text.isEmpty())) {
       var name = matcher.group("name").strip();
       boolean first = matcher.start() == 0;
-      if (first
-          ? name.equalsIgnoreCase(Protocol.SOUND.toString())
-          : matcher.group().equalsIgnoreCase("+all")) {
-        repairs.addAll(EnumSet.allOf(Repair.class));
-      } else if (first && name.equalsIgnoreCase(Protocol.REEF.toString())) {
+      if (first && isWordFor(Protocol.SEED, name)) {
+        continue;
+      }
+      boolean meansAllRepairs =
+          first ? isWordFor(Protocol.SOUND, name) : matcher.group().equalsIgnoreCase("+all");
+      if (first && isWordFor(Protocol.REEF, name)) {
         reef = true;
-      } else if (!first || !name.equalsIgnoreCase(Protocol.SEED.toString())) {
+      } else if (meansAllRepairs) {
+        repairs.addAll(EnumSet.allOf(Repair.class));
+      } else {
         var repair = Repairs.find(name).orElseThrow(() -> unknown(text, name));
         boolean off = matcher.group("sign").equals("-");
-        if (off ? !repairs.remove(repair) : !repairs.add(repair)) {
+        boolean changed = off ? repairs.remove(repair) : repairs.add(repair);
+        if (!changed) {
           throw new UserError(
               "%s: %s is already switched %s".formatted(text, repair, off ? "off" : "on"));
         }
       }
     }
     return new NamedProtocol(repairs, reef);
+  }
+
+  private static boolean isWordFor(Protocol protocol, String word) {
+    return word.equalsIgnoreCase(protocol.toString());
   }
 
   private static UserError unknown(String text, String name) {

@@ -1,6 +1,7 @@
 package tern.checker.cli;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -47,10 +48,10 @@ final class PageCommand extends AbstractPageCommand {
   @Override
   boolean run() {
     if (serve) {
-      refuse("--output"::equals, "--serve cannot be combined with %s");
+      refuse(List.of("--output"), "--serve cannot be combined with %s");
       serve();
     }
-    refuse("--port"::equals, "%s requires --serve");
+    refuse(List.of("--port"), "%s requires --serve");
     OutputFile.checkAny(output);
     var page = Objects.requireNonNullElseGet(page(), PageFile::lessons);
     if (output == null) {

@@ -6,19 +6,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 import tern.checker.conform.SpecEvaluator;
 import tern.tla.trace.TraceHeader;
 
 /// A command that also accepts a TLA+ spec, `FILE.tla`, wherever it accepts a class.
 abstract class ProtocolCommand extends BindingCommand {
-  private static final List<String> OPTIONS = List.of("--config", "--library", "--tlc");
+  /// The options for a spec alone. Other commands also run TLC for a model or a class, so `--tlc`
+  /// cannot be marked with [AppliesTo].
+  private static final Predicate<OptionSpec> SPEC_OPTIONS =
+      OptionFilters.onlyFor(ProtocolKind.TLA_SPEC).or(OptionFilters.declaredIn(TlcOption.class));
 
   @Topic(Heading.MODEL)
+  @AppliesTo(ProtocolKind.TLA_SPEC)
   @Option(
       names = "--config",
       paramLabel = "FILE.cfg",
@@ -28,6 +35,7 @@ abstract class ProtocolCommand extends BindingCommand {
   private @Nullable Path config;
 
   @Topic(Heading.MODEL)
+  @AppliesTo(ProtocolKind.TLA_SPEC)
   @Option(
       names = "--library",
       paramLabel = "PATH",
@@ -51,26 +59,40 @@ abstract class ProtocolCommand extends BindingCommand {
 
   @Override
   boolean isClass(String word) {
-    return word.endsWith(".tla") || super.isClass(word);
+    return isSpec(word) || super.isClass(word);
+  }
+
+  private static boolean isSpec(String word) {
+    return word.endsWith(".tla");
   }
 
   @Override
   ClassBinding load(String name, SortedMap<String, String> components) {
-    if (!name.endsWith(".tla")) {
-      refuseSpecOptions();
-      return super.load(name, components);
+    if (isSpec(name)) {
+      return loadSpec(name, components);
     }
-    prepareToLoad(name, "a TLA+ spec");
-    refuse(it -> it.matches("--class-path|--symmetry|--spark"), "%s does not apply to a TLA+ spec");
+    refuseSpecOptions();
+    return super.load(name, components);
+  }
+
+  private ClassBinding loadSpec(String name, SortedMap<String, String> constants) {
+    refuseCephOptions(name + " is a TLA+ spec");
+    blameFailuresOn(name);
+    refuseIf(OptionFilters.notFor(ProtocolKind.TLA_SPEC), "%s does not apply to a TLA+ spec");
     opened.forEach(SpecEvaluator::close); // each restarts if it is needed again
-    opened.add(SpecEvaluator.of(Path.of(name), config, library, tlc.jar()).with(components));
-    var options =
-        spec.commandLine().getParseResult().matchedOptionsSet().stream()
-            .filter(it -> OPTIONS.contains(it.longestName()))
-            .flatMap(it ->
-                it.originalStringValues().stream()
-                    .map(value -> " " + it.longestName() + " " + TraceHeader.quoted(value)));
-    return ClassBinding.ofSpec(name, opened.getLast(), components, options.collect(joining()));
+    var evaluator = SpecEvaluator.of(Path.of(name), config, library, tlc.jar()).with(constants);
+    opened.add(evaluator);
+    return ClassBinding.ofSpec(name, evaluator, constants, givenSpecOptions());
+  }
+
+  /// Returns the options for the spec as the user gave them, each after a space.
+  private String givenSpecOptions() {
+    return spec.commandLine().getParseResult().matchedOptionsSet().stream()
+        .filter(SPEC_OPTIONS)
+        .flatMap(option ->
+            option.originalStringValues().stream()
+                .map(value -> " " + option.longestName() + " " + TraceHeader.quoted(value)))
+        .collect(joining());
   }
 
   @Override
@@ -80,7 +102,6 @@ abstract class ProtocolCommand extends BindingCommand {
   }
 
   private void refuseSpecOptions() {
-    refuse(
-        OPTIONS::contains, "%s applies only to a TLA+ spec; name FILE.tla, or remove the option");
+    refuseIf(SPEC_OPTIONS, "%s applies only to a TLA+ spec; name FILE.tla, or remove the option");
   }
 }

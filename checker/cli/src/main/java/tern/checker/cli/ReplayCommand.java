@@ -10,13 +10,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
 import tern.checker.binding.Capabilities;
+import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
 import tern.checker.engine.Text;
 import tern.checker.value.Value;
 import tern.harness.Plain;
-import tern.tla.UserError;
 import tern.tla.trace.NamedCall;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceReplay;
@@ -55,6 +55,7 @@ final class ReplayCommand extends ProtocolCommand {
   private @Nullable String model;
 
   @Topic(Heading.OUTPUT)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
       names = "--as-test",
       paramLabel = "FILE.java",
@@ -67,7 +68,7 @@ final class ReplayCommand extends ProtocolCommand {
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private FormatOptions formats = new FormatOptions();
 
-  private Capabilities.@Nullable TestWriter written;
+  private Capabilities.@Nullable TestWriter testWriter;
 
   @Override
   boolean run() {
@@ -81,8 +82,8 @@ final class ReplayCommand extends ProtocolCommand {
     for (var file : files) {
       agreeing += replay(file) ? 1 : 0;
     }
-    if (written != null && agreeing == files.size()) {
-      written.write();
+    if (testWriter != null && agreeing == files.size()) {
+      testWriter.write();
     }
     if (files.size() > 1 && !json) {
       out().println(agreeing + " of " + files.size() + " traces are allowed");
@@ -91,19 +92,16 @@ final class ReplayCommand extends ProtocolCommand {
   }
 
   private boolean replay(Path file) {
-    var opened = open(models, file, model);
+    var opened = new TraceOpener(this, models, model).openBound(file);
     var trace = opened.trace();
     var binding = opened.binding();
-    if (binding == null) {
-      throw new UserError(file + " does not name its model; add --model MODEL");
-    }
-    if (test != null && written == null) {
-      written = binding.testWriter().orElseThrow().apply(test);
+    if (test != null && testWriter == null) {
+      testWriter = binding.testWriter().orElseThrow().apply(test);
     }
     if (formats.isPage()) {
       binding.requireFitsPage(trace);
     }
-    var outcome = replay(binding, trace);
+    var outcome = opened.replay(this::note);
     var warnings = warnings(trace, binding, outcome);
     if (json) {
       var result = json(trace, binding, outcome);
@@ -117,10 +115,10 @@ final class ReplayCommand extends ProtocolCommand {
       }
     } else {
       formats.print(binding.view(trace, outcome), out());
-      noteCorrection(trace, outcome);
+      opened.correctionNote(outcome).ifPresent(this::note);
     }
-    if (written != null && outcome instanceof TraceReplay.Agreement(var behaviour)) {
-      written.add(file, binding, behaviour);
+    if (testWriter != null && outcome instanceof TraceReplay.Agreement(var behaviour)) {
+      testWriter.add(file, binding, behaviour);
     }
     return outcome instanceof TraceReplay.Agreement;
   }
@@ -158,25 +156,30 @@ final class ReplayCommand extends ProtocolCommand {
 
   private static List<String> lines(
       Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome outcome) {
-    if (!(outcome
-        instanceof
-        TraceReplay.Divergence(_, int line, int step, var what, var differences, var correction))) {
-      var steps = Text.count(outcome.behaviour().moves().size(), "step");
-      return List.of(
-          "%s: %s, %s, all allowed by the %s%s"
-              .formatted(
-                  trace.file(),
-                  binding.title(),
-                  steps,
-                  binding.implementation(),
-                  repeated(outcome.behaviour())));
+    if (outcome instanceof TraceReplay.Divergence divergence) {
+      return divergenceLines(trace, binding, divergence);
     }
+    return List.of(
+        "%s: %s, %s, all allowed by the %s%s"
+            .formatted(
+                trace.file(),
+                binding.title(),
+                Text.count(outcome.behaviour().moves().size(), "step"),
+                binding.implementation(),
+                repeated(outcome.behaviour())));
+  }
+
+  private static List<String> divergenceLines(
+      Trace trace, Binding<?, ?, ?> binding, TraceReplay.Divergence found) {
+    var differences = found.differences();
     var lines = new ArrayList<String>();
-    lines.add("%s:%s: %s, step %s: %s".formatted(trace.file(), line, binding.title(), step, what));
-    if (correction != null) {
+    lines.add(
+        "%s:%s: %s, step %s: %s"
+            .formatted(trace.file(), found.line(), binding.title(), found.step(), found.what()));
+    if (found.correction() != null) {
       lines.add(
           "  tern explain shows the %s that the model still allows, and any others as unchecked"
-              .formatted(Text.count(outcome.behaviour().moves().size(), "step")));
+              .formatted(Text.count(found.behaviour().moves().size(), "step")));
     }
     for (var it : differences.subList(0, Math.min(MAX_DIFFERENCES, differences.size()))) {
       var place = it.path().isEmpty() ? "the state" : it.path();
@@ -190,17 +193,18 @@ final class ReplayCommand extends ProtocolCommand {
     return lines;
   }
 
+  /// Returns the clause that describes the loop at the end of a behaviour; empty without a loop.
   static String repeated(ValuePath behaviour) {
     if (behaviour.repeated().isEmpty()) {
       return "";
     }
     int steps = behaviour.repeated().getAsInt();
-    return steps == 0
-        ? "; no further step follows"
-        : steps == 1
-            ? "; step %s repeats forever".formatted(behaviour.moves().size())
-            : "; steps %s to %s repeat forever"
-                .formatted(behaviour.stem() + 1, behaviour.moves().size());
+    int last = behaviour.moves().size();
+    return switch (steps) {
+      case 0 -> "; no further step follows";
+      case 1 -> "; step %s repeats forever".formatted(last);
+      default -> "; steps %s to %s repeat forever".formatted(behaviour.stem() + 1, last);
+    };
   }
 
   private static String text(@Nullable Value value, String missing) {

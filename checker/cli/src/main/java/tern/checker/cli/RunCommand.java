@@ -132,7 +132,7 @@ final class RunCommand extends Subcommand {
   }
 
   private boolean runFindings(String finding) throws IOException {
-    allowOnly("--lead", "--protocol --repair --directory --json");
+    allowOnly("--lead", List.of("--protocol", "--repair", "--directory", "--json"));
     if (name != null) {
       throw new UserError("--lead uses the model of the finding; remove " + name);
     }
@@ -154,7 +154,7 @@ final class RunCommand extends Subcommand {
       return options.plan(options.shape(), repairs(Protocol.SOUND), protocol == Protocol.REEF);
     }
     refuse(
-        List.of("--ranks", "--clients", "--dirfrags", "--mkdir")::contains,
+        List.of("--ranks", "--clients", "--dirfrags", "--mkdir"),
         "%s cannot be combined with a model; remove the option or the model");
     var model = new ModelOptions().choose(name).model();
     if (!model.kills().isEmpty() || model.shape().settings().injectSessionRace()) {

@@ -56,7 +56,7 @@ final class ServeCommand extends AbstractPageCommand {
     if (name != null && lessons.isEmpty() && mayBeTrace(Path.of(name))) {
       return ofTrace(port, Path.of(name));
     }
-    refuse("--model"::equals, "%s requires a trace, as in tern serve TRACE %1$s MODEL");
+    refuse(List.of("--model"), "%s requires a trace, as in tern serve TRACE %1$s MODEL");
     return name != null && lessons.isEmpty() && isClass(name)
         ? onDemand(port, bind(models, name), List.of())
         : super.server(port);
@@ -64,24 +64,21 @@ final class ServeCommand extends AbstractPageCommand {
 
   private PageServer ofTrace(int port, Path file) {
     var text = TraceReader.text(file);
-    boolean saved = text.contains("\"ternPage\"");
-    if (model == null && (saved || isForeign(text))) {
+    boolean saved = TraceOrigin.isSavedPage(text);
+    if (model == null && (saved || TraceOrigin.isForeign(text))) {
       var server = super.server(port);
       note("To take other steps than those of the trace, name its protocol with --model.");
       return server;
     }
-    refuse(option -> option.matches("--steps|--goal"), "%s cannot be combined with a trace");
+    refuse(List.of("--steps", "--goal"), "%s cannot be combined with a trace");
     if (saved && model != null) {
       return onDemand(port, bind(models, model), List.of(SavedTrace.read(file)));
     }
-    var opened = open(models, file, model);
+    var opened = new TraceOpener(this, models, model).openBound(file);
     var binding = opened.binding();
-    if (binding == null) {
-      throw new UserError(file + " does not name its model; add --model MODEL");
-    }
     binding.requireViewable(opened.trace());
     binding.requireFitsPage(opened.trace());
-    var view = binding.view(opened.trace(), replay(binding, opened.trace()));
+    var view = binding.view(opened.trace(), opened.replay(this::note));
     return binding instanceof ClassBinding
         ? onDemand(port, binding, List.of(view.page()))
         : PageServer.start(port, PageFile.of(view));

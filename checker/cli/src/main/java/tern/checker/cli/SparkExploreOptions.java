@@ -14,10 +14,6 @@ import tern.tla.support.StatusLine;
 
 /// The options that run `tern explore` on Spark.
 final class SparkExploreOptions {
-  /// Matches the options of `tern explore` that apply only to a search in one process.
-  static final String LOCAL_ONLY =
-      "--dot|--threads|--max-memory|--checkpoint.*|--resume|" + StopOptions.NAMES;
-
   @Mixin private SparkOption spark = new SparkOption();
 
   @Topic(Heading.SPARK)

@@ -4,12 +4,15 @@ import java.util.Objects;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
+import tern.checker.engine.fuzz.RemoteBatch;
 import tern.tla.UserError;
 
 /// The option `--spark`.
 final class SparkOption {
   @Topic(Heading.SPARK)
+  @AppliesTo({ProtocolKind.CEPH_MODEL, ProtocolKind.JAVA_CLASS})
   @Option(
       names = "--spark",
       paramLabel = "MASTER",
@@ -24,6 +27,12 @@ final class SparkOption {
 
   String master() {
     return Objects.requireNonNull(master);
+  }
+
+  /// Returns the executors that fuzz a task.
+  RemoteBatch.Workers workers(FuzzTask task) {
+    return commands()
+        .fuzz(master(), task.binding(), task.predicate(), task.faults(), task.maxFaults());
   }
 
   SparkCommands commands() {

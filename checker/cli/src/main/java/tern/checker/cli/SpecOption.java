@@ -4,14 +4,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 import tern.checker.conform.ComparisonOptions;
 
 /// The options that name the TLA+ spec of a user's class, and say how to compare the two.
 final class SpecOption {
-  static final List<String> NAMES = List.of("--spec", "--config", "--library", "--without-names");
-
   @Topic(Heading.MODEL)
+  @AppliesTo(ProtocolKind.JAVA_CLASS)
   @Option(
       names = "--spec",
       paramLabel = "FILE.tla",
@@ -21,6 +21,7 @@ final class SpecOption {
   @Nullable Path file;
 
   @Topic(Heading.MODEL)
+  @AppliesTo(ProtocolKind.JAVA_CLASS)
   @Option(
       names = "--config",
       paramLabel = "FILE.cfg",
@@ -30,6 +31,7 @@ final class SpecOption {
   private @Nullable Path config;
 
   @Topic(Heading.MODEL)
+  @AppliesTo(ProtocolKind.JAVA_CLASS)
   @Option(
       names = "--library",
       paramLabel = "PATH",
@@ -39,6 +41,7 @@ final class SpecOption {
   private List<Path> library = List.of();
 
   @Topic(Heading.TLC)
+  @AppliesTo(ProtocolKind.JAVA_CLASS)
   @Option(
       names = "--without-names",
       description =

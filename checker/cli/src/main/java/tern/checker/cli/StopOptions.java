@@ -8,9 +8,6 @@ import tern.tla.UserError;
 
 /// The options that stop a search at its first violation, or at a depth.
 final class StopOptions {
-  /// Matches the names of these options.
-  static final String NAMES = "--until|--max-depth";
-
   /// The values of `--until`.
   enum Until {
     FIRST,
@@ -18,6 +15,7 @@ final class StopOptions {
   }
 
   @Topic(Heading.LIMITS)
+  @NotOnSpark
   @Option(
       names = "--until",
       paramLabel = "first|all",
@@ -27,6 +25,7 @@ final class StopOptions {
   private Until until = Until.ALL;
 
   @Topic(Heading.LIMITS)
+  @NotOnSpark
   @Option(
       names = "--max-depth",
       paramLabel = "NUMBER",

@@ -4,8 +4,10 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 import tern.checker.binding.Detail;
 import tern.tla.UserError;
@@ -15,6 +17,9 @@ import tern.tla.UserError;
 abstract class Subcommand implements Callable<Integer> {
   /// The default number of threads.
   static final int CORES = Runtime.getRuntime().availableProcessors();
+
+  /// The options that no command refuses.
+  private static final List<String> ALWAYS_ALLOWED = List.of("--debug", "--verbose");
 
   @Spec CommandSpec spec;
 
@@ -53,46 +58,65 @@ abstract class Subcommand implements Callable<Integer> {
     return Main.detail(spec);
   }
 
-  /// Returns the names of the options that the user gave, except `--debug` and `--verbose`. An
-  /// option that has several names is listed under the one declared first.
-  List<String> givenOptions() {
-    return spec.commandLine().getParseResult().matchedOptions().stream()
-        .map(option -> option.names()[0])
-        .filter(name -> !name.matches("--debug|--verbose"))
-        .toList();
+  /// Whether the command line has `option`.
+  boolean isGiven(String option) {
+    return givenOptions().anyMatch(given -> name(given).equals(option));
   }
 
-  /// Throws a [UserError] for the first option on the command line that matches `forbidden`.
+  private Stream<OptionSpec> givenOptions() {
+    return spec.commandLine().getParseResult().matchedOptions().stream()
+        .filter(option -> !ALWAYS_ALLOWED.contains(name(option)));
+  }
+
+  /// Returns the name of an option; of several names, the one that is declared first.
+  private static String name(OptionSpec option) {
+    return option.names()[0];
+  }
+
+  /// Throws a [UserError] for the first option on the command line that is `forbidden`.
   ///
+  /// @param forbidden usually one of the [OptionFilters]
   /// @param message the format of the error, with `%s` for the option
-  void refuse(Predicate<String> forbidden, String message) {
-    for (var option : givenOptions()) {
-      if (forbidden.test(option)) {
-        throw new UserError(message.formatted(option));
-      }
+  void refuseIf(Predicate<OptionSpec> forbidden, String message) {
+    var refused = givenOptions().filter(forbidden).findFirst();
+    if (refused.isPresent()) {
+      throw new UserError(message.formatted(name(refused.get())));
     }
+  }
+
+  /// Refuses the options with these names, as [#refuseIf] does.
+  void refuse(List<String> names, String message) {
+    refuseIf(option -> names.contains(name(option)), message);
+  }
+
+  /// Refuses all options except those with these names, as [#refuseIf] does.
+  void refuseAllBut(List<String> names, String message) {
+    refuseIf(option -> !names.contains(name(option)), message);
+  }
+
+  /// Throws a [UserError] if the command line combines `option` with any option that is not in
+  /// `others`.
+  void allowOnly(String option, List<String> others) {
+    refuseIf(
+        given -> !name(given).equals(option) && !others.contains(name(given)),
+        option + " cannot be combined with %s; it accepts only " + String.join(", ", others));
   }
 
   /// Prints a note if the command line has `option`, which the command is about to ignore.
   void ignore(String option, String reason) {
-    if (givenOptions().contains(option)) {
+    if (isGiven(option)) {
       note(option + " has no effect: " + reason);
     }
+  }
+
+  /// Prints a note for each `ignored` option on the command line, in the order of declaration.
+  void ignoreIf(Predicate<OptionSpec> ignored, String reason) {
+    spec.options().stream().filter(ignored).forEach(option -> ignore(name(option), reason));
   }
 
   /// Prints a line on standard error.
   void note(String line) {
     err().println("tern: " + line);
     err().flush();
-  }
-
-  /// Throws a [UserError] if the command line combines `option` with any option that is not in
-  /// `others`.
-  ///
-  /// @param others the options that may accompany `option`, separated by spaces
-  void allowOnly(String option, String others) {
-    refuse(
-        given -> !List.of((option + " " + others).split(" ")).contains(given),
-        option + " cannot be combined with %s; it accepts only " + others.replace(" ", ", "));
   }
 }

@@ -125,9 +125,7 @@ final class SwarmRun {
         // Shrinking is slow, so only the 1st, 8th, 64th and so on of a property's violations are
         // examined.
         int number = occurrences.merge(hit.name(), 1, Integer::sum);
-        boolean sampled =
-            Integer.bitCount(number) == 1 && Integer.numberOfTrailingZeros(number) % 3 == 0;
-        if (sampled && !isDone() && (number == 1 || !outOfTime.getAsBoolean())) {
+        if (isPowerOfEight(number) && !isDone() && (number == 1 || !outOfTime.getAsBoolean())) {
           found.examine(hit.name(), hit.schedule(), ceph, target);
         }
       }
@@ -137,6 +135,10 @@ final class SwarmRun {
     });
     deep.walks += campaign.walks();
     deep.models++;
+  }
+
+  private static boolean isPowerOfEight(int number) {
+    return Integer.bitCount(number) == 1 && Integer.numberOfTrailingZeros(number) % 3 == 0;
   }
 
   /// Walks on one model after another until the wide half has taken `goal` steps. The last models

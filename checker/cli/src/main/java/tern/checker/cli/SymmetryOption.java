@@ -2,11 +2,13 @@ package tern.checker.cli;
 
 import picocli.CommandLine.Option;
 import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 
 /// The option `--symmetry`.
 final class SymmetryOption {
   @Topic(Heading.SEARCH)
+  @AppliesTo(ProtocolKind.JAVA_CLASS)
   @Option(
       names = "--symmetry",
       description =

@@ -145,7 +145,8 @@ final class ValidateCommand extends Subcommand {
   }
 
   private boolean onModule(Path root, String logName, InputStream in, TlcJar jar) {
-    allowOnly("--spec", "--config --library --exact --ignore-key --json --tlc");
+    allowOnly(
+        "--spec", List.of("--config", "--library", "--exact", "--ignore-key", "--json", "--tlc"));
     try (var evaluator = SpecEvaluator.of(root, config, library, jar)) {
       var options = new LogOptions(Set.copyOf(ignored), exact ? Matching.EXACT : Matching.PARTIAL);
       var result = LogResult.of(evaluator, logName, in, options);
@@ -163,7 +164,7 @@ final class ValidateCommand extends Subcommand {
   }
 
   private boolean onCeph(String logName, InputStream in, TlcJar jar) {
-    refuse(Set.of("--config", "--library", "--exact")::contains, "%s needs --spec FILE.tla");
+    refuse(List.of("--config", "--library", "--exact"), "%s needs --spec FILE.tla");
     var log = TraceFile.log(logName, in, Set.copyOf(ignored));
     var header = log.header();
     var name = model != null ? model : header.head().model();
@@ -171,10 +172,11 @@ final class ValidateCommand extends Subcommand {
       throw new UserError(header.place() + ": the log does not name its model; add --model MODEL");
     }
     var size = ClusterSize.named(name);
-    var mode = size.isPresent() ? Mode.GENERATED : kernelOnly ? Mode.KERNEL : Mode.SPEC;
+    var requestedMode = kernelOnly ? Mode.KERNEL : Mode.SPEC;
+    var mode = size.isPresent() ? Mode.GENERATED : requestedMode;
     var chosen =
         size.map(it -> models.generate(it, header.head()))
-            .orElseGet(() -> models.choose(name, header));
+            .orElseGet(() -> models.chooseForTrace(name, header));
     var validator = new Validator(chosen.model(), log, mode);
     var report = new LogReport(logName, validator, onKernel(validator, chosen), null);
     var warning =

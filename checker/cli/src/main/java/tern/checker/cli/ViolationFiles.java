@@ -35,7 +35,9 @@ final class ViolationFiles {
   private static final Pattern TEST = Pattern.compile("Fuzz(.*)Test\\.java");
 
   private final Path directory;
-  private final Set<String> used = new HashSet<>();
+
+  /// The [keys][#key] of the stems that this run has tried.
+  private final Set<String> usedKeys = new HashSet<>();
 
   /// The files of the traces that have yet to be shrunk, by their violation.
   private final Map<String, Path> unshrunk = new HashMap<>();
@@ -62,7 +64,7 @@ final class ViolationFiles {
     var texts = new LinkedHashMap<String, String>();
     texts.put(".txt", diagram); // the suffix that every violation has
     texts.put(trace.suffix, text(trace));
-    var file = directory.resolve(write(stem(name), texts) + trace.suffix);
+    var file = directory.resolve(writeUnderFreeStem(stem(name), texts) + trace.suffix);
     Optional.ofNullable(unshrunk.remove(violation)).ifPresent(Cleanup::delete);
     return file;
   }
@@ -74,7 +76,8 @@ final class ViolationFiles {
           violation,
           _ -> {
             var texts = new LinkedHashMap<>(Map.of(trace.suffix, text(trace)));
-            return directory.resolve(write(stem(name) + "-unshrunk", texts) + trace.suffix);
+            var stem = writeUnderFreeStem(stem(name) + "-unshrunk", texts);
+            return directory.resolve(stem + trace.suffix);
           });
     } catch (UserError _) {
       // If the problem persists, it is reported with the shrunk trace.
@@ -88,14 +91,17 @@ final class ViolationFiles {
   /// Writes one file for each suffix in `texts`, and returns their stem. That is the first of
   /// `wanted`, `wanted-2` and so on that is free, or whose files an earlier run wrote with the same
   /// texts.
-  private String write(String wanted, SequencedMap<String, String> texts) {
+  private String writeUnderFreeStem(String wanted, SequencedMap<String, String> texts) {
     try {
-      var taken = taken();
+      var taken = keysInDirectory();
       for (int number = 1; ; number++) {
         var stem = number == 1 ? wanted : wanted + "-" + number;
         var files = new LinkedHashMap<Path, String>();
         texts.forEach((suffix, text) -> files.put(directory.resolve(stem + suffix), text));
-        if (used.add(key(stem)) && (taken.contains(key(stem)) ? exist(files) : create(files))) {
+        if (!usedKeys.add(key(stem))) {
+          continue;
+        }
+        if (taken.contains(key(stem)) ? existWithSameTexts(files) : create(files)) {
           return stem;
         }
       }
@@ -104,7 +110,7 @@ final class ViolationFiles {
     }
   }
 
-  private Set<String> taken() throws IOException {
+  private Set<String> keysInDirectory() throws IOException {
     try (var files = Files.list(directory)) {
       return files
           .map(OutputFile::name)
@@ -122,7 +128,7 @@ final class ViolationFiles {
         .toUpperCase(Locale.ROOT);
   }
 
-  private static boolean exist(Map<Path, String> files) {
+  private static boolean existWithSameTexts(Map<Path, String> files) {
     return files.entrySet().stream()
         .allMatch(it ->
             Files.isRegularFile(it.getKey()) && TextFiles.peek(it.getKey()).equals(it.getValue()));

@@ -18,45 +18,46 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
   private final Binding<S, ?, E> binding;
   private final FormatOptions formats;
   private final StatusLine progress;
-  private final ExploreStatus line;
+  private final ExploreStatus status;
   private final Set<String> printed = new HashSet<>();
-  private final FoundSoFar held = new FoundSoFar();
-  private final Function<Paper, List<String>> beside;
+  private final FoundSoFar withheld = new FoundSoFar();
+  private final Function<Paper, List<String>> otherViolations;
   private final UntilHint hint = new UntilHint();
-  private boolean hasFoundBeside;
+  private boolean hasOtherViolation;
 
   /// Creates a printer.
   ///
-  /// @param beside returns the texts of the new violations that were not found by the search
+  /// @param otherViolations returns the texts of the new violations that were not found by the
+  ///   search itself
   ViolationPrinter(
       BindingCommand command,
       Binding<S, ?, E> binding,
       FormatOptions formats,
       StatusLine progress,
-      Function<Paper, List<String>> beside) {
-    this.beside = beside;
+      Function<Paper, List<String>> otherViolations) {
+    this.otherViolations = otherViolations;
     this.command = command;
     this.binding = binding;
     this.formats = formats;
     this.progress = progress;
     var expected = binding.expectedSize().stream().mapToLong(Binding.Size::states).findFirst();
-    this.line = new ExploreStatus(progress, binding.name(), expected);
+    this.status = new ExploreStatus(progress, binding.name(), expected);
   }
 
   @Override
   public void at(int states, int waiting, long transitions, int depth) {
-    for (var text : beside.apply(paper())) {
-      hasFoundBeside = true;
+    for (var text : otherViolations.apply(paper())) {
+      hasOtherViolation = true;
       print(text);
     }
-    held.at(states);
+    withheld.at(states);
     hint.goingOn();
-    line.at(states, waiting, transitions, depth);
+    status.at(states, waiting, transitions, depth);
   }
 
   @Override
   public boolean knowsViolation() {
-    return hasFoundBeside;
+    return hasOtherViolation;
   }
 
   @Override
@@ -76,7 +77,7 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
   private void print(String violation) {
     hint.violationFound();
     if (!isText()) {
-      held.add(violation);
+      withheld.add(violation);
     } else if (printed.add(violation)) {
       progress.clear();
       formats.print(_ -> violation, command.out());
@@ -85,6 +86,6 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
 
   /// Prints the rest of the search's result, and returns whether no property is violated.
   boolean finish(CommandResult result) {
-    return command.print(result, formats, printed);
+    return new ResultPrinter(command, formats).printRest(result, printed);
   }
 }

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.binding.Binding;
+import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 import tern.tla.UserError;
 import tern.tla.trace.ValuePath;
@@ -13,6 +14,7 @@ import tern.tla.trace.ValuePath;
 /// what each migration, each recovery and each stopping server is waiting for.
 final class WaitingOptions {
   @Topic(Heading.OUTPUT)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
       names = "--waiting",
       description =
@@ -22,6 +24,7 @@ final class WaitingOptions {
   private boolean waiting;
 
   @Topic(Heading.OUTPUT)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
       names = "--at",
       paramLabel = "STEP",

@@ -80,7 +80,7 @@ class ExploreCheckpointTest {
   }
 
   @Test
-  void anotherModelIsRefused() {
+  void resumingWithAnotherModelIsRefused() {
     var advice = "; resume with the original model and options";
     var words = new String[] {"explore", "cancel", "--max-states", "9", "--checkpoint", file()};
     assertEquals(0, MainTest.tern(words).status());

@@ -126,7 +126,7 @@ final class FuzzCommandTest {
   }
 
   @Test
-  void aClassIsFuzzedToo() throws IOException {
+  void aJavaClassCanBeFuzzed() throws IOException {
     var command = "fuzz org.example.HourClock --set hours=5 --events 100 --random-seed 1 ";
     says("✗ Early: 1 step (shortest)", 1, command + "--output-dir TMP --log TMP/walk.ndjson");
     assertTrue(

@@ -83,6 +83,19 @@ final class HelpTest {
     }
   }
 
+  @Test
+  void everyOptionThatSelectsAVariantOfCephsProtocolIsMarkedAsSuch() {
+    var onlyForCeph = OptionFilters.onlyFor(AppliesTo.ProtocolKind.CEPH_MODEL);
+    for (var command : Main.commandLine().getSubcommands().values()) {
+      for (var option : command.getCommandSpec().options()) {
+        if (command.getCommand() instanceof BindingCommand
+            && List.of("--protocol", "--repair").contains(option.longestName())) {
+          assertTrue(onlyForCeph.test(option), command.getCommandName() + " " + option);
+        }
+      }
+    }
+  }
+
   /// Returns the completions that bash offers for the last of `words`.
   private List<String> completed(String... words) throws Exception {
     var script = directory.resolve("completion");

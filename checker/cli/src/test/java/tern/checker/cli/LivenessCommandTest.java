@@ -1,17 +1,29 @@
 package tern.checker.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.api.Tag;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import tern.checker.binding.report.Deadline;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.liveness.FairSource;
+import tern.checker.ceph.liveness.LivenessReport;
+import tern.tla.UserError;
 import tools.jackson.databind.json.JsonMapper;
 
 class LivenessCommandTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   @Test
-  void theSoundProtocolHolds() {
+  void theSoundProtocolSatisfiesEveryLivenessProperty() {
     var outcome = MainTest.tern("liveness", "cancel", "--protocol", "sound", "--json");
     assertEquals(0, outcome.status(), outcome.err());
     var json = JSON.readTree(outcome.out());
@@ -59,19 +71,26 @@ class LivenessCommandTest {
   }
 
   @Test
-  @Tag("exhaustive")
+  void runningOutOfTimeOnSeveralModelsExitsWithTwo() {
+    var outcome = MainTest.tern("liveness", "handover", "waits", "--time", "0s");
+    assertEquals(2, outcome.status());
+    assertTrue(outcome.err().contains("handover ran out of time"), outcome.err());
+  }
+
+  @Test
   void theModelsThatWereCheckedInTimeAreReported() {
-    // A busy machine needs a longer limit for the small model.
-    for (int seconds = 4; ; seconds *= 2) {
-      var limit = seconds + "s";
-      var outcome =
-          MainTest.tern(
-              "liveness", "handover", "late-large", "--without", "channels", "--time", limit);
-      assertEquals(2, outcome.status());
-      if (outcome.out().contains("VIOLATED")) {
-        return;
-      }
-      assertTrue(seconds < 16, outcome.toString());
-    }
+    var inTime = new ModelOptions().choose("handover");
+    var late = new ModelOptions().choose("waits");
+    var times = Map.of(inTime.name(), Duration.ofDays(1), late.name(), Duration.ZERO);
+    var unfair = List.of(FairSource.CHANNELS);
+    Function<CephBinding, LivenessReport> checker =
+        model -> model.liveness(new TreeSet<>(unfair), Deadline.in(times.get(model.name())));
+    var out = new StringWriter();
+    var table = new LivenessTable(unfair, /* json= */ false, new PrintWriter(out));
+
+    var error = assertThrows(UserError.class, () -> table.check(List.of(inTime, late), checker));
+
+    assertTrue(error.toString().contains("waits ran out of time"), error.toString());
+    assertTrue(out.toString().contains("VIOLATED"), out.toString());
   }
 }

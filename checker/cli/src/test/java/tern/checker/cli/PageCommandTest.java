@@ -93,7 +93,7 @@ final class PageCommandTest {
   }
 
   @Test
-  void aModelTakesAGoalToo() {
+  void thePageOfACephModelTakesAGoal() {
     var goal = "r0 exporting /a is FREEZING";
     var steps = " --steps 'ExportDir(r0, /a, r1)'";
     assertEquals(goal, data(0, "page tiny --goal '" + goal + "'" + steps).get("goal").asString());

@@ -27,7 +27,7 @@ final class ProtocolReefTest {
   }
 
   @Test
-  void aTraceRecordsTheProtocol() throws IOException {
+  void aTraceRecordsThatItsProtocolIsReef() throws IOException {
     tern(1, FIND);
     tern(0, FIND + "--protocol reef --repair MatchCancel --trace TMP/t.ndjson");
     assertHas("t.ndjson", "\"protocol\":\"reef\",\"repairs\":[\"MatchCancel\"]");
@@ -39,7 +39,7 @@ final class ProtocolReefTest {
   }
 
   @Test
-  void allRepairsApplyToIt() {
+  void allRepairsApplyToReef() {
     tern(0, FIND + "--protocol sound --set Reef=TRUE --trace TMP/t.ndjson");
     var replayed = tern(0, "replay TMP/t.ndjson").out();
     assertTrue(replayed.contains("pinned-empty (reef+all)"), replayed);
@@ -48,7 +48,7 @@ final class ProtocolReefTest {
   }
 
   @Test
-  void aCheckpointResumesUnderIt() {
+  void aCheckpointResumesUnderReef() {
     tern(0, "explore pinned-empty --protocol reef --max-states 20 --checkpoint TMP/c");
     tern(2, "explore --resume TMP/c --protocol seed");
     var resumed = tern(0, "explore --resume TMP/c").out();
@@ -56,7 +56,7 @@ final class ProtocolReefTest {
   }
 
   @Test
-  void aContradictionIsRefused() {
+  void aSettingThatContradictsReefIsRefused() {
     assertEquals(
         "tern: Reef=FALSE contradicts the protocol reef; for Nautilus, use --protocol seed\n",
         tern(2, "explore cancel --protocol reef --set Reef=FALSE").err());

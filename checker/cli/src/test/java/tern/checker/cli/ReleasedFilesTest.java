@@ -111,7 +111,7 @@ final class ReleasedFilesTest {
   }
 
   @Test
-  void aModelHasTheSameStates() {
+  void aReleasedModelKeepsItsStates() {
     assertContains(tern(1, "explore @own.cfg").out(), "2,032 states");
   }
 

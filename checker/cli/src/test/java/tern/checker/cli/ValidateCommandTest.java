@@ -317,20 +317,20 @@ final class ValidateCommandTest {
   }
 
   @Test
-  void replayAlsoReadsASetFromAnArray() throws IOException {
+  void replayReadsASetFromAnArray() throws IOException {
     var init = initialState("Init").replaceAll("\\{\"#set\":(\\[[^]]*])}", "$1");
     assertSays(0, "all allowed by the kernel", tern("replay", HEAD + init));
   }
 
   @Test
-  void replayAlsoRejectsAnActionThatChangesNothing() throws IOException {
+  void replayRejectsAnActionThatChangesNothing() throws IOException {
     var log = HEAD + initialState("Init") + initialState("ExportFrozen");
     assertSays(1, "step 1: ExportFrozen is not enabled", validate(log));
     assertSays(1, "step 1: ExportFrozen is not enabled", tern("replay", log));
   }
 
   @Test
-  void replayAlsoNamesASpentBudget() throws IOException {
+  void replayNamesASpentBudget() throws IOException {
     assertSays(
         1,
         "step 3: AuthPin is not enabled, because it exceeds the budget MaxPins = 1; enabled: ",

@@ -33,7 +33,7 @@ public final class PageServer implements AutoCloseable {
   private static final Pattern LOOPBACK_HOST =
       Pattern.compile("(?i)(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d{1,5})?");
   private static final String INDEX = "/index.html";
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_REQUEST_BYTES = 1 << 20;
   private static final Map<String, String> TYPES =
       Map.of("html", "text/html", "js", "text/javascript", "css", "text/css");
 
@@ -171,8 +171,8 @@ public final class PageServer implements AutoCloseable {
             403,
             "This server accepts requests only from its own page, at localhost or 127.0.0.1");
       } else if (service != null) {
-        var body = exchange.getRequestBody().readNBytes(MOST_BYTES + 1);
-        if (body.length > MOST_BYTES) {
+        var body = exchange.getRequestBody().readNBytes(MAX_REQUEST_BYTES + 1);
+        if (body.length > MAX_REQUEST_BYTES) {
           refuse(exchange, 413, "The run is too long for this server");
         } else {
           send(exchange, 200, "application/json", service.apply(new String(body, UTF_8)));

@@ -18,21 +18,21 @@ import tern.checker.cli.lesson.UncheckedTask.Entry;
 import tern.checker.engine.Text;
 import tern.tla.support.Suggestions;
 
-/// The referee for one task on a model of Ceph. It runs the same search as the browser.
+/// The solver for one task on a model of Ceph. It runs the same search as the browser.
 record CephTaskSolver(Task.Setup setup, PlaySession run) implements TaskSolver {
-  /// Returns the referee of a task.
+  /// Returns the solver of a task.
   ///
   /// @param changed the constants that differ from the model's, in the order of the lesson
-  /// @param usual the repairs that apply if the task names none
+  /// @param defaultRepairs the repairs that apply if the task names none
   static CephTaskSolver of(
-      CephBinding binding, Collection<String> changed, String usual, UncheckedTask task) {
+      CephBinding binding, Collection<String> changed, String defaultRepairs, UncheckedTask task) {
     var set =
         changed.stream().map(it -> it + "=" + binding.config().constant(it)).collect(joining("\n"));
     var signed = Repairs.NAMES.stream().flatMap(it -> Stream.of(it, "-" + it));
     var known = Stream.concat(Stream.of("all"), signed).toList();
     var repairs =
         task.entry("repairs").isEmpty()
-            ? usual
+            ? defaultRepairs
             : names(task.get("repairs"), known, "tern repairs lists");
     var rules =
         names(

@@ -9,7 +9,7 @@ import tern.checker.cli.lesson.UncheckedTask.Entry;
 import tern.harness.page.PageGraph;
 import tern.tla.UserError;
 
-/// The referee for all tasks on one class with the same settings. They share a graph.
+/// The solver for all tasks on one class with the same settings. They share a graph.
 ///
 /// @param place the `FILE:LINE` of the first of these tasks
 record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, String place)

@@ -74,23 +74,25 @@ public final class Course {
     var parts = new LinkedHashMap<String, Task>();
     file.parts()
         .forEach((part, task) ->
-            parts.put(part, task.checked(referee(path, task), part.equals("predict"))));
+            parts.put(part, task.checked(solverFor(path, task), part.equals("predict"))));
     return parts;
   }
 
-  private TaskSolver referee(Path path, UncheckedTask task) {
+  /// Returns the solver for the protocol that a task names, or else for the course's own.
+  private TaskSolver solverFor(Path path, UncheckedTask task) {
     var model = task.get("model");
-    var usual = model.value().isEmpty() ? own : null;
-    if (usual == null && model.value().isEmpty()) {
+    var inherited = model.value().isEmpty() ? own : null;
+    if (inherited == null && model.value().isEmpty()) {
       throw new UserError(
           task.place()
               + ": no model; add - model: NAME here, or name a class or model before --lesson");
     }
     var name =
-        usual == null
+        inherited == null
             ? ModelPath.resolve(model.value(), path, _ -> {})
-            : String.valueOf(usual.head().model());
-    var set = new LinkedHashMap<String, String>(usual == null ? Map.of() : usual.head().set());
+            : String.valueOf(inherited.head().model());
+    var set =
+        new LinkedHashMap<String, String>(inherited == null ? Map.of() : inherited.head().set());
     for (var change : task.list("set")) {
       change.attempt(() -> {
         TraceHeader.addChange(set, change.value());
@@ -103,15 +105,18 @@ public final class Course {
       if (!constants(known).equals(constants(ceph.file()))) {
         throw model.error("%s has the same name; rename one of the files".formatted(known.path()));
       }
-      var repairs =
-          usual instanceof CephBinding it
-              ? (it.isSound() ? "all" : it.model().repairs().mkString(" "))
-              : "";
+      var repairs = inherited instanceof CephBinding it ? repairsSetting(it) : "";
       return CephTaskSolver.of(ceph, set.keySet(), repairs, task);
     }
-    return referee((ClassBinding) binding, task.place());
+    return classSolver((ClassBinding) binding, task.place());
   }
 
+  /// Returns the repairs of a model, as a task's setting `repairs` would list them.
+  private static String repairsSetting(CephBinding model) {
+    return model.isSound() ? "all" : model.model().repairs().mkString(" ");
+  }
+
+  /// Loads the protocol of a task, and blames an error on the setting that causes it.
   private Binding<?, ?, ?> load(String name, SortedMap<String, String> set, UncheckedTask task) {
     try {
       return loader.apply(name, set);
@@ -128,7 +133,7 @@ public final class Course {
     }
   }
 
-  private ClassTaskSolver referee(ClassBinding binding, String place) {
+  private ClassTaskSolver classSolver(ClassBinding binding, String place) {
     return classes.computeIfAbsent(
         List.of(binding.name(), binding.settings()),
         _ -> new ClassTaskSolver(binding, new PageGraph<>(binding.system()), place));
@@ -177,7 +182,7 @@ public final class Course {
     var graphs = new LinkedHashMap<ClassTaskSolver, String>();
     classes.values().forEach(it -> graphs.put(it, it.json()));
     if (own instanceof ClassBinding binding) {
-      var free = referee(binding, "");
+      var free = classSolver(binding, /* place= */ "");
       try {
         free.graph().start(List.of());
         graphs.put(free, free.graph().json(binding.name(), binding.settings()));

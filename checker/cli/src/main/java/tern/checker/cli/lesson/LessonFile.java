@@ -2,6 +2,7 @@ package tern.checker.cli.lesson;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +43,9 @@ record LessonFile(
     for (var block : MarkdownTree.blocks(text)) {
       if (block instanceof Heading && PARTS.contains(key(block))) {
         int below = block.getSourceSpans().getLast().getLineIndex() + 1;
-        settings.put(line(block), UncheckedTask.settings(path.toString(), lines, below));
+        var list = UncheckedTask.settings(path.toString(), lines, below);
+        settings.put(line(block), list.entries());
+        Arrays.fill(lines, below, list.end(), ""); // the values must not be parsed as Markdown
       }
     }
     var sections = split(path, MarkdownTree.blocks(String.join("\n", lines)));

@@ -40,12 +40,17 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
     }
   }
 
-  /// Reads the list of settings that begins at the index `from` of `lines`, and blanks its lines.
-  /// The values are not Markdown, so this precedes the parsing of the text.
-  static List<Entry> settings(String file, String[] lines, int from) {
+  /// The list of settings below a heading.
+  ///
+  /// @param end the index of the first line after the list
+  record Settings(List<Entry> entries, int end) {}
+
+  /// Reads the list of settings that begins at the index `from` of `lines`.
+  static Settings settings(String file, String[] lines, int from) {
     var entries = new ArrayList<Entry>();
-    boolean adjacent = false;
-    for (int i = from; i < lines.length; adjacent = !lines[i].isBlank(), lines[i++] = "") {
+    int i = from;
+    for (; i < lines.length; i++) {
+      boolean adjacent = i > from && !lines[i - 1].isBlank();
       var place = file + ":" + (i + 1);
       var bullet = BULLET.matcher(lines[i]);
       if (bullet.matches()) {
@@ -70,7 +75,7 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
         break;
       }
     }
-    return entries;
+    return new Settings(entries, i);
   }
 
   private static String unknown(String name, String item) {
@@ -114,18 +119,18 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
   /// Checks the task by search, and returns it in the page's form.
   ///
   /// @param question whether the task is a prediction, whose goal may be unreachable
-  Task checked(TaskSolver referee, boolean question) {
+  Task checked(TaskSolver solver, boolean question) {
     var answer = get("answer");
     var steps = get("steps");
-    var said = answer.value().toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
-    if (entry("answer").isPresent() && !(question && said.matches("yes|no"))) {
+    var claimed = answer.value().toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+    if (entry("answer").isPresent() && !(question && claimed.matches("yes|no"))) {
       throw answer.error(question ? "expected yes or no" : "belongs only in ## Predict");
     }
-    if (question && said.isEmpty() && steps.value().isEmpty()) {
+    if (question && claimed.isEmpty() && steps.value().isEmpty()) {
       throw new UserError(place + ": no answer; add - answer: yes or - answer: no");
     }
-    var begin = referee.begin(this);
-    var way = referee.way(this, begin);
+    var begin = solver.begin(this);
+    var way = solver.way(this, begin);
     int length = way.map(List::size).orElse(Task.NEVER);
     var fact =
         way.map(it ->
@@ -140,8 +145,8 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
       throw get("goal")
           .error(fact + "; check its values, set and begin, or ask for it in ## Predict");
     }
-    if (said.equals(way.isEmpty() ? "yes" : "no")) {
-      throw answer.error("%s is wrong: %s".formatted(said, fact));
+    if (claimed.equals(way.isEmpty() ? "yes" : "no")) {
+      throw answer.error("%s is wrong: %s".formatted(claimed, fact));
     }
     if (entry("steps").isPresent()
         && !steps.value().equalsIgnoreCase(way.isEmpty() ? "never" : String.valueOf(length))) {
@@ -150,6 +155,6 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
     }
     var rule = entry("rule").stream().flatMap(it -> MarkdownTree.blocks(it.value()).stream());
     var sentence = MarkdownTree.of(rule.flatMap(it -> MarkdownTree.children(it).stream()).toList());
-    return new Task(referee.setup(), sentence, begin, get("goal").value(), length, text, done);
+    return new Task(solver.setup(), sentence, begin, get("goal").value(), length, text, done);
   }
 }
