@@ -17,7 +17,7 @@ import tern.harness.Stage;
 import tern.harness.TraceFiles;
 import tern.tla.support.TextFiles;
 
-/// The templates of the assignments, from which it makes the files of a student's project.
+/// Makes the files of a student's project from the template of an assignment.
 public final class AssignmentTemplates {
   /// The name of the file that sets the task.
   static final String TASK = "README.md";

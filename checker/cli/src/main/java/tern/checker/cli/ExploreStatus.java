@@ -14,7 +14,7 @@ final class ExploreStatus implements ExploreProgress {
   private final StatusLine progress;
   private final String name;
   private final OptionalLong expectedStates;
-  private @Nullable RateMeter pace;
+  private @Nullable RateMeter meter;
 
   /// Creates the progress line for the model `name`.
   ///
@@ -31,15 +31,15 @@ final class ExploreStatus implements ExploreProgress {
   }
 
   private String line(int states, int waiting, int depth, long now) {
-    if (pace == null) {
-      pace = new RateMeter(states, now);
+    if (meter == null) {
+      meter = new RateMeter(states, now);
     }
     var line = new StringBuilder();
     line.append(Text.format("%s: %,d states", name, states));
     expectedStates.ifPresent(total -> line.append(" (%s%%)".formatted(100L * states / total)));
-    line.append(Text.format(", %,.0f per second", pace.rate(states, now)));
+    line.append(Text.format(", %,.0f per second", meter.rate(states, now)));
     line.append(Text.format(", %,d queued, depth %d", waiting, depth));
     ResidentSet.now().ifPresent(bytes -> line.append(", ").append(Units.bytes(bytes)));
-    return line.append(", ").append(Units.time(pace.seconds(now))).toString();
+    return line.append(", ").append(Units.time(meter.seconds(now))).toString();
   }
 }

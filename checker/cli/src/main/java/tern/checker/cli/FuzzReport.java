@@ -74,7 +74,7 @@ final class FuzzReport {
 
   /// Shows the number of steps per second and `status` in the terminal's progress line.
   void show(Supplier<String> status) {
-    hint.goingOn();
+    hint.printIfDue();
     progress.show(() -> rate() + ", " + status.get());
   }
 

@@ -21,8 +21,8 @@ abstract class ListCommand extends Subcommand {
   /// One entry of the printed list: a name and its description.
   ///
   /// @param sentence the description
-  /// @param more additional fields for the JSON output, by field name
-  record Entry(String name, String sentence, Map<String, String> more) {}
+  /// @param jsonFields the fields that only the JSON output has, by name
+  record Entry(String name, String sentence, Map<String, String> jsonFields) {}
 
   /// Returns the entries in the order in which they are printed.
   abstract Stream<Entry> entries();
@@ -43,7 +43,7 @@ abstract class ListCommand extends Subcommand {
   private static String json(Entry entry) {
     var object = JsonNodeFactory.instance.objectNode();
     object.put("name", entry.name()).put("sentence", entry.sentence());
-    new TreeMap<>(entry.more()).forEach(object::put);
+    new TreeMap<>(entry.jsonFields()).forEach(object::put);
     return object.toString();
   }
 

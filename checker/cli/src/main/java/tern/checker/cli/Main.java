@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.ServiceLoader;
 import java.util.Set;
@@ -194,11 +195,10 @@ public final class Main {
   static CommandLine commandLine(String... args) {
     var main = new Main();
     var tern = new CommandLine(main);
-    COMMANDS.stream()
-        .filter(it -> args.length > 0 && it != HelpCommand.class && it != CompletionCommand.class)
-        .filter(it -> it.getAnnotation(Command.class).name().equals(args[0]))
-        .forEach(tern::addSubcommand);
-    if (tern.getSubcommands().isEmpty()) {
+    var only = standaloneCommand(args);
+    if (only.isPresent()) {
+      tern.addSubcommand(only.get());
+    } else {
       COMMANDS.forEach(tern::addSubcommand);
       ServiceLoader.load(ToolCommand.class).forEach(tern::addSubcommand);
     }
@@ -208,8 +208,19 @@ public final class Main {
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler((e, _) -> fail(e.getCommandLine(), usageError(e)))
         .setExecutionExceptionHandler((e, command, _) -> main.failure(command, e));
-    HelpLayout.install(tern, false);
+    HelpLayout.install(tern, /* all= */ false);
     return tern;
+  }
+
+  /// Returns the command that `args` begin with, unless it needs the parsers of the other commands.
+  private static Optional<Class<?>> standaloneCommand(String[] args) {
+    if (args.length == 0) {
+      return Optional.empty();
+    }
+    return COMMANDS.stream()
+        .filter(it -> it != HelpCommand.class && it != CompletionCommand.class)
+        .filter(it -> it.getAnnotation(Command.class).name().equals(args[0]))
+        .findFirst();
   }
 
   /// Runs the command that `args` name, or [#DEFAULT_COMMAND] if they name none. Returns the exit

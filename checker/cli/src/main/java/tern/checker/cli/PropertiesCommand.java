@@ -3,6 +3,7 @@ package tern.checker.cli;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import tern.checker.binding.report.PropertyReport;
 import tern.checker.ceph.liveness.LivenessProperties;
 import tern.checker.ceph.model.PropertySentence;
 import tern.kernel.invariant.Guarantee;
@@ -28,21 +29,24 @@ final class PropertiesCommand extends ListCommand {
     return Stream.of(
             Invariants.mustHold().toJavaStream().map(PropertiesCommand::entry),
             Stream.of(LivenessProperties.Property.values())
-                .map(it ->
-                    new Entry(
-                        it.toString(),
-                        it.sentence(),
-                        Map.of("kind", "temporal", "checks", Guarantee.NO_HANG.toString()))),
+                .map(PropertiesCommand::livenessEntry),
             Invariants.mustBeFound().toJavaStream().map(PropertiesCommand::entry))
         .flatMap(each -> each);
+  }
+
+  private static Entry livenessEntry(LivenessProperties.Property property) {
+    return new Entry(
+        property.toString(),
+        property.sentence(),
+        Map.of("kind", PropertyReport.TEMPORAL, "checks", Guarantee.NO_HANG.toString()));
   }
 
   private static Entry entry(Property property) {
     var kind =
         switch (property.kind()) {
-          case INV -> "invariant";
-          case PROP -> "step";
-          case REACH -> "reach";
+          case INV -> PropertyReport.INVARIANT;
+          case PROP -> PropertyReport.STEP;
+          case REACH -> PropertyReport.REACH;
         };
     return new Entry(
         property.name(),

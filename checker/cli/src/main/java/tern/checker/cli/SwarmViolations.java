@@ -80,7 +80,8 @@ final class SwarmViolations {
           report.publish(name, "swarm " + name + " " + repair, trace::diagram, text, trace::steps);
       var fields = FuzzReport.fields();
       needs.forEach(fields.putArray("needs")::add);
-      ceph.head().set().forEach(fields.put("model", RandomModel.BASE).putObject("set")::put);
+      fields.put("model", RandomModel.BASE);
+      ceph.head().set().forEach(fields.putObject("set")::put);
       var endless = name.equals(WideSearch.ENDLESS) ? "; the last steps go on without end" : "";
       report.add(
           name, repair, trace.length(), "with " + needs + endless, file, trace::steps, fields);

@@ -27,10 +27,10 @@ final class TimeEstimate {
       return Optional.empty();
     }
     var seconds = RecordedTimes.read(measured, Manifest.read(spec.resolve("models/manifest.json")));
-    double sum = cases.stream().mapToLong(one -> seconds.of(one.model())).sum() / PROTOCOLS / cores;
+    long recorded = cases.stream().mapToLong(work -> seconds.of(work.model())).sum();
+    long minutes = Math.max(1, Math.round(recorded / PROTOCOLS / cores / MINUTE));
     return Optional.of(
         "Checking %s, %s at a time; estimated time: %s min"
-            .formatted(
-                Text.count(cases.size(), "case"), cores, Math.max(1, Math.round(sum / MINUTE))));
+            .formatted(Text.count(cases.size(), "case"), cores, minutes));
   }
 }

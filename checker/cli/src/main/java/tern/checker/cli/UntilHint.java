@@ -17,8 +17,8 @@ final class UntilHint {
     }
   }
 
-  /// Notes that the search is still running.
-  synchronized void goingOn() {
+  /// Prints the hint if its time has come. A search calls this while it is running.
+  synchronized void printIfDue() {
     if (!printed && due != null && due.isOver()) {
       printed = true;
       System.err.println(

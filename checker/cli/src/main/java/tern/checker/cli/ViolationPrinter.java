@@ -51,7 +51,7 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
       print(text);
     }
     withheld.at(states);
-    hint.goingOn();
+    hint.printIfDue();
     status.at(states, waiting, transitions, depth);
   }
 

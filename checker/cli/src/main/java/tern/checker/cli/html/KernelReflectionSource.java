@@ -24,7 +24,10 @@ final class KernelReflectionSource {
   private static final List<Class<?>> ROOTS =
       List.of(Cluster.class, Event.class, Message.class, Call.class, Budget.class, Shape.class);
 
+  /// The expression that creates the `Parts` of each record.
   private final SequencedMap<Class<?>, String> records = new LinkedHashMap<>();
+
+  /// The class literals of each sealed type's alternatives, separated by commas.
   private final SequencedMap<Class<?>, String> sealed = new LinkedHashMap<>();
 
   private KernelReflectionSource() {}
@@ -41,8 +44,9 @@ final class KernelReflectionSource {
       return;
     }
     if (KernelReflection.isRecord(type)) {
-      records.put(type, "");
-      records.put(type, parts(type));
+      records.put(type, ""); // ends the recursion, and fixes the record's place in the order
+      KernelReflection.parts(type).components().forEach(component -> addAll(component.type()));
+      records.put(type, partsExpression(type));
       return;
     }
     var alternatives = KernelReflection.alternatives(type);
@@ -53,9 +57,8 @@ final class KernelReflectionSource {
     }
   }
 
-  private String parts(Class<?> type) {
+  private static String partsExpression(Class<?> type) {
     var components = KernelReflection.parts(type).components();
-    components.forEach(component -> addAll(component.type()));
     var fields =
         components.stream()
             .map(it ->
@@ -65,7 +68,7 @@ final class KernelReflectionSource {
     RecordComponent[] declared = type.getRecordComponents();
     var arguments =
         IntStream.range(0, declared.length)
-            .mapToObj(i -> "(%s) a[%s]".formatted(name(declared[i]), i))
+            .mapToObj(i -> "(%s) a[%s]".formatted(typeName(declared[i]), i))
             .collect(joining(", "));
     return "new Parts(List.of(%s),\n        a -> new %s(%s))"
         .formatted(fields, type.getCanonicalName(), arguments);
@@ -76,7 +79,7 @@ final class KernelReflectionSource {
     type.arguments().forEach(this::addAll);
   }
 
-  private static String name(RecordComponent component) {
+  private static String typeName(RecordComponent component) {
     return component.getGenericType().getTypeName().replace('$', '.');
   }
 

@@ -24,15 +24,17 @@ public final class SavedTrace {
     try {
       var json = JsonMapper.shared().readTree(text);
       int version = json.path("ternPage").asInt(0);
+      if (version > PageTrace.VERSION) {
+        throw new UserError(
+            file + " was written by a later release of Tern; open it with that release");
+      }
       if (version != PageTrace.VERSION) {
         throw new UserError(
-            version > PageTrace.VERSION
-                ? file + " was written by a later release of Tern; open it with that release"
-                : file
-                    + " is not the trace of a failed test; open other traces with tern explain FILE --format html");
+            file
+                + " is not the trace of a failed test; open other traces with tern explain FILE --format html");
       }
       var graph = json.required("graph");
-      graph.required("trace").required("headline").stringValue();
+      graph.required("trace").required("headline").stringValue(); // throws if it is missing
       var packed = Base64.getDecoder().decode(graph.required("packed").stringValue());
       try (var zip = new GZIPInputStream(new ByteArrayInputStream(packed))) {
         zip.transferTo(OutputStream.nullOutputStream()); // verifies the checksum

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The HTML, stylesheets and scripts of the browser page in a clone, which it joins into one file.
+/// Joins the HTML, stylesheets and scripts of the browser page in a clone into one file.
 public final class WebSources {
   private static final String LIT = "META-INF/resources/webjars/lit-html/3.3.2/lit-html.js";
 

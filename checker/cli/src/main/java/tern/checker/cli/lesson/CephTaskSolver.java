@@ -72,7 +72,7 @@ record CephTaskSolver(Task.Setup setup, PlaySession run) implements TaskSolver {
   }
 
   @Override
-  public Optional<List<String>> way(UncheckedTask task, List<String> begin) {
+  public Optional<List<String>> shortestPath(UncheckedTask task, List<String> begin) {
     var goal = task.get("goal");
     var test = goal.attempt(() -> run.setting().situation(goal.value()));
     var result = HintSearch.find(run.setting(), run.last(), test, HintSearch.LIMIT, (_, _) -> {});

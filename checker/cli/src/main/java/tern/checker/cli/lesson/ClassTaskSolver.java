@@ -30,14 +30,15 @@ record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, S
     }
     var steps = task.list("begin");
     try {
-      return fitting(task.place(), () -> graph.start(steps.stream().map(Entry::value).toList()));
+      var titles = steps.stream().map(Entry::value).toList();
+      return requireFitsPage(task.place(), () -> graph.start(titles));
     } catch (PageGraph.NotEnabled e) {
       throw steps.get(e.index()).error(String.valueOf(e.getMessage()));
     }
   }
 
   @Override
-  public Optional<List<String>> way(UncheckedTask task, List<String> begin) {
+  public Optional<List<String>> shortestPath(UncheckedTask task, List<String> begin) {
     var goal = task.get("goal");
     var test = goal.attempt(() -> binding.situation(goal.value()));
     var mistake = Spelling.mistake(goal.value(), binding.system(), graph.sample());
@@ -50,10 +51,11 @@ record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, S
 
   /// Returns the graph as JSON for the page.
   String json() {
-    return fitting(place, () -> graph.json(binding.name(), binding.settings()));
+    return requireFitsPage(place, () -> graph.json(binding.name(), binding.settings()));
   }
 
-  private <T> T fitting(String where, Supplier<T> work) {
+  /// Runs `work`, and reports a graph that is too large for the page as an error at `where`.
+  private <T> T requireFitsPage(String where, Supplier<T> work) {
     try {
       return work.get();
     } catch (PageGraph.TooLarge e) {

@@ -12,6 +12,6 @@ interface TaskSolver {
   /// Takes the task's steps `begin`, and returns their exact titles.
   List<String> begin(UncheckedTask task);
 
-  /// Returns a shortest way from the end of [#begin] to the task's goal, if there is one.
-  Optional<List<String>> way(UncheckedTask task, List<String> begin);
+  /// Returns a shortest path from the end of [#begin] to the task's goal, if there is one.
+  Optional<List<String>> shortestPath(UncheckedTask task, List<String> begin);
 }

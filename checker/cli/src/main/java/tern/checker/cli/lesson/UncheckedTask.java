@@ -130,10 +130,10 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
       throw new UserError(place + ": no answer; add - answer: yes or - answer: no");
     }
     var begin = solver.begin(this);
-    var way = solver.way(this, begin);
-    int length = way.map(List::size).orElse(Task.NEVER);
+    var path = solver.shortestPath(this, begin);
+    int length = path.map(List::size).orElse(Task.NEVER);
     var fact =
-        way.map(it ->
+        path.map(it ->
                 "a shortest way to the goal has %s: %s"
                     .formatted(Text.count(length, "step"), String.join("; ", it)))
             .orElse("no order of steps reaches the goal");
@@ -141,17 +141,17 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
       throw get("goal")
           .error("it holds before the first step; change the goal or the starting point");
     }
-    if (way.isEmpty() && !question) {
+    if (path.isEmpty() && !question) {
       throw get("goal")
           .error(fact + "; check its values, set and begin, or ask for it in ## Predict");
     }
-    if (claimed.equals(way.isEmpty() ? "yes" : "no")) {
+    if (claimed.equals(path.isEmpty() ? "yes" : "no")) {
       throw answer.error("%s is wrong: %s".formatted(claimed, fact));
     }
     if (entry("steps").isPresent()
-        && !steps.value().equalsIgnoreCase(way.isEmpty() ? "never" : String.valueOf(length))) {
+        && !steps.value().equalsIgnoreCase(path.isEmpty() ? "never" : String.valueOf(length))) {
       throw steps.error(
-          "expected %s, because %s".formatted(way.isEmpty() ? "never" : length, fact));
+          "expected %s, because %s".formatted(path.isEmpty() ? "never" : length, fact));
     }
     var rule = entry("rule").stream().flatMap(it -> MarkdownTree.blocks(it.value()).stream());
     var sentence = MarkdownTree.of(rule.flatMap(it -> MarkdownTree.children(it).stream()).toList());
