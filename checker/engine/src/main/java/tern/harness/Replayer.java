@@ -21,7 +21,6 @@ import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.guard.ThrowSite;
 import tern.checker.engine.guard.Watchdog;
-import tern.harness.page.PageTrace;
 
 /// Turns step names into [Schedule]s by replaying them, and notices if a replay does not repeat
 /// what was seen before. Not thread-safe.
@@ -91,7 +90,7 @@ final class Replayer<S, E> {
                   Walk.along(system, path)
                       .upToException(violated)
                       .diagram(new TraceEnd.Finite(), Paper.PLAIN),
-              conclusion -> PageTrace.save(system, shown, path, new TraceEnd.Finite(), conclusion));
+              conclusion -> TraceFiles.save(system, shown, path, new TraceEnd.Finite(), conclusion));
         });
   }
 

@@ -20,7 +20,6 @@ import tern.checker.engine.Thrown;
 import tern.checker.engine.guard.HangException;
 import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.liveness.Lasso;
-import tern.harness.page.PageTrace;
 
 /// Builds the [Result] of a [Check] from an explored graph: it finds out which properties are
 /// violated or undecided, and draws the counterexamples.
@@ -261,7 +260,7 @@ final class ResultBuilder<S, E> {
       String name, String description, Path<S, E> path, List<Step<S, E>> cycle, TraceEnd end) {
     var whole = path.then(cycle);
     var diagram = Walk.along(system, whole).upToException(description).diagram(end, paper);
-    traces.add(shown -> PageTrace.save(system, shown, whole, end, List.of(line(description))));
+    traces.add(shown -> TraceFiles.save(system, shown, whole, end, List.of(line(description))));
     violations.add(
         new Violation<>(name, line(description), path, cycle, diagram + line(description) + "\n"));
   }

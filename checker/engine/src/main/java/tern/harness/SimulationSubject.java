@@ -11,8 +11,6 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 import tern.harness.Happening.Fate;
-import tern.harness.page.PageState;
-import tern.harness.page.PageTrace;
 
 /// Adapts a [Simulation] to the fuzzer's [Subject] interface.
 final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
@@ -120,7 +118,7 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
         steps,
         states(),
         () -> Schedule.numbered(steps),
-        conclusion -> TraceFiles.save("Simulation", () -> page(steps, outlines, conclusion)));
+        conclusion -> TraceFiles.saveGraph("Simulation", () -> page(steps, outlines, conclusion)));
   }
 
   private static String page(List<String> steps, List<String> outlines, List<String> conclusion) {
@@ -135,6 +133,6 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
               steps.get(i), ONLY_NODE, PageState.Kind.PROTOCOL, null, Fate.DELIVERED);
       actions.add(scenes.get(i).to(scenes.get(i + 1), caption, /* consumes= */ false));
     }
-    return PageTrace.json(List.of("Simulation"), scenes.getFirst(), actions, conclusion);
+    return PageTrace.jsonOfScenes(List.of("Simulation"), scenes.getFirst(), actions, conclusion);
   }
 }

@@ -9,12 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.harness.Happening.Fate;
 import tern.harness.SimulatorRecorder.Entry;
-import tern.harness.page.NodeFields;
-import tern.harness.page.PageState;
-import tern.harness.page.PageState.Caption;
-import tern.harness.page.PageState.InFlightMessage;
-import tern.harness.page.PageState.Kind;
-import tern.harness.page.PageTrace;
+import tern.harness.PageState.Caption;
+import tern.harness.PageState.InFlightMessage;
+import tern.harness.PageState.Kind;
 
 /// Turns the steps of a [SimulatorRecorder] into a trace for the browser page.
 final class SimulatorPage {
@@ -38,7 +35,7 @@ final class SimulatorPage {
     recorder.entries.forEach(step -> actions.add(page.take(step)));
     var lines = new ArrayList<>(ending);
     recorder.conclusion.ifPresent(sentence -> lines.addAll(sentence.lines().toList()));
-    return PageTrace.json(nodes.stream().map(SimulatedNode::name).toList(), first, actions, lines);
+    return PageTrace.jsonOfScenes(nodes.stream().map(SimulatedNode::name).toList(), first, actions, lines);
   }
 
   /// Applies a step to the fields and the messages in flight, and returns its changes.

@@ -12,9 +12,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
 import tern.harness.Happening.Fate;
-import tern.harness.page.PageState;
-import tern.harness.page.PageState.InFlightMessage;
-import tern.harness.page.PageState.Kind;
+import tern.harness.PageState.InFlightMessage;
+import tern.harness.PageState.Kind;
 
 /// Records the steps of a [Simulator] during a replay, for a [SequenceDiagram] and for a
 /// [SimulatorPage].

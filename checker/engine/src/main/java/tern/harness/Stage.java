@@ -19,7 +19,6 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
 import tern.checker.engine.guard.Guard;
 import tern.harness.StageResult.Outcome;
-import tern.harness.page.PageTrace;
 
 /// A state from which a staged search goes on, with the trace that leads to it. Each search allows
 /// only some events, and so gets deeper than a [Check] of the whole protocol.
@@ -221,7 +220,7 @@ public final class Stage<S, E> {
               + String.join("\n", lines);
     }
     lines.addAll(legs);
-    var saved = PageTrace.save(position.protocol, position.invariants, path(), end, lines);
+    var saved = TraceFiles.save(position.protocol, position.invariants, path(), end, lines);
     return new AssertionError(("\n" + text + "\n" + saved).stripTrailing());
   }
 }

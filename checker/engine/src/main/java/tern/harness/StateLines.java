@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import tern.checker.engine.Mail;
 import tern.checker.engine.NodeSystem;
 import tern.harness.ActorState.Status;
-import tern.harness.page.PageState;
 
 /// Describes a whole state in a diagram: a line for each node and history variable, and one for the
 /// messages in flight. Long lines are cut short.

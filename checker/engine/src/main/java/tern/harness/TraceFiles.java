@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
-import tern.harness.page.PageHtml;
-import tern.harness.page.PageTrace;
+import tern.checker.engine.NodeSystem;
 
 /// Writes the traces of failed tests, as files that `tern page` opens. If the class path has a
 /// [#VIEWER], as in an assignment, it also writes each trace as a page of its own.
@@ -41,9 +41,21 @@ public final class TraceFiles {
     return TraceFiles.class.getResource("/" + VIEWER);
   }
 
-  /// Writes a trace, and returns the lines for the test's message. A failure is only mentioned in
+  /// Saves the trace of a failed test, and returns the lines that say how to open it.
+  public static <S, E> String save(
+      NodeSystem<S, ?, ?, E> protocol,
+      List<Property<S>> properties,
+      tern.checker.engine.Path<S, E> path,
+      TraceEnd end,
+      List<String> conclusion) {
+    var name = PageStates.name(protocol);
+    return saveGraph(
+        name, () -> PageTrace.json(protocol, properties, name, "", path, end, conclusion));
+  }
+
+  /// Writes a trace's JSON, and returns the lines for the test's message. A failure is only mentioned in
   /// those lines, as it must not hide the failure of the test.
-  public static synchronized String save(String name, Supplier<String> trace) {
+  static synchronized String saveGraph(String name, Supplier<String> trace) {
     if (!isEnabled()) {
       return "";
     }

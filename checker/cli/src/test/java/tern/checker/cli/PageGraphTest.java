@@ -32,12 +32,14 @@ import tern.harness.Actors;
 import tern.harness.Address;
 import tern.harness.Check;
 import tern.harness.Fault;
+import tern.harness.PageTrace;
 import tern.harness.Property;
 import tern.harness.StateMachine;
 import tern.harness.TraceEnd;
 import tern.harness.Unreliable;
 import tern.harness.page.PageGraph;
-import tern.harness.page.PageTrace;
+import tern.harness.page.ServedGraph;
+import tern.harness.page.TooLargeForPageException;
 
 /// Tests the graphs that the page gets of a user's protocol.
 final class PageGraphTest {
@@ -87,7 +89,7 @@ final class PageGraphTest {
 
   private static PlayedGraph whole(NodeSystem<?, ?, ?, ?> system) {
     var graph = new PageGraph<>(system);
-    graph.start(List.of());
+    graph.addStart(List.of());
     return new PlayedGraph(graph.json("m", ""));
   }
 
@@ -209,11 +211,11 @@ final class PageGraphTest {
                     n < 0
                         ? List.of(new Step<>("Down", Math.max(-3, n - 1)))
                         : List.of(new Step<>("Up", n + 1), new Step<>("Turn", -1))));
-    graph.goal("low", n -> n == -3);
-    graph.goal("high", n -> n == 2);
+    graph.addGoal("low", n -> n == -3);
+    graph.addGoal("high", n -> n == 2);
     var start = List.of("Up", " T urn");
-    assertEquals(Optional.of(List.of("Down", "Down")), graph.way(start, "low"));
-    assertEquals(Optional.empty(), graph.way(start, "high"));
+    assertEquals(Optional.of(List.of("Down", "Down")), graph.shortestPath(start, "low"));
+    assertEquals(Optional.empty(), graph.shortestPath(start, "high"));
     assertEquals(3, graph.states());
     var played = new PlayedGraph(graph.json("m", ""));
     assertFalse(played.packed.get("whole").asBoolean());
@@ -226,7 +228,7 @@ final class PageGraphTest {
   @Test
   void aStateThatKeepsGrowingIsRefusedEarly() {
     var graph = new PageGraph<>(new Machine<>("", text -> List.of(new Step<>("Add", text + "ab"))));
-    var error = assertThrows(PageGraph.TooLarge.class, () -> graph.start(List.of()));
+    var error = assertThrows(TooLargeForPageException.class, () -> graph.addStart(List.of()));
     assertEquals("its states keep growing for more than 500 steps", error.getMessage());
   }
 
@@ -257,9 +259,10 @@ final class PageGraphTest {
                 Property.eventually("Ends", n -> n == 2)),
             List.of());
     var graph = new PageGraph<>(machine);
-    graph.start(List.of());
+    graph.addStart(List.of());
 
     assertTrue(graph.json("Rising", "").contains("\"packed\""));
-    assertTrue(graph.search(List.of(), "", Limits.NONE).contains("\"holds\""));
+    var found = new ServedGraph<>(machine).search(List.of(), "", Limits.NONE);
+    assertTrue(found.json().contains("\"holds\""));
   }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.tlc.TlcJar;
-import tern.harness.page.PageGraph;
+import tern.harness.page.ServedGraph;
 
 /// Tests the commands that take a TLA+ spec without a Java class.
 final class SpecAsProtocolTest {
@@ -165,8 +165,8 @@ final class SpecAsProtocolTest {
                 .formatted(spec));
     assertPrints(1, "2  Restart.*Small", "fuzz", "--replay", steps.toString());
     try (var tlc = SpecEvaluator.of(Path.of(spec), null, List.of(), TlcJar.bundled())) {
-      var page = new PageGraph<>(ClassBinding.ofSpec(spec, tlc, new TreeMap<>(), "").system());
-      assertEquals(List.of("Restart", "Restart"), page.exact(List.of("Add(1)", "Restart")));
+      var page = new ServedGraph<>(ClassBinding.ofSpec(spec, tlc, new TreeMap<>(), "").system());
+      assertEquals(List.of("Restart", "Restart"), page.exactTitles(List.of("Add(1)", "Restart")));
     }
   }
 

@@ -15,6 +15,7 @@ import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.harness.Check;
+import tern.harness.PageStates;
 import tern.harness.Property.Kind;
 
 /// A search by the explorer for a goal of the browser page.
@@ -24,9 +25,9 @@ record PageSearch<S, E>(StateGraph<S, E> graph, Optional<Path<S, E>> way) {
   /// Searches for one of the `goals`, `PROPERTY holds` or `PROPERTY fails`. An empty goal stands
   /// for any violation.
   static <S, N, E> PageSearch<S, E> of(
-      PageStates<S, N, ?, E> scenes, Map<String, Predicate<S>> goals, String goal, Limits limits) {
+      PageStates<S, N, ?, E> states, Map<String, Predicate<S>> goals, String goal, Limits limits) {
     var tests = new HashMap<>(goals);
-    for (var it : scenes.properties) {
+    for (var it : states.properties()) {
       if (it.kind() != Kind.NO_DEADLOCK) {
         tests.putIfAbsent(it.name() + " holds", it.test());
         tests.putIfAbsent(it.name() + " fails", it.test().negate());
@@ -36,11 +37,11 @@ record PageSearch<S, E>(StateGraph<S, E> graph, Optional<Path<S, E>> way) {
     var test = tests.get(goal);
     if (test != null) {
       var question = Question.<S, N>ofState(goal, Question.Kind.REACH, test);
-      var graph = explorer.search(scenes.system, question, limits, ExploreProgress.NONE);
+      var graph = explorer.search(states.system(), question, limits, ExploreProgress.NONE);
       return new PageSearch<>(graph, graph.witness(0));
     }
     var wanted =
-        scenes.properties.stream()
+        states.properties().stream()
             .filter(it -> goal.isEmpty() || goal.equals(it.name() + " fails"))
             .toList();
     if (wanted.isEmpty() && !goal.isEmpty()) {
@@ -49,7 +50,7 @@ record PageSearch<S, E>(StateGraph<S, E> graph, Optional<Path<S, E>> way) {
     var graph =
         explorer
             .stopping(new EarlyStop(Integer.MAX_VALUE, 0))
-            .explore(scenes.system, Check.questions(wanted), limits, ExploreProgress.NONE);
+            .explore(states.system(), Check.questions(wanted), limits, ExploreProgress.NONE);
     var violations =
         IntStream.range(0, graph.questions().size())
             .filter(it -> graph.questions().get(it).kind() != Question.Kind.REACH)

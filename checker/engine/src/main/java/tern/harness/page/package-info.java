@@ -1,4 +1,4 @@
-/// Converts the state graph or a trace of a user's protocol to the data of the browser page.
+/// Converts the state graph of a user's protocol to the data of the browser page.
 @Internal
 @NullMarked
 package tern.harness.page;

@@ -12,7 +12,7 @@ import tern.checker.engine.Text;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Property;
 import tern.harness.TraceEnd;
-import tern.harness.page.PageTrace;
+import tern.harness.TraceFiles;
 
 /// Checks that a protocol written in Java and its TLA+ spec have the same state graph for the given
 /// constants: every reachable state has the same steps on both sides, and each property that both
@@ -154,7 +154,7 @@ public final class SameGraph<S, E> {
     var lines = result.text(sides).lines().toList();
     return path == null
         ? ""
-        : ("\n" + PageTrace.save(protocol, properties, path, new TraceEnd.Finite(), lines))
+        : ("\n" + TraceFiles.save(protocol, properties, path, new TraceEnd.Finite(), lines))
             .stripTrailing();
   }
 

@@ -20,8 +20,7 @@ class PackageCyclesTest {
   private static final List<String> GROUPS =
       List.of(
           "tern\\.kernel(?!\\.(cluster|invariant|client)).*",
-          "tern\\.checker\\.engine(\\.(guard|reflect|store))?",
-          "tern\\.harness(\\.page)?");
+          "tern\\.checker\\.engine(\\.(guard|reflect|store))?");
 
   private static final class ByPackage implements SliceAssignment {
     @Override

@@ -40,6 +40,7 @@ import tern.harness.Property;
 import tern.harness.Property.Kind;
 import tern.harness.Walk;
 import tern.harness.page.PageGraph;
+import tern.harness.page.TooLargeForPageException;
 import tern.tla.UserError;
 import tern.tla.support.Shell;
 import tern.tla.trace.Trace;
@@ -179,7 +180,7 @@ public record ClassBinding(
   }
 
   /// Says that the protocol does not fit the page, and names the values that `option` can change.
-  public String tooLarge(PageGraph.TooLarge cause, String option) {
+  public String tooLarge(TooLargeForPageException cause, String option) {
     var values = constants();
     return "%s is too large for the page: %s; %s"
         .formatted(

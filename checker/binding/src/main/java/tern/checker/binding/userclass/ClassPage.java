@@ -8,6 +8,8 @@ import java.util.List;
 import tern.checker.binding.PageStart;
 import tern.checker.binding.TraceView;
 import tern.harness.page.PageGraph;
+import tern.harness.page.StepNotEnabledException;
+import tern.harness.page.TooLargeForPageException;
 import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,23 +22,23 @@ final class ClassPage {
     var goal = start.goal();
     try {
       if (goal != null) {
-        graph.goal(goal.strip(), binding.situation(goal));
+        graph.addGoal(goal.strip(), binding.situation(goal));
       }
-      var address = address(binding, new PageStart(graph.start(start.steps()), goal));
+      var address = address(binding, new PageStart(graph.addStart(start.steps()), goal));
       if (goal != null) {
-        start.requireTask(graph.way(start.steps(), goal.strip()).map(List::size));
+        start.requireTask(graph.shortestPath(start.steps(), goal.strip()).map(List::size));
       }
       var json = graph.json(binding.name(), binding.settings());
       return TraceView.pageData(binding.heading(), json).put("open", address);
-    } catch (PageGraph.NotEnabled e) {
+    } catch (StepNotEnabledException e) {
       throw new UserError("--steps: " + e.getMessage(), e);
-    } catch (PageGraph.TooLarge e) {
+    } catch (TooLargeForPageException e) {
       throw tooLarge(binding, e);
     }
   }
 
   /// Returns the error for a protocol that does not fit the page, with ways to make it smaller.
-  private static UserError tooLarge(ClassBinding binding, PageGraph.TooLarge cause) {
+  private static UserError tooLarge(ClassBinding binding, TooLargeForPageException cause) {
     var command = binding.isSpec() ? "explore" : "check";
     return new UserError(
         "%s, start later with --steps, show only a counterexample with tern %s %s --format html, or compute each step on demand with tern serve %3$s"

@@ -10,7 +10,7 @@ import tern.checker.engine.Path;
 import tern.harness.Paper;
 import tern.harness.TraceEnd;
 import tern.harness.Walk;
-import tern.harness.page.PageTrace;
+import tern.harness.PageTrace;
 import tern.tla.trace.NdjsonTrace;
 import tools.jackson.databind.node.ObjectNode;
 

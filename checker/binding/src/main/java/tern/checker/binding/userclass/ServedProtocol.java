@@ -14,9 +14,10 @@ import tern.checker.binding.TraceView;
 import tern.checker.engine.Limits;
 import tern.checker.engine.guard.HangException;
 import tern.checker.engine.guard.Watchdog;
-import tern.harness.page.PageGraph;
+import tern.harness.page.ServedGraph;
+import tern.harness.page.StepNotEnabledException;
+import tern.harness.page.TooLargeForPageException;
 import tern.tla.UserError;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Computes the steps of a user's protocol, and runs searches, when the browser page asks for them.
@@ -39,7 +40,7 @@ public final class ServedProtocol {
   private final Map<Object, String> hangs = new ConcurrentHashMap<>();
 
   /// The graph of the earlier requests for steps; null if it has been dropped.
-  private @Nullable PageGraph<Object, ?, ?, ?> kept;
+  private @Nullable ServedGraph<Object, ?, ?, ?> kept;
 
   /// Prepares to serve a protocol.
   ///
@@ -52,12 +53,12 @@ public final class ServedProtocol {
 
   /// Returns the data of the page, whose graph has only the initial state.
   public ObjectNode page() {
-    var titles = watched(start, () -> graph().exact(start.steps()));
+    var titles = watched(start, () -> graph().exactTitles(start.steps()));
     var goal = start.goal();
     if (goal != null) {
-      var result = JsonMapper.shared().readTree(search(titles, goal.strip()));
-      if (result.has("complete")) {
-        start.requireTask(Optional.of(result.path("way").size()).filter(_ -> result.has("found")));
+      var result = find(titles, goal.strip());
+      if (result.complete()) {
+        start.requireTask(result.found() ? Optional.of(result.way().size()) : Optional.empty());
       }
     }
     return TraceView.pageData(binding.heading(), steps(List.of(), 0))
@@ -65,7 +66,7 @@ public final class ServedProtocol {
         .put("served", true);
   }
 
-  /// Returns a [part][PageGraph#part] of the graph.
+  /// Returns a [part][ServedGraph#part] of the graph.
   public String steps(List<String> titles, int known) {
     return exclusively(
         stepping,
@@ -79,26 +80,30 @@ public final class ServedProtocol {
         });
   }
 
-  /// Returns the result of a [search][PageGraph#search].
+  /// Returns the result of a [search][ServedGraph#search] as JSON.
   public String search(List<String> titles, String goal) {
+    return find(titles, goal).json();
+  }
+
+  private ServedGraph.Found find(List<String> titles, String goal) {
     var limits = new Limits(MAX_SEARCHED_STATES, time, Runtime.getRuntime().maxMemory() / 2);
     return exclusively(
         searching,
         () -> watched(List.of(titles, goal), () -> graph().search(titles, goal, limits)));
   }
 
-  private PageGraph<Object, ?, ?, ?> graph() {
+  private ServedGraph<Object, ?, ?, ?> graph() {
     Watchdog.at(List.of());
-    var graph = new PageGraph<>(binding.system());
+    var graph = new ServedGraph<>(binding.system());
     var goal = start.goal();
     if (goal != null) {
-      graph.goal(goal.strip(), binding.situation(goal));
+      graph.addGoal(goal.strip(), binding.situation(goal));
     }
     return graph;
   }
 
   /// Runs `work` once the earlier requests of its kind have ended.
-  private String exclusively(Semaphore lock, Supplier<String> work) {
+  private <T> T exclusively(Semaphore lock, Supplier<T> work) {
     try {
       if (!lock.tryAcquire(2 * time.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new UserError("the server is busy with other requests; try again");
@@ -135,9 +140,9 @@ public final class ServedProtocol {
                     it -> it.spec().close(),
                     () -> hangs.put(request, binding.name() + ": " + e.getMessage()));
             throw e;
-          } catch (PageGraph.NotEnabled e) {
+          } catch (StepNotEnabledException e) {
             throw new UserError("cannot take the steps: " + e.getMessage(), e);
-          } catch (PageGraph.TooLarge e) {
+          } catch (TooLargeForPageException e) {
             throw new UserError("the run is too long: " + e.getMessage(), e);
           } catch (OutOfMemoryError e) {
             throw new UserError(binding.name() + " has used up the memory", e);

@@ -7,6 +7,8 @@ import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.Spelling;
 import tern.checker.cli.lesson.UncheckedTask.Entry;
 import tern.harness.page.PageGraph;
+import tern.harness.page.StepNotEnabledException;
+import tern.harness.page.TooLargeForPageException;
 import tern.tla.UserError;
 
 /// The solver for all tasks on one class with the same settings. They share a graph.
@@ -31,8 +33,8 @@ record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, S
     var steps = task.list("begin");
     try {
       var titles = steps.stream().map(Entry::value).toList();
-      return requireFitsPage(task.place(), () -> graph.start(titles));
-    } catch (PageGraph.NotEnabled e) {
+      return requireFitsPage(task.place(), () -> graph.addStart(titles));
+    } catch (StepNotEnabledException e) {
       throw steps.get(e.index()).error(String.valueOf(e.getMessage()));
     }
   }
@@ -45,8 +47,8 @@ record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, S
     if (mistake.isPresent()) {
       throw goal.error(mistake.get());
     }
-    graph.goal(goal.value(), state -> goal.attempt(() -> test.test(state)));
-    return graph.way(begin, goal.value());
+    graph.addGoal(goal.value(), state -> goal.attempt(() -> test.test(state)));
+    return graph.shortestPath(begin, goal.value());
   }
 
   /// Returns the graph as JSON for the page.
@@ -58,7 +60,7 @@ record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, S
   private <T> T requireFitsPage(String where, Supplier<T> work) {
     try {
       return work.get();
-    } catch (PageGraph.TooLarge e) {
+    } catch (TooLargeForPageException e) {
       throw new UserError(
           "%s: %s, or start later with begin".formatted(where, binding.tooLarge(e, "set")), e);
     }

@@ -19,8 +19,9 @@ import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.model.ModelPath;
 import tern.checker.cli.html.PageFile;
 import tern.checker.engine.InvalidProtocolException;
+import tern.harness.PageHtml;
 import tern.harness.page.PageGraph;
-import tern.harness.page.PageHtml;
+import tern.harness.page.TooLargeForPageException;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.json.JsonMapper;
@@ -184,9 +185,9 @@ public final class Course {
     if (own instanceof ClassBinding binding) {
       var free = classSolver(binding, /* place= */ "");
       try {
-        free.graph().start(List.of());
+        free.graph().addStart(List.of());
         graphs.put(free, free.graph().json(binding.name(), binding.settings()));
-      } catch (PageGraph.TooLarge _) {
+      } catch (TooLargeForPageException _) {
         // The lessons work without free play.
       }
     }

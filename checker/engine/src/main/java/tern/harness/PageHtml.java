@@ -1,8 +1,10 @@
-package tern.harness.page;
+package tern.harness;
 
 import java.util.regex.Matcher;
+import tern.checker.engine.Internal;
 
 /// Embeds data in the HTML of the browser page.
+@Internal
 public final class PageHtml {
   private PageHtml() {}
 

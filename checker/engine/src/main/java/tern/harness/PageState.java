@@ -1,22 +1,23 @@
-package tern.harness.page;
+package tern.harness;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
 import tern.harness.Happening.Fate;
-import tern.harness.Plain;
 
 /// A state as the browser page shows it. The page stores only the differences between scenes.
 ///
 /// @param cards for each node, the text of each field; the field without a name is its status
 /// @param letters the messages in flight
+@Internal
 public record PageState(List<Map<String, String>> cards, List<InFlightMessage> letters) {
-  static final PageState EMPTY = new PageState(List.of(), List.of());
+  public static final PageState EMPTY = new PageState(List.of(), List.of());
 
   /// The most characters of a value or a label. A longer text ends in an ellipsis.
-  static final int LONGEST = 300;
+  static final int MAX_LENGTH = 300;
 
   /// A message between two nodes.
   public record InFlightMessage(int from, int to, String text) {}
@@ -39,7 +40,8 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> l
       String title, String label, int at, Kind kind, @Nullable InFlightMessage letter, Fate fate) {
     public static final int NO_NODE = -1;
 
-    static Caption of(String title) {
+    /// Returns the caption of a step that sets up an initial state.
+    public static Caption ofStart(String title) {
       return of(title, NO_NODE, Kind.WORLD, null, Fate.DELIVERED);
     }
 
@@ -88,11 +90,11 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> l
     return new Action(caption, sets, removes, List.copyOf(adds));
   }
 
-  /// Returns a text in visible characters, and no longer than [#LONGEST].
+  /// Returns a text in visible characters, and no longer than [#MAX_LENGTH].
   public static String brief(String text) {
     var plain = Plain.of(text);
-    return plain.codePointCount(0, plain.length()) <= LONGEST
+    return plain.codePointCount(0, plain.length()) <= MAX_LENGTH
         ? plain
-        : plain.substring(0, plain.offsetByCodePoints(0, LONGEST - 1)) + "…";
+        : plain.substring(0, plain.offsetByCodePoints(0, MAX_LENGTH - 1)) + "…";
   }
 }

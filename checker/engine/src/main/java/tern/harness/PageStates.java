@@ -1,4 +1,4 @@
-package tern.harness.page;
+package tern.harness;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,37 +14,31 @@ import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Effect;
+import tern.checker.engine.Internal;
 import tern.checker.engine.Link;
 import tern.checker.engine.Mail;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Thrown;
 import tern.checker.engine.guard.Guard;
-import tern.harness.ActorEvent;
-import tern.harness.Fault;
-import tern.harness.Happening;
 import tern.harness.Happening.Fate;
 import tern.harness.Happening.Received;
-import tern.harness.Plain;
-import tern.harness.Property;
 import tern.harness.Property.Kind;
-import tern.harness.StableText;
-import tern.harness.Unreliable;
-import tern.harness.Walk;
 import tern.harness.Walk.Exit;
 import tern.harness.Walk.Parts;
-import tern.harness.page.PageJson.Facts;
-import tern.harness.page.PageState.Action;
-import tern.harness.page.PageState.Caption;
-import tern.harness.page.PageState.InFlightMessage;
+import tern.harness.PageJson.Facts;
+import tern.harness.PageState.Action;
+import tern.harness.PageState.Caption;
+import tern.harness.PageState.InFlightMessage;
 
 /// Describes the states and steps of a protocol for the browser page. Not thread-safe.
-final class PageStates<S, N, M, E> {
+@Internal
+public final class PageStates<S, N, M, E> {
   private static final Pattern SPACE = Pattern.compile("(?U)\\s");
 
-  final NodeSystem<S, N, M, E> system;
-  final List<Property<S>> properties;
-  final List<PageJson.Node> nodes = new ArrayList<>();
+  private final NodeSystem<S, N, M, E> system;
+  private final List<Property<S>> properties;
+  private final List<PageJson.Node> nodes = new ArrayList<>();
   private final Walk<S, N, M, E> walk;
   private final boolean alone;
   private final Map<Integer, String> budgets = new LinkedHashMap<>();
@@ -53,12 +47,12 @@ final class PageStates<S, N, M, E> {
   private final Map<Object, InFlightMessage> letters = new HashMap<>();
   private final Map<E, Title> titles = new HashMap<>();
 
-  private record Title(String text, String tight) {}
+  private record Title(String text, String withoutSpaces) {}
 
   /// The steps of a state by their titles, and the facts about it apart from any goals.
-  record Visit<N, M, E>(Map<String, Exit<N, M, E>> exits, Facts facts) {}
+  public record Visit<N, M, E>(Map<String, Exit<N, M, E>> exits, Facts facts) {}
 
-  PageStates(NodeSystem<S, N, M, E> protocol, List<Property<S>> properties) {
+  public PageStates(NodeSystem<S, N, M, E> protocol, List<Property<S>> properties) {
     this.system = Guard.of(protocol);
     // The page shows the truth of each property in a state, which a property of steps lacks.
     this.properties = properties.stream().filter(it -> it.kind() != Kind.EVERY_STEP).toList();
@@ -85,6 +79,21 @@ final class PageStates<S, N, M, E> {
     }
   }
 
+  /// Returns the protocol, behind its [Guard].
+  public NodeSystem<S, N, M, E> system() {
+    return system;
+  }
+
+  /// Returns the properties that the page can show.
+  public List<Property<S>> properties() {
+    return properties;
+  }
+
+  /// Returns the cards: one for each node, and one for any budgets.
+  public List<PageJson.Node> nodes() {
+    return nodes;
+  }
+
   static String name(NodeSystem<?, ?, ?, ?> protocol) {
     return protocol instanceof Unreliable<?, ?, ?, ?> it
         ? name(it.wrapped())
@@ -92,26 +101,26 @@ final class PageStates<S, N, M, E> {
   }
 
   /// Returns a title without white space, which is the form in which titles are compared.
-  static String tight(String title) {
+  public static String withoutSpaces(String title) {
     return SPACE.matcher(title).replaceAll("");
   }
 
-  List<Parts<N, M>> starts() {
+  public List<Parts<N, M>> starts() {
     return Channels.starts(system).stream()
         .map(it -> new Parts<>(it.nodes(), it.links(), system.purse()))
         .toList();
   }
 
-  S state(Parts<N, M> parts) {
+  public S state(Parts<N, M> parts) {
     return system.state(parts.nodes(), parts.links(), parts.budget());
   }
 
   /// Returns a text by which states are sorted in the same way in every JVM.
-  String order(Parts<N, M> parts) {
+  public String order(Parts<N, M> parts) {
     return new StableText<>(system).contents(parts);
   }
 
-  PageState scene(Parts<N, M> parts) {
+  public PageState scene(Parts<N, M> parts) {
     var all = new ArrayList<Map<String, String>>();
     var inFlight = new ArrayList<InFlightMessage>();
     for (var value : parts.nodes()) {
@@ -146,7 +155,7 @@ final class PageStates<S, N, M, E> {
   }
 
   /// Finds the steps of a state, and evaluates the properties in it.
-  Visit<N, M, E> visit(Parts<N, M> parts) {
+  public Visit<N, M, E> visit(Parts<N, M> parts) {
     var violated = new ArrayList<String>();
     for (int node = 0; node < parts.nodes().size(); node++) {
       var name = nodes.get(node).name();
@@ -201,7 +210,7 @@ final class PageStates<S, N, M, E> {
     for (var exit : exits) {
       var title = title(exit);
       var suffix = "";
-      for (int n = 2; !taken.add(title.tight + suffix); n++) {
+      for (int n = 2; !taken.add(title.withoutSpaces + suffix); n++) {
         suffix = "~" + n;
       }
       titled.put(suffix.isEmpty() ? title.text : title.text + suffix, exit);
@@ -214,12 +223,12 @@ final class PageStates<S, N, M, E> {
         exit.move().event(),
         event -> {
           var text = Plain.of(StableText.name(event)).replace(';', ',').strip();
-          return tight(text).isEmpty() ? new Title("Step", "Step") : new Title(text, tight(text));
+          return withoutSpaces(text).isEmpty() ? new Title("Step", "Step") : new Title(text, withoutSpaces(text));
         });
   }
 
   /// Returns the action of a step from the scene `before` to the scene `after`.
-  Action action(String title, Exit<N, M, E> exit, PageState before, PageState after) {
+  public Action action(String title, Exit<N, M, E> exit, PageState before, PageState after) {
     var move = exit.move();
     Object event = move.event() instanceof Unreliable.OfProtocol<?> it ? it.event() : move.event();
     var fault = event instanceof Unreliable.OfNetwork<?> it ? it.fault() : null;

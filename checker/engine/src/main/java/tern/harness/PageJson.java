@@ -1,4 +1,4 @@
-package tern.harness.page;
+package tern.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -15,16 +15,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
 import tern.checker.engine.reflect.RecordType;
 import tern.harness.Happening.Fate;
-import tern.harness.Plain;
-import tern.harness.Property;
-import tern.harness.page.PageState.Action;
-import tern.harness.page.PageState.InFlightMessage;
+import tern.harness.PageState.Action;
+import tern.harness.PageState.InFlightMessage;
 
 /// Writes a graph in the form that the browser page reads: the types `Graph` and `Packed` of its
 /// `packed.d.ts`. A record becomes an object, without the components that are null or false.
-final class PageJson {
+@Internal
+public final class PageJson {
   private final Map<InFlightMessage, Integer> letters = new LinkedHashMap<>();
   private final Map<Action, Integer> actions = new LinkedHashMap<>();
   private final Map<Facts, Integer> facts = new LinkedHashMap<>();
@@ -34,38 +34,55 @@ final class PageJson {
   /// A node, or a card of values that belong to no node.
   ///
   /// @param ordered whether the node receives each sender's messages in the order of sending
-  record Node(String name, boolean shared, boolean ordered) {}
+  public record Node(String name, boolean shared, boolean ordered) {}
 
   /// The truth of each property and goal in a state, and a sentence for each violation.
   ///
   /// @param partial whether the graph lacks some of the state's steps
   /// @param cut whether the state is outside the protocol's bound
-  record Facts(
+  public record Facts(
       List<Boolean> properties,
       List<Boolean> goals,
       List<String> violated,
       boolean partial,
       boolean cut) {
     /// The facts of a state about which nothing is known.
-    static final Facts UNKNOWN = violating(List.of());
+    public static final Facts UNKNOWN = violating(List.of());
 
     /// Returns the facts of a state of which only these violations are known.
     static Facts violating(List<String> violated) {
       return new Facts(List.of(), List.of(), violated, /* partial= */ true, /* cut= */ false);
     }
 
+    /// Returns the facts of the state in which the page chooses one of several initial states.
+    public static Facts beforeStart(List<Boolean> properties) {
+      return new Facts(properties, List.of(), List.of(), /* partial= */ false, /* cut= */ false);
+    }
+
     Facts withoutViolations() {
       return new Facts(properties, goals, List.of(), partial, cut);
     }
 
-    Facts with(List<Boolean> goals, boolean partial) {
+    public Facts with(List<Boolean> goals, boolean partial) {
       return new Facts(properties, goals, violated, partial, cut);
     }
   }
 
   /// A property, with the result of a liveness check if there was one.
-  record Claim(String name, String kind, @Nullable Lasso counterexample, @Nullable String verdict) {
-    static Claim of(Property<?> property, @Nullable Lasso lasso, @Nullable String verdict) {
+  public record Claim(String name, String kind, @Nullable Lasso counterexample, @Nullable String verdict) {
+    public static Claim undecided(Property<?> property) {
+      return of(property, null, null);
+    }
+
+    public static Claim holding(Property<?> property) {
+      return of(property, null, "holds");
+    }
+
+    public static Claim violated(Property<?> property, Lasso counterexample) {
+      return of(property, counterexample, "violated");
+    }
+
+    private static Claim of(Property<?> property, @Nullable Lasso lasso, @Nullable String verdict) {
       var kind =
           switch (property.kind()) {
             case ALWAYS -> "always";
@@ -80,7 +97,7 @@ final class PageJson {
   }
 
   /// The titles of steps, of which the last `loop` repeat forever.
-  record Lasso(List<String> steps, int loop) {}
+  public record Lasso(List<String> steps, int loop) {}
 
   /// The conclusion of a graph that is a single trace.
   ///
@@ -109,18 +126,18 @@ final class PageJson {
       List<List<Integer>> states,
       @Nullable Collection<List<Integer>> targets) {}
 
-  PageJson(List<Node> nodes, PageState initial) {
+  public PageJson(List<Node> nodes, PageState initial) {
     this.nodes = nodes;
-    number(actions, PageState.EMPTY.to(initial, PageState.Caption.of("Start"), false));
+    number(actions, PageState.EMPTY.to(initial, PageState.Caption.ofStart("Start"), false));
   }
 
   /// Adds the next state. States are numbered from 0.
-  void state(Facts about) {
+  public void state(Facts about) {
     states.add(new ArrayList<>(List.of(number(facts, about))));
   }
 
   /// Adds a step from the last state.
-  void step(Action action, int target) {
+  public void step(Action action, int target) {
     states.getLast().addAll(List.of(number(actions, action), target - states.size() + 1));
   }
 
@@ -129,13 +146,13 @@ final class PageJson {
   }
 
   /// Returns the JSON of the graph.
-  String graph(List<Claim> properties, Collection<String> goals) {
+  public String graph(List<Claim> properties, Collection<String> goals) {
     return graph(properties, goals, states, null);
   }
 
   /// Returns the JSON of a large graph. It lists the targets by action, each as its distance from
   /// the one before, which compresses better.
-  String compactGraph(List<Claim> properties, Collection<String> goals) {
+  public String compactGraph(List<Claim> properties, Collection<String> goals) {
     List<List<Integer>> targets =
         Stream.<List<Integer>>generate(ArrayList::new).limit(actions.size()).toList();
     int[] last = new int[actions.size()];
@@ -180,7 +197,18 @@ final class PageJson {
   }
 
   /// Returns the JSON that holds a compressed graph with the name and settings of its protocol.
-  static String packed(
+  ///
+  /// @param whole whether the page can reach every state, in the graph or through a server
+  public static String packGraph(String model, String set, boolean whole, String graph) {
+    return pack(model, set, null, whole, graph);
+  }
+
+  /// Like [#packGraph], for a graph that is a single trace.
+  static String packTrace(String model, String set, Ending ending, String graph) {
+    return pack(model, set, ending, /* whole= */ false, graph);
+  }
+
+  private static String pack(
       String model, String set, @Nullable Ending trace, boolean whole, String graph) {
     var bytes = new ByteArrayOutputStream();
     try (var zip = new GZIPOutputStream(Base64.getEncoder().wrap(bytes))) {
@@ -193,7 +221,7 @@ final class PageJson {
         .formatted(text(model), text(set), ending, whole, bytes.toString(UTF_8));
   }
 
-  static String text(Object value) {
+  public static String text(Object value) {
     var out = new StringBuilder();
     write(value, out);
     return out.toString();

@@ -1,4 +1,4 @@
-package tern.harness.page;
+package tern.harness;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -11,18 +11,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.ForeignCollections;
 import tern.checker.engine.reflect.RecordType;
-import tern.harness.ActorState;
-import tern.harness.Address;
-import tern.harness.HistoryValue;
-import tern.harness.Plain;
-import tern.harness.SelfDescribing;
-import tern.harness.StableText;
-import tern.harness.Unreliable;
-import tern.harness.ValueFormat;
 
 /// Splits the value of a node into named texts for the browser page. The texts are the same in
 /// every JVM.
-public final class NodeFields {
+final class NodeFields {
   private final Map<String, String> fields = new LinkedHashMap<>();
   private final boolean alone;
 
@@ -34,7 +26,7 @@ public final class NodeFields {
   ///
   /// @param alone whether the value is the whole state, so that there is room for a field for each
   ///   entry of a map
-  public static Map<String, String> of(Object value, boolean alone, Optional<String> failure) {
+  static Map<String, String> of(Object value, boolean alone, Optional<String> failure) {
     var cards = new NodeFields(alone);
     cards.add(value);
     failure.ifPresent(it -> cards.put("", "failed: " + it));

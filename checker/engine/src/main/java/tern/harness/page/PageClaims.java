@@ -1,0 +1,44 @@
+package tern.harness.page;
+
+import java.util.List;
+import tern.harness.Check;
+import tern.harness.PageJson.Claim;
+import tern.harness.PageJson.Lasso;
+import tern.harness.PageTrail;
+import tern.harness.Property;
+import tern.harness.Result;
+
+/// Lists a protocol's properties for the browser page, with any verdicts on liveness.
+record PageClaims<S, N, M, E>(TitledGraph<S, N, M, E> graph) {
+  boolean hasLiveness() {
+    return graph.states().properties().stream().anyMatch(it -> it.kind().isLiveness());
+  }
+
+  /// Returns the check of the liveness properties. The page's searches leave out those of steps.
+  Check<S, E> livenessCheck() {
+    return Check.of(graph.protocol()).onlyLiveness();
+  }
+
+  List<Claim> undecided() {
+    return graph.states().properties().stream().map(Claim::undecided).toList();
+  }
+
+  /// Returns the properties with the verdicts of the [#livenessCheck].
+  List<Claim> decidedBy(Result<S, E> result) {
+    return graph.states().properties().stream().map(it -> claim(it, result)).toList();
+  }
+
+  private Claim claim(Property<S> property, Result<S, E> result) {
+    if (!property.kind().isLiveness() || result.undecided().contains(property.name())) {
+      return Claim.undecided(property);
+    }
+    for (var violation : result.violations()) {
+      if (violation.property().equals(property.name())) {
+        var trail = PageTrail.of(graph.states(), violation.withCycle());
+        var titles = graph.titlesFrom(graph.root(), trail);
+        return Claim.violated(property, new Lasso(titles, violation.cycle().size()));
+      }
+    }
+    return Claim.holding(property);
+  }
+}

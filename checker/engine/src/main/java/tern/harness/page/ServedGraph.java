@@ -1,0 +1,117 @@
+package tern.harness.page;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Limits;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.guard.Watchdog;
+import tern.harness.PageJson;
+import tern.harness.PageJson.Claim;
+import tern.harness.PageJson.Facts;
+import tern.harness.PageStates;
+import tern.harness.PageTrail;
+
+/// The graph behind `tern serve`, which computes only the states and searches that the page asks
+/// for. A state is named by the titles of the steps that lead to it. Not thread-safe.
+public final class ServedGraph<S, N, M, E> {
+  private final TitledGraph<S, N, M, E> graph;
+  private final PageClaims<S, N, M, E> claims;
+
+  /// The result of a search, as the page's type `Found`.
+  ///
+  /// @param way the titles of a shortest path to the goal, if one is `found`
+  /// @param complete whether the search has found the goal, or seen every state
+  /// @param bounded whether the protocol's bound has cut the search
+  /// @param properties the properties with the verdicts on liveness, if the search has decided them
+  public record Found(
+      boolean found,
+      List<String> way,
+      int states,
+      boolean complete,
+      boolean bounded,
+      @Nullable List<Claim> properties) {
+    public String json() {
+      return PageJson.text(this);
+    }
+  }
+
+  public ServedGraph(NodeSystem<S, N, M, E> protocol) {
+    this.graph = new TitledGraph<>(protocol);
+    this.claims = new PageClaims<>(graph);
+  }
+
+  /// Adds a predicate that the page can use as a goal under the given name.
+  public void addGoal(String name, Predicate<S> test) {
+    graph.addGoal(name, test);
+  }
+
+  /// Returns the number of states that this graph keeps in memory.
+  public int size() {
+    return graph.size();
+  }
+
+  /// Returns the exact titles of steps from the initial state.
+  ///
+  /// @throws StepNotEnabledException if the steps cannot be taken
+  public List<String> exactTitles(List<String> titles) {
+    return graph.titlesOf(graph.follow(titles));
+  }
+
+  /// Returns the states along a run as JSON, as far as its steps are enabled. A step that leaves
+  /// these states leads to a last state, of which nothing is known.
+  ///
+  /// @param known the number of states at the beginning of the run that are left out
+  public String part(String model, String set, List<String> titles, int known) {
+    var numbers = new LinkedHashMap<TitledGraph<S, N, M, E>.Vertex, Integer>();
+    Stream.concat(Stream.of(graph.root()), enabledPrefix(titles).stream().map(it -> it.to))
+        .skip(known)
+        .forEach(it -> numbers.putIfAbsent(it, numbers.size()));
+    int unknown = numbers.size();
+    var json = graph.newJson();
+    for (var vertex : numbers.keySet()) {
+      json.state(vertex.facts(vertex.edges().size()));
+      vertex.edges().forEach(it -> json.step(it.action, numbers.getOrDefault(it.to, unknown)));
+    }
+    json.state(Facts.UNKNOWN);
+    var text = json.graph(claims.undecided(), graph.goals().keySet());
+    return PageJson.packGraph(model, set, /* whole= */ true, text);
+  }
+
+  private List<TitledGraph<S, N, M, E>.Edge> enabledPrefix(List<String> titles) {
+    try {
+      return graph.follow(titles);
+    } catch (StepNotEnabledException e) {
+      return graph.follow(titles.subList(0, e.index()));
+    }
+  }
+
+  /// Searches from the state after some steps for a goal, for `PROPERTY holds` or `PROPERTY fails`,
+  /// or for any violation if `goal` is empty, as the page writes it.
+  public Found search(List<String> titles, String goal, Limits limits) {
+    var start = graph.endOf(graph.follow(titles));
+    var ahead = new PageStates<>(graph.systemFrom(start), graph.states().properties());
+    Watchdog.at(null); // the explorer has its own watchdog
+    var search = PageSearch.of(ahead, graph.goals(), goal, limits);
+    var explored = search.graph();
+    if (search.way().isEmpty() && explored.hang().isPresent()) {
+      throw explored.hang().get();
+    }
+    boolean isWhole = explored.complete() && goal.isEmpty() && start.equals(graph.root());
+    var verdicts =
+        isWhole && claims.hasLiveness()
+            ? claims.decidedBy(claims.livenessCheck().within(limits).evaluate(explored))
+            : null;
+    Watchdog.at(titles);
+    var way = search.way().map(it -> graph.titlesFrom(start, PageTrail.of(ahead, it)));
+    return new Found(
+        way.isPresent(),
+        way.orElse(List.of()),
+        explored.expanded() - explored.outside(),
+        way.isPresent() || explored.complete(),
+        explored.outside() > 0,
+        verdicts);
+  }
+}

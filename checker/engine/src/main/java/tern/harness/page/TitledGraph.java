@@ -1,0 +1,259 @@
+package tern.harness.page;
+
+import static java.util.Collections.unmodifiableMap;
+import static java.util.Comparator.comparing;
+import static java.util.Objects.requireNonNull;
+
+import java.nio.IntBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Renamed;
+import tern.checker.engine.Text;
+import tern.checker.engine.guard.Guard;
+import tern.checker.engine.guard.Watchdog;
+import tern.harness.Check;
+import tern.harness.PageJson;
+import tern.harness.PageJson.Facts;
+import tern.harness.PageState;
+import tern.harness.PageState.Action;
+import tern.harness.PageState.Caption;
+import tern.harness.PageStates;
+import tern.harness.PageTrail;
+import tern.harness.Property;
+import tern.harness.Walk.Parts;
+
+/// A protocol's state graph as the browser page describes it, which grows as its steps are asked
+/// for. A step is named by its title, in which white space is ignored. Not thread-safe.
+final class TitledGraph<S, N, M, E> {
+  /// The maximum number of states on a page.
+  static final int MAX_STATES = 200_000;
+
+  private final NodeSystem<S, N, M, E> protocol;
+  private final PageStates<S, N, M, E> states;
+  private final Map<String, Predicate<S>> goals = new LinkedHashMap<>();
+
+  /// A number for each value of a node, a channel or the budgets. They make up a vertex's key.
+  private final Map<Object, Integer> partNumbers = new HashMap<>();
+
+  private final Map<IntBuffer, Vertex> vertices = new HashMap<>();
+  private final Map<Action, Action> sharedActions = new HashMap<>();
+  private final Vertex root;
+
+  /// A step. Its identity distinguishes it from other steps.
+  final class Edge {
+    final Vertex from;
+    final Action action;
+    final Vertex to;
+
+    private Edge(Vertex from, Action action, Vertex to) {
+      this.from = from;
+      this.action = sharedActions.computeIfAbsent(action, it -> it);
+      this.to = to;
+    }
+
+    String title() {
+      return action.caption().title();
+    }
+  }
+
+  /// A state, whose steps and facts are computed when they are first needed.
+  final class Vertex {
+    /// The state; null for the root of a protocol that has several initial states.
+    private final @Nullable Parts<N, M> parts;
+
+    private final PageState scene;
+    private final List<Edge> edges = new ArrayList<>();
+    private @Nullable Facts facts;
+
+    private Vertex(@Nullable Parts<N, M> parts) {
+      this.parts = parts;
+      this.scene = parts == null ? PageState.EMPTY : states.scene(parts);
+    }
+
+    List<Edge> edges() {
+      if (facts == null && parts != null) {
+        var visit = states.visit(parts);
+        facts = visit.facts();
+        visit.exits().forEach((title, exit) -> {
+          var to = vertex(exit.next());
+          edges.add(new Edge(this, states.action(title, exit, scene, to.scene), to));
+        });
+      }
+      return edges;
+    }
+
+    /// Returns the facts with the truth of each goal.
+    ///
+    /// @param shownEdges the number of this vertex's steps that the page gets
+    Facts facts(int shownEdges) {
+      boolean partial = shownEdges < edges().size();
+      var truths = goals.values().stream().map(this::satisfies).toList();
+      return requireNonNull(facts).with(truths, partial);
+    }
+
+    boolean satisfies(Predicate<S> goal) {
+      return parts != null && goal.test(states.state(parts));
+    }
+
+    /// Whether this is a state of the protocol, and within its bound.
+    boolean isWithinBound() {
+      edges();
+      return parts != null && !requireNonNull(facts).cut();
+    }
+  }
+
+  TitledGraph(NodeSystem<S, N, M, E> protocol) {
+    this.protocol = protocol;
+    this.states = new PageStates<>(protocol, Check.all(protocol, List.of()));
+    var starts = states.starts();
+    this.root = starts.size() == 1 ? vertex(starts.getFirst()) : choiceOf(starts);
+  }
+
+  /// Returns a vertex with a step to each initial state.
+  private Vertex choiceOf(List<Parts<N, M>> starts) {
+    var choice = new Vertex(null);
+    var truths =
+        states.properties().stream()
+            .map(Property::kind)
+            .map(it -> it == Property.Kind.ALWAYS || it == Property.Kind.NO_DEADLOCK);
+    choice.facts = Facts.beforeStart(truths.toList());
+    var sortKeys = new HashMap<Parts<N, M>, String>();
+    var sorted = new ArrayList<>(starts);
+    sorted.sort(comparing(it -> sortKeys.computeIfAbsent(it, states::order)));
+    for (var start : sorted) {
+      var to = vertex(start);
+      var caption = Caption.ofStart("Start " + (choice.edges.size() + 1));
+      var action = choice.scene.to(to.scene, caption, /* consumes= */ false);
+      choice.edges.add(new Edge(choice, action, to));
+    }
+    return choice;
+  }
+
+  private Vertex vertex(Parts<N, M> parts) {
+    var key = IntBuffer.allocate(parts.nodes().size() + parts.links().size() + 1);
+    for (var list : List.of(parts.nodes(), parts.links(), List.of(parts.budget()))) {
+      list.forEach(it -> key.put(partNumbers.computeIfAbsent(it, unused -> partNumbers.size())));
+    }
+    return vertices.computeIfAbsent(key.flip(), unused -> new Vertex(parts));
+  }
+
+  NodeSystem<S, N, M, E> protocol() {
+    return protocol;
+  }
+
+  PageStates<S, N, M, E> states() {
+    return states;
+  }
+
+  /// Returns the initial state, or a vertex before the initial states if there are several.
+  Vertex root() {
+    return root;
+  }
+
+  /// Returns the goals by name, in the order in which they were added.
+  Map<String, Predicate<S>> goals() {
+    return unmodifiableMap(goals);
+  }
+
+  void addGoal(String name, Predicate<S> test) {
+    goals.putIfAbsent(name, test);
+  }
+
+  /// Returns the number of states in memory.
+  int size() {
+    return vertices.size();
+  }
+
+  Stream<S> knownStates() {
+    return vertices.values().stream().map(it -> states.state(requireNonNull(it.parts)));
+  }
+
+  /// Returns a writer of the page's JSON, whose first state has the scene of the root.
+  PageJson newJson() {
+    return new PageJson(states.nodes(), root.scene);
+  }
+
+  /// Returns the protocol as it continues from `start`.
+  NodeSystem<S, N, M, E> systemFrom(Vertex start) {
+    var parts = start.parts;
+    return parts == null || start.equals(root)
+        ? states.system()
+        : Guard.from(protocol, parts.nodes(), parts.links(), parts.budget());
+  }
+
+  /// Returns the vertex at which a path from the root ends.
+  Vertex endOf(List<Edge> path) {
+    return path.isEmpty() ? root : path.getLast().to;
+  }
+
+  /// Returns the steps from the root that have these titles. A [Watchdog] that supervises the call
+  /// learns of each step, so that it can say where the protocol hangs.
+  ///
+  /// @throws StepNotEnabledException if the steps cannot be taken
+  List<Edge> follow(List<String> titles) {
+    var path = new ArrayList<Edge>();
+    int sizeBefore = size();
+    for (var title : titles) {
+      Watchdog.at(titles.subList(0, path.size()));
+      if (Watchdog.isOverdue() || size() - sizeBefore > MAX_STATES) {
+        throw new TooLargeForPageException(
+            Text.format("its first %,d steps have used up the time or the memory", path.size()));
+      }
+      var from = endOf(path);
+      var edge = titled(from, title).or(() -> formerlyTitled(from, title));
+      if (edge.isEmpty()) {
+        throw new StepNotEnabledException(path.size(), title.strip(), titlesOf(from.edges()));
+      }
+      path.add(edge.get());
+    }
+    Watchdog.at(titles);
+    return path;
+  }
+
+  private Optional<Edge> titled(Vertex from, String title) {
+    return from.edges().stream().filter(it -> areSameTitle(it.title(), title)).findFirst();
+  }
+
+  /// Returns a step that has the effect of the one that had this title before it was [Renamed].
+  private Optional<Edge> formerlyTitled(Vertex from, String title) {
+    var parts = from.parts;
+    if (parts == null) {
+      return Optional.empty();
+    }
+    return Renamed.former(protocol).stream()
+        .flatMap(it -> new PageStates<>(it, List.of()).visit(parts).exits().entrySet().stream())
+        .filter(it -> areSameTitle(it.getKey(), title))
+        .map(it -> it.getValue().next())
+        .flatMap(next -> from.edges().stream().filter(it -> next.equals(it.to.parts)))
+        .findFirst();
+  }
+
+  private static boolean areSameTitle(String one, String other) {
+    return PageStates.withoutSpaces(one).equals(PageStates.withoutSpaces(other));
+  }
+
+  List<String> titlesOf(List<Edge> edges) {
+    return edges.stream().map(Edge::title).toList();
+  }
+
+  /// Returns the titles of a trail from `start`, after the choice of its initial state if `start`
+  /// offers one.
+  List<String> titlesFrom(Vertex start, PageTrail<N, M, E> trail) {
+    var titles = new ArrayList<String>();
+    if (start.parts == null) {
+      start.edges.stream()
+          .filter(it -> trail.start().equals(it.to.parts))
+          .forEach(it -> titles.add(it.title()));
+    }
+    trail.steps().forEach(it -> titles.add(it.title()));
+    return titles;
+  }
+}
