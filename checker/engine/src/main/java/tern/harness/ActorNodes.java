@@ -12,11 +12,11 @@ import tern.checker.engine.Effect;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
+import tern.checker.engine.MutationFingerprint;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Text;
-import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.reflect.Details;
-import tern.checker.engine.reflect.MutationFingerprint;
+import tern.checker.engine.usercode.Watchdog;
 import tern.harness.ActorState.Status;
 import tern.harness.HandlerContext.Outcome;
 
@@ -320,14 +320,14 @@ final class ActorNodes<M> {
 
     private List<Outcome<M>> outcomes(
         ActorEvent event, ActorState before, Function<Actor.Context<M>, ?> handler) {
-      Watchdog.in(event);
+      Watchdog.beginStep(event);
       try {
         return HandlerContext.outcomes(actors, self(), before, handler);
       } catch (RuntimeException | Error e) {
         THROWING.set(event);
         throw e;
       } finally {
-        Watchdog.in(null);
+        Watchdog.endStep();
       }
     }
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Text;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.Watchdog;
 
 /// The settings and the scheduler of the calm phase; see [Fuzz#afterCalm]. The phase always takes
 /// the fair step that has been due for longest, so it needs no choices, and no step is starved.
@@ -138,7 +138,7 @@ final class CalmPhase<S> {
           return;
         }
         beforeStep.run();
-        Watchdog.in(null);
+        Watchdog.endStep();
         simulator.time.advanceTo(due(next.get()));
         simulator.take(next.get());
       }

@@ -17,14 +17,15 @@ import tern.checker.engine.Bounded;
 import tern.checker.engine.EarlyStop;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
+import tern.checker.engine.Guard;
 import tern.checker.engine.Internal;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.guard.Guard;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.Watchdog;
 import tern.harness.IgnoredDeclarations.Assumption;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness
@@ -129,7 +130,7 @@ public final class Check<S, E> {
   public Check<S, E> check(List<Property<S>> more) {
     var all = PropertyLists.union(properties, more);
     var others = protocol.questions().stream().map(Question::name);
-    Guard.requireDistinct(Stream.concat(all.stream().map(Property::name), others).toList());
+    PropertyGuard.requireDistinct(Stream.concat(all.stream().map(Property::name), others).toList());
     properties = all;
     return this;
   }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import tern.checker.engine.Subject;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.Watchdog;
 
 /// Tests whether two replays of the same steps look the same to the fuzzer.
 final class DeterminismCheck {
@@ -43,7 +43,7 @@ final class DeterminismCheck {
   /// enabled is skipped.
   private static List<Observation> observe(Subject subject, List<String> steps) {
     var observations = new ArrayList<Observation>();
-    Watchdog.at(List.of());
+    Watchdog.atStart();
     subject.reset();
     for (int i = 0; i <= steps.size() && !Watchdog.isOverdue(); i++) {
       Watchdog.at(steps.subList(0, Math.min(i + 1, steps.size())));

@@ -12,15 +12,15 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tern.checker.engine.Guard;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.Thrown;
-import tern.checker.engine.guard.Guard;
-import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.liveness.Lasso;
 import tern.checker.engine.liveness.LivenessProblem;
 import tern.checker.engine.liveness.LivenessProblem.Condition;
+import tern.checker.engine.usercode.Watchdog;
 
 /// Applies [Fairness] declarations to the steps of one liveness check, and notices the declarations
 /// that match none.
@@ -84,7 +84,7 @@ final class FairSteps<E> implements LivenessProblem.Conditions<E> {
                 .formatted(fairness, ValueFormat.text(own), Thrown.ofProtocol(e).description()));
       }
     }
-    Watchdog.at(null);
+    Watchdog.inOwnCode();
     return conditions;
   }
 

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.guard.Guard;
+import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.liveness.LivenessProblem.Condition;
 
 /// A fairness assumption for chosen steps, for [Check#fair] and [Assumes#fairness]. Immutable.
@@ -155,7 +155,7 @@ public final class Fairness<T> {
     return narrowed(
         name,
         step ->
-            Guard.test(
+            PropertyGuard.test(
                 name, state -> test.test(state, Fairness.<T>event(step)), (S) step.state.get()));
   }
 

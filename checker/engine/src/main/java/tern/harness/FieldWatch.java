@@ -3,10 +3,10 @@ package tern.harness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import tern.checker.engine.Guard;
+import tern.checker.engine.MutationFingerprint;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Trusted;
-import tern.checker.engine.guard.Guard;
-import tern.checker.engine.reflect.MutationFingerprint;
 
 /// Notices if a protocol or an actor changes one of its fields, or a variable that it has captured.
 /// That may be harmless, as with a cache or a count of calls, so it gives only a warning.

@@ -25,7 +25,7 @@ import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.CorpusDirectory;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.Watchdog;
 import tern.harness.Property.Kind;
 
 /// Fuzzes a protocol: takes its steps in random orders, checks invariants after each step, and
@@ -48,7 +48,7 @@ public final class Fuzz<S, E> {
   private @Nullable Path corpus;
   private long seed = CampaignSettings.drawSeed();
   private int threads = 1;
-  private int steps = CampaignSettings.STEPS;
+  private int steps = CampaignSettings.DEFAULT_STEPS;
   private Strategy strategy = Strategy.GUIDED;
   private boolean untilFirst;
   private LongConsumer progress = unused -> {};

@@ -15,7 +15,7 @@ import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.Triage;
-import tern.checker.engine.guard.HangException;
+import tern.checker.engine.usercode.HangException;
 
 /// The search of one [Fuzz#run]: it runs a campaign, and shrinks and confirms each violation that
 /// the campaign finds.
@@ -47,7 +47,7 @@ final class FuzzSearch<S, E> {
 
   private FuzzSearch(Subject subject, Campaign campaign, Settings<S, E> settings) {
     this.campaign = campaign;
-    this.triage = new Triage(subject, Causes.NONE, Shrinker.STATES);
+    this.triage = new Triage(subject, Causes.NONE, Shrinker.DEFAULT_STATES);
     this.settings = settings;
   }
 
@@ -110,7 +110,7 @@ final class FuzzSearch<S, E> {
     var violations = new TreeMap<>(confirmed);
     for (var found : triage.found()) {
       violations.putIfAbsent(
-          found.name(), Replayer.asSeen(found.schedule(), List.of(found.hit()), whyNotReplayed));
+          found.name(), Replayer.asSeen(found.schedule(), List.of(found.raw()), whyNotReplayed));
     }
     return new Findings<>(
         violations, Stream.concat(campaign.notes().stream(), notes.stream()).toList());

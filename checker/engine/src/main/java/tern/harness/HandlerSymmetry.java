@@ -15,9 +15,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Effect;
+import tern.checker.engine.Interner;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
-import tern.checker.engine.store.Interner;
 import tern.checker.engine.store.PagedArray;
 
 /// Tests that renaming the arguments of a handler renames its results, and changes nothing else.
@@ -36,7 +36,7 @@ final class HandlerSymmetry<M> {
 
   /// The arguments of calls. Values that are equal but distinguishable are kept apart, as a handler
   /// may depend on a set's order.
-  private final Interner<Object> values = Interner.ofStates().withTwins("a value", null);
+  private final Interner<Object> values = Interner.ofStates().separating();
 
   private final Set<Call> tested = ConcurrentHashMap.newKeySet();
   private volatile boolean cutShort;
@@ -78,7 +78,7 @@ final class HandlerSymmetry<M> {
     if (input instanceof DeferredFailure) {
       return;
     }
-    var first = new Call(node, values.number(value), values.number(Optional.ofNullable(input)));
+    var first = new Call(node, values.intern(value), values.intern(Optional.ofNullable(input)));
     var results = new HashMap<Call, Set<Outcome>>();
     var waiting = new ArrayDeque<>(tested.contains(first) ? List.of() : List.of(first));
     var done = new ArrayList<Call>();
@@ -118,7 +118,7 @@ final class HandlerSymmetry<M> {
 
   private int renameValue(int id, Generator by) {
     return by.ids.get(
-        id, () -> values.number(AddressRenaming.rename(values.value(id), by.renaming)));
+        id, () -> values.intern(AddressRenaming.rename(values.value(id), by.renaming)));
   }
 
   private void requireSame(Call call, Set<Outcome> expected, Call other, Set<Outcome> actual) {

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.guard.HangException;
-import tern.checker.engine.guard.Watchdog;
-import tern.checker.engine.reflect.MutationFingerprint;
+import tern.checker.engine.MutationFingerprint;
+import tern.checker.engine.usercode.HangException;
+import tern.checker.engine.usercode.Watchdog;
 import tern.harness.HistoryResult.Verdict;
 
 /// A record of the operations that clients invoke on a concurrent object, and of their results, in
@@ -154,7 +154,7 @@ public final class History<O, R extends @Nullable Object> {
     long begin = System.nanoTime();
     Runnable requireTime =
         () -> {
-          Watchdog.at("");
+          Watchdog.atStart();
           if (Duration.ofNanos(System.nanoTime() - begin).compareTo(limit) > 0) {
             throw new OutOfTime();
           }

@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
+import tern.checker.engine.Guard;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.guard.Guard;
 
 /// Warns of the parts of a protocol's declaration that have no effect, so that a check may pass
 /// without testing what its author meant.

@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.MutationFingerprint;
 import tern.checker.engine.reflect.Details;
-import tern.checker.engine.reflect.MutationFingerprint;
 import tern.harness.History.Call;
 import tern.harness.Sequential.Next;
 

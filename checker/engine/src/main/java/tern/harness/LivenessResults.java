@@ -12,12 +12,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Thrown;
-import tern.checker.engine.guard.Guard;
-import tern.checker.engine.guard.HangException;
-import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.liveness.Lasso;
 import tern.checker.engine.liveness.Liveness;
 import tern.checker.engine.liveness.LivenessAnswer;
@@ -25,6 +23,8 @@ import tern.checker.engine.liveness.LivenessProblem;
 import tern.checker.engine.liveness.LivenessProblem.Response;
 import tern.checker.engine.liveness.Obligation;
 import tern.checker.engine.liveness.TerminationResult;
+import tern.checker.engine.usercode.HangException;
+import tern.checker.engine.usercode.Watchdog;
 import tern.harness.Property.Kind;
 
 /// The results of a protocol's liveness properties on its state graph. There are none if the graph
@@ -55,7 +55,7 @@ final class LivenessResults<S, E> {
   }
 
   private List<TerminationResult<S, E>> check() {
-    Watchdog.at(null);
+    Watchdog.inOwnCode();
     var found = search(properties);
     warnings.addAll(fair.warnings());
     var passedWithinBound = new ArrayList<Property<S>>();
@@ -146,13 +146,13 @@ final class LivenessResults<S, E> {
     }
     Watchdog.at((Supplier<String>) () -> eventsTo(state));
     try {
-      return Guard.test(property.name(), part, state);
+      return PropertyGuard.test(property.name(), part, state);
     } catch (Throwable e) {
       CurrentViolations.requireViolation(e);
       throwing.add(property);
       return ifThrown;
     } finally {
-      Watchdog.at(null);
+      Watchdog.inOwnCode();
     }
   }
 
@@ -198,8 +198,8 @@ final class LivenessResults<S, E> {
     for (int number = 0; number < graph.size(); number++) {
       var state = graph.state(number);
       try {
-        Guard.test(property.name(), property.premise(), state);
-        Guard.test(property.name(), property.test(), state);
+        PropertyGuard.test(property.name(), property.premise(), state);
+        PropertyGuard.test(property.name(), property.test(), state);
       } catch (Throwable e) {
         CurrentViolations.requireViolation(e);
         return new Caught(Thrown.of(property.name(), e), number);

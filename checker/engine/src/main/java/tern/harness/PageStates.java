@@ -14,22 +14,22 @@ import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Effect;
+import tern.checker.engine.Guard;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Link;
 import tern.checker.engine.Mail;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Thrown;
-import tern.checker.engine.guard.Guard;
 import tern.harness.Happening.Fate;
 import tern.harness.Happening.Received;
-import tern.harness.Property.Kind;
-import tern.harness.Walk.Exit;
-import tern.harness.Walk.Parts;
 import tern.harness.PageJson.Facts;
 import tern.harness.PageState.Action;
 import tern.harness.PageState.Caption;
 import tern.harness.PageState.InFlightMessage;
+import tern.harness.Property.Kind;
+import tern.harness.Walk.Exit;
+import tern.harness.Walk.Parts;
 
 /// Describes the states and steps of a protocol for the browser page. Not thread-safe.
 @Internal

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
-import tern.harness.Walk.Exit;
-import tern.harness.Walk.Parts;
 import tern.harness.PageJson.Claim;
 import tern.harness.PageJson.Facts;
+import tern.harness.Walk.Exit;
+import tern.harness.Walk.Parts;
 
 /// Writes a single trace for the browser page, as a graph that has only the states of the trace.
 @Internal

@@ -3,9 +3,10 @@ package tern.harness;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import tern.checker.engine.Guard;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.Question;
-import tern.checker.engine.guard.Guard;
 
 /// Joins lists of properties, and turns properties into the questions that a search evaluates.
 final class PropertyLists {
@@ -30,7 +31,7 @@ final class PropertyLists {
   static <S> List<Property<S>> union(List<Property<S>> first, List<Property<S>> more) {
     var all =
         Stream.concat(first.stream(), more.stream().filter(it -> !first.contains(it))).toList();
-    Guard.requireDistinct(names(all));
+    PropertyGuard.requireDistinct(names(all));
     return all;
   }
 

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.CurrentViolations;
+import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
-import tern.checker.engine.guard.Guard;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.Watchdog;
 
 /// A quick test for two mistakes in a protocol that would invalidate every result: values that are
 /// compared by identity, and methods that return different results for the same arguments.
@@ -107,7 +107,7 @@ final class PurityCheck {
   /// Returns the steps that are enabled in the walk's current state. An exception from the protocol
   /// can be ignored here, because the full search meets it again and reports it with a trace.
   private static <S, E> List<Step<S, E>> steps(Walk<S, ?, ?, E> walk) {
-    Watchdog.at("");
+    Watchdog.atStart();
     try {
       return walk.possibleSteps();
     } catch (InvalidProtocolException e) {

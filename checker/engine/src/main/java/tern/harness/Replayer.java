@@ -19,8 +19,8 @@ import tern.checker.engine.Subject;
 import tern.checker.engine.Walker;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.Shrinker;
-import tern.checker.engine.guard.ThrowSite;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.ThrowSite;
+import tern.checker.engine.usercode.Watchdog;
 
 /// Turns step names into [Schedule]s by replaying them, and notices if a replay does not repeat
 /// what was seen before. Not thread-safe.
@@ -152,7 +152,7 @@ final class Replayer<S, E> {
   Schedule<S, E> confirm(List<String> steps, List<RawViolation> seen) {
     var names = seen.stream().map(RawViolation::name).toList();
     boolean repeats = seen.isEmpty() || recursEachTime(steps, names);
-    Watchdog.at(null); // the last replay reports no progress
+    Watchdog.inOwnCode(); // the last replay reports no progress
     try {
       if (repeats) {
         var schedule = replaySeen(steps, seen);

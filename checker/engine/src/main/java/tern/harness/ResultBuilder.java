@@ -17,9 +17,9 @@ import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Step;
 import tern.checker.engine.Text;
 import tern.checker.engine.Thrown;
-import tern.checker.engine.guard.HangException;
-import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.liveness.Lasso;
+import tern.checker.engine.usercode.HangException;
+import tern.checker.engine.usercode.Watchdog;
 
 /// Builds the [Result] of a [Check] from an explored graph: it finds out which properties are
 /// violated or undecided, and draws the counterexamples.
@@ -83,7 +83,7 @@ final class ResultBuilder<S, E> {
       addOmitted(PropertyLists.names(PropertyLists.liveness(properties)));
     }
     warnings.addAll(others.ofDeclarations().get());
-    graph.twinWarning(liveness.fairness().isPresent()).ifPresent(warnings::add);
+    graph.mergeWarning(liveness.fairness().isPresent()).ifPresent(warnings::add);
     warnings.addAll(others.ofPurity().get());
     Supplier<String> save = () -> traces.stream().map(it -> it.apply(checked)).collect(joining());
     return new Result<>(

@@ -135,7 +135,7 @@ public final class Sampler<S, E> {
             .limit(1)
             .map(name -> {
               var shrinker = new Shrinker(subject, name, steps, unused -> true);
-              shrinker.shrink(Shrinker.STATES);
+              shrinker.shrink(Shrinker.DEFAULT_STATES);
               return shrinker.schedule();
             });
     var cuts = new ArrayList<Cut>();

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Text;
-import tern.checker.engine.guard.ThrowSite;
+import tern.checker.engine.usercode.ThrowSite;
 
 /// A sequence of protocol steps from the initial state, as the fuzzer produces it. It prints as a
 /// diagram. Two schedules are equal if their step names are.

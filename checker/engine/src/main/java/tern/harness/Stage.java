@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 import tern.checker.engine.EarlyStop;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
+import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
-import tern.checker.engine.guard.Guard;
 import tern.harness.StageResult.Outcome;
 
 /// A state from which a staged search goes on, with the trace that leads to it. Each search allows

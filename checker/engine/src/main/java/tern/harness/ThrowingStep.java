@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Thrown;
-import tern.checker.engine.guard.ThrowSite;
+import tern.checker.engine.usercode.ThrowSite;
 import tern.harness.Interpreter.Delivery;
 
 /// Finds the step that throws the exception with which a trace ends. A trace keeps only the text of

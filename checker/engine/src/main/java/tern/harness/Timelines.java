@@ -1,7 +1,7 @@
 package tern.harness;
 
 import java.util.Arrays;
-import tern.checker.engine.Subject;
+import tern.checker.engine.reflect.HashMixer;
 
 /// Measures the coverage of a [Simulator] by the order of events at each node, after the timelines
 /// of Mallory (Meng et al., 2023). A node's *reaction* is the kind of a step together with the
@@ -25,7 +25,7 @@ final class Timelines {
 
   /// Records that the current step sends a message of this kind.
   void sent(String kind) {
-    sent |= bit(Subject.mix(0, kind.hashCode())) | bit(Subject.mix(1, kind.hashCode()));
+    sent |= bit(HashMixer.mix(0, kind.hashCode())) | bit(HashMixer.mix(1, kind.hashCode()));
   }
 
   /// Forgets the messages that were sent before the first step.
@@ -40,8 +40,8 @@ final class Timelines {
       lastSent = Arrays.copyOf(lastSent, node + 1);
     }
     if (!(step.event() instanceof SimulatedStep.NetworkFault)) {
-      long cause = Subject.mix(step.verb().hashCode(), step.label().hashCode());
-      reaction = Subject.mix(Subject.mix(lastSent[node], cause), sent);
+      long cause = HashMixer.mix(step.verb().hashCode(), step.label().hashCode());
+      reaction = HashMixer.mix(HashMixer.mix(lastSent[node], cause), sent);
       if (sent != 0 || !step.node().isUp()) {
         lastSent[node] = sent;
       }
@@ -53,7 +53,7 @@ final class Timelines {
   long outline() {
     long hash = 0;
     for (long kinds : lastSent) {
-      hash += kinds == 0 ? 0 : Subject.mix(kinds, 0);
+      hash += kinds == 0 ? 0 : HashMixer.mix(kinds, 0);
     }
     return hash;
   }

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
+import tern.checker.engine.Guard;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
-import tern.checker.engine.guard.Guard;
 
 /// Equal values that hold more than `equals` compares hide no violation, or else cause a warning.
 class InsertionOrderTest {

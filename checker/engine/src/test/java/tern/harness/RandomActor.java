@@ -3,7 +3,7 @@ package tern.harness;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
-import tern.checker.engine.Subject;
+import tern.checker.engine.reflect.HashMixer;
 
 /// An actor whose handlers are drawn from a seed. Its state and its messages are small numbers. It
 /// treats all members of the group `peer` alike.
@@ -12,7 +12,7 @@ record RandomActor(long seed) implements Actor<Integer, Integer> {
 
   /// Returns random numbers that depend only on the seed and the arguments.
   private SplittableRandom random(Object... situation) {
-    return new SplittableRandom(Subject.mix(seed, List.of(situation).hashCode()));
+    return new SplittableRandom(HashMixer.mix(seed, List.of(situation).hashCode()));
   }
 
   @Override

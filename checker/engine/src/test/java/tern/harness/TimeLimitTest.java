@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.Isolated;
 import tern.checker.engine.Step;
-import tern.checker.engine.guard.HangException;
+import tern.checker.engine.usercode.HangException;
 
 /// A time limit holds wherever a user's code blocks, and loses no violation.
 @Isolated("sets a system property")

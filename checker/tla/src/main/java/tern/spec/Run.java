@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Text;
-import tern.checker.engine.guard.HangException;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.HangException;
+import tern.checker.engine.usercode.Watchdog;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Diff;
 import tern.checker.value.Difference;
@@ -98,11 +98,11 @@ final class Run {
     try {
       new Watchdog(Duration.ZERO)
           .run(() -> {
-            Watchdog.at(null);
+            Watchdog.inOwnCode();
             traces.run();
           });
     } catch (HangException hang) {
-      var run = (Run) hang.way;
+      var run = (Run) hang.position;
       var stack = new Exception("the driver is still here");
       stack.setStackTrace(hang.getStackTrace());
       throw run.failure(
@@ -327,7 +327,7 @@ final class Run {
     try {
       return call.call();
     } finally {
-      Watchdog.at(null);
+      Watchdog.inOwnCode();
     }
   }
 

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
+import tern.checker.engine.Guard;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
-import tern.checker.engine.guard.Guard;
 import tern.tla.UserError;
 import tern.tla.support.StatusLine;
 
@@ -64,7 +64,7 @@ public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states) {
 
   /// Prints a warning if the graph has states that are equal but distinguishable, and returns it.
   private static <S, E> StateGraph<S, E> warn(StateGraph<S, E> graph) {
-    graph.twinWarning(false).ifPresent(it -> System.err.println("Warning: " + it + "."));
+    graph.mergeWarning(false).ifPresent(it -> System.err.println("Warning: " + it + "."));
     return graph;
   }
 

@@ -35,14 +35,14 @@ class SmallSegmentsTest {
   private static StateGraph<?, ?> explore(int segment, int threads, @Nullable CheckpointFile file) {
     var model =
         ModelCodec.decode(ModelFile.find(MODELS, MODEL).changed(List.of(), List.of()).constants());
-    var cache = TransitionCache.byNode(new ClusterSystem(model), false);
+    var cache = TransitionCache.byNode(new ClusterSystem(model), OnException.RETHROW);
     cache.tree.useSegmentsOf(segment);
     var checkpoints =
         file == null
             ? null
             : new Checkpoints<>(file, new ClusterEncoding(), Duration.ofDays(1), Assertions::fail);
     return new Explorer(threads)
-        .explore(cache, List.of(), Limits.NONE, ExploreProgress.NONE, false, checkpoints);
+        .runOnce(cache, SearchTask.exhaustive(List.of(), Limits.NONE, ExploreProgress.NONE, checkpoints));
   }
 
   private static void assertHasTheManifestsCounts(StateGraph<?, ?> graph) {

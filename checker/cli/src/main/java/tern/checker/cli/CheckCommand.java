@@ -33,7 +33,7 @@ import tern.checker.cli.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
 import tern.checker.engine.Explorer;
-import tern.checker.engine.guard.Guard;
+import tern.checker.engine.Guard;
 import tern.harness.Plain;
 import tern.kernel.Repair;
 import tern.tla.UserError;

@@ -192,7 +192,7 @@ final class FuzzCommand extends ProtocolCommand {
   /// else all of them. Each bug is searched for with several random seeds. Returns true if, for
   /// every bug, most of these searches found it.
   private boolean benchmark() {
-    var strategy = options.plan(1, CampaignSettings.STEPS).strategy();
+    var strategy = options.plan(1, CampaignSettings.DEFAULT_STEPS).strategy();
     var known = Findings.of(ModelOptions.spec());
     var named = words.stream().map(name -> known.named(name, this::note)).toList();
     if (!json) {
@@ -252,7 +252,7 @@ final class FuzzCommand extends ProtocolCommand {
       throw new UserError(
           "--log cannot be combined with --network, because the spec has no steps for network faults");
     }
-    var plan = options.plan(names.size(), CampaignSettings.STEPS);
+    var plan = options.plan(names.size(), CampaignSettings.DEFAULT_STEPS);
     var predicate = String.join(" ", words.subList(names.size(), words.size()));
     // Prepare all models first, so that bad input is reported before any fuzzing starts.
     var runs = new ArrayDeque<Supplier<FuzzRun>>();

@@ -69,7 +69,7 @@ final class FuzzOptions {
       paramLabel = "N",
       description =
           "End each random walk after at most N steps (default: "
-              + CampaignSettings.STEPS
+              + CampaignSettings.DEFAULT_STEPS
               + "; "
               + LargeFuzz.STEPS
               + " with --ranks).")
@@ -163,7 +163,7 @@ final class FuzzOptions {
 
   /// Returns `plan` with a thread for each of a cluster's cores, unless `--threads` is given.
   CampaignSettings spread(CampaignSettings plan, int cores) {
-    int tasks = threads == null ? Math.min(cores, CampaignSettings.MOST_THREADS) : threads;
+    int tasks = threads == null ? Math.min(cores, CampaignSettings.MAX_THREADS) : threads;
     return new CampaignSettings(
         plan.seed(), plan.events(), plan.time(), tasks, plan.steps(), plan.strategy());
   }

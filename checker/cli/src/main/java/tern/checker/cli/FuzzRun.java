@@ -25,8 +25,8 @@ import tern.checker.engine.fuzz.CorpusDirectory;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.ShrunkViolation;
 import tern.checker.engine.fuzz.Triage;
-import tern.checker.engine.guard.HangException;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.HangException;
+import tern.checker.engine.usercode.Watchdog;
 import tern.harness.Fault;
 import tern.harness.Plain;
 import tern.tla.support.Cleanup;
@@ -163,7 +163,7 @@ final class FuzzRun {
   }
 
   private boolean isKnown(String name) {
-    return List.copyOf(traces.keySet()).stream().anyMatch(it -> it.hit().name().equals(name));
+    return List.copyOf(traces.keySet()).stream().anyMatch(it -> it.raw().name().equals(name));
   }
 
   private boolean isDone() {
@@ -201,7 +201,7 @@ final class FuzzRun {
             ? stepsText(found.schedule())
             : new TraceText(".ndjson", file -> trace.storedIn(file).ndjson());
     var words = fileNameWords(found.name(), found.cause());
-    var saved = report.publish(found.hit().name(), words, trace::diagram, text, trace::steps);
+    var saved = report.publish(found.raw().name(), words, trace::diagram, text, trace::steps);
     if (saved.isPresent()) {
       traceFiles.put(found, saved.get());
       derivedFiles.writeTest(saved.get(), found);
@@ -243,14 +243,14 @@ final class FuzzRun {
     var details =
         Text.format(
             "(%s), found at event %,d",
-            found.shortest() ? "shortest" : "shrunk from " + found.hit().schedule().size(),
-            found.hit().events());
+            found.shortest() ? "shortest" : "shrunk from " + found.raw().schedule().size(),
+            found.raw().events());
     boolean hasRepairs = !task.binding().protocol().isEmpty();
     if (task.seeksViolations() && found.cause().isEmpty() && hasRepairs) {
       details += "\n  no single repair removes it";
     }
     var fields = FuzzReport.fields();
-    fields.put("event", found.hit().events()).put("shortest", found.shortest());
+    fields.put("event", found.raw().events()).put("shortest", found.shortest());
     report.add(
         found.name(),
         found.cause(),

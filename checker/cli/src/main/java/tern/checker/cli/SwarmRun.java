@@ -50,7 +50,7 @@ final class SwarmRun {
   SwarmRun(ModelOptions models, FuzzCommand command) {
     this.models = models;
     this.options = command.options;
-    this.plan = options.plan(1, CampaignSettings.STEPS);
+    this.plan = options.plan(1, CampaignSettings.DEFAULT_STEPS);
     this.base = models.choose(RandomModel.BASE, TraceHeader.UNKNOWN);
     this.report = new FuzzReport("random models", base, plan, command.output(), this::events);
     this.found = new SwarmViolations(report);

@@ -3,7 +3,6 @@ package tern.checker.engine;
 import java.util.ArrayList;
 import java.util.List;
 import tern.checker.engine.store.AppendOnlyTable;
-import tern.checker.engine.store.Interner;
 import tern.checker.engine.store.PagedArray;
 
 /// Assigns an id to each distinct budget, and caches the result of spending from it. A budget is a
@@ -21,8 +20,8 @@ final class BudgetTable {
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   private record Payments(long affordable, int[] after) {}
 
-  int number(List<Integer> budget) {
-    return budgets.number(List.copyOf(budget));
+  int intern(List<Integer> budget) {
+    return budgets.intern(List.copyOf(budget));
   }
 
   List<Integer> value(int id) {
@@ -76,7 +75,7 @@ final class BudgetTable {
     for (int cost = 0; cost < after.length; cost++) {
       if (budget.get(cost) > 0) {
         affordable |= counterBit(cost);
-        after[cost] = number(decremented(budget, cost));
+        after[cost] = intern(decremented(budget, cost));
       }
     }
     return new Payments(affordable, after);

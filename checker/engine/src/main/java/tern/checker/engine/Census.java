@@ -17,8 +17,8 @@ public final class Census {
       long from = fingerprint(before);
       long taken = HashMixer.mix(from, step);
       if (steps.find(taken) == PairTable.ABSENT) {
-        states.number(from);
-        states.number(fingerprint(after));
+        states.intern(from);
+        states.intern(fingerprint(after));
         if (steps.add(taken) >= MAX_STEPS) {
           close();
         }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import tern.checker.engine.SharedCounts.Witness;
-import tern.checker.engine.guard.Guard;
 import tern.checker.engine.store.VectorWriter;
 
 /// One process's view of a system that several processes explore together. A state is a vector of

@@ -1,7 +1,5 @@
 package tern.checker.engine;
 
-import tern.checker.engine.guard.StepCreationHook;
-
 /// An effect of a [Move] on a channel or on another node. A channel is identified by its index in
 /// [NodeSystem#links].
 ///

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.store.Interner;
 import tern.checker.engine.store.VectorTree;
 import tern.checker.engine.store.VectorWriter;
 

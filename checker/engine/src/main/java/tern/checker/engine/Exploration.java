@@ -7,8 +7,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.guard.HangException;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.store.TooLargeException;
+import tern.checker.engine.usercode.HangException;
+import tern.checker.engine.usercode.Watchdog;
 
 /// One run of an [Explorer]. Worker threads expand chunks of states in parallel. The results are
 /// merged in chunk order, by whichever worker is free, so that state numbers, parents and counts do
@@ -126,7 +127,7 @@ final class Exploration<S, N, M, E> {
 
   /// Returns the chunk in which a call hangs, which a [Worker] reports to the watchdog.
   private static Chunk chunkOf(HangException hang) {
-    return (Chunk) hang.way;
+    return (Chunk) hang.position;
   }
 
   private void work() {
@@ -231,7 +232,7 @@ final class Exploration<S, N, M, E> {
     violations.report(graph.expanded(), this::report);
   }
 
-  /// Reports a violation. If equal but distinguishable values have been [merged][MergedTwins], the
+  /// Reports a violation. If equal but distinguishable values have been [merged][MergedValues], the
   /// protocol may be unable to take its path. The search that keeps them apart then reports it.
   private void report(String violation) {
     try {

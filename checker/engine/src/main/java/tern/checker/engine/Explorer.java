@@ -1,7 +1,7 @@
 package tern.checker.engine;
 
 import java.util.List;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.Watchdog;
 
 /// Explores the reachable states of a [NodeSystem] breadth first. It stores every state exactly,
 /// and its result does not depend on the number of threads.
@@ -104,14 +104,14 @@ public final class Explorer {
         : TransitionCache.byNode(system, OnException.RETHROW);
   }
 
-  private static <S, N, E> TwinSearch<S, E> checkMerges(
+  private static <S, N, E> MergeCheck<S, E> checkMerges(
       TransitionCache<S, N, ?, E> cache,
       List<Question<S, N>> questions,
       StateGraph<S, E> graph,
       Limits limits) {
     int expanded = graph.hang == null ? graph.expanded() : 0;
     return new Watchdog(limits.time())
-        .call(() -> new TwinSearch<>(cache, questions, graph, it -> it < expanded, limits));
+        .call(() -> new MergeCheck<>(cache, questions, graph, it -> it < expanded, limits));
   }
 
   /// Runs one search with the given, unused cache.

@@ -38,7 +38,7 @@ final class GlobalIds<N, M> {
     Arrays.setAll(shared, place -> new IntArray());
     Arrays.setAll(local, place -> new IntArray());
     if (cache.machineCodec != null) {
-      cache.machineCodec.values.forEach(values -> values.number(Unused.PLACE));
+      cache.machineCodec.values.forEach(values -> values.intern(Unused.PLACE));
       for (int place = 0; place < sizes.length; place++) {
         add(place, 0);
       }
@@ -97,7 +97,7 @@ final class GlobalIds<N, M> {
   /// Returns the local id of a value that [#encode] has encoded in any process.
   int decode(int place, byte[] bytes) {
     if (cache.machineCodec != null) {
-      return cache.machineCodec.values.get(place).number(encoding.node(bytes));
+      return cache.machineCodec.values.get(place).intern(encoding.node(bytes));
     }
     if (holdsNode(place)) {
       return cache.ids.intern(place, encoding.node(bytes));

@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.guard.Guard;
-import tern.checker.engine.store.Interner;
 
 /// Gives integer ids to the values of a [TransitionCache], and translates between the id and the
 /// value in each place of a state vector. Thread-safe.
@@ -25,7 +23,7 @@ final class IdTables<N, M, E> {
   /// @param merged the record of a user's equal but distinguishable values that share an id, or
   ///   null to give such values different ids
   IdTables(
-      NodeSystem<?, N, M, E> system, int nodes, List<Link> links, @Nullable MergedTwins merged) {
+      NodeSystem<?, N, M, E> system, int nodes, List<Link> links, @Nullable MergedValues merged) {
     if (Guard.runsUserCode(system)) {
       messages = distinguishing(Interner.watching("a message"), "a message", merged);
       notes = distinguishing(Interner.watching("a note"), "a note", merged);
@@ -47,7 +45,7 @@ final class IdTables<N, M, E> {
   }
 
   private static <T> Interner<T> distinguishing(
-      Interner<T> interner, String name, @Nullable MergedTwins merged) {
+      Interner<T> interner, String name, @Nullable MergedValues merged) {
     return merged == null ? interner.separating() : interner.merging(name, merged);
   }
 
@@ -83,11 +81,11 @@ final class IdTables<N, M, E> {
   @SuppressWarnings("unchecked") // the caller passes the kind of value that `valueAt` returns
   int intern(int place, Object value) {
     if (place < values.size()) {
-      return values.get(place).number((N) value);
+      return values.get(place).intern((N) value);
     }
     return place == budgetPlace()
-        ? budgets.number((List<Integer>) value)
-        : contents.number(((List<M>) value).stream().map(messages::number).toList());
+        ? budgets.intern((List<Integer>) value)
+        : contents.intern(((List<M>) value).stream().map(messages::intern).toList());
   }
 
   /// Returns the heap usage of these tables, with that of [TransitionCache#nodeValues].

@@ -3,8 +3,7 @@ package tern.checker.engine;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-import tern.checker.engine.guard.Guard;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.Watchdog;
 
 /// A state graph that grows only by the states that its caller chooses to expand. Not thread-safe.
 @Internal
@@ -62,8 +61,8 @@ public final class LazyStateGraph<S, N, E> {
 
   /// Tests whether the system can tell the states that have been `expanded` from the equal but
   /// distinguishable ones that were merged with them.
-  public TwinSearch<S, E> searchTwins(IntPredicate expanded, Limits limits) {
-    return new TwinSearch<>(cache, questions, graph, expanded, limits);
+  public MergeCheck<S, E> checkMerges(IntPredicate expanded, Limits limits) {
+    return new MergeCheck<>(cache, questions, graph, expanded, limits);
   }
 
   /// Throws an [InvalidProtocolException] if the system has changed a stored value in place.

@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import tern.checker.engine.store.AppendOnlyTable;
 import tern.checker.engine.store.IntArray;
-import tern.checker.engine.store.Interner;
 import tern.checker.engine.store.ObjectSizes;
 import tern.checker.engine.store.PagedArray;
 import tern.checker.engine.store.PairTable;
@@ -41,7 +40,7 @@ final class LinkContents {
   private final List<PagedArray<Inbox>> inboxes = new ArrayList<>();
 
   /// The id of the empty sequence.
-  final int empty = contents.number(List.of());
+  final int empty = contents.intern(List.of());
 
   /// The messages in a channel that its receiver can take next. Both arrays have one element for
   /// each such message.
@@ -95,8 +94,8 @@ final class LinkContents {
     }
   }
 
-  int number(List<Integer> messages) {
-    return contents.number(messages);
+  int intern(List<Integer> messages) {
+    return contents.intern(messages);
   }
 
   /// Compares two messages by the order in which a channel keeps them.
@@ -116,15 +115,15 @@ final class LinkContents {
   ///
   /// @param argument the id of a message, or for `DISCONNECT` the index of a node
   int effect(int link, Change change, int argument) {
-    return effects.number(new Edit(kinds[link], change, argument));
+    return effects.intern(new Edit(kinds[link], change, argument));
   }
 
   /// Applies a change from [#effect] to the sequence with the id `id`, and returns the new
   /// sequence's id.
   int after(int id, int effect) {
-    int pair = applied.number(id, effect);
+    int pair = applied.intern(id, effect);
     if (results.getId(pair) == IntArray.NO_ID) {
-      results.setId(pair, SlowPath.call(() -> number(changed(value(id), effects.value(effect)))));
+      results.setId(pair, SlowPath.call(() -> intern(changed(value(id), effects.value(effect)))));
     }
     return results.getId(pair);
   }
@@ -152,8 +151,8 @@ final class LinkContents {
     int[] offered = channels.offered(link, messages);
     var inbox = new Inbox(new int[offered.length], new int[offered.length]);
     for (int i = 0; i < offered.length; i++) {
-      inbox.offers[i] = offers.number(messages.get(offered[i]), Channels.place(link, offered[i]));
-      inbox.rests[i] = number(channels.deliver(link, messages, offered[i]));
+      inbox.offers[i] = offers.intern(messages.get(offered[i]), Channels.place(link, offered[i]));
+      inbox.rests[i] = intern(channels.deliver(link, messages, offered[i]));
     }
     return inbox;
   }

@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject.Choice;
-import tern.checker.engine.guard.ChangeWatch;
 import tern.checker.engine.reflect.Details;
-import tern.checker.engine.reflect.MutationFingerprint;
 
 /// Names and sorts the steps of a state machine for a [MachineWalker], by the rules of [StepOrder].
 /// The name of each event is computed once. Not thread-safe.

@@ -9,11 +9,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.MachineChoices.Option;
-import tern.checker.engine.guard.ChangeWatch;
-import tern.checker.engine.guard.Guard;
 import tern.checker.engine.reflect.Details;
 import tern.checker.engine.reflect.HashMixer;
-import tern.checker.engine.reflect.MutationFingerprint;
 import tern.checker.engine.reflect.StructuralHash;
 import tern.checker.engine.store.CacheSlots;
 

@@ -1,7 +1,6 @@
 package tern.checker.engine;
 
 import java.util.List;
-import tern.checker.engine.guard.StepCreationHook;
 
 /// A local transition of one node, as returned by [NodeSystem#moves] and [NodeSystem#receive].
 ///

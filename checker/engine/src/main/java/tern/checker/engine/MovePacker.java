@@ -45,8 +45,8 @@ record MovePacker<N, M, E>(
   }
 
   private int[] head(Cause cause, Move<N, M, E> move) {
-    int event = ids.events.number(move.event());
-    int next = ids.values.get(cause.node).number(move.next());
+    int event = ids.events.intern(move.event());
+    int next = ids.values.get(cause.node).intern(move.next());
     boolean local =
         system.failure(move.next()).isEmpty()
             && move.effects().stream().allMatch(effect -> isLocal(cause, effect));
@@ -73,9 +73,9 @@ record MovePacker<N, M, E>(
   private void addEffect(Cause cause, Effect<M> effect, IntStream.Builder packed) {
     switch (effect) {
       case Effect.Send<M>(int link, M it) ->
-          addChange(link, Change.SEND, ids.messages.number(it), packed);
+          addChange(link, Change.SEND, ids.messages.intern(it), packed);
       case Effect.Empty<M>(int link) -> addChange(link, Change.EMPTY, /* argument= */ 0, packed);
-      case Effect.Tell<M>(int other, Object note) -> packed.add(other).add(ids.notes.number(note));
+      case Effect.Tell<M>(int other, Object note) -> packed.add(other).add(ids.notes.intern(note));
       case Effect.Lose<M>() ->
           addChange(cause.link, Change.LOSE, ids.contents.message(cause.offer), packed);
       case Effect.Duplicate<M>() ->

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.store.IntArray;
-import tern.checker.engine.store.Interner;
 import tern.checker.engine.store.ObjectSizes;
 import tern.checker.engine.store.PagedArray;
 import tern.checker.engine.store.PairTable;
@@ -46,7 +45,7 @@ final class ProjectionCache<N> {
   /// Projects a node's value to the part that the question reads (its view), and returns the view's
   /// id.
   int viewId(N value) {
-    return views.number(view.of().apply(value));
+    return views.intern(view.of().apply(value));
   }
 
   /// Returns whether the property is true in a state, given each node's view: the part of its local
@@ -71,7 +70,7 @@ final class ProjectionCache<N> {
     if (from == to || allows == null) {
       return true;
     }
-    int step = steps.number(from, to);
+    int step = steps.intern(from, to);
     int known = allowed.get(step);
     if (known == UNKNOWN) {
       known = allows.test(viewsOf(from, before), viewsOf(to, after)) ? TRUE : FALSE;
@@ -109,7 +108,7 @@ final class ProjectionCache<N> {
   private int combinationId(int[] viewIds) {
     int combinationId = viewIds[0];
     for (int node = 1; node < viewIds.length; node++) {
-      combinationId = combined.number(combinationId, viewIds[node]);
+      combinationId = combined.intern(combinationId, viewIds[node]);
     }
     return combinationId;
   }

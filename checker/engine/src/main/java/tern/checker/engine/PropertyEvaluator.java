@@ -7,9 +7,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Question.Kind;
-import tern.checker.engine.reflect.MutationFingerprint;
 import tern.checker.engine.store.IntArray;
-import tern.checker.engine.store.Interner;
 import tern.checker.engine.store.ObjectSizes;
 import tern.checker.engine.store.PagedArray;
 
@@ -160,7 +158,7 @@ final class PropertyEvaluator<S, N> {
   private int computeStepView(int node, int valueId) {
     var views = facts(node, valueId).views();
     var seen = ofSteps.stream().map(viewQuestion -> views[viewQuestion.projection]).toList();
-    int stepView = distinctStepViews.number(seen);
+    int stepView = distinctStepViews.intern(seen);
     stepViews.get(node).setId(valueId, stepView);
     return stepView;
   }
@@ -277,7 +275,7 @@ final class PropertyEvaluator<S, N> {
     }
     int known = falseSetOfNodes.getId(nodesId);
     if (known == IntArray.NO_ID) {
-      known = falseSets.number(computeFalsesOfNodes(cells));
+      known = falseSets.intern(computeFalsesOfNodes(cells));
       falseSetOfNodes.setId(nodesId, known);
     }
     return falseSets.value(known);
@@ -343,7 +341,7 @@ final class PropertyEvaluator<S, N> {
     }
     int[] views = projections.stream().mapToInt(each -> each.viewId(value)).toArray();
     return new NodeFacts(
-        falseSets.value(falseSets.number(falses)),
+        falseSets.value(falseSets.intern(falses)),
         cache.system.isQuiet(value),
         cache.system.isDown(value),
         cache.system.isSettled(value),

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import tern.checker.engine.store.AppendOnlyTable;
-import tern.checker.engine.store.Interner;
 
 /// Saves and restores a table of integer lists in a checkpoint.
 record SavedLists(Interner<List<Integer>> lists) implements AppendOnlyTable {
@@ -33,7 +32,7 @@ record SavedLists(Interner<List<Integer>> lists) implements AppendOnlyTable {
       for (int i = in.readInt(); i > 0; i--) {
         list.add(in.readInt());
       }
-      AppendOnlyTable.expect(entry, lists.number(List.copyOf(list)));
+      AppendOnlyTable.expect(entry, lists.intern(List.copyOf(list)));
     }
   }
 }

@@ -23,7 +23,7 @@ record SavedPairs(PairTable pairs) implements AppendOnlyTable {
   @Override
   public void read(int from, int to, DataInputStream in) throws IOException {
     for (int entry = from; entry < to; entry++) {
-      AppendOnlyTable.expect(entry, pairs.number(in.readLong()) - PairTable.FIRST_ID);
+      AppendOnlyTable.expect(entry, pairs.intern(in.readLong()) - PairTable.FIRST_ID);
     }
   }
 }

@@ -5,7 +5,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.function.Function;
 import tern.checker.engine.store.AppendOnlyTable;
-import tern.checker.engine.store.Interner;
 
 /// Saves and restores the values of an [Interner] in a checkpoint.
 record SavedValues<T>(Interner<T> interner, Function<T, byte[]> encode, Function<byte[], T> decode)
@@ -27,7 +26,7 @@ record SavedValues<T>(Interner<T> interner, Function<T, byte[]> encode, Function
   @Override
   public void read(int from, int to, DataInputStream in) throws IOException {
     for (int entry = from; entry < to; entry++) {
-      AppendOnlyTable.expect(entry, interner.number(decode.apply(in.readNBytes(in.readInt()))));
+      AppendOnlyTable.expect(entry, interner.intern(decode.apply(in.readNBytes(in.readInt()))));
     }
   }
 }

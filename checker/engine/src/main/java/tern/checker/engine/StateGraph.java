@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.guard.HangException;
 import tern.checker.engine.reflect.Details;
 import tern.checker.engine.store.IntArray;
 import tern.checker.engine.store.LongList;
 import tern.checker.engine.store.PairTable;
+import tern.checker.engine.usercode.HangException;
 
 /// The result of an exploration: the states found, numbered from 0 in breadth-first order, each
 /// with its parent. Steps are not stored; they are recomputed on demand.
@@ -48,7 +48,7 @@ public final class StateGraph<S, E> {
 
   /// The test of the equal but [distinguishable][Details] values that this graph has merged, or
   /// null if it was not run.
-  @Nullable TwinSearch<S, E> mergeCheck;
+  @Nullable MergeCheck<S, E> mergeCheck;
 
   /// The error for the call that has ended the exploration by not returning, or null.
   @Nullable HangException hang;
@@ -235,7 +235,7 @@ public final class StateGraph<S, E> {
   /// @param hasOtherPredicates whether the caller evaluates predicates that are not among the
   ///   [#questions]
   @Internal
-  public Optional<String> twinWarning(boolean hasOtherPredicates) {
+  public Optional<String> mergeWarning(boolean hasOtherPredicates) {
     return mergeCheck == null ? Optional.empty() : mergeCheck.warning(hasOtherPredicates);
   }
 

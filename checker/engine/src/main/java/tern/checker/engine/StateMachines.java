@@ -3,7 +3,6 @@ package tern.checker.engine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import tern.checker.engine.guard.Guard;
 
 /// Calls a user's state machine: a [NodeSystem] with one node, no channel and no budget. The node's
 /// value is then the whole state, so it does not pay to remember the node's moves.

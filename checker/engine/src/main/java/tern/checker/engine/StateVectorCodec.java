@@ -15,7 +15,6 @@ import tern.checker.engine.reflect.InstanceFields;
 import tern.checker.engine.reflect.RecordType;
 import tern.checker.engine.reflect.StructuralHash;
 import tern.checker.engine.reflect.ValueType;
-import tern.checker.engine.store.Interner;
 import tern.checker.engine.store.PagedArray;
 import tern.checker.engine.store.RecentCollections;
 
@@ -78,12 +77,12 @@ final class StateVectorCodec<N> {
   final List<Interner<Object>> values = new ArrayList<>();
 
   private final RecentCollections recent = new RecentCollections();
-  private final MergedTwins mergedValues;
+  private final MergedValues mergedValues;
   private final Part root;
   private int partCount;
   private volatile boolean lostOrder;
 
-  StateVectorCodec(N initial, MergedTwins mergedValues) {
+  StateVectorCodec(N initial, MergedValues mergedValues) {
     this.mergedValues = mergedValues;
     root = layOut(initial, "the state", /* depth= */ 0, /* constantOnly= */ false);
   }
@@ -192,11 +191,11 @@ final class StateVectorCodec<N> {
   /// @param known the parts of the other state, from [#read] or [#noParts]
   void write(Object state, int[] cells, @Nullable Object[] known) {
     if (!(root instanceof Split split)) {
-      cells[0] = values.getFirst().number(state);
+      cells[0] = values.getFirst().intern(state);
       cells[1] = UNUSED;
     } else if (writeSplit(split, state, cells, known) == Mark.UNSPLITTABLE) {
       Arrays.fill(cells, 0, places(), UNUSED);
-      cells[0] = values.getFirst().number(new Whole(state));
+      cells[0] = values.getFirst().intern(new Whole(state));
     } else if (values.size() == 1) {
       cells[1] = UNUSED;
     }
@@ -252,7 +251,7 @@ final class StateVectorCodec<N> {
   /// Writes the id of a leaf's value to `cells`. Returns the value as [#read] will return it, or
   /// `UNSPLITTABLE`.
   private @Nullable Object intern(Leaf leaf, @Nullable Object value, int[] cells) {
-    int id = values.get(leaf.place).number(value == null ? Mark.NULL : value);
+    int id = values.get(leaf.place).intern(value == null ? Mark.NULL : value);
     cells[leaf.place] = id;
     var stored = value(leaf, id);
     boolean splits =

@@ -1,7 +1,5 @@
 package tern.checker.engine;
 
-import tern.checker.engine.guard.StepCreationHook;
-
 /// A step of a trace: an event and the state after it.
 public record Step<S, E>(E event, S next) {
   public Step {

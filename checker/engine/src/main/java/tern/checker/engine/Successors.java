@@ -100,7 +100,7 @@ final class Successors {
         vectors[i][cell] = known;
       }
     }
-    tree.table(inner).number(batch);
+    tree.table(inner).intern(batch);
     for (int i = 0; i < batch.size; i++) {
       vectors[owners[i]][cell] = batch.found[i];
       pairCache.put(batch.wanted[i], batch.found[i]);

@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
-import tern.checker.engine.guard.ThrowSite;
+import tern.checker.engine.store.TooLargeException;
+import tern.checker.engine.usercode.ThrowSite;
 
 /// An exception or error that a user's step or property has thrown, and that counts as a violation.
 ///

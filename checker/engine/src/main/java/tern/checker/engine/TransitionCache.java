@@ -10,8 +10,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.MovePacker.Cause;
-import tern.checker.engine.guard.Guard;
-import tern.checker.engine.store.Interner;
 import tern.checker.engine.store.PagedArray;
 import tern.checker.engine.store.PairTable;
 import tern.checker.engine.store.VectorTree;
@@ -69,7 +67,7 @@ final class TransitionCache<S, N, M, E> {
 
   /// The equal but [distinguishable][tern.checker.engine.reflect.Details] values that this cache
   /// has given one id.
-  final MergedTwins mergedValues = new MergedTwins();
+  final MergedValues mergedValues = new MergedValues();
 
   /// The renamings of a search under symmetry reduction, or null.
   final @Nullable RenamingCache<?> renamings;
@@ -180,7 +178,7 @@ final class TransitionCache<S, N, M, E> {
     var unequal = new Interner<Object>().merging("an initial state", mergedValues);
     var firsts = new ArrayList<Channels.Start<N, M>>();
     for (var start : all) {
-      boolean isNew = unequal.number(start) == firsts.size();
+      boolean isNew = unequal.intern(start) == firsts.size();
       if (isNew) {
         firsts.add(start);
       }
@@ -274,14 +272,14 @@ final class TransitionCache<S, N, M, E> {
   private int[] vector(Channels.Start<N, M> start) {
     int[] cells = new int[tree.places];
     for (int node = 0; node < nodeCount; node++) {
-      cells[node] = ids.values.get(node).number(start.nodes().get(node));
+      cells[node] = ids.values.get(node).intern(start.nodes().get(node));
     }
     for (int link = 0; link < links.size(); link++) {
       var sent = start.links().get(link);
       int place = nodeCount + link;
       cells[place] = sent.isEmpty() ? contents.empty : ids.intern(place, sent);
     }
-    cells[ids.budgetPlace()] = budgets.number(system.purse());
+    cells[ids.budgetPlace()] = budgets.intern(system.purse());
     return renamings == null ? cells : renamings.representative(cells);
   }
 
@@ -348,7 +346,7 @@ final class TransitionCache<S, N, M, E> {
 
   /// Returns an event's id, and assigns one if it has none.
   int eventId(E event) {
-    return ids.events.number(event);
+    return ids.events.intern(event);
   }
 
   String action(int event) {
@@ -395,7 +393,7 @@ final class TransitionCache<S, N, M, E> {
   /// Returns the moves that a channel's receiver can take when it receives an offered message.
   PackedMoves receive(int link, int valueId, int offer) {
     var table = receipts.get(link);
-    int pair = table.pairs.number(valueId, offer);
+    int pair = table.pairs.intern(valueId, offer);
     var known = table.results.get(pair);
     return known != null
         ? known
@@ -445,12 +443,12 @@ final class TransitionCache<S, N, M, E> {
   private int told(int node, int valueId, int note) {
     var table = told.get(node);
     return table.results.get(
-        table.pairs.number(valueId, note), () -> computeTold(node, valueId, note));
+        table.pairs.intern(valueId, note), () -> computeTold(node, valueId, note));
   }
 
   private int computeTold(int node, int valueId, int note) {
     var next = system.told(node, value(node, valueId), ids.notes.value(note));
-    return ids.values.get(node).number(next);
+    return ids.values.get(node).intern(next);
   }
 
   /// Returns a bit set of the counters that are above zero in a budget.

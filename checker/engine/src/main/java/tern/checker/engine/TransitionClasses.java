@@ -71,7 +71,7 @@ final class TransitionClasses {
   }
 
   private int assign(int node, long pair) {
-    int transitionClass = firstAssigned + assigned.number(pair) - PairTable.FIRST_ID;
+    int transitionClass = firstAssigned + assigned.intern(pair) - PairTable.FIRST_ID;
     if (transitionClass >= NONE) {
       return NONE;
     }

@@ -6,7 +6,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject.Choice;
 import tern.checker.engine.store.IntArray;
-import tern.checker.engine.store.Interner;
 import tern.checker.engine.store.PagedArray;
 import tern.checker.engine.store.PairTable;
 
@@ -91,7 +90,7 @@ final class WalkCache<S, N, M, E> {
   int nodesId(int[] cells) {
     int id = 0;
     for (int node = 0; node < cache.nodeCount(); node++) {
-      id = nodeCombinations.number(id, cells[node]);
+      id = nodeCombinations.intern(id, cells[node]);
     }
     return id;
   }
@@ -134,7 +133,7 @@ final class WalkCache<S, N, M, E> {
   /// Returns the id of an event's name. Different events may have the same name.
   int name(int event) {
     if (nameOfEvent.getId(event) == IntArray.NO_ID) {
-      nameOfEvent.setId(event, names.number(outline.event().apply(cache.event(event))));
+      nameOfEvent.setId(event, names.intern(outline.event().apply(cache.event(event))));
     }
     return nameOfEvent.getId(event);
   }
@@ -163,9 +162,9 @@ final class WalkCache<S, N, M, E> {
             : cache.nodeCount() * (source.link + 1) + source.sender;
     int signature = (sourceId << SOURCE_SHIFT) | ((cost - Move.FREE) << 1) | (fair ? 1 : 0);
     // A negative id cannot be taken for that of an event.
-    int nameId = namesakes == 0 ? event : -keys.number(event, -namesakes);
+    int nameId = namesakes == 0 ? event : -keys.intern(event, -namesakes);
     // The lowest keys belong to the choices of an initial state.
-    int key = starts.length + keys.number(nameId, signature);
+    int key = starts.length + keys.intern(nameId, signature);
     var known = choices.get(key);
     if (known == null) {
       var name = stepName(event, namesakes);
@@ -194,6 +193,6 @@ final class WalkCache<S, N, M, E> {
     }
     return links.get(link).isQueue()
         ? link
-        : links.size() + starts.length + keys.number(Integer.MIN_VALUE + link, sender);
+        : links.size() + starts.length + keys.intern(Integer.MIN_VALUE + link, sender);
   }
 }

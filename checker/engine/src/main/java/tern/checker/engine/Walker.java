@@ -9,7 +9,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.guard.Guard;
 import tern.checker.engine.reflect.HashMixer;
 import tern.checker.engine.store.HeapMonitor;
 

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.Watchdog;
 import tern.harness.PageJson;
 import tern.harness.PageJson.Claim;
 import tern.harness.PageJson.Facts;
@@ -93,7 +93,7 @@ public final class ServedGraph<S, N, M, E> {
   public Found search(List<String> titles, String goal, Limits limits) {
     var start = graph.endOf(graph.follow(titles));
     var ahead = new PageStates<>(graph.systemFrom(start), graph.states().properties());
-    Watchdog.at(null); // the explorer has its own watchdog
+    Watchdog.inOwnCode(); // the explorer has its own watchdog
     var search = PageSearch.of(ahead, graph.goals(), goal, limits);
     var explored = search.graph();
     if (search.way().isEmpty() && explored.hang().isPresent()) {

@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import tern.checker.engine.RandomSystem.Bit;
 import tern.checker.engine.RandomSystem.Whole;
+import tern.checker.engine.reflect.HashMixer;
 
 /// A [RandomSystem] with a bound and more fatal failures, one of whose methods sometimes throws.
 record ErraticSystem(RandomSystem base, Shape shape, Method throwing)
@@ -30,7 +31,7 @@ record ErraticSystem(RandomSystem base, Shape shape, Method throwing)
 
   /// Whether the seed singles out a value for some purpose, as it does for one value in `rarity`.
   private boolean singlesOut(int value, String purpose, int rarity) {
-    long hash = Subject.mix(Subject.mix(base.seed(), purpose.hashCode()), value);
+    long hash = HashMixer.mix(HashMixer.mix(base.seed(), purpose.hashCode()), value);
     return value != 0 && Math.floorMod(hash, rarity) == 0;
   }
 

@@ -139,7 +139,7 @@ final class FuzzOnSparkTest {
         };
     var plan =
         new CampaignSettings(
-            1, 10_000, Limits.NONE.time(), 2, CampaignSettings.STEPS, Strategy.GUIDED);
+            1, 10_000, Limits.NONE.time(), 2, CampaignSettings.DEFAULT_STEPS, Strategy.GUIDED);
     var campaign = new Campaign(binding.fuzz("", List.of(), 1).subject(), plan, null, watched);
     campaign.run(_ -> false);
     assertEquals(List.of(false, false, true, true), starts);

@@ -213,7 +213,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   /// equal but distinguishable. Records a mismatch if such states differ, and returns any warnings.
   private List<String> checkEqualGraph(LazyStateGraph<S, ?, E> explored, Verdict verdict) {
     var failures = fatalFailures(explored.graph());
-    var distinguishable = explored.searchTwins(conformance()::isCompared, limits.get());
+    var distinguishable = explored.checkMerges(conformance()::isCompared, limits.get());
     distinguishable.witness().ifPresent(conformance()::compareDistinguishable);
     var warnings = new ArrayList<String>();
     if (conformance().finding(verdict) == null) {

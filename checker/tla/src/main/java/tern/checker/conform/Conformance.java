@@ -15,8 +15,8 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.MergeCheck;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.TwinSearch;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.Expansion;
@@ -236,9 +236,9 @@ public final class Conformance<S, E> implements GraphListener {
 
   /// Compares a state that is equal to one that the spec has matched, but distinguishable from it,
   /// and records any mismatch. The spec agrees with the matched state, which thus stands in for it.
-  void compareDistinguishable(TwinSearch.Witness<S, E> witness) {
+  void compareDistinguishable(MergeCheck.Witness<S, E> witness) {
     var unmerged = new JavaGraph<>(witness.apart(), translation);
-    int number = witness.twin();
+    int number = witness.unmerged();
     var state = unmerged.value(number);
     var path = unmerged.path(number);
     var spec = steps(graph, witness.merged());

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.Watchdog;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.GraphRequest;
 import tern.checker.tlc.wire.KnownBugSite;
@@ -157,9 +157,9 @@ public final class TlcRun implements AutoCloseable {
 
   /// Waits for TLC's next frame. Unlike a call of the listener, that may take any time.
   private @Nullable ByteReader receive() throws IOException {
-    Watchdog.at(null); // pauses the watchdog
+    Watchdog.inOwnCode(); // pauses the watchdog
     ByteReader frame = child.frames().receive();
-    Watchdog.at(""); // resumes it, with no position to report
+    Watchdog.atStart(); // resumes it, with no position to report
     return frame;
   }
 

@@ -19,8 +19,7 @@ class PackageCyclesTest {
   /// both calls its helpers and defines the types that they use.
   private static final List<String> GROUPS =
       List.of(
-          "tern\\.kernel(?!\\.(cluster|invariant|client)).*",
-          "tern\\.checker\\.engine(\\.(guard|reflect|store))?");
+          "tern\\.kernel(?!\\.(cluster|invariant|client)).*");
 
   private static final class ByPackage implements SliceAssignment {
     @Override

@@ -98,7 +98,7 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
           "  " + change.action(),
           describe(change.kind()),
           Text.count(change.states(), "time"),
-          "first in step " + change.way().length());
+          "first in step " + change.path().length());
     }
     lines.addAll(changes.lines());
     return lines;
@@ -150,9 +150,9 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
           .put("action", change.action())
           .put("change", describe(change.kind()))
           .put("states", change.states())
-          .put("steps", change.way().length());
+          .put("steps", change.path().length());
       var trace = object.putArray("trace");
-      NdjsonTrace.steps(behaviour.apply(change.way())).forEach(trace::add);
+      NdjsonTrace.steps(behaviour.apply(change.path())).forEach(trace::add);
     }
     return json.toString();
   }

@@ -29,7 +29,7 @@ import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.diff.Change;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.Watchdog;
 import tern.checker.tlc.TlcJar;
 import tern.checker.value.SpecState;
 import tern.harness.Check;

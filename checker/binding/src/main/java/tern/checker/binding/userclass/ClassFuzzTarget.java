@@ -83,7 +83,7 @@ final class ClassFuzzTarget implements FuzzTarget {
 
   @Override
   public Triage triage() {
-    return new Triage(subject(), Causes.NONE, Shrinker.STATES);
+    return new Triage(subject(), Causes.NONE, Shrinker.DEFAULT_STATES);
   }
 
   @Override

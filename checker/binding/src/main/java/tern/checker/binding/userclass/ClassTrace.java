@@ -7,10 +7,10 @@ import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.Mermaid;
 import tern.checker.engine.Path;
+import tern.harness.PageTrace;
 import tern.harness.Paper;
 import tern.harness.TraceEnd;
 import tern.harness.Walk;
-import tern.harness.PageTrace;
 import tern.tla.trace.NdjsonTrace;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -53,11 +53,11 @@ record ClassViews(ClassBinding binding) {
     if (change.instead().isPresent()) {
       lines.add("Under %s, the last step gives different values:".formatted(labels.getLast()));
       for (var it :
-          Diff.between((Value) change.way().last(), (Value) change.instead().get().next())) {
+          Diff.between((Value) change.path().last(), (Value) change.instead().get().next())) {
         lines.add("  • %s: %s".formatted(it.path(), it.right() == null ? "absent" : it.right()));
       }
     }
-    var path = ClassReplayTarget.javaPathOf(binding, binding.behaviour(change.way()));
+    var path = ClassReplayTarget.javaPathOf(binding, binding.behaviour(change.path()));
     return new ClassTrace(binding, path, new TraceEnd.Finite(), false, lines);
   }
 

@@ -74,6 +74,6 @@ record FinalViolations(ClassBinding binding) {
       }
       throw (RuntimeException) e;
     }
-    return "%s throws at the end: %s".formatted(subject, Thrown.of("", e).description());
+    return "%s throws at the end: %s".formatted(subject, Thrown.ofProtocol(e).description());
   }
 }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.binding.PageStart;
 import tern.checker.binding.TraceView;
 import tern.checker.engine.Limits;
-import tern.checker.engine.guard.HangException;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.HangException;
+import tern.checker.engine.usercode.Watchdog;
 import tern.harness.page.ServedGraph;
 import tern.harness.page.StepNotEnabledException;
 import tern.harness.page.TooLargeForPageException;
@@ -93,7 +93,7 @@ public final class ServedProtocol {
   }
 
   private ServedGraph<Object, ?, ?, ?> graph() {
-    Watchdog.at(List.of());
+    Watchdog.atStart();
     var graph = new ServedGraph<>(binding.system());
     var goal = start.goal();
     if (goal != null) {

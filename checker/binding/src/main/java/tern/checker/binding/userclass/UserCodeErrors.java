@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tern.checker.engine.ExplorationException;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.guard.HangException;
+import tern.checker.engine.usercode.HangException;
 import tern.checker.tlc.TlcException;
 import tern.harness.UnboundedException;
 import tern.tla.UserError;

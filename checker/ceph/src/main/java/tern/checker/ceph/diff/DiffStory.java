@@ -25,13 +25,13 @@ public record DiffStory(Model left, Model right, String leftName, String rightNa
   /// Returns the example trace of a change. Its last step is the one on which the two protocols
   /// differ.
   public ValuePath behaviour(Change<Cluster, Event> change) {
-    return new KernelMachine(left).behaviour(change.way());
+    return new KernelMachine(left).behaviour(change.path());
   }
 
   /// Returns the conclusion of the example trace. It states the trace's violation, if any, and what
   /// the last step does under the other of the two compared protocols.
   public TraceConclusion ending(Change<Cluster, Event> change) {
-    int step = change.way().length();
+    int step = change.path().length();
     var under = change.kind() == Change.Kind.NEW ? rightName : leftName;
     var model = change.kind() == Change.Kind.NEW ? right : left;
     var ending =
@@ -52,7 +52,7 @@ public record DiffStory(Model left, Model right, String leftName, String rightNa
   }
 
   private String notPossible(Change<Cluster, Event> change, Model model, String name) {
-    var event = change.way().steps().getLast().event();
+    var event = change.path().steps().getLast().event();
     return switch (before(change).last().apply(model, event)) {
       case Outcome.Disabled(var guard) ->
           "Under %s this step is not enabled: %s does not hold.".formatted(name, guard);
@@ -62,8 +62,8 @@ public record DiffStory(Model left, Model right, String leftName, String rightNa
   }
 
   private static Path<Cluster, Event> before(Change<Cluster, Event> change) {
-    var steps = change.way().steps();
-    return new Path<>(change.way().initial(), steps.subList(0, steps.size() - 1));
+    var steps = change.path().steps();
+    return new Path<>(change.path().initial(), steps.subList(0, steps.size() - 1));
   }
 
   /// Describes what the last step of a change's example trace does under the protocol after the

@@ -48,7 +48,7 @@ public final class ClusterTarget implements Target {
 
   @Override
   public int searchLimit() {
-    return Shrinker.STATES;
+    return Shrinker.DEFAULT_STATES;
   }
 
   @Override

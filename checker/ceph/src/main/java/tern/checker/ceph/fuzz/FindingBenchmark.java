@@ -66,7 +66,7 @@ public record FindingBenchmark(String finding, int pinned, List<Run> runs) {
     var clock = ManagementFactory.getThreadMXBean();
     long begin = clock.getCurrentThreadCpuTime();
     var shrinker = new Shrinker(target.subject(), hit.name(), hit.schedule(), same);
-    shrinker.shrink(Shrinker.STATES);
+    shrinker.shrink(Shrinker.DEFAULT_STATES);
     long millis = Duration.ofNanos(clock.getCurrentThreadCpuTime() - begin).toMillis();
     return Optional.of(
         new Run(

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.fuzz.StepSource;
-import tern.checker.engine.Subject;
+import tern.checker.engine.reflect.HashMixer;
 import tern.kernel.Assertion;
 import tern.kernel.Effect;
 import tern.kernel.Event;
@@ -106,7 +106,7 @@ final class Runner {
   /// or has no enabled event and falls asleep.
   private @Nullable Event takeFrom(int place) {
     var source = awake.get(place);
-    boolean isSlow = Subject.mix(salt, source.hashCode()) % SLOW == 0;
+    boolean isSlow = HashMixer.mix(salt, source.hashCode()) % SLOW == 0;
     if (isSlow && random.nextInt(SLOW) != 0) {
       return null;
     }

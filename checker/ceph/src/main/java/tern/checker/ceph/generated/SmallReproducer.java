@@ -34,7 +34,7 @@ final class SmallReproducer {
         .first(hit -> hit.name().equals(name))
         .map(hit -> {
           var shrinker = new Shrinker(target.subject(), name, hit.schedule(), _ -> true);
-          shrinker.shrink(Shrinker.STATES);
+          shrinker.shrink(Shrinker.DEFAULT_STATES);
           return target.events(shrinker.schedule());
         });
   }

@@ -131,7 +131,7 @@ public record LivenessReport(
     var parts = new ArrayList<String>();
     parts.add(
         Text.format(
-            "The cluster can come to rest from %,d of %,d states", rest.can(), liveness.states()));
+            "The cluster can come to rest from %,d of %,d states", rest.canRest(), liveness.states()));
     if (rest.failed() > 0) {
       parts.add(
           Text.format(
@@ -168,7 +168,7 @@ public record LivenessReport(
     return "After %s %s stays in progress forever, %s."
         .formatted(
             Text.count(steps, "step"),
-            lasso.task().what(),
+            lasso.obligation().what(),
             lasso.cycle().isEmpty()
                 ? "because no fair action is enabled"
                 : "in a cycle of %s steps".formatted(lasso.cycle().size()));
@@ -191,7 +191,7 @@ public record LivenessReport(
   private void putRest(ObjectNode json) {
     var rest = liveness.rest();
     putAnswer(json, QuiescenceResult.PROPERTY, rest.answer());
-    json.put("reachedFrom", rest.can()).put("died", rest.failed());
+    json.put("reachedFrom", rest.canRest()).put("died", rest.failed());
     json.put("leadToDeath", rest.doomed()).put("leadToNeither", rest.stuck());
     rest.witness().ifPresent(path -> putSteps(json, "trace", story.behaviour(path)));
   }
@@ -201,7 +201,7 @@ public record LivenessReport(
     json.put("died", ends.failed());
     ends.lasso()
         .ifPresent(lasso -> {
-          json.put("task", lasso.task().what());
+          json.put("task", lasso.obligation().what());
           putSteps(json, "stem", story.behaviour(lasso.stem()));
           putSteps(json, "cycle", story.cycle(lasso));
         });

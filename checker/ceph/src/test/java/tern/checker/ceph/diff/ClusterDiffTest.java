@@ -85,8 +85,8 @@ class ClusterDiffTest {
   }
 
   private static void assertIsAWay(Change<Cluster, Event> change, Map<Cluster, Set<Step>> steps) {
-    var at = change.way().initial();
-    for (var step : change.way().steps()) {
+    var at = change.path().initial();
+    for (var step : change.path().steps()) {
       assertTrue(steps.getOrDefault(at, Set.of()).contains(new Step(step.event(), step.next())));
       at = step.next();
     }

@@ -136,6 +136,6 @@ class KernelLivenessTest {
     assertTrue(ends.failed() > 0);
     var rest = late.liveness().rest();
     assertEquals(LivenessAnswer.UNLESS_FAILED, rest.answer());
-    assertEquals(late.liveness().states(), rest.can() + rest.failed() + rest.doomed());
+    assertEquals(late.liveness().states(), rest.canRest() + rest.failed() + rest.doomed());
   }
 }

@@ -80,7 +80,7 @@ final class Refinement {
       var events = new ArrayList<Event>();
       var at = Cluster.initial(model);
       var before = image(at);
-      for (; left > 0 && events.size() < CampaignSettings.STEPS; left--) {
+      for (; left > 0 && events.size() < CampaignSettings.DEFAULT_STEPS; left--) {
         var step = walk.next(at);
         if (step == null) {
           break;

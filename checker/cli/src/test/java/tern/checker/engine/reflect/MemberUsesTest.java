@@ -27,7 +27,7 @@ class MemberUsesTest {
       assertTrue(classes.size() > 1000);
       for (var file : classes) {
         var bytes = Files.readAllBytes(file);
-        var named = MemberUses.of(bytes).stream().filter(it -> !it.owner().isEmpty()).toList();
+        var named = MemberUses.of(bytes);
         assertEquals(byTheJdk(bytes), named, file.toString());
       }
     }

@@ -9,11 +9,11 @@ import tern.checker.engine.Step;
 /// meaning a state that both graphs have.
 ///
 /// @param states the number of shared states with this difference
-/// @param way a shortest path that ends with one of these steps. It lies in the right graph for
+/// @param path a shortest path that ends with one of these steps. It lies in the right graph for
 ///   [Kind#NEW], and otherwise in the left graph.
 /// @param instead for [Kind#OTHER], the right graph's version of the path's last step
 public record Change<S, E>(
-    String action, Kind kind, long states, Path<S, E> way, Optional<Step<S, E>> instead) {
+    String action, Kind kind, long states, Path<S, E> path, Optional<Step<S, E>> instead) {
 
   /// The way in which a step differs between the two graphs.
   public enum Kind {

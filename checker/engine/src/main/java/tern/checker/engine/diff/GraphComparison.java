@@ -140,7 +140,7 @@ final class GraphComparison<S, E> {
         .forEach(reachedLaterByLeft::set);
     addStarts(changes, right, Kind.NEW, reachedLaterByLeft::get);
     found.forEach((difference, occurrence) -> changes.add(change(difference, occurrence)));
-    changes.sort(Comparator.comparingInt(change -> change.way().length()));
+    changes.sort(Comparator.comparingInt(change -> change.path().length()));
     return changes;
   }
 

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
-import tern.checker.engine.guard.HangException;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.HangException;
+import tern.checker.engine.usercode.Watchdog;
 
 /// A fuzzing run. It executes random walks in rounds of a fixed number of steps. Threads exchange
 /// the states that gave new coverage only between rounds and in a fixed order, so the result does

@@ -16,18 +16,18 @@ public record CampaignSettings(
     long seed, long events, Duration time, int threads, int steps, Strategy strategy)
     implements Serializable {
   /// The default maximum length of a walk.
-  public static final int STEPS = 400;
+  public static final int DEFAULT_STEPS = 400;
 
-  public static final int MOST_THREADS = 256;
+  public static final int MAX_THREADS = 256;
 
   public CampaignSettings {
     if (events < 1 || steps < 1) {
       throw new IllegalArgumentException(
           (events < 1 ? "events" : "steps") + " must be at least 1: " + Math.min(events, steps));
     }
-    if (threads < 1 || threads > MOST_THREADS) {
+    if (threads < 1 || threads > MAX_THREADS) {
       throw new IllegalArgumentException(
-          "threads must be from 1 to " + MOST_THREADS + ": " + threads);
+          "threads must be from 1 to " + MAX_THREADS + ": " + threads);
     }
     if (!time.isPositive()) {
       throw new IllegalArgumentException("time must be more than 0");
@@ -36,7 +36,7 @@ public record CampaignSettings(
 
   /// Returns settings with one thread and no time limit.
   public static CampaignSettings of(long seed, long events, Strategy strategy) {
-    return new CampaignSettings(seed, events, Limits.NONE.time(), 1, STEPS, strategy);
+    return new CampaignSettings(seed, events, Limits.NONE.time(), 1, DEFAULT_STEPS, strategy);
   }
 
   /// Returns a random seed that no other machine is likely to draw. It has 48 bits, so that a JSON

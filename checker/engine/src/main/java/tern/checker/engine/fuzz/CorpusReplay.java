@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.Watchdog;
 
 /// Replays stored corpus entries, because the protocol may have changed since they were saved. The
 /// stored coverage is never trusted: if no entry really had it, the states with that coverage would

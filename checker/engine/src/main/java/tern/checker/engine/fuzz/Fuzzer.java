@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
-import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.reflect.HashMixer;
+import tern.checker.engine.usercode.Watchdog;
 
 /// Executes the random walks of one thread of a [Campaign].
 final class Fuzzer {

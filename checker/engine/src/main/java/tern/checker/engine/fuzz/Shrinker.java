@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Subject.Choice;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.Watchdog;
 
 /// Shortens a schedule that ends in a violation. It drops steps, reorders steps so that more can be
 /// dropped, and then searches breadth first. Its limits count steps, so its result is reproducible,
 /// unless a [Watchdog]'s time limit ends it early.
 public final class Shrinker {
   /// The default limit on the number of states that one search may visit.
-  public static final int STATES = 12_000;
+  public static final int DEFAULT_STATES = 12_000;
 
   /// The number of mutations in a row without a shorter schedule after which reordering ends.
   private static final int MAX_MUTATIONS = 3_000;

@@ -6,9 +6,9 @@ import java.util.List;
 ///
 /// @param name the name of the violated property or of the failure. The name of an exception has
 ///   its origin only if an exception of the same class from another place was found earlier.
-/// @param hit the original walk that found the violation
+/// @param raw the original walk that found the violation
 /// @param cause the change to the protocol, such as a repair, that prevents the violation; see
 ///   [Causes]
 /// @param shortest whether a search has proved that no shorter schedule exists
 public record ShrunkViolation(
-    String name, RawViolation hit, String cause, List<String> schedule, boolean shortest) {}
+    String name, RawViolation raw, String cause, List<String> schedule, boolean shortest) {}

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import tern.checker.engine.Subject;
-import tern.checker.engine.guard.ThrowSite;
+import tern.checker.engine.usercode.ThrowSite;
 
 /// Deduplicates the fuzzer's violations, and keeps one shrunk schedule for each property and cause.
 public final class Triage {
@@ -62,7 +62,7 @@ public final class Triage {
   }
 
   private boolean isKnown(RawViolation violation) {
-    return found.stream().anyMatch(it -> it.hit().name().equals(violation.name()));
+    return found.stream().anyMatch(it -> it.raw().name().equals(violation.name()));
   }
 
   /// Whether [#add] would examine a violation.
@@ -74,7 +74,7 @@ public final class Triage {
     var name = violation.name();
     var knownCauses =
         found.stream()
-            .filter(it -> it.hit().name().equals(name))
+            .filter(it -> it.raw().name().equals(name))
             .map(ShrunkViolation::cause)
             .toList();
     if (!mayBeNew(violation)) {
@@ -118,7 +118,7 @@ public final class Triage {
   private String reportedName(RawViolation violation) {
     var name = ThrowSite.without(violation.name());
     for (var earlier : found) {
-      if (earlier.name().equals(name) && !earlier.hit().name().equals(violation.name())) {
+      if (earlier.name().equals(name) && !earlier.raw().name().equals(violation.name())) {
         name = name.equals(violation.name()) ? name + " elsewhere" : violation.name();
       }
     }

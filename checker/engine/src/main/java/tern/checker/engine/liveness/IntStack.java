@@ -3,7 +3,7 @@ package tern.checker.engine.liveness;
 import java.util.Arrays;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Text;
-import tern.checker.engine.TooLargeException;
+import tern.checker.engine.store.TooLargeException;
 
 /// A growable stack of ints.
 final class IntStack {

@@ -48,7 +48,7 @@ final class LeadsToSearch<S, E> {
   }
 
   TerminationResult<S, E> result() {
-    var property = response.task().property();
+    var property = response.obligation().property();
     if (traps.isEmpty() && failed.isEmpty()) {
       return new TerminationResult<>(property, 0, Optional.empty());
     }
@@ -132,7 +132,7 @@ final class LeadsToSearch<S, E> {
             .map(states -> Subgraph.of(states, cursor, fairness, node -> {}))
             .map(part -> FairCycle.of(part, trap, graph, cursor))
             .orElse(List.of());
-    return new Lasso<>(response.task(), toPremise.then(back.reversed()), cycle, toPremise.length());
+    return new Lasso<>(response.obligation(), toPremise.then(back.reversed()), cycle, toPremise.length());
   }
 
   private E eventBetween(int state, int successor) {

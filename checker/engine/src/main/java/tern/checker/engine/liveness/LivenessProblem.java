@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
 
 /// The liveness properties to check, and the fairness assumption under which they must hold.
 ///
-/// @param properties the property names; each property states that all of its tasks eventually end
-/// @param tasks returns the tasks that are in progress in a state
-/// @param responses the properties whose task must end only after a premise has been true
-/// @param lasting the properties whose tasks must end for good, so that they recur on no cycle
+/// @param properties the property names; each property states that all of its obligations eventually end
+/// @param obligations returns the obligations that are in progress in a state
+/// @param responses the properties whose obligation must end only after a premise has been true
+/// @param lasting the properties whose obligations must end for good, so that they recur on no cycle
 /// @param fairness assigns steps to fairness conditions
 /// @param <S> a state
 /// @param <E> an event: an action with its parameters
 public record LivenessProblem<S, E>(
     List<String> properties,
-    Function<S, List<Obligation>> tasks,
+    Function<S, List<Obligation>> obligations,
     List<Response<S>> responses,
     Set<String> lasting,
     Conditions<E> fairness) {
@@ -33,11 +33,11 @@ public record LivenessProblem<S, E>(
   /// @param groupOf returns the key of an event's group, or null if its steps need never be taken
   public LivenessProblem(
       List<String> properties,
-      Function<S, List<Obligation>> tasks,
+      Function<S, List<Obligation>> obligations,
       Function<E, @Nullable Object> groupOf) {
     this(
         properties,
-        tasks,
+        obligations,
         List.of(),
         Set.of(),
         (event, node, fair, state) -> {
@@ -51,10 +51,10 @@ public record LivenessProblem<S, E>(
   /// A leads-to property: every state that satisfies `premise` satisfies `goal`, or is followed by
   /// one that does.
   ///
-  /// @param task the property's only task, which is in progress wherever `goal` is false
+  /// @param obligation the property's only obligation, which is in progress wherever `goal` is false
   /// @param atStart whether `premise` counts only in the initial states
   public record Response<S>(
-      Obligation task, Predicate<S> premise, boolean atStart, Predicate<S> goal) {}
+      Obligation obligation, Predicate<S> premise, boolean atStart, Predicate<S> goal) {}
 
   /// A step's membership of a fairness condition. A weak condition that is enabled in every state
   /// from some point on must eventually take a step. A strong condition must do so if it is enabled

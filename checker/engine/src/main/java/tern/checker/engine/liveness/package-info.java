@@ -1,5 +1,5 @@
 /// Checks liveness on a complete state graph: that a quiescent state is reachable from every state,
-/// and that every task eventually ends under weak and strong fairness.
+/// and that every obligation eventually ends under weak and strong fairness.
 ///
 /// [Liveness] makes one pass over the graph's strongly connected components
 /// ([StronglyConnectedComponents]). A counterexample is a [Lasso].

@@ -5,7 +5,6 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.TooLargeException;
 
 /// The hash index of a [PairTable], with linear probing. The high half of a pair's hash selects a
 /// segment, and the low half a slot. Probing wraps around within the segment, which is far too long

@@ -117,21 +117,21 @@ public final class PairTable {
   }
 
   /// Finds the id of every pair of a batch, adding the pairs that are missing.
-  public void number(PairBatch batch) {
+  public void intern(PairBatch batch) {
     find(batch);
     for (int i = 0; i < batch.size; i++) {
       if (batch.found[i] == ABSENT) {
-        batch.found[i] = number(batch.wanted[i]);
+        batch.found[i] = intern(batch.wanted[i]);
       }
     }
   }
 
-  public int number(int first, int second) {
-    return number(pair(first, second));
+  public int intern(int first, int second) {
+    return intern(pair(first, second));
   }
 
   /// Returns the id of a pair, adding the pair if it is missing.
-  public int number(long pair) {
+  public int intern(long pair) {
     int known = find(pair);
     return known != ABSENT ? known : add(pair);
   }

@@ -21,7 +21,7 @@ public final class VectorWriter {
   public long write(int[] cells, long changed) {
     for (int inner = tree.innerCells() - 1; inner > VectorTree.ROOT; inner--) {
       if ((changed & tree.bit(inner)) != 0) {
-        cells[tree.places + inner] = number(inner, tree.childPair(inner, cells));
+        cells[tree.places + inner] = intern(inner, tree.childPair(inner, cells));
       }
     }
     return tree.childPair(VectorTree.ROOT, cells);
@@ -33,10 +33,10 @@ public final class VectorWriter {
     return write(cells, VectorTree.ALL_CELLS);
   }
 
-  private int number(int inner, long pair) {
+  private int intern(int inner, long pair) {
     int known = pairCaches[inner].get(pair);
     if (known == PairTable.ABSENT) {
-      known = tree.table(inner).number(pair);
+      known = tree.table(inner).intern(pair);
       pairCaches[inner].put(pair, known);
     }
     return known;

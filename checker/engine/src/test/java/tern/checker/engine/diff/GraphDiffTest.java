@@ -31,7 +31,7 @@ class GraphDiffTest {
   private static List<String> changes(GraphDiff<Integer, String> diff) {
     return diff.changes().stream()
         .map(change ->
-            "%s %s %d: %s".formatted(change.action(), change.kind(), change.states(), change.way()))
+            "%s %s %d: %s".formatted(change.action(), change.kind(), change.states(), change.path()))
         .toList();
   }
 
@@ -54,7 +54,7 @@ class GraphDiffTest {
     assertFalse(diff.equal());
     assertEquals(List.of("b OTHER 1: a, b"), changes(diff));
     var change = diff.changes().getFirst();
-    assertEquals(2, change.way().last());
+    assertEquals(2, change.path().last());
     assertEquals(9, change.instead().orElseThrow().next());
     assertEquals(2, diff.left().statesAlone());
     assertEquals(1, diff.right().statesAlone());

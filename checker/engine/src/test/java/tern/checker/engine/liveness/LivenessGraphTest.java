@@ -143,7 +143,7 @@ class LivenessGraphTest {
   @Test
   void aPathToQuiescenceAfterAJoinCountsForBothJoiningPaths() {
     var rest = SmallGraph.of("0-1>1 0-1>2 1-1>3 2-1>3 3-1>4").withQuiet(4).check().rest();
-    assertEquals(5, rest.can());
+    assertEquals(5, rest.canRest());
   }
 
   @Test
@@ -173,7 +173,7 @@ class LivenessGraphTest {
     var demands =
         new LivenessProblem<Integer, Integer>(List.of(), unused -> List.of(), step -> step);
     var rest = Liveness.check(graph, demands, unused -> true).orElseThrow().rest();
-    assertEquals(states + 1, rest.can());
+    assertEquals(states + 1, rest.canRest());
   }
 
   @Test

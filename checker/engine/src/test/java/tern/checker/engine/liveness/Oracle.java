@@ -191,8 +191,8 @@ final class Oracle {
     return connected
         && states.getLast().equals(lasso.stem().last())
         && !graph.isOutside(states.getLast())
-        && pending.stream().allMatch(state -> graph.tasksIn(state).contains(lasso.task().what()))
-        && (!lasso.task().equals(SmallGraph.RESPONSE)
+        && pending.stream().allMatch(state -> graph.tasksIn(state).contains(lasso.obligation().what()))
+        && (!lasso.obligation().equals(SmallGraph.RESPONSE)
             || isPremise(pending.getFirst(), lasso.since()))
         && isFair(
             states.subList(lasso.stem().length(), states.size()),

@@ -34,7 +34,7 @@ class PairTableProperties {
       }
       boolean together = random.nextBoolean();
       if (together) {
-        table.number(batch);
+        table.intern(batch);
       }
       for (int i = 0; i < batch.size; i++) {
         map.putIfAbsent(batch.wanted[i], map.size() + 1);

@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Thrown;
-import tern.checker.engine.TooLargeException;
 
 class PairTableTest {
   /// Enough pairs to fill more than two pages of the table.
@@ -24,7 +23,7 @@ class PairTableTest {
   private static PairTable filled() {
     var table = new PairTable();
     for (int i = 0; i < MANY; i++) {
-      assertEquals(i + 1, table.number(pair(i)));
+      assertEquals(i + 1, table.intern(pair(i)));
     }
     return table;
   }
@@ -67,7 +66,7 @@ class PairTableTest {
     var table = new PairTable();
     for (int from = 0; from < MANY; from += PairBatch.MAX / 2) {
       var batch = batch(from, MANY);
-      table.number(batch);
+      table.intern(batch);
       for (int i = 0; i < batch.size; i++) {
         assertEquals(from + i + 1, batch.found[i]);
       }
@@ -104,7 +103,7 @@ class PairTableTest {
     for (int round = 0; round < 30; round++) {
       var table = new PairTable(1024);
       var batch = batch(0, PairBatch.MAX);
-      table.number(batch);
+      table.intern(batch);
       var adding =
           CompletableFuture.runAsync(() -> {
             for (int i = 0; i < 30_000; i++) {

@@ -1,4 +1,4 @@
-package tern.checker.engine.guard;
+package tern.checker.engine.usercode;
 
 /// Makes text from a user's code, such as the name of a step, fit for a file or a terminal.
 public final class PrintableText {

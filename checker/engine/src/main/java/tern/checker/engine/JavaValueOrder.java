@@ -1,17 +1,17 @@
-package tern.checker.engine.reflect;
+package tern.checker.engine;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.reflect.ValueType;
 
 /// A total order on a user's values that is the same in every JVM: by type, and then part by part.
 /// Only equal values have the same position.
-public final class JavaValueOrder {
+final class JavaValueOrder {
   private JavaValueOrder() {}
 
   /// Compares two values. Throws an [InvalidProtocolException] if they differ only in identity.
-  public static int compare(@Nullable Object a, @Nullable Object b) {
+  static int compare(@Nullable Object a, @Nullable Object b) {
     if (a == null || b == null) {
       return Boolean.compare(a != null, b != null);
     }

@@ -1,4 +1,4 @@
-package tern.checker.engine.guard;
+package tern.checker.engine;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,17 +7,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Bounded;
-import tern.checker.engine.Effect;
-import tern.checker.engine.Internal;
-import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Link;
-import tern.checker.engine.Move;
-import tern.checker.engine.NodeSymmetry;
-import tern.checker.engine.NodeSystem;
-import tern.checker.engine.PropertyGuard;
-import tern.checker.engine.Trusted;
-import tern.checker.engine.reflect.MutationFingerprint;
 
 /// A user's protocol, with a test of each result against the rules of [NodeSystem]. The explorer,
 /// the fuzzer and walks all call a protocol through this class, which throws an
@@ -38,7 +27,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   private final @Nullable Predicate<? super E> allowed;
 
   /// The symmetry by which a search is to be reduced, or null.
-  public final @Nullable NodeSymmetry<?> symmetry;
+  final @Nullable NodeSymmetry<?> symmetry;
 
   /// A state that the protocol has reached, and from which a search is to start.
   private record LaterStart<N, M>(List<N> nodes, List<List<M>> links, List<Integer> budget) {}
@@ -150,16 +139,6 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   public static String name(NodeSystem<?, ?, ?, ?> system) {
     var name = system.getClass().getSimpleName();
     return name.isEmpty() || system.getClass().isHidden() ? "the protocol" : name;
-  }
-
-  /// Calls [PropertyGuard#requireDistinct].
-  public static void requireDistinct(List<String> names) {
-    PropertyGuard.requireDistinct(names);
-  }
-
-  /// Calls [PropertyGuard#test].
-  public static <S> boolean test(String property, Predicate<S> test, S state) {
-    return PropertyGuard.test(property, test, state);
   }
 
   @Override

@@ -1,11 +1,9 @@
-package tern.checker.engine.guard;
+package tern.checker.engine;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.reflect.MutationFingerprint;
 
 /// Watches one call of a protocol's code, and detects if it changes its arguments, or a value that
 /// it has already put into a step.

@@ -1,12 +1,7 @@
-package tern.checker.engine.guard;
+package tern.checker.engine;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Effect;
-import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Link;
-import tern.checker.engine.Mail;
-import tern.checker.engine.Move;
 
 /// The tests by which a [Guard] makes sure that links, moves and effects refer only to nodes,
 /// channels and budgets that exist and that they may use.

@@ -1,11 +1,11 @@
-package tern.checker.engine.guard;
+package tern.checker.engine;
 
 import org.jspecify.annotations.Nullable;
 
 /// Tells a [Guard] about each `Step`, `Move` and `Effect` at the moment when a protocol creates it.
 /// A protocol that reuses one collection for several steps can be detected only then: by the time
 /// that it returns, the collection has its final content.
-public final class StepCreationHook {
+final class StepCreationHook {
   private static final ThreadLocal<@Nullable Listener> LISTENER = new ThreadLocal<>();
 
   /// A receiver of the values that a protocol puts into its steps.
@@ -24,12 +24,12 @@ public final class StepCreationHook {
   }
 
   /// Reports the creation of a `Step` or a `Move`.
-  public static void reportStep(@Nullable Object event, @Nullable Object next) {
+  static void reportStep(@Nullable Object event, @Nullable Object next) {
     report(event, next);
   }
 
   /// Reports the creation of an `Effect` that holds a message or a note.
-  public static void reportEffect(@Nullable Object content) {
+  static void reportEffect(@Nullable Object content) {
     report(/* event= */ null, content);
   }
 

@@ -1,4 +1,4 @@
-package tern.checker.engine.reflect;
+package tern.checker.engine;
 
 import java.lang.reflect.Field;
 import java.util.Collections;
@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
-import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.reflect.HashMixer;
+import tern.checker.engine.reflect.Immutability;
+import tern.checker.engine.reflect.InstanceFields;
+import tern.checker.engine.reflect.ValueType;
 
 /// A 64-bit hash of the content of a user's value, by which a change in place is detected.
 /// `hashCode` would not do: it stays the same when a set gains 0, when a map gains a key that

@@ -1,7 +1,6 @@
-package tern.checker.engine;
+package tern.checker.engine.store;
 
 /// Thrown when a model exceeds a fixed limit of the engine, which a larger heap would not lift.
-@Internal
 public final class TooLargeException extends IllegalStateException {
   private static final long serialVersionUID = 1;
 

@@ -1,4 +1,4 @@
-package tern.checker.engine.guard;
+package tern.checker.engine.usercode;
 
 import static java.util.stream.Collectors.joining;
 

@@ -1,4 +1,4 @@
-package tern.checker.engine.reflect;
+package tern.checker.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -9,14 +9,14 @@ import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.usercode.Watchdog;
 
 /// Finds out whether a protocol can tell apart the equal but
 /// [distinguishable][tern.checker.engine.reflect.Details] values that a search has merged. It
 /// explores the protocol with such values kept apart, and compares each state with the merged one.
 /// If all of them behave alike, the merged graph is exact.
 @Internal
-public final class TwinSearch<S, E> {
+public final class MergeCheck<S, E> {
   /// The number of states at which this search gives up, as a set of n elements has n! orders.
   private static final int MAX_STATES = 100_000;
 
@@ -26,13 +26,13 @@ public final class TwinSearch<S, E> {
   /// Whether the merged graph is known to be exact.
   private final boolean exact;
 
-  /// The state `twin` of the graph `apart`, which behaves unlike the equal state `merged`.
-  public record Witness<S, E>(StateGraph<S, E> apart, int twin, int merged) {}
+  /// The state `unmerged` of the graph `apart`, which behaves unlike the equal state `merged`.
+  public record Witness<S, E>(StateGraph<S, E> apart, int unmerged, int merged) {}
 
   /// Runs the search, unless `graph` has merged no distinguishable values.
   ///
   /// @param expanded whether a state of `graph` has been expanded
-  <N> TwinSearch(
+  <N> MergeCheck(
       TransitionCache<S, N, ?, E> cache,
       List<Question<S, N>> questions,
       StateGraph<S, E> graph,
@@ -62,20 +62,20 @@ public final class TwinSearch<S, E> {
     var counterparts = apart.counterparts(graph);
     var apartCursor = apart.cursor();
     var mergedCursor = graph.cursor();
-    for (int twin = 0; twin < apart.size(); twin++) {
-      int merged = counterparts.state(twin);
+    for (int unmerged = 0; unmerged < apart.size(); unmerged++) {
+      int merged = counterparts.state(unmerged);
       if (merged != Counterparts.ABSENT && expanded.test(merged)) {
         try {
-          if (!search.expand(twin)) {
+          if (!search.expand(unmerged)) {
             return false;
-          } else if (behaviour(apart, apartCursor, twin, counterparts::state)
+          } else if (behaviour(apart, apartCursor, unmerged, counterparts::state)
               .equals(behaviour(graph, mergedCursor, merged, it -> it))) {
             continue;
           }
         } catch (ExplorationException | InvalidProtocolException ignored) {
           // The search that keeps distinguishable values apart reports it.
         }
-        witness = new Witness<>(apart, twin, merged);
+        witness = new Witness<>(apart, unmerged, merged);
         return false;
       }
     }

@@ -1,4 +1,4 @@
-package tern.checker.engine.guard;
+package tern.checker.engine.usercode;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;

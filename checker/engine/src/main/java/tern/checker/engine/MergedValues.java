@@ -10,7 +10,7 @@ import tern.checker.engine.reflect.Details.Detail;
 /// The record of the equal but [distinguishable][tern.checker.engine.reflect.Details] values that a
 /// search has taken for one value: the fields in which they differ. Thread-safe.
 @Internal
-public final class MergedTwins {
+public final class MergedValues {
   private final SortedSet<String> fields = new TreeSet<>();
   private boolean onlyOrder = true;
 

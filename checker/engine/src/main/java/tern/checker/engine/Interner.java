@@ -1,4 +1,4 @@
-package tern.checker.engine.store;
+package tern.checker.engine;
 
 import java.util.List;
 import java.util.Objects;
@@ -6,13 +6,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
-import tern.checker.engine.MergedTwins;
-import tern.checker.engine.guard.ChangeWatch;
 import tern.checker.engine.reflect.Details;
 import tern.checker.engine.reflect.Details.Detail;
-import tern.checker.engine.reflect.MutationFingerprint;
 import tern.checker.engine.reflect.StructuralHash;
+import tern.checker.engine.store.ObjectSizes;
+import tern.checker.engine.store.PagedArray;
 
 /// Assigns consecutive ids, from 0, to distinct values. Equal values get the same id. Thread-safe.
 @Internal
@@ -60,7 +58,7 @@ public final class Interner<T> {
   private record Separating() implements Distinction {}
 
   /// Distinguishable values share an id, and their differences are recorded under `name`.
-  private record Merging(String name, MergedTwins merged) implements Distinction {}
+  private record Merging(String name, MergedValues merged) implements Distinction {}
 
   /// A value with its structural hash.
   private record Key(Object value, int hash) {
@@ -110,18 +108,13 @@ public final class Interner<T> {
   /// share an id, and their differences are added to `merged`.
   ///
   /// @param name the values' name in warnings
-  public Interner<T> merging(String name, MergedTwins merged) {
+  public Interner<T> merging(String name, MergedValues merged) {
     return new Interner<>(watchedName, hashing, new Merging(name, merged));
-  }
-
-  /// Calls [#merging], or [#separating] if `merged` is null.
-  public Interner<T> withTwins(String name, @Nullable MergedTwins merged) {
-    return merged == null ? separating() : merging(name, merged);
   }
 
   /// Returns the id of a value, and assigns one if it has none.
   @SuppressWarnings("ReferenceEquality") // a value cannot be distinguished from itself
-  public int number(T value) {
+  public int intern(T value) {
     var key = key(value);
     var known = ids.get(key);
     int id = known != null ? known : ids.computeIfAbsent(key, unused -> add(value));

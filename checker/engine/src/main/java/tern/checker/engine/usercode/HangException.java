@@ -1,4 +1,4 @@
-package tern.checker.engine.guard;
+package tern.checker.engine.usercode;
 
 import static java.util.stream.Collectors.joining;
 
@@ -15,12 +15,12 @@ public final class HangException extends RuntimeException {
   private final String call;
 
   /// The position that the hanging thread last reported to [Watchdog#at].
-  public final transient Object way;
+  public final transient Object position;
 
-  HangException(String call, Object way, StackTraceElement[] stack) {
-    super(message(call, way, stack));
+  HangException(String call, Object position, StackTraceElement[] stack) {
+    super(message(call, position, stack));
     this.call = call;
-    this.way = way;
+    this.position = position;
     setStackTrace(stack);
   }
 
@@ -29,8 +29,8 @@ public final class HangException extends RuntimeException {
     return new HangException(call, steps, getStackTrace());
   }
 
-  private static String message(String call, Object way, StackTraceElement[] stack) {
-    var steps = PrintableText.of(describe(way));
+  private static String message(String call, Object position, StackTraceElement[] stack) {
+    var steps = PrintableText.of(describe(position));
     return "the time limit has passed, but %s has not returned; steps so far: %s; stack: %s"
         .formatted(
             call,
@@ -41,11 +41,11 @@ public final class HangException extends RuntimeException {
                 .collect(joining(", ")));
   }
 
-  private static String describe(Object way) {
-    return switch (way) {
+  private static String describe(Object position) {
+    return switch (position) {
       case Supplier<?> lazy -> String.valueOf(lazy.get());
       case List<?> steps -> steps.stream().map(String::valueOf).collect(joining(", "));
-      default -> way.toString();
+      default -> position.toString();
     };
   }
 }

@@ -1,4 +1,4 @@
-package tern.checker.engine.guard;
+package tern.checker.engine.usercode;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ public final class Watchdog {
     private long calls;
 
     /// The last argument of [Watchdog#at], or null while only Tern's own code runs.
-    private @Nullable Object way = List.of();
+    private @Nullable Object position = List.of();
 
     /// The step that is being computed, if it is known.
     private @Nullable Object step;
@@ -53,7 +53,7 @@ public final class Watchdog {
       } catch (Throwable e) {
         thrown = e;
       }
-      way = null;
+      position = null;
     }
   }
 
@@ -88,26 +88,26 @@ public final class Watchdog {
   /// Reports that the current thread, if it is watched, is about to call a user's code. Throws if
   /// its work has been abandoned.
   ///
-  /// @param way the steps so far, for the message of a [HangException]: a list, an object with
+  /// @param position the steps so far, for the message of a [HangException]: a list, an object with
   ///   their text, or a supplier of that text; null only from [#inOwnCode]
-  public static void at(@Nullable Object way) {
+  public static void at(@Nullable Object position) {
     var task = CURRENT.get();
     if (task != null) {
       if (task.abandoned) {
         throw new IllegalStateException("the work has been abandoned");
       }
       task.calls++;
-      task.way = way;
+      task.position = position;
     }
   }
 
   /// Reports that the current thread has finished computing a step.
   public static void endStep() {
-    in(null);
+    beginStep(null);
   }
 
   /// Reports the step that the current thread begins to compute; null only from [#endStep].
-  public static void in(@Nullable Object step) {
+  public static void beginStep(@Nullable Object step) {
     var task = CURRENT.get();
     if (task != null) {
       task.calls++;
@@ -171,7 +171,7 @@ public final class Watchdog {
         overdue = pastLimit.compareTo(grace) > 0;
         long callsBefore = calls;
         calls = tasks.stream().mapToLong(it -> it.calls).sum();
-        if (calls == callsBefore && tasks.stream().anyMatch(it -> it.way != null)) {
+        if (calls == callsBefore && tasks.stream().anyMatch(it -> it.position != null)) {
           stalledMillis += POLL_MILLIS;
         } else {
           patienceMillis = Math.max(patienceMillis, 3 * stalledMillis);
@@ -198,11 +198,11 @@ public final class Watchdog {
   private void abandon(List<Task> tasks, List<Thread> threads) {
     var hangs = new ArrayList<HangException>();
     for (int i = 0; i < tasks.size(); i++) {
-      var way = tasks.get(i).way;
+      var position = tasks.get(i).position;
       var step = tasks.get(i).step;
-      if (way != null) {
+      if (position != null) {
         var call = step == null ? "a call" : "the step " + step;
-        hangs.add(new HangException(call, way, threads.get(i).getStackTrace()));
+        hangs.add(new HangException(call, position, threads.get(i).getStackTrace()));
       }
     }
     if (!hangs.isEmpty()) {
