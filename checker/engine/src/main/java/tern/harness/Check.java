@@ -104,7 +104,7 @@ public final class Check<S, E> {
   public static <S, N, M, E> Check<S, E> of(
       NodeSystem<S, N, M, E> protocol, List<Question<S, N>> questions, Property<S>... properties) {
     return new Check<S, E>(new Protocol<>(protocol, List.copyOf(questions)))
-        .doubting(PurityCheck.require(protocol))
+        .withPurityWarnings(PurityCheck.require(protocol))
         .check(all(protocol, List.of(properties)));
   }
 
@@ -353,19 +353,19 @@ public final class Check<S, E> {
   @Internal
   public Check<S, E> onlyLiveness() {
     return new Check<>(protocol.withoutQuestions())
-        .doubting(purityWarnings)
+        .withPurityWarnings(purityWarnings)
         .check(PropertyLists.liveness(properties));
   }
 
   /// Returns the source of warnings about changes to the protocol since this check was created.
   @Internal
-  public Supplier<List<String>> doubts() {
+  public Supplier<List<String>> purityWarnings() {
     return purityWarnings;
   }
 
-  /// Replaces the source of [warnings][#doubts], for example with that of an earlier check.
+  /// Replaces the source of [warnings][#purityWarnings], for example with that of an earlier check.
   @Internal
-  public Check<S, E> doubting(Supplier<List<String>> warnings) {
+  public Check<S, E> withPurityWarnings(Supplier<List<String>> warnings) {
     this.purityWarnings = warnings;
     return this;
   }

@@ -69,7 +69,8 @@ public final class PageJson {
   }
 
   /// A property, with the result of a liveness check if there was one.
-  public record Claim(String name, String kind, @Nullable Lasso counterexample, @Nullable String verdict) {
+  public record Claim(
+      String name, String kind, @Nullable Lasso counterexample, @Nullable String verdict) {
     public static Claim undecided(Property<?> property) {
       return of(property, null, null);
     }

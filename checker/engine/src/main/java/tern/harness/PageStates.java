@@ -223,7 +223,9 @@ public final class PageStates<S, N, M, E> {
         exit.move().event(),
         event -> {
           var text = Plain.of(StableText.name(event)).replace(';', ',').strip();
-          return withoutSpaces(text).isEmpty() ? new Title("Step", "Step") : new Title(text, withoutSpaces(text));
+          return withoutSpaces(text).isEmpty()
+              ? new Title("Step", "Step")
+              : new Title(text, withoutSpaces(text));
         });
   }
 

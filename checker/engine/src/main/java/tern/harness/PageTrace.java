@@ -2,17 +2,13 @@ package tern.harness;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.harness.PageJson.Claim;
 import tern.harness.PageJson.Facts;
-import tern.harness.Walk.Exit;
-import tern.harness.Walk.Parts;
 
 /// Writes a single trace for the browser page, as a graph that has only the states of the trace.
 @Internal
@@ -78,7 +74,11 @@ public final class PageTrace {
       List<String> conclusion) {
     var json =
         new PageJson(
-            nodes.stream().map(it -> new PageJson.Node(PageState.brief(it), /* shared= */ false, /* ordered= */ false)).toList(),
+            nodes.stream()
+                .map(it ->
+                    new PageJson.Node(
+                        PageState.brief(it), /* shared= */ false, /* ordered= */ false))
+                .toList(),
             initial);
     var violated =
         conclusion.stream()

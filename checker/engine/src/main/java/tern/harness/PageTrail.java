@@ -43,14 +43,17 @@ public record PageTrail<N, M, E>(Parts<N, M> start, List<TitledStep<N, M, E>> st
       for (var prefix : prefixes) {
         var visit = states.visit(prefix.end());
         var facts = visit.facts().with(List.of(), /* partial= */ visit.exits().size() > 1);
-        visit.exits().forEach((title, exit) -> {
-          if (exit.move().event().equals(step.event())
-              && states.state(exit.next()).equals(step.next())) {
-            next.putIfAbsent(exit.next(), new Extension<>(prefix, new TitledStep<>(title, exit, facts)));
-          }
-        });
+        visit
+            .exits()
+            .forEach((title, exit) -> {
+              if (exit.move().event().equals(step.event())
+                  && states.state(exit.next()).equals(step.next())) {
+                next.putIfAbsent(
+                    exit.next(), new Extension<>(prefix, new TitledStep<>(title, exit, facts)));
+              }
+            });
       }
-      prefixes = next.values().stream().limit(Walk.MOST_ALTERNATIVES).toList();
+      prefixes = next.values().stream().limit(Walk.MAX_ALTERNATIVES).toList();
     }
     var steps = new ArrayList<TitledStep<N, M, E>>();
     var prefix = prefixes.getFirst();

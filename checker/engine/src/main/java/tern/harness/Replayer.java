@@ -90,7 +90,8 @@ final class Replayer<S, E> {
                   Walk.along(system, path)
                       .upToException(violated)
                       .diagram(new TraceEnd.Finite(), Paper.PLAIN),
-              conclusion -> TraceFiles.save(system, shown, path, new TraceEnd.Finite(), conclusion));
+              conclusion ->
+                  TraceFiles.save(system, shown, path, new TraceEnd.Finite(), conclusion));
         });
   }
 

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.harness.Happening.Fate;
-import tern.harness.SimulatorRecorder.Entry;
 import tern.harness.PageState.Caption;
 import tern.harness.PageState.InFlightMessage;
 import tern.harness.PageState.Kind;
+import tern.harness.SimulatorRecorder.Entry;
 
 /// Turns the steps of a [SimulatorRecorder] into a trace for the browser page.
 final class SimulatorPage {
@@ -35,7 +35,8 @@ final class SimulatorPage {
     recorder.entries.forEach(step -> actions.add(page.take(step)));
     var lines = new ArrayList<>(ending);
     recorder.conclusion.ifPresent(sentence -> lines.addAll(sentence.lines().toList()));
-    return PageTrace.jsonOfScenes(nodes.stream().map(SimulatedNode::name).toList(), first, actions, lines);
+    return PageTrace.jsonOfScenes(
+        nodes.stream().map(SimulatedNode::name).toList(), first, actions, lines);
   }
 
   /// Applies a step to the fields and the messages in flight, and returns its changes.

@@ -321,7 +321,8 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
           states(),
           () -> recorded.diagram(nodes),
           conclusion ->
-              TraceFiles.saveGraph("Simulation", () -> SimulatorPage.json(recorded, nodes, conclusion)));
+              TraceFiles.saveGraph(
+                  "Simulation", () -> SimulatorPage.json(recorded, nodes, conclusion)));
     } finally {
       recorder = null;
     }

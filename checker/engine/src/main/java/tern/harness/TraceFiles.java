@@ -53,8 +53,8 @@ public final class TraceFiles {
         name, () -> PageTrace.json(protocol, properties, name, "", path, end, conclusion));
   }
 
-  /// Writes a trace's JSON, and returns the lines for the test's message. A failure is only mentioned in
-  /// those lines, as it must not hide the failure of the test.
+  /// Writes a trace's JSON, and returns the lines for the test's message. A failure is only
+  /// mentioned in those lines, as it must not hide the failure of the test.
   static synchronized String saveGraph(String name, Supplier<String> trace) {
     if (!isEnabled()) {
       return "";

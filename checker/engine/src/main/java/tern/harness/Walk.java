@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.Guard;
 import tern.checker.engine.Internal;
@@ -25,7 +24,7 @@ import tern.harness.Interpreter.Transition;
 /// sequence diagram. Not thread-safe.
 public final class Walk<S, N, M, E> {
   /// The maximum number of walks that are followed at once because they fit the same steps.
-  @Internal public static final int MOST_ALTERNATIVES = 1_000;
+  @Internal public static final int MAX_ALTERNATIVES = 1_000;
 
   /// The value of [Exit#link] for a step that takes no message.
   private static final int NO_LINK = -1;
@@ -113,7 +112,7 @@ public final class Walk<S, N, M, E> {
       if (next.isEmpty()) {
         throw walks.getFirst().notEnabled(step);
       }
-      walks = next.values().stream().limit(MOST_ALTERNATIVES).toList();
+      walks = next.values().stream().limit(MAX_ALTERNATIVES).toList();
     }
     return walks.getFirst();
   }

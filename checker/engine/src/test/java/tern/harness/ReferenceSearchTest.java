@@ -34,8 +34,8 @@ import tern.harness.ReferenceActors.Status;
 /// random systems with every kind of network and fault.
 class ReferenceSearchTest {
   private static final int SEEDS = 30;
-  private static final int MOST_STATES = 200;
-  private static final int MOST_IN_FLIGHT = 2;
+  private static final int MAX_STATES = 200;
+  private static final int MAX_IN_FLIGHT = 2;
   private static final String LIVE = "Live";
 
   private static final Map<String, Predicate<State>> INVARIANTS =
@@ -86,7 +86,7 @@ class ReferenceSearchTest {
           .duplicates(size("duplicates"))
           .crashes(size("crashes"), peers)
           .restarts(size("restarts"))
-          .bound(world -> world.inFlight() <= MOST_IN_FLIGHT)
+          .bound(world -> world.inFlight() <= MAX_IN_FLIGHT)
           .noDeadlock();
       INVARIANTS.forEach((name, test) -> system.always(name, world -> test.test(read(world))));
     }
@@ -110,7 +110,7 @@ class ReferenceSearchTest {
     }
   }
 
-  /// A breadth-first search, which gives up after [#MOST_STATES].
+  /// A breadth-first search, which gives up after [#MAX_STATES].
   private static final class Search {
     final Map<State, List<Edge>> edges = new LinkedHashMap<>();
 
@@ -119,7 +119,7 @@ class ReferenceSearchTest {
 
     Search(ReferenceActors system) {
       var level = system.starts();
-      for (int depth = 0; !level.isEmpty() && edges.size() <= MOST_STATES; depth++) {
+      for (int depth = 0; !level.isEmpty() && edges.size() <= MAX_STATES; depth++) {
         var next = new ArrayList<State>();
         for (var state : level) {
           if (!edges.containsKey(state)) {
@@ -133,7 +133,7 @@ class ReferenceSearchTest {
     }
 
     private static boolean isInside(State state) {
-      return state.inFlight() <= MOST_IN_FLIGHT;
+      return state.inFlight() <= MAX_IN_FLIGHT;
     }
 
     private void test(State state, int depth) {
@@ -202,7 +202,7 @@ class ReferenceSearchTest {
     for (int seed = 0; seed < SEEDS; seed++) {
       var system = new Declared(draw(seed));
       var search = new Search(system.reference);
-      if (search.edges.size() > 10 && search.edges.size() <= MOST_STATES) {
+      if (search.edges.size() > 10 && search.edges.size() <= MAX_STATES) {
         var violated = compare(system, search, "seed " + seed);
         Stream.concat(INVARIANTS.keySet().stream(), Stream.of("NoDeadlock", LIVE))
             .forEach(name -> verdicts.add(name + (violated.contains(name) ? " fails" : " holds")));

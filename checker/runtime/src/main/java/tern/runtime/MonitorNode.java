@@ -197,8 +197,7 @@ public final class MonitorNode {
   /// Returns the failures of silent ranks, the evictions of silent clients, and then the events
   /// that the kernel enables.
   private Vector<Event> dueEvents() {
-    var silent =
-        last().lives().keysIterator().filter(r -> isSilentFor(Names.of(r), GRACE_TICKS));
+    var silent = last().lives().keysIterator().filter(r -> isSilentFor(Names.of(r), GRACE_TICKS));
     var gone =
         rules
             .clients()

@@ -17,7 +17,7 @@ import tern.runtime.wire.Bytes;
 /// and measures only when that bound exceeds the capacity, at most once per tick.
 final class SizeAccounting {
   /// The highest capacity. It leaves room for the directory tree in a frame of 256 MiB.
-  static final long MOST = 240L << 20;
+  static final long MAX_BYTES = 240L << 20;
 
   /// The estimated number of bytes that each journal record, and each directory within a record,
   /// occupies in addition to the application's data.
@@ -46,7 +46,7 @@ final class SizeAccounting {
   }
 
   long capacity() {
-    return Math.min(shared.storage.capacity(), MOST);
+    return Math.min(shared.storage.capacity(), MAX_BYTES);
   }
 
   void tick() {

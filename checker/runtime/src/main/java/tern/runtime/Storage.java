@@ -62,7 +62,7 @@ public interface Storage {
   /// Writing and recovering a checkpoint both need several copies of the data, so an eighth of the
   /// heap is a safer value. A storage that lowers its capacity should also override [#growth].
   default long capacity() {
-    return SizeAccounting.MOST;
+    return SizeAccounting.MAX_BYTES;
   }
 
   /// Returns the approximate number of bytes that [#pack] would return for `dirs`. The default

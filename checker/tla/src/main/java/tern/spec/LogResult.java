@@ -23,7 +23,7 @@ public final class LogResult {
   private static final String WARNING = "Warning: ";
 
   /// One behaviour is enough to accept a log, so cheap searches that drop states come first.
-  private static final List<Integer> WIDTHS = List.of(1, 16, 256, LogSearch.MOST_CANDIDATES);
+  private static final List<Integer> WIDTHS = List.of(1, 16, 256, LogSearch.MAX_CANDIDATES);
 
   private final Verdict verdict;
   private final List<String> lines;

@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param <E> the type of an event
 public interface Binding<S, N, E> extends Capabilities<S, N, E> {
   /// The largest number of states that [#dot] draws; a larger graph would be unreadable.
-  int MOST_DRAWN = 400;
+  int MAX_DRAWN_STATES = 400;
 
   /// Returns the name of the model or class.
   String name();
@@ -120,7 +120,8 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
   ///
   /// @param labels the display names of this protocol and of `other`, in that order
   /// @param first whether this is the first difference to be printed, and so needs a legend
-  TraceView view(Change<S, E> change, Binding<S, N, E> other, List<String> labels, boolean first);
+  TraceView explainChange(
+      Change<S, E> change, Binding<S, N, E> other, List<String> labels, boolean first);
 
   /// Returns the state graph in Graphviz's DOT format; empty if it has too many states to draw.
   Optional<String> dot();
@@ -130,11 +131,11 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
 
   /// Returns a readable explanation of the steps of `trace` that were replayed. `outcome` is the
   /// result of [#replay].
-  TraceView view(Trace trace, TraceReplay.Outcome outcome);
+  TraceView explainReplay(Trace trace, TraceReplay.Outcome outcome);
 
   /// Returns a readable explanation of a path through the state graph, with `headline` and `notes`
   /// as its conclusion.
-  TraceView view(Path<S, E> path, String headline, List<String> notes);
+  TraceView explainPath(Path<S, E> path, String headline, List<String> notes);
 
   /// Returns the data of a browser page on which the user chooses each step.
   ObjectNode page(PageStart start);

@@ -15,14 +15,9 @@ import tern.checker.engine.NodeSystem;
 import tern.harness.Paper;
 import tern.tla.trace.ValuePath;
 
-/// The optional parts of a [Binding]. Ceph's models have them all. A user's class or spec has
-/// none, and commands refuse the options that would need them.
+/// The optional parts of a [Binding]. Ceph's models have them all. A user's class or spec has none,
+/// and commands refuse the options that would need them.
 public interface Capabilities<S, N, E> {
-  /// Whether the protocol has variants and repairs, whose results a manifest lists.
-  default boolean hasVariants() {
-    return false;
-  }
-
   /// Returns a function that multiplies the protocol's budgets by a factor.
   default Optional<IntFunction<Binding<S, N, E>>> scaling() {
     return Optional.empty();
@@ -45,11 +40,6 @@ public interface Capabilities<S, N, E> {
     return Optional.empty();
   }
 
-  /// Whether each trace has a [log for ShiViz][TraceView#shiviz] and a [module][TraceView#module].
-  default boolean exportsTraces() {
-    return false;
-  }
-
   /// The parts that a checkpoint needs.
   ///
   /// @param constants the settings under which the saved states are valid
@@ -64,13 +54,13 @@ public interface Capabilities<S, N, E> {
 
     TraceConclusion conclusion(ValuePath behaviour, Set<String> unfair);
 
-    TraceView view(ValuePath behaviour, TraceConclusion conclusion);
+    TraceView explain(ValuePath behaviour, TraceConclusion conclusion);
 
     /// Returns a sentence with the fewest faults that lead to the violation of a behaviour.
-    String fewestFaults(ValuePath behaviour, TraceConclusion conclusion);
+    String describeFewestFaults(ValuePath behaviour, TraceConclusion conclusion);
 
     /// Searches for a path to `goal` with the fewest faults, and gives `notes` their number.
-    GoalSearch<S, E> fewestFaults(Predicate<S> goal, Consumer<String> notes);
+    GoalSearch<S, E> findWithFewestFaults(Predicate<S> goal, Consumer<String> notes);
 
     CommandResult liveness(Set<String> unfair, Limits limits);
   }

@@ -36,10 +36,13 @@ public interface FuzzTarget {
   /// to `file`.
   String log(List<String> schedule, Path file);
 
-  /// Returns the coverage summary that ends the fuzzer's report, and adds the same data to `json`.
+  /// The coverage of a campaign, as lines for the fuzzer's report and as fields for its JSON.
+  record Coverage(List<String> lines, ObjectNode json) {}
+
+  /// Returns the coverage summary that ends the fuzzer's report.
   ///
   /// @param early whether the run stopped at its first violation
-  List<String> coverage(Campaign campaign, boolean early, ObjectNode json);
+  Coverage coverage(Campaign campaign, boolean early);
 
   /// Returns a sentence for each reason to doubt a campaign that has found nothing.
   default List<String> warnings(Campaign campaign) {

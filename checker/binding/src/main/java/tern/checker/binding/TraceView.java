@@ -37,7 +37,7 @@ public interface TraceView {
   /// Returns the trace in Apalache's Informal Trace Format.
   String itf();
 
-  /// Returns a log with vector clocks for ShiViz; see [Capabilities#exportsTraces].
+  /// Returns a log with vector clocks for ShiViz. Only a trace of Ceph's model has one.
   default Optional<String> shiviz() {
     return Optional.empty();
   }
@@ -45,7 +45,7 @@ public interface TraceView {
   /// The texts of a `.tla` and a `.cfg` file with which TLC replays a trace.
   record TlaModule(String text, String configuration) {}
 
-  /// Returns the trace as the TLA+ module `name`; see [Capabilities#exportsTraces].
+  /// Returns the trace as the TLA+ module `name`. Only a trace of Ceph's model has one.
   default Optional<TlaModule> module(String name) {
     return Optional.empty();
   }

@@ -39,13 +39,13 @@ record CephAnalysis(CephBinding ceph) implements Capabilities.Analysis<Cluster, 
   }
 
   @Override
-  public TraceView view(ValuePath behaviour, TraceConclusion conclusion) {
+  public TraceView explain(ValuePath behaviour, TraceConclusion conclusion) {
     return ceph.explainer().explain(behaviour, conclusion);
   }
 
   /// Says how few faults suffice to reach the violations in which a behaviour ends.
   @Override
-  public String fewestFaults(ValuePath behaviour, TraceConclusion conclusion) {
+  public String describeFewestFaults(ValuePath behaviour, TraceConclusion conclusion) {
     var model = ceph.model();
     var violations = KernelViolation.at(model, KernelMachine.path(behaviour));
     if (violations.isEmpty() && conclusion.bad()) {
@@ -59,7 +59,8 @@ record CephAnalysis(CephBinding ceph) implements Capabilities.Analysis<Cluster, 
 
   /// Searches for the path to a goal that needs the fewest faults, and notes their number.
   @Override
-  public GoalSearch<Cluster, Event> fewestFaults(Predicate<Cluster> goal, Consumer<String> notes) {
+  public GoalSearch<Cluster, Event> findWithFewestFaults(
+      Predicate<Cluster> goal, Consumer<String> notes) {
     var faults = FewestFaults.fewest(ceph.model(), goal);
     notes.accept(faults.sentence(ceph.model().bounds()));
     return new GoalSearch<>(faults.way(), faults.states());

@@ -191,7 +191,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
 
   @Override
   public Optional<String> dot() {
-    return Dot.of(name() + " " + protocol(), model, Binding.MOST_DRAWN);
+    return Dot.of(name() + " " + protocol(), model, Binding.MAX_DRAWN_STATES);
   }
 
   @Override
@@ -241,18 +241,13 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
   }
 
   @Override
-  public CephTrace view(Trace trace, TraceReplay.Outcome outcome) {
+  public CephTrace explainReplay(Trace trace, TraceReplay.Outcome outcome) {
     return explainer().explainReplay(trace, outcome);
   }
 
   @Override
-  public CephTrace view(Path<Cluster, Event> path, String headline, List<String> notes) {
+  public CephTrace explainPath(Path<Cluster, Event> path, String headline, List<String> notes) {
     return explainer().explainViolation(behaviour(path), headline, notes);
-  }
-
-  /// Explains a behaviour, as [TraceExplainer#explain] does.
-  public CephTrace view(ValuePath behaviour, TraceConclusion conclusion) {
-    return explainer().explain(behaviour, conclusion);
   }
 
   /// Returns the explainer of this model's behaviours.
@@ -261,7 +256,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
   }
 
   @Override
-  public CephTrace view(
+  public CephTrace explainChange(
       Change<Cluster, Event> change,
       Binding<Cluster, Member, Event> other,
       List<String> labels,
@@ -318,16 +313,6 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
   @Override
   public Optional<Function<java.nio.file.Path, TestWriter>> testWriter() {
     return Optional.of(TestFile::new);
-  }
-
-  @Override
-  public boolean hasVariants() {
-    return true;
-  }
-
-  @Override
-  public boolean exportsTraces() {
-    return true;
   }
 
   @Override

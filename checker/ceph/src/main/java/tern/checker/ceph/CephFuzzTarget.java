@@ -36,6 +36,7 @@ import tern.harness.Paper;
 import tern.kernel.cluster.Cluster;
 import tern.tla.UserError;
 import tern.tla.trace.ValuePath;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Adapts a model of Ceph to `tern fuzz`.
@@ -135,12 +136,12 @@ final class CephFuzzTarget implements FuzzTarget {
   }
 
   @Override
-  public List<String> coverage(Campaign campaign, boolean early, ObjectNode json) {
+  public Coverage coverage(Campaign campaign, boolean early) {
+    var json = JsonNodeFactory.instance.objectNode();
     if (coverageOfModel == null) {
-      return target instanceof ClusterTarget && campaign.isSaturated()
-          ? List.of(
-              "Recent walks found nothing new: tern explore may be able to check every state.")
-          : List.of();
+      var advice = "Recent walks found nothing new: tern explore may be able to check every state.";
+      boolean saturated = target instanceof ClusterTarget && campaign.isSaturated();
+      return new Coverage(saturated ? List.of(advice) : List.of(), json);
     }
     writeCoverage(coverageOfModel, campaign, json.putObject("coverage"));
     var lines = new ArrayList<String>();
@@ -152,7 +153,7 @@ final class CephFuzzTarget implements FuzzTarget {
             "This model has only %,d states, and tern %s searches them exhaustively. Use fuzzing for larger bounds, such as --scale 3.",
             coverageOfModel.searched().distinct(), seeksSituation ? "find" : "explore");
     lines.addAll(Paper.wrap(advice, Paper.LEAST, 0));
-    return lines;
+    return new Coverage(lines, json);
   }
 
   private static void writeCoverage(FuzzCoverage coverage, Campaign campaign, ObjectNode json) {

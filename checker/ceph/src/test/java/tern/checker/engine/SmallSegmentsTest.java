@@ -42,7 +42,9 @@ class SmallSegmentsTest {
             ? null
             : new Checkpoints<>(file, new ClusterEncoding(), Duration.ofDays(1), Assertions::fail);
     return new Explorer(threads)
-        .runOnce(cache, SearchTask.exhaustive(List.of(), Limits.NONE, ExploreProgress.NONE, checkpoints));
+        .runOnce(
+            cache,
+            SearchTask.exhaustive(List.of(), Limits.NONE, ExploreProgress.NONE, checkpoints));
   }
 
   private static void assertHasTheManifestsCounts(StateGraph<?, ?> graph) {

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tern.checker.binding.Binding;
-import tern.checker.binding.Capabilities;
 import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.UserCodeErrors;
 import tern.checker.ceph.format.TraceFormat;
@@ -90,7 +89,7 @@ abstract class BindingCommand extends Subcommand {
   /// @param reason the end of the error message
   void refuseCephOptions(String reason) {
     var refusal = " applies only to models of Ceph's protocol, but " + reason;
-    refuseIf(OptionFilters.onlyFor(ProtocolKind.CEPH_MODEL), "%s" + refusal);
+    refuseIf(OptionFilters.onlyFor(ProtocolKind.CEPH_MODEL), "%s" + refusal.replace("%", "%%"));
     var format = optionValue("--format", TraceFormat.TERMINAL);
     if (!format.isForAnyModel()) {
       throw new UserError("--format " + format + refusal);

@@ -38,8 +38,8 @@ import tern.harness.Plain;
 import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
+import tern.tla.support.Shell;
 import tern.tla.support.StatusLine;
-import tern.tla.trace.TraceHeader;
 
 /// The command `tern check`, which model-checks the TLA+ spec and the Java kernel. It compares them
 /// with each other, and with the expected results in `manifest.json`.
@@ -271,7 +271,7 @@ final class CheckCommand extends BindingCommand {
   }
 
   private void suggestLiveness() {
-    var model = models.size() == 1 ? " " + TraceHeader.quoted(models.getFirst()) : "";
+    var model = models.size() == 1 ? " " + Shell.quoted(models.getFirst()) : "";
     var liveness = Installation.COMMAND + " liveness" + model;
     print(Plain.of("To check that migrations and recoveries end: " + liveness));
   }

@@ -27,7 +27,7 @@ import tern.tla.UserError;
 import tern.tla.support.Cleanup;
 import tern.tla.support.FilesInUse;
 import tern.tla.support.OutputFile;
-import tern.tla.trace.TraceHeader;
+import tern.tla.support.Shell;
 
 /// The options of `tern explore` that save an exploration to a checkpoint file and resume it.
 final class CheckpointOptions {
@@ -66,7 +66,6 @@ final class CheckpointOptions {
 
   /// The note that an outdated checkpoint was set aside; null if none was.
   private @Nullable String restartNote;
-
 
   private volatile @Nullable CheckpointFile file;
   private volatile @Nullable Checkpoints<?, ?, ?> checkpoints;
@@ -169,7 +168,7 @@ final class CheckpointOptions {
             path()
                 + describeContents(saved.states())
                 + ". To continue: tern explore --resume "
-                + TraceHeader.quoted(path().toString()));
+                + Shell.quoted(path().toString()));
   }
 
   private static String describeContents(int states) {

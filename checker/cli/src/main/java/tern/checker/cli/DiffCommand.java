@@ -170,12 +170,14 @@ final class DiffCommand extends BindingCommand {
     if (json) {
       print(report.json(left::behaviour));
     } else if (!formats.printsDiagram() && !changes.isEmpty()) {
-      formats.print(left.view(changes.getFirst(), right, labels, /* first= */ true), out());
+      formats.print(
+          left.explainChange(changes.getFirst(), right, labels, /* first= */ true), out());
     } else {
       print(report.lines());
       for (int i = 0; i < changes.size(); i++) {
         print(List.of("", report.title(changes.get(i))));
-        formats.print(left.view(changes.get(i), right, labels, /* first= */ i == 0), out());
+        formats.print(
+            left.explainChange(changes.get(i), right, labels, /* first= */ i == 0), out());
       }
     }
     return report;

@@ -163,7 +163,7 @@ final class ExplainCommand extends ProtocolCommand {
     } else if (reduce || fewestFaults || waiting.wanted() || !without.isEmpty()) {
       analyse(binding, outcome.behaviour().withoutStuttering());
     } else {
-      formats.print(binding.view(trace, outcome), out());
+      formats.print(binding.explainReplay(trace, outcome), out());
     }
     return true;
   }
@@ -180,7 +180,7 @@ final class ExplainCommand extends ProtocolCommand {
     if (waiting.wanted()) {
       waiting.print(binding, cut.behaviour().withoutStuttering(), formats, json, out());
     } else {
-      formats.print(binding.view(opened.trace(), cut), out());
+      formats.print(binding.explainReplay(opened.trace(), cut), out());
     }
   }
 
@@ -218,8 +218,8 @@ final class ExplainCommand extends ProtocolCommand {
     var analysis = binding.analysis().orElseThrow();
     var ending = analysis.conclusion(behaviour, FairSource.names(without));
     if (fewestFaults) {
-      notes.add(analysis.fewestFaults(behaviour, ending));
+      notes.add(analysis.describeFewestFaults(behaviour, ending));
     }
-    formats.print(analysis.view(behaviour, ending.with(notes)), out());
+    formats.print(analysis.explain(behaviour, ending.with(notes)), out());
   }
 }

@@ -73,7 +73,7 @@ final class ExploreCommand extends ProtocolCommand {
       paramLabel = "FILE",
       description =
           "Also write the state graph to FILE for Graphviz; the model may have at most "
-              + Binding.MOST_DRAWN
+              + Binding.MAX_DRAWN_STATES
               + " states (default: no graph).")
   private @Nullable Path dot;
 
@@ -142,7 +142,7 @@ final class ExploreCommand extends ProtocolCommand {
   private static UserError tooLargeToDraw(Binding<?, ?, ?> binding) {
     return new UserError(
         "%s has more than %s states, too many for --dot; lower a bound with --set"
-            .formatted(binding.name(), Binding.MOST_DRAWN));
+            .formatted(binding.name(), Binding.MAX_DRAWN_STATES));
   }
 
   private void printExpectedSize(Binding<?, ?, ?> binding) {

@@ -92,7 +92,7 @@ final class FindCommand extends ProtocolCommand {
     var notes = new ArrayList<String>();
     var search =
         fewestFaults
-            ? binding.analysis().orElseThrow().fewestFaults(goal, notes::add)
+            ? binding.analysis().orElseThrow().findWithFewestFaults(goal, notes::add)
             : GoalSearch.find(binding.name(), binding.system(), goal, binding.limits());
     result.put("found", search.path().isPresent()).put("states", search.states());
     notes.forEach(it -> result.put("faults", it));
@@ -110,7 +110,7 @@ final class FindCommand extends ProtocolCommand {
       return false;
     }
     var path = search.path().get();
-    var view = binding.view(path, headline(path.length(), text), notes);
+    var view = binding.explainPath(path, headline(path.length(), text), notes);
     if (trace != null) {
       OutputFile.write(trace, view.storedIn(trace).ndjson());
     }

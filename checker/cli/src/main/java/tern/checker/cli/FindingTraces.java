@@ -88,7 +88,8 @@ final class FindingTraces {
             Optional.of(finding.repair().toString())
                 .filter(_ -> violated.equals(finding.property()));
     var ending = TraceConclusions.of(model.model(), behaviour, repairs, finding.consequence());
-    var account = model.view(behaviour, ending.with(FindingsText.notes(finding))).account();
+    var account =
+        model.explainer().explain(behaviour, ending.with(FindingsText.notes(finding))).account();
     var legend = new ArrayList<>(FindingsText.evidence(finding));
     legend.add("");
     legend.addAll(account.legend());
@@ -99,8 +100,11 @@ final class FindingTraces {
   static CephTrace briefView(CephBinding model, ReplayedFinding replayed) {
     var ending = fullView(model, replayed).account().ending();
     var summary = FindingsText.summary(replayed.finding());
-    return model.view(
-        replayed.behaviour(), new TraceConclusion(ending.bad(), ending.headline()).with(summary));
+    return model
+        .explainer()
+        .explain(
+            replayed.behaviour(),
+            new TraceConclusion(ending.bad(), ending.headline()).with(summary));
   }
 
   private static Optional<ValuePath> shortestTrace(CephBinding model, String predicate) {

@@ -189,7 +189,8 @@ final class FuzzReport {
     var found = violations.isEmpty() ? "" : ": " + Text.count(violations.size(), "violation");
     lines.add(
         Text.format(
-            "%,d events in %s%s%s", events.getAsLong(), Text.count(walks, "walk"), totalsSuffix, found));
+            "%,d events in %s%s%s",
+            events.getAsLong(), Text.count(walks, "walk"), totalsSuffix, found));
     lines.addAll(notes);
     (output.json ? List.of(json.toString()) : lines).forEach(output.out::println);
     output.out.flush();

@@ -229,7 +229,9 @@ final class FuzzRun {
     task.faults().stream().map(Fault::toString).forEach(fields.putArray("network")::add);
     campaign.notes().forEach(fields.putArray("corpusNotes")::add);
     fields.put("corpus", campaign.corpus());
-    var notes = new ArrayList<>(target.coverage(campaign, isDone(), fields));
+    var coverage = target.coverage(campaign, isDone());
+    fields.setAll(coverage.json());
+    var notes = new ArrayList<>(coverage.lines());
     for (var warning : warnings) {
       notes.add("Warning: " + warning + ".");
       fields.withArray("warnings").add(warning);

@@ -180,6 +180,7 @@ public final class Main {
   }
 
   /// Whether both standard input and standard output are a terminal.
+  @SuppressWarnings("SystemConsoleNull") // since JDK 25, it is null again without a terminal
   static boolean isInteractive() {
     var console = System.console();
     return console != null && console.isTerminal();

@@ -33,6 +33,7 @@ import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Model;
 import tern.tla.UserError;
 import tern.tla.support.FilesInUse;
+import tern.tla.support.Shell;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.TraceHeader;
@@ -97,8 +98,7 @@ public final class ModelOptions {
 
   /// Returns the model with the given name or file path, with only `set` applied.
   public static CephBinding with(String name, SortedMap<String, String> set) {
-    return new ModelOptions()
-        .configure(name, new TraceHeader(name, null, List.of(), set, null));
+    return new ModelOptions().configure(name, new TraceHeader(name, null, List.of(), set, null));
   }
 
   /// Returns the model with the given name or file path, with the options applied.
@@ -213,7 +213,7 @@ public final class ModelOptions {
   }
 
   private static String quoted(String name) {
-    return TraceHeader.quoted(escapeLeadingDash(name));
+    return Shell.quoted(escapeLeadingDash(name));
   }
 
   /// Prefixes `./` to a file name that begins with a dash, so that it is not mistaken for an

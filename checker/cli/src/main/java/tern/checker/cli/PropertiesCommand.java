@@ -28,8 +28,7 @@ final class PropertiesCommand extends ListCommand {
   Stream<Entry> entries() {
     return Stream.of(
             Invariants.mustHold().toJavaStream().map(PropertiesCommand::entry),
-            Stream.of(LivenessProperties.Property.values())
-                .map(PropertiesCommand::livenessEntry),
+            Stream.of(LivenessProperties.Property.values()).map(PropertiesCommand::livenessEntry),
             Invariants.mustBeFound().toJavaStream().map(PropertiesCommand::entry))
         .flatMap(each -> each);
   }

@@ -15,7 +15,7 @@ import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 import tern.checker.conform.SpecEvaluator;
-import tern.tla.trace.TraceHeader;
+import tern.tla.support.Shell;
 
 /// A command that also accepts a TLA+ spec, `FILE.tla`, wherever it accepts a class.
 abstract class ProtocolCommand extends BindingCommand {
@@ -91,7 +91,7 @@ abstract class ProtocolCommand extends BindingCommand {
         .filter(SPEC_OPTIONS)
         .flatMap(option ->
             option.originalStringValues().stream()
-                .map(value -> " " + option.longestName() + " " + TraceHeader.quoted(value)))
+                .map(value -> " " + option.longestName() + " " + Shell.quoted(value)))
         .collect(joining());
   }
 

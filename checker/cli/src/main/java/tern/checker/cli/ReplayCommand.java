@@ -110,11 +110,13 @@ final class ReplayCommand extends ProtocolCommand {
     } else if (formats.printsDiagram()) {
       lines(trace, binding, outcome).forEach(line -> print(Plain.of(line)));
       warnings.forEach(line -> print(Plain.of(line)));
-      if (files.size() == 1 && Browser.isTerminal() && binding.view(trace, outcome).violates()) {
+      if (files.size() == 1
+          && Browser.isTerminal()
+          && binding.explainReplay(trace, outcome).violates()) {
         PageHint.printRerun(spec);
       }
     } else {
-      formats.print(binding.view(trace, outcome), out());
+      formats.print(binding.explainReplay(trace, outcome), out());
       opened.correctionNote(outcome).ifPresent(this::note);
     }
     if (testWriter != null && outcome instanceof TraceReplay.Agreement(var behaviour)) {

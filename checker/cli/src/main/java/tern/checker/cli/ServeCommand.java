@@ -78,7 +78,7 @@ final class ServeCommand extends AbstractPageCommand {
     var binding = opened.binding();
     binding.requireViewable(opened.trace());
     binding.requireFitsPage(opened.trace());
-    var view = binding.view(opened.trace(), opened.replay(this::note));
+    var view = binding.explainReplay(opened.trace(), opened.replay(this::note));
     return binding instanceof ClassBinding
         ? onDemand(port, binding, List.of(view.page()))
         : PageServer.start(port, PageFile.of(view));

@@ -12,6 +12,7 @@ import tern.checker.ceph.model.ModelPath;
 import tern.harness.Fault;
 import tern.harness.Plain;
 import tern.tla.UserError;
+import tern.tla.support.Shell;
 import tern.tla.support.TextFiles;
 import tern.tla.trace.HeadJson;
 import tern.tla.trace.TraceFormatException;
@@ -73,9 +74,7 @@ record StepsFile(
       throw new UserError(
           "%s is a list of steps with network faults, not a trace; use tern fuzz %s--replay %s"
               .formatted(
-                  file,
-                  header ? "" : "MODEL --network FAULT ",
-                  TraceHeader.quoted(file.toString())));
+                  file, header ? "" : "MODEL --network FAULT ", Shell.quoted(file.toString())));
     }
   }
 

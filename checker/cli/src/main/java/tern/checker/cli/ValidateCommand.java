@@ -46,7 +46,7 @@ import tern.tla.trace.LogReader;
       "Checks that the Java kernel and the TLA+ spec allow every step of the log. A line "
           + "of the log may omit its action, its parameters or any part of the state, provided "
           + "that no more than "
-          + Validator.MOST_CANDIDATES
+          + Validator.MAX_CANDIDATES
           + " states of the model are consistent with the log.",
       "With --spec, checks the log against that TLA+ spec and its invariants instead.",
       "Exit code: 0 every step is allowed, even if a property of Ceph's model is violated; 1 a "
@@ -105,7 +105,7 @@ final class ValidateCommand extends Subcommand {
       names = "--kernel-only",
       description =
           "Skip TLC, which is much slower than the kernel. Required for logs of more than "
-              + SpecValidator.MOST_STEPS
+              + SpecValidator.MAX_STEPS
               + " steps (default: off).")
   private boolean kernelOnly;
 

@@ -37,7 +37,8 @@ final class ExamplesTest {
   void checkNamesTheGuaranteesAndListsThePropertiesOnlyOnRequest() {
     var brief = tern("check", "cancel", "--kernel-only").out();
     assertTrue(brief.contains("violated: \"no abort\", \"no hang\"\n\"sound\""), brief);
-    assertTrue(brief.contains("hold: \"one owner\", \"no lost update\", \"no abort\", \"no"), brief);
+    assertTrue(
+        brief.contains("hold: \"one owner\", \"no lost update\", \"no abort\", \"no"), brief);
     assertFalse(brief.contains("SingleOwnerInv") || brief.contains("agree"), brief);
     var full = tern("check", "cancel", "--kernel-only", "--verbose").out();
     assertTrue(full.contains("SingleOwnerInv"), full);
@@ -91,7 +92,8 @@ final class ExamplesTest {
   void symmetryListsLivenessAsNotChecked() {
     var outcome = tern("explore", "two-phase-commit", "--symmetry");
     assertEquals(0, outcome.status(), outcome.toString());
-    assertTrue(outcome.out().contains("Consistent holds; AllCommitted is reachable"), outcome.toString());
+    assertTrue(
+        outcome.out().contains("Consistent holds; AllCommitted is reachable"), outcome.toString());
     assertTrue(outcome.out().contains("; not checked: NobodyWaits"), outcome.toString());
   }
 

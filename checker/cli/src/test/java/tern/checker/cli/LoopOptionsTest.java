@@ -65,6 +65,9 @@ final class LoopOptionsTest {
     assertEquals(
         "The minimum number of faults is unknown: --fewest-faults needs a trace"
             + " whose last state violates a safety property.",
-        CLIENT.analysis().orElseThrow().fewestFaults(behaviour(OptionalInt.of(0)), NEVER_ENDS));
+        CLIENT
+            .analysis()
+            .orElseThrow()
+            .describeFewestFaults(behaviour(OptionalInt.of(0)), NEVER_ENDS));
   }
 }

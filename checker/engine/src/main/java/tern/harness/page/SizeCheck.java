@@ -52,7 +52,8 @@ final class SizeCheck {
   }
 
   /// Whether the states grow with each step, so that reaching the limit would take quadratic time.
-  private static <S, E> boolean keepsGrowing(NodeSystem<S, ?, ?, E> system, StateGraph<S, E> graph) {
+  private static <S, E> boolean keepsGrowing(
+      NodeSystem<S, ?, ?, E> system, StateGraph<S, E> graph) {
     var texts = new StableText<>(system);
     int growth =
         texts.contents(graph.state(graph.size() - 1)).length()

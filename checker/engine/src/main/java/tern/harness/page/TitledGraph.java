@@ -82,10 +82,12 @@ final class TitledGraph<S, N, M, E> {
       if (facts == null && parts != null) {
         var visit = states.visit(parts);
         facts = visit.facts();
-        visit.exits().forEach((title, exit) -> {
-          var to = vertex(exit.next());
-          edges.add(new Edge(this, states.action(title, exit, scene, to.scene), to));
-        });
+        visit
+            .exits()
+            .forEach((title, exit) -> {
+              var to = vertex(exit.next());
+              edges.add(new Edge(this, states.action(title, exit, scene, to.scene), to));
+            });
       }
       return edges;
     }

@@ -43,7 +43,7 @@ final class Driver {
       var job = JsonMapper.shared().readValue(args[0], Job.class);
       var sandbox = Sandbox.enter(job.setup(), Programs.onPath());
       try {
-        DriverOutput.printResult( new Driver().run(sandbox, job));
+        DriverOutput.printResult(new Driver().run(sandbox, job));
       } finally {
         Optional.ofNullable(job.output()).ifPresent(Driver::keepLogs);
       }
@@ -76,7 +76,7 @@ final class Driver {
               job.control(),
               step -> {
                 log.println(timed(step));
-                DriverOutput.printStep( timed(step));
+                DriverOutput.printStep(timed(step));
               },
               delivery -> log.println(timed("    " + delivery)));
       return conclude(cluster, plan, perform(cluster, plan));

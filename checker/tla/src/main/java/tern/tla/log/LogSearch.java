@@ -22,7 +22,7 @@ import tern.tla.trace.TraceFormatException;
 /// @param <P> the steps that lead to a state
 public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
   /// The maximum number of candidate states that a search tracks at once.
-  public static final int MOST_CANDIDATES = 10_000;
+  public static final int MAX_CANDIDATES = 10_000;
 
   /// The number of steps between two reports of progress.
   private static final int PROGRESS_STEPS = 1024;
@@ -189,11 +189,11 @@ public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
     candidates = List.copyOf(distinct.values());
   }
 
-  /// Returns the reason why a search cannot go on once it has [#MOST_CANDIDATES].
+  /// Returns the reason why a search cannot go on once it has [#MAX_CANDIDATES].
   protected static String ambiguity() {
     return Text.format(
         "more than %,d states match it up to this line; log the actions, their parameters, or more of the state",
-        MOST_CANDIDATES);
+        MAX_CANDIDATES);
   }
 
   protected TraceFormatException refusal(int line, String message) {

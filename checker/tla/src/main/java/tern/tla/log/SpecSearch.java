@@ -28,7 +28,7 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
 
   private boolean exhaustive = true;
 
-  /// Thrown if more than [#MOST_CANDIDATES] states match a log.
+  /// Thrown if more than [#MAX_CANDIDATES] states match a log.
   public static final class Undecided extends TraceFormatException {
     private static final long serialVersionUID = 1;
 
@@ -71,7 +71,7 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
 
   @Override
   protected void overflow(int line) {
-    if (width == MOST_CANDIDATES) {
+    if (width == MAX_CANDIDATES) {
       throw new Undecided(header.file(), line);
     }
     exhaustive = false;

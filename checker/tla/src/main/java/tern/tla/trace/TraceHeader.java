@@ -76,11 +76,6 @@ public record TraceHeader(
     return words.toString();
   }
 
-  /// Returns [Shell#quoted].
-  public static String quoted(String word) {
-    return Shell.quoted(word);
-  }
-
   /// Parses the `NAME=VALUE` of a `--set` option, and adds it to `changes`.
   public static void addChange(Map<String, String> changes, String change) {
     int equals = change.indexOf('=');

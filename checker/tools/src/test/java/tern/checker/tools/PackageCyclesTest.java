@@ -18,8 +18,7 @@ class PackageCyclesTest {
   /// The packages that count as one. In each group, stable types cannot move out of a package that
   /// both calls its helpers and defines the types that they use.
   private static final List<String> GROUPS =
-      List.of(
-          "tern\\.kernel(?!\\.(cluster|invariant|client)).*");
+      List.of("tern\\.kernel(?!\\.(cluster|invariant|client)).*");
 
   private static final class ByPackage implements SliceAssignment {
     @Override

@@ -39,7 +39,6 @@ import tern.harness.Promises;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
 import tern.harness.Walk;
-import tern.harness.page.PageGraph;
 import tern.harness.page.TooLargeForPageException;
 import tern.tla.UserError;
 import tern.tla.support.Shell;
@@ -56,14 +55,15 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param system the instance of the class; its type arguments are unknown, so they appear as
 ///   `Object`
 /// @param symmetry whether the search for violations is reduced by symmetry
-/// @param doubts the [warnings][Check#doubts] about changes to the instance since it was loaded
+/// @param purityWarnings the [warnings][Check#purityWarnings] about changes to the instance since
+///   it was loaded
 public record ClassBinding(
     String name,
     ClassPath classPath,
     SortedMap<String, String> set,
     NodeSystem<Object, Object, Object, Object> system,
     boolean symmetry,
-    Supplier<List<String>> doubts)
+    Supplier<List<String>> purityWarnings)
     implements Binding<Object, Object, Object> {
 
   public ClassBinding {
@@ -88,8 +88,8 @@ public record ClassBinding(
         (NodeSystem<Object, Object, Object, Object>)
             watchdog.call(() -> ProtocolFactory.create(name, type, set));
     watchdog.run(() -> Check.all(protocol, List.of())); // an actor system defines itself here
-    var doubts = Check.of(protocol).doubts(); // throws if the protocol is not pure
-    return new ClassBinding(name, classPath, set, protocol, false, doubts);
+    var purityWarnings = Check.of(protocol).purityWarnings(); // throws if the protocol is not pure
+    return new ClassBinding(name, classPath, set, protocol, false, purityWarnings);
   }
 
   /// Starts TLC on a spec, which the caller must close.
@@ -113,7 +113,7 @@ public record ClassBinding(
   @SuppressWarnings("unchecked") // a wrapper passes the class's values through unchanged
   ClassBinding runningAs(NodeSystem<Object, ?, ?, ?> wrapper) {
     var untyped = (NodeSystem<Object, Object, Object, Object>) wrapper;
-    return new ClassBinding(name, classPath, set, untyped, false, doubts);
+    return new ClassBinding(name, classPath, set, untyped, false, purityWarnings);
   }
 
   /// Returns the spec, if this is the binding of one.
@@ -138,7 +138,7 @@ public record ClassBinding(
 
   /// Returns this binding with symmetry reduction.
   public ClassBinding withSymmetry() {
-    return new ClassBinding(name, classPath, set, system, true, doubts);
+    return new ClassBinding(name, classPath, set, system, true, purityWarnings);
   }
 
   @Override
@@ -148,7 +148,7 @@ public record ClassBinding(
   }
 
   private Check<Object, Object> check() {
-    var check = Check.of(system).doubting(doubts);
+    var check = Check.of(system).withPurityWarnings(purityWarnings);
     return symmetry ? check.symmetry() : check;
   }
 
@@ -313,7 +313,10 @@ public record ClassBinding(
     }
     var graph =
         GoalSearch.requireComplete(name, GoalSearch.explore(name, system, List.of(), limits));
-    return verdicts(wanted, Check.of(system).onlyLiveness().doubting(doubts).within(limits), graph);
+    return verdicts(
+        wanted,
+        Check.of(system).onlyLiveness().withPurityWarnings(purityWarnings).within(limits),
+        graph);
   }
 
   @Override
@@ -343,7 +346,7 @@ public record ClassBinding(
 
   @Override
   public Optional<String> dot() {
-    var limits = new Limits(Binding.MOST_DRAWN, limits().time());
+    var limits = new Limits(Binding.MAX_DRAWN_STATES, limits().time());
     var graph = GoalSearch.explore(name, system, List.of(), limits);
     return graph.complete() ? Optional.of(views().dot(graph)) : Optional.empty();
   }
@@ -365,17 +368,17 @@ public record ClassBinding(
   }
 
   @Override
-  public TraceView view(Trace trace, TraceReplay.Outcome outcome) {
+  public TraceView explainReplay(Trace trace, TraceReplay.Outcome outcome) {
     return views().ofReplay(trace, outcome);
   }
 
   @Override
-  public TraceView view(Path<Object, Object> path, String headline, List<String> notes) {
+  public TraceView explainPath(Path<Object, Object> path, String headline, List<String> notes) {
     return views().ofPath(path, headline, notes);
   }
 
   @Override
-  public TraceView view(
+  public TraceView explainChange(
       Change<Object, Object> change,
       Binding<Object, Object, Object> other,
       List<String> labels,

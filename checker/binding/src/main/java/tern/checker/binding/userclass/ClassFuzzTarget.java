@@ -122,15 +122,14 @@ final class ClassFuzzTarget implements FuzzTarget {
   }
 
   @Override
-  public List<String> coverage(Campaign campaign, boolean early, ObjectNode json) {
+  public Coverage coverage(Campaign campaign, boolean early) {
     var gaps =
         new Gaps(
             bound(),
             binding.machine().map(it -> new LeftOutParts(it.spec()).ofWalks()).orElse(List.of()),
             List.copyOf(unreached),
             binding.livenessProperties().map(Property::name).toList());
-    json.setAll(gaps.json());
-    return gaps.lines();
+    return new Coverage(gaps.lines(), gaps.json());
   }
 
   /// Returns a description of the bound at which walks end, if the protocol has one.

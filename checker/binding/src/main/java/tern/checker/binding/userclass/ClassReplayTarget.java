@@ -226,7 +226,7 @@ final class ClassReplayTarget implements ReplayTarget {
     var distinct = new LinkedHashMap<Object, Candidate>();
     Stream.concat(fitting.stream(), mayStutter ? candidates.stream() : Stream.of())
         .forEach(it -> distinct.putIfAbsent(it.walk.configuration(), it));
-    candidates = distinct.values().stream().limit(Walk.MOST_ALTERNATIVES).toList();
+    candidates = distinct.values().stream().limit(Walk.MAX_ALTERNATIVES).toList();
     successors = null;
     current = next;
     followed++;

@@ -70,7 +70,8 @@ final class SpecCheck implements RunningCheck<Object, Object> {
         machine
             .firstDeadlock(graph)
             .map(it ->
-                binding.view(graph.path(it), deadlockLine(graph.path(it).length()), List.of()));
+                binding.explainPath(
+                    graph.path(it), deadlockLine(graph.path(it).length()), List.of()));
     return new Verdicts(merge(searched, answers, deadlock.isPresent()), answers, deadlock);
   }
 

@@ -113,8 +113,7 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
   private SpecResults fromTlc(StateGraph<Cluster, Event> graph, Consumer<TlcCache.Entry> cache) {
     var compared = compare(graph);
     var outcome = compared.outcome();
-    var tlcOnly =
-        outcome instanceof Outcome.Different ? TlcOnlyResults.NONE : checkTlcOnly(graph);
+    var tlcOnly = outcome instanceof Outcome.Different ? TlcOnlyResults.NONE : checkTlcOnly(graph);
     if (outcome instanceof Outcome.Equal(var certificate)
         && compared.tlc().verdict() instanceof Verdict.Holds
         && tlcOnly.complete()

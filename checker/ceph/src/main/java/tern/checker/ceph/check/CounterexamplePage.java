@@ -6,7 +6,7 @@ import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.reduce.KernelViolation.Death;
 import tern.checker.ceph.reduce.KernelViolation.Forbidden;
-import tern.tla.trace.TraceHeader;
+import tern.tla.support.Shell;
 
 /// Builds the `tern` command that shows a [Counterexample] in a browser or as a diagram.
 public final class CounterexamplePage {
@@ -31,8 +31,8 @@ public final class CounterexamplePage {
   private static String command(String model, Counterexample violation) {
     var steps = violation.trace().stream().map(Actions::text).toList();
     return situation(violation.property())
-        .map(it -> "find %s %s --format html".formatted(model, TraceHeader.quoted(it)))
-        .orElse("page %s --steps %s".formatted(model, TraceHeader.quoted(String.join(";", steps))));
+        .map(it -> "find %s %s --format html".formatted(model, Shell.quoted(it)))
+        .orElse("page %s --steps %s".formatted(model, Shell.quoted(String.join(";", steps))));
   }
 
   /// Returns a predicate with which `tern find` can search for a violation. Returns empty unless

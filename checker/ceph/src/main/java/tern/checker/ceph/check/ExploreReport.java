@@ -75,7 +75,7 @@ public final class ExploreReport implements CommandResult {
     return violations.stream()
         .findFirst()
         .map(it -> PropertyResults.paths(graph).get(it.property()))
-        .map(path -> binding.view(path, "", List.of()));
+        .map(path -> binding.explainPath(path, "", List.of()));
   }
 
   @Override

@@ -102,7 +102,8 @@ public record FewestFaults(
   ///
   /// @param bounds the model's bounds
   public String sentence(Budget bounds) {
-    var needs = least.stream().map(it -> listCounts(it, KINDS)).collect(Collectors.joining("; or "));
+    var needs =
+        least.stream().map(it -> listCounts(it, KINDS)).collect(Collectors.joining("; or "));
     var unneeded =
         KINDS.stream()
             .filter(kind -> bounds.left(kind) > 0)

@@ -105,11 +105,6 @@ public sealed interface Participant extends Comparable<Participant> {
     return this instanceof OfClient;
   }
 
-  /// Returns the number of this rank, or -1 unless [#isRank].
-  default int rank() {
-    return isRank() ? asRank().number() : -1;
-  }
-
   /// Returns this participant, which must be a rank.
   default Rank asRank() {
     return ((OfRank) this).id();

@@ -55,11 +55,6 @@ public record TraceDescription(
     return new TraceDescription(List.copyOf(nodes), steps, describer.inFlight(), end);
   }
 
-  /// Returns [#steps].
-  public List<StepDescription> scenes() {
-    return steps;
-  }
-
   /// Describes a step whose states cannot be decoded, by the fields that it changes.
   private static StepDescription changedFields(ValuePath behaviour, int step) {
     var changes =

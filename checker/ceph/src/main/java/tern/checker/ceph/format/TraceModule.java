@@ -6,8 +6,8 @@ import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.value.Value;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours.Specification;
+import tern.tla.support.Shell;
 import tern.tla.trace.NamedCall;
-import tern.tla.trace.TraceHeader;
 import tern.tla.trace.ValuePath;
 
 /// Writes a TLA+ module that allows the spec to take only the steps of one trace. With that module,
@@ -86,8 +86,8 @@ public final class TraceModule {
                 ? "followed by any steps of the spec"
                 : "and no others",
             goal.options(),
-            TraceHeader.quoted(name + ".cfg"),
-            TraceHeader.quoted(name + ".tla"),
+            Shell.quoted(name + ".cfg"),
+            Shell.quoted(name + ".tla"),
             goal.report().replace("\n", "\n   "));
   }
 

@@ -131,7 +131,8 @@ public record LivenessReport(
     var parts = new ArrayList<String>();
     parts.add(
         Text.format(
-            "The cluster can come to rest from %,d of %,d states", rest.canRest(), liveness.states()));
+            "The cluster can come to rest from %,d of %,d states",
+            rest.canRest(), liveness.states()));
     if (rest.failed() > 0) {
       parts.add(
           Text.format(

@@ -16,7 +16,7 @@ import tern.tla.log.RejectedLine;
 /// Checks with TLC that the spec allows a sequence of the kernel's steps.
 public final class SpecValidator {
   /// The maximum number of steps in a trace that is checked against the spec.
-  public static final int MOST_STEPS = 100_000;
+  public static final int MAX_STEPS = 100_000;
 
   private static final int BATCH = 256;
 

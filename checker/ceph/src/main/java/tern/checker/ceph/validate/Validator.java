@@ -23,7 +23,7 @@ import tern.tla.log.RejectedLine;
 import tern.tla.trace.LogReader;
 import tern.tla.trace.TraceHeader;
 
-/// Checks a log against the kernel. A log that is consistent with more than [#MOST_CANDIDATES]
+/// Checks a log against the kernel. A log that is consistent with more than [#MAX_CANDIDATES]
 /// states is refused as too ambiguous.
 public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validator.Taken>> {
   /// The maximum number of candidates in which a correction is sought as the cause of a mismatch.
@@ -52,7 +52,7 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
   public record Taken(int line, Event event) {}
 
   public Validator(Model model, LogReader log, Mode mode) {
-    super(log.header(), MOST_CANDIDATES);
+    super(log.header(), MAX_CANDIDATES);
     this.model = model;
     this.mode = mode;
     this.lines = new LoggedSteps(model, log);
@@ -110,12 +110,12 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
           line.line(),
           "in the log of a generated cluster, each line must have an action and no state");
     }
-    if (mode == Mode.SPEC && steps() == SpecValidator.MOST_STEPS) {
+    if (mode == Mode.SPEC && steps() == SpecValidator.MAX_STEPS) {
       throw refusal(
           line.line(),
           Text.format(
               "TLC validates at most %,d steps, but the log has more; add --kernel-only",
-              SpecValidator.MOST_STEPS));
+              SpecValidator.MAX_STEPS));
     }
     return line;
   }

@@ -78,7 +78,8 @@ final class StrangeNamesTest {
 
   @Test
   void aGraphsNameIsEscaped() {
-    var graph = Dot.of("a\"\n&amp;\\", SmallModel.of("one").model(), Binding.MOST_DRAWN).orElse("");
+    var graph =
+        Dot.of("a\"\n&amp;\\", SmallModel.of("one").model(), Binding.MAX_DRAWN_STATES).orElse("");
     assertEquals("digraph \"a\\\"\\\\u000a&amp;amp;\\\\\" {", graph.lines().findFirst().orElse(""));
   }
 }

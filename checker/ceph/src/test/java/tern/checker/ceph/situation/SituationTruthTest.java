@@ -33,7 +33,7 @@ import tern.kernel.session.Client;
 /// Compares every claim about ranks and clients with a direct test of the kernel's values, on a
 /// sample of the states of small models.
 final class SituationTruthTest {
-  private static final int MOST = 20_000;
+  private static final int MAX_STATES = 20_000;
 
   static Stream<SmallModel> models() {
     return Stream.of(
@@ -57,7 +57,7 @@ final class SituationTruthTest {
             .explore(
                 new ClusterSystem(model),
                 List.of(),
-                new Limits(MOST, Duration.ofMinutes(10)),
+                new Limits(MAX_STATES, Duration.ofMinutes(10)),
                 (_, _, _, _) -> {});
 
     for (int i = 0; i < graph.size(); i += 1 + graph.size() / 400) {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import picocli.CommandLine.Model.CommandSpec;
 import tern.checker.binding.Installation;
 import tern.harness.Plain;
-import tern.tla.trace.TraceHeader;
+import tern.tla.support.Shell;
 
 /// Prints the command that opens a counterexample in a browser, if standard output is a terminal.
 public final class PageHint {
@@ -31,7 +31,7 @@ public final class PageHint {
       if (word.equals("--format") && given.hasNext()) {
         given.next();
       } else if (!word.startsWith("--format=")) {
-        words.add(TraceHeader.quoted(word));
+        words.add(Shell.quoted(word));
       }
     }
     int end = words.contains("--") ? words.indexOf("--") : words.size();

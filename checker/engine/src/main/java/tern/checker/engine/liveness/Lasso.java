@@ -10,9 +10,11 @@ import tern.checker.engine.Step;
 /// @param stem a shortest path to the start of the cycle
 /// @param cycle the steps that repeat forever; empty if the behaviour stops because no fair step is
 ///   enabled
-/// @param since the number of steps of `stem` after which the obligation is known to stay in progress.
-///   For a [LivenessProblem.Response], these steps lead to a state that satisfies the premise.
-public record Lasso<S, E>(Obligation obligation, Path<S, E> stem, List<Step<S, E>> cycle, int since) {
+/// @param since the number of steps of `stem` after which the obligation is known to stay in
+///   progress. For a [LivenessProblem.Response], these steps lead to a state that satisfies the
+///   premise.
+public record Lasso<S, E>(
+    Obligation obligation, Path<S, E> stem, List<Step<S, E>> cycle, int since) {
   public Lasso {
     cycle = List.copyOf(cycle);
   }

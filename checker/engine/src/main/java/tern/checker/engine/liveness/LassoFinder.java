@@ -18,8 +18,8 @@ import tern.checker.engine.Step;
 
 /// Finds liveness counterexamples: fair behaviours in which an [Obligation] never ends. Such a
 /// behaviour either stops in a state in which no fair step is enabled, or cycles forever among
-/// states in which the obligation is in progress; see [FairComponents]. For an obligation that must end for
-/// good, one such state on the cycle is enough.
+/// states in which the obligation is in progress; see [FairComponents]. For an obligation that must
+/// end for good, one such state on the cycle is enough.
 final class LassoFinder<S, E> {
   private final StateGraph<S, E> graph;
   private final Cursor<S, E> cursor;
@@ -35,8 +35,8 @@ final class LassoFinder<S, E> {
   private final Map<String, Trap<S, E>> nearestTraps = new HashMap<>();
   private final Map<String, Integer> failedStates = new HashMap<>();
 
-  /// A single state, or a fair strongly connected component, in which an obligation can stay in progress
-  /// forever.
+  /// A single state, or a fair strongly connected component, in which an obligation can stay in
+  /// progress forever.
   ///
   /// @param state the single state, or the component's nearest state in which the obligation is in
   ///   progress
@@ -58,10 +58,10 @@ final class LassoFinder<S, E> {
     }
   }
 
-  /// Records that a behaviour may stop in `state`, so that the obligations in progress there never end.
-  /// Each such obligation is a counterexample, unless `hasFailed` is true: a state with a fatal failure
-  /// is only counted. Call this only if no fair step is enabled in `state`, and while this object's
-  /// graph cursor is at `state`.
+  /// Records that a behaviour may stop in `state`, so that the obligations in progress there never
+  /// end. Each such obligation is a counterexample, unless `hasFailed` is true: a state with a
+  /// fatal failure is only counted. Call this only if no fair step is enabled in `state`, and while
+  /// this object's graph cursor is at `state`.
   void stopsAtCursor(int state, boolean hasFailed) {
     var counted = new HashSet<String>();
     for (var obligation : obligations()) {
@@ -76,15 +76,16 @@ final class LassoFinder<S, E> {
     }
   }
 
-  /// Searches a strongly connected component for fair cycles on which an obligation stays in progress or
-  /// recurs.
+  /// Searches a strongly connected component for fair cycles on which an obligation stays in
+  /// progress or recurs.
   void component(int[] members) {
     var inProgress = new LinkedHashMap<Obligation, BitSet>();
     var withAllSteps = new BitSet();
     IntConsumer readObligations =
         node -> {
           withAllSteps.set(node, !cursor.lacksSteps());
-          obligations().forEach(it -> inProgress.computeIfAbsent(it, key -> new BitSet()).set(node));
+          obligations()
+              .forEach(it -> inProgress.computeIfAbsent(it, key -> new BitSet()).set(node));
         };
     var subgraph = Subgraph.of(members, cursor, fairness, readObligations);
     inProgress.forEach((obligation, nodes) -> {
@@ -100,8 +101,8 @@ final class LassoFinder<S, E> {
     });
   }
 
-  /// Returns the obligations in the cursor's state. A state whose steps are not all known has none, as a
-  /// behaviour that stays there cannot be called fair.
+  /// Returns the obligations in the cursor's state. A state whose steps are not all known has none,
+  /// as a behaviour that stays there cannot be called fair.
   private List<Obligation> obligations() {
     return cursor.lacksSteps() ? List.of() : obligations.apply(cursor.state());
   }
@@ -117,7 +118,9 @@ final class LassoFinder<S, E> {
 
   private void addTrap(Trap<S, E> trap) {
     nearestTraps.merge(
-        trap.obligation().property(), trap, (before, now) -> now.state() < before.state() ? now : before);
+        trap.obligation().property(),
+        trap,
+        (before, now) -> now.state() < before.state() ? now : before);
   }
 
   /// Returns the result for one liveness property.

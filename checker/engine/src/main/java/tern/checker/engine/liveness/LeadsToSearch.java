@@ -132,7 +132,8 @@ final class LeadsToSearch<S, E> {
             .map(states -> Subgraph.of(states, cursor, fairness, node -> {}))
             .map(part -> FairCycle.of(part, trap, graph, cursor))
             .orElse(List.of());
-    return new Lasso<>(response.obligation(), toPremise.then(back.reversed()), cycle, toPremise.length());
+    return new Lasso<>(
+        response.obligation(), toPremise.then(back.reversed()), cycle, toPremise.length());
   }
 
   private E eventBetween(int state, int successor) {

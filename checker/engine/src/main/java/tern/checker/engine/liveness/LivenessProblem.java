@@ -9,10 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The liveness properties to check, and the fairness assumption under which they must hold.
 ///
-/// @param properties the property names; each property states that all of its obligations eventually end
+/// @param properties the property names; each property states that all of its obligations
+///   eventually end
 /// @param obligations returns the obligations that are in progress in a state
 /// @param responses the properties whose obligation must end only after a premise has been true
-/// @param lasting the properties whose obligations must end for good, so that they recur on no cycle
+/// @param lasting the properties whose obligations must end for good, so that they recur on no
+///   cycle
 /// @param fairness assigns steps to fairness conditions
 /// @param <S> a state
 /// @param <E> an event: an action with its parameters
@@ -51,7 +53,8 @@ public record LivenessProblem<S, E>(
   /// A leads-to property: every state that satisfies `premise` satisfies `goal`, or is followed by
   /// one that does.
   ///
-  /// @param obligation the property's only obligation, which is in progress wherever `goal` is false
+  /// @param obligation the property's only obligation, which is in progress wherever `goal` is
+  ///   false
   /// @param atStart whether `premise` counts only in the initial states
   public record Response<S>(
       Obligation obligation, Predicate<S> premise, boolean atStart, Predicate<S> goal) {}

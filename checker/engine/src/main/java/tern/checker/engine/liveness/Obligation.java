@@ -1,7 +1,7 @@
 package tern.checker.engine.liveness;
 
-/// An obligation: an operation that has begun and must eventually end. Equal obligations in different states are
-/// the same operation.
+/// An obligation: an operation that has begun and must eventually end. Equal obligations in
+/// different states are the same operation.
 ///
 /// @param property the name of the liveness property that requires the obligation to end
 /// @param what a description of the obligation, for reports

@@ -31,7 +31,8 @@ class GraphDiffTest {
   private static List<String> changes(GraphDiff<Integer, String> diff) {
     return diff.changes().stream()
         .map(change ->
-            "%s %s %d: %s".formatted(change.action(), change.kind(), change.states(), change.path()))
+            "%s %s %d: %s"
+                .formatted(change.action(), change.kind(), change.states(), change.path()))
         .toList();
   }
 

@@ -191,7 +191,8 @@ final class Oracle {
     return connected
         && states.getLast().equals(lasso.stem().last())
         && !graph.isOutside(states.getLast())
-        && pending.stream().allMatch(state -> graph.tasksIn(state).contains(lasso.obligation().what()))
+        && pending.stream()
+            .allMatch(state -> graph.tasksIn(state).contains(lasso.obligation().what()))
         && (!lasso.obligation().equals(SmallGraph.RESPONSE)
             || isPremise(pending.getFirst(), lasso.since()))
         && isFair(

@@ -30,7 +30,8 @@ class OracleProperties {
   void quiescenceIsReachableFromTheSameStatesAsInTheOracle(@ForAll("graphs") SmallGraph graph) {
     var oracle = new Oracle(graph, SmallGraphs.STATES);
     var rest = graph.check().rest();
-    assertEquals(oracle.rest(), List.of(rest.canRest(), rest.failed(), rest.doomed(), rest.stuck()));
+    assertEquals(
+        oracle.rest(), List.of(rest.canRest(), rest.failed(), rest.doomed(), rest.stuck()));
     assertEquals(
         oracle.stuck(),
         rest.witness().map(path -> OptionalInt.of(path.length())).orElse(OptionalInt.empty()));

@@ -68,8 +68,7 @@ record Bootstrap(Processes processes, Poller poller) {
           Map.of("flag_name", "enable_multiple", "val", "true", "yes_i_really_mean_it", true));
       create(monitor, MonitorDaemon.OTHER);
       processes.start(MonitorDaemon.OTHER, "ceph-mds", "--id", MonitorDaemon.OTHER, "-f");
-      poller.until(
-          "the other file system", () -> monitor.otherFileSystem().contains("up:active"));
+      poller.until("the other file system", () -> monitor.otherFileSystem().contains("up:active"));
     }
     create(monitor, MonitorDaemon.FILE_SYSTEM);
     // Long timeouts keep a slow client from being evicted.

@@ -11,8 +11,8 @@ record CrashEvidence(Crash crash) {
   boolean resembles(Bug finding) {
     boolean isAssertion = !crash.condition().isEmpty() || !crash.assertingFunction().isEmpty();
     return finding.evidence().results().stream()
-        .anyMatch(run ->
-            isAssertion ? assertsAsIn(run) || assertsAsOtherCrash(finding) : diesAsIn(run));
+        .anyMatch(
+            run -> isAssertion ? assertsAsIn(run) || assertsAsOtherCrash(finding) : diesAsIn(run));
   }
 
   /// Returns words for the input if it is not a whole assertion, with function and condition.

@@ -84,9 +84,7 @@ public final class Remedies {
               Remedies::closeSession,
               ceph -> ceph.holder(1).session(ceph.client("c1")).isEmpty());
       case "unanswered-revoke" ->
-          new Remedy(
-              "Evict the client that does not answer: " + EVICTION,
-              ceph -> evict(ceph, 0));
+          new Remedy("Evict the client that does not answer: " + EVICTION, ceph -> evict(ceph, 0));
       case "untold-session", "idle-session", "untold-gather", "cap-at-dead-rank", "late-import" ->
           new Remedy(
               ("When all ranks are active, evict the client's old session if one is left: %s. Then"

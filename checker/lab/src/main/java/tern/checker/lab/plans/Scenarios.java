@@ -157,8 +157,7 @@ public final class Scenarios {
       exports(3);
       replace(rank);
       if (random.nextBoolean()) {
-        ceph.within(
-            random.nextInt(2), () -> hasReplayed(ceph, rank));
+        ceph.within(random.nextInt(2), () -> hasReplayed(ceph, rank));
         ceph.fail((rank + 1 + random.nextInt(RANKS - 1)) % RANKS);
       }
       recover();

@@ -78,7 +78,7 @@ record ReportSteps(
   }
 
   private String numberedSteps() {
-    return trace.scenes().stream().map(this::describe).collect(joining("\n"));
+    return trace.steps().stream().map(this::describe).collect(joining("\n"));
   }
 
   private String describe(StepDescription step) {
@@ -106,7 +106,7 @@ record ReportSteps(
       return List.of("dies");
     }
     var changes =
-        step.actor().rank() < 0
+        !step.actor().isRank()
             ? step.changes()
             : RankChanges.outline(
                 states.get(step.number() - 1), states.get(step.number()), step.actor());
@@ -145,7 +145,7 @@ record ReportSteps(
   }
 
   private String outcome() {
-    var last = trace.scenes().getLast();
+    var last = trace.steps().getLast();
     var outcome =
         KernelViolation.named(replayed.finding().property()).orElseThrow()
                 instanceof KernelViolation.Death(var assertion)

@@ -145,8 +145,7 @@ record CandidateRun(
     return all;
   }
 
-  CandidateRun withMail(
-      Vector<Mail> nextUnsent, Map<LoggedMessage, Vector<Message>> nextInFlight) {
+  CandidateRun withMail(Vector<Mail> nextUnsent, Map<LoggedMessage, Vector<Message>> nextInFlight) {
     return new CandidateRun(model, cluster, taken, departures, nextUnsent, nextInFlight, written);
   }
 

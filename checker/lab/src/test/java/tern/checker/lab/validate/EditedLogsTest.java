@@ -27,6 +27,7 @@ final class EditedLogsTest extends LogCheckCase {
   private static final String KILL_CONDITION = "g_conf()->mds_kill_export_at != 7";
 
   /// A run in which the kill point is the C library's `assert`, which only this stack shows:
+  ///
   /// ```
   /// 4: abort()
   /// 5: /lib/x86_64-linux-gnu/libc.so.6(+0x26395)

@@ -132,7 +132,8 @@ public record RuleReport(List<RuleResult> results, boolean coversAllModels) {
   }
 
   private String outcome(RuleResult result) {
-    return result.coveredBy()
+    return result
+        .coveredBy()
         .map(CoveringModel::toString)
         .or(() -> result.reason().map(reason -> reason.kind() + ": " + reason.why()))
         .orElse(
@@ -159,7 +160,8 @@ public record RuleReport(List<RuleResult> results, boolean coversAllModels) {
               .put("row", result.rule().id())
               .put("section", result.rule().section())
               .put("words", result.rule().words());
-      result.coveredBy()
+      result
+          .coveredBy()
           .ifPresent(model ->
               object
                   .put("protocol", model.protocol().toString())

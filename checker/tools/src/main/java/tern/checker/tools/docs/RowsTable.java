@@ -65,7 +65,8 @@ final class RowsTable {
     var table = new MarkdownTable("section", "row", "rule", "model");
     for (var result : report.results()) {
       var rule = result.rule();
-      result.coveredBy()
+      result
+          .coveredBy()
           .ifPresent(
               it -> table.add(rule.section(), "`" + rule.id() + "`", rule.words(), it.where()));
     }

@@ -17,7 +17,7 @@ import tern.checker.tools.mutants.Outcome.Result;
 final class MutationAnalysis {
   private static final int MUTANTS = 500;
   private static final long SEED = 281_228;
-  private static final int MOST_STATES = 60_000;
+  private static final int MAX_STATES = 60_000;
   private static final Path OUTPUT = AllModels.HOME.resolve("checker/target/mutants");
 
   @Test
@@ -30,7 +30,7 @@ final class MutationAnalysis {
             .filter(it -> it.name().startsWith(prefix))
             .toList();
     assertFalse(mutants.isEmpty(), "no mutant's name starts with " + prefix);
-    var models = Campaign.models(MOST_STATES);
+    var models = Campaign.models(MAX_STATES);
     System.out.printf(
         "%d of %d mutants on %d models; output in %s%n",
         mutants.size(), candidates.size(), models.size(), OUTPUT);

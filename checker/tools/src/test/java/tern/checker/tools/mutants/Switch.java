@@ -10,7 +10,7 @@ public final class Switch {
 
   /// The limit on evaluations of the active mutant in one step. A step that exceeds it is treated
   /// as an endless loop.
-  private static final int MOST_PASSES = 1_000;
+  private static final int MAX_PASSES = 1_000;
 
   private static int passes;
   private static int active = NONE;
@@ -21,7 +21,7 @@ public final class Switch {
   /// Records that this mutant's site was evaluated, and returns whether the mutant is active.
   public static boolean on(int mutant) {
     reached.set(mutant);
-    if (mutant == active && ++passes > MOST_PASSES) {
+    if (mutant == active && ++passes > MAX_PASSES) {
       throw new IllegalStateException("endless loop");
     }
     return mutant == active;
