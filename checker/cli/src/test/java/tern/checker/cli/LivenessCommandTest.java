@@ -1,5 +1,6 @@
 package tern.checker.cli;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -84,7 +85,7 @@ class LivenessCommandTest {
     var times = Map.of(inTime.name(), Duration.ofDays(1), late.name(), Duration.ZERO);
     var unfair = List.of(FairSource.CHANNELS);
     Function<CephBinding, LivenessReport> checker =
-        model -> model.liveness(new TreeSet<>(unfair), Deadline.in(times.get(model.name())));
+        model -> model.liveness(new TreeSet<>(unfair), Deadline.in(requireNonNull(times.get(model.name()))));
     var out = new StringWriter();
     var table = new LivenessTable(unfair, /* json= */ false, new PrintWriter(out));
 

@@ -38,6 +38,7 @@ final class InnerActionsTest {
     INSTANCE_WITH_PARAMETER,
     RESTART;
 
+    @SuppressWarnings("EnumOrdinal") // the spec gets these numbers from this method, too
     int x() {
       return 100 * (ordinal() + 1);
     }
