@@ -27,12 +27,28 @@ final class Chaos {
   /// The number of migrations that get a line of their own in the log.
   private static final int LOGGED_MIGRATIONS = 3;
 
+  /// One in this many of the kills that may interrupt a recovery does so.
+  private static final int INTERRUPTION_ODDS = 4;
+
+  /// The number of rounds of exports after each restart of a training run.
+  private static final int WARM_UP_ROUNDS = 3;
+
+  // The times for which the load runs undisturbed before a round begins.
+  private static final int MILLIS_BEFORE_MIGRATION = 50;
+  private static final int MILLIS_BEFORE_KILL_OF_OWNER = 100;
+  private static final int MILLIS_BEFORE_EXPORTS = 20;
+
+  /// The longest wait between the start of exports and a fault, if the disk is not slowed down.
+  private static final int MAX_MILLIS_INTO_EXPORT = 300;
+
+  private static final int MAX_MILLIS_INTO_RECOVERY = 700;
+
   private final RunSettings settings;
   private final ProcessGroup processes;
   private final StatusPoller poller;
   private final Consumer<String> out;
   private final Random random;
-  private int kills;
+  private int killsDone;
 
   Chaos(RunSettings settings, ProcessGroup processes, StatusPoller poller, Consumer<String> out) {
     this.settings = settings;
@@ -42,7 +58,7 @@ final class Chaos {
     random = new Random(settings.seed());
   }
 
-  /// Runs the requested migrations, and then its faults.
+  /// Runs the requested migrations, and then the faults.
   void run() {
     runMigrations();
     runFaults();
@@ -55,7 +71,7 @@ final class Chaos {
     for (var r : poller.ranks()) {
       startExports();
       restart(Names.of(r));
-      for (int i = 0; i < 3; i++) {
+      for (int i = 0; i < WARM_UP_ROUNDS; i++) {
         poller.awaitIdle();
         startExports();
       }
@@ -67,13 +83,16 @@ final class Chaos {
   private void runMigrations() {
     int done = 0;
     for (int i = 0; i < settings.handovers(); i++) {
-      for (var wish : pick(exports(settings.busiestDir()))) {
-        processes.sleep(50);
-        processes.ask(Names.of(wish.from()), export(wish));
+      var choice = pick(possibleExports(settings.busiestDir()));
+      if (choice.isDefined()) {
+        var wish = choice.get();
+        processes.sleep(MILLIS_BEFORE_MIGRATION);
+        processes.ask(Names.of(wish.from()), exportRequest(wish));
         poller.awaitIdle();
         done += poller.owner(wish.dir()).equals(wish.to()) ? 1 : 0;
         if (i < LOGGED_MIGRATIONS) {
-          out.accept("migration %s: %s; %s".formatted(i + 1, describe(wish), owner(wish.dir())));
+          var outcome = describeOwner(wish.dir());
+          out.accept("migration %s: %s; %s".formatted(i + 1, describe(wish), outcome));
         }
       }
     }
@@ -83,11 +102,11 @@ final class Chaos {
   /// Runs the requested kills, pauses, stops and directory changes in random order.
   private void runFaults() {
     var rounds = new ArrayList<Runnable>();
-    rounds.addAll(Collections.<Runnable>nCopies(settings.kills(), this::kill));
-    rounds.addAll(Collections.<Runnable>nCopies(settings.pauses(), this::pause));
-    rounds.addAll(Collections.<Runnable>nCopies(settings.stops(), this::stop));
+    rounds.addAll(Collections.<Runnable>nCopies(settings.kills(), this::killRank));
+    rounds.addAll(Collections.<Runnable>nCopies(settings.pauses(), this::pauseRank));
+    rounds.addAll(Collections.<Runnable>nCopies(settings.stops(), this::stopAndStartRank));
     rounds.addAll(Collections.<Runnable>nCopies(settings.monitorKills(), this::killMonitor));
-    rounds.addAll(Collections.<Runnable>nCopies(settings.mkdirs(), this::mkdir));
+    rounds.addAll(Collections.<Runnable>nCopies(settings.mkdirs(), this::changeTree));
     Collections.shuffle(rounds, random);
     rounds.forEach(Runnable::run);
   }
@@ -96,7 +115,7 @@ final class Chaos {
     return some.isEmpty() ? Option.none() : Option.some(some.get(random.nextInt(some.size())));
   }
 
-  private Vector<Rules.Wish> exports(Dir d) {
+  private Vector<Rules.Wish> possibleExports(Dir d) {
     var owner = poller.owner(d);
     return settings
         .setup()
@@ -106,7 +125,7 @@ final class Chaos {
         .filter(it -> it.dir().equals(d) && it.from().equals(owner));
   }
 
-  private static Operation export(Rules.Wish wish) {
+  private static Operation exportRequest(Rules.Wish wish) {
     return new Operation.Wish(new Event.ExportDir(wish.from(), wish.dir(), wish.to()));
   }
 
@@ -114,7 +133,7 @@ final class Chaos {
     return "%s from r%s to r%s".formatted(wish.dir(), wish.from(), wish.to());
   }
 
-  private String owner(Dir d) {
+  private String describeOwner(Dir d) {
     return "r%s owns %s".formatted(poller.owner(d), d);
   }
 
@@ -127,10 +146,14 @@ final class Chaos {
             .watched()
             .toVector()
             .filter(d -> d.equals(settings.busiestDir()) || random.nextBoolean())
-            .flatMap(d -> pick(exports(d)));
-    exports.forEach(wish -> processes.caller().ask(Names.of(wish.from()), export(wish), _ -> {}));
-    double millis =
-        Math.pow(300 + 4.0 * settings.setup().slowDisk(), Math.sqrt(random.nextDouble()));
+            .flatMap(d -> pick(possibleExports(d)));
+    Consumer<Answer> ignoreAnswer = _ -> {};
+    for (var wish : exports) {
+      processes.caller().ask(Names.of(wish.from()), exportRequest(wish), ignoreAnswer);
+    }
+    double longest = MAX_MILLIS_INTO_EXPORT + 4.0 * settings.setup().slowDisk();
+    // The wait is log-uniform, except that the square root favours the longer ones.
+    double millis = Math.pow(longest, Math.sqrt(random.nextDouble()));
     processes.sleep(millis);
     return exports.isEmpty()
         ? "with nothing to export"
@@ -151,12 +174,12 @@ final class Chaos {
   /// recovery from the previous kill. Every fourth kill instead hits the owner of
   /// `settings.busiestDir()` while it is serving writes, to test for lost writes. A kill during a
   /// migration may not test that, because a frozen subtree accepts no writes.
-  private void kill() {
-    if (kills == settings.kills()) {
+  private void killRank() {
+    if (killsDone == settings.kills()) {
       return; // earlier rounds have used up the kills
     }
-    var description = kills % KILLS_PER_CYCLE == 0 ? killServingRank() : killDuringExports();
-    while (interruptsRecovery()) {
+    var description = killsDone % KILLS_PER_CYCLE == 0 ? killServingRank() : killDuringExports();
+    while (drawInterruption()) {
       out.accept(description);
       description = killDuringRecovery();
     }
@@ -165,38 +188,39 @@ final class Chaos {
 
   private String killServingRank() {
     var victim = Names.of(poller.owner(settings.busiestDir()));
-    processes.sleep(100);
+    processes.sleep(MILLIS_BEFORE_KILL_OF_OWNER);
     return countedKill(victim, "while it serves " + settings.busiestDir());
   }
 
   private String killDuringExports() {
     var victim = anyRank();
-    processes.sleep(20);
+    processes.sleep(MILLIS_BEFORE_EXPORTS);
     return countedKill(victim, startExports());
   }
 
-  /// Decides whether the next kill comes before the cluster has recovered. That never happens in
+  /// Draws whether the next kill comes before the cluster has recovered. That never happens in
   /// the first cycle, nor to the first kill of a cycle.
-  private boolean interruptsRecovery() {
-    return kills > KILLS_PER_CYCLE
-        && kills % KILLS_PER_CYCLE != 0
-        && kills < settings.kills()
-        && random.nextInt(4) == 0;
+  private boolean drawInterruption() {
+    return killsDone > KILLS_PER_CYCLE
+        && killsDone % KILLS_PER_CYCLE != 0
+        && killsDone < settings.kills()
+        && random.nextInt(INTERRUPTION_ODDS) == 0;
   }
 
   private String killDuringRecovery() {
-    int millis = random.nextInt(700);
+    int millis = random.nextInt(MAX_MILLIS_INTO_RECOVERY);
     processes.sleep(millis);
     return countedKill(anyRank(), millis + " ms after the previous kill");
   }
 
   /// Kills and restarts a rank, and returns a description for the log.
   private String countedKill(String victim, String when) {
-    var description = "kill %s: %s, %s".formatted(++kills, victim, when);
+    var description = "kill %s: %s, %s".formatted(++killsDone, victim, when);
     restart(victim);
     return description;
   }
 
+  /// Waits until the cluster is idle, and logs the round. Logs it even if the cluster fails.
   private void awaitRecovery(String description) {
     long start = System.nanoTime();
     try {
@@ -208,10 +232,10 @@ final class Chaos {
     out.accept(
         Text.format(
             "%s; recovered after %.1f s, %s",
-            description, (System.nanoTime() - start) / 1e9, owner(settings.busiestDir())));
+            description, (System.nanoTime() - start) / 1e9, describeOwner(settings.busiestDir())));
   }
 
-  private void pause() {
+  private void pauseRank() {
     var victim = pick(poller.ranks()).get();
     var when = startExports();
     processes.signal(Names.of(victim), "STOP");
@@ -228,7 +252,7 @@ final class Chaos {
     awaitRecovery("kill of the monitor, " + when);
   }
 
-  private void stop() {
+  private void stopAndStartRank() {
     var last = poller.ranks().last();
     var when = startExports();
     publish(new Event.PublishStopping(last));
@@ -239,20 +263,17 @@ final class Chaos {
   }
 
   private void publish(Event event) {
-    processes.retryUntil(
+    processes.retryUntilDone(
         Names.MONITOR,
-        new ControlCommand.Take(event, 0),
-        "the monitor to take " + RunEvents.title(event),
-        _ -> true);
+        new ControlCommand.Take(event, TraceDriver.NO_EPOCH),
+        "the monitor to take " + RunEvents.title(event));
   }
 
   /// Creates, renames and removes a directory. Its parent may be migrating, so some of these
   /// changes are refused.
-  private void mkdir() {
-    var name =
-        pick(settings.watched().toVector()).get().path().replaceFirst("/$", "")
-            + "/new"
-            + random.nextInt(10);
+  private void changeTree() {
+    var parent = pick(settings.watched().toVector()).get();
+    var name = parent.path().replaceFirst("/$", "") + "/new" + random.nextInt(10);
     var renamed = new Dir(name + "x");
     startExports();
     var changes =

@@ -67,7 +67,9 @@ public final class ClusterRun {
     try (var processes = new ProcessGroup(settings.setup(), home, _ -> jvm)) {
       run = new ClusterRun(settings, home, processes, out, view);
       try {
-        failure = run.run(Chaos::run);
+        run.runScript(Chaos::run);
+      } catch (RunFailure e) {
+        failure = Optional.of(String.valueOf(e.getMessage()));
       } catch (StallTimeout.TooSlow e) {
         tooSlow = Optional.ofNullable(e.getMessage());
       }
@@ -79,23 +81,21 @@ public final class ClusterRun {
       if (log.checkError()) {
         throw new UserError("cannot write " + file);
       }
-      return new RunResult(
-          settings,
-          run.load,
-          failure,
-          tooSlow,
-          settings
-              .watched()
-              .toVector()
-              .map(d -> d + " at " + Names.of(run.poller.owner(d)))
-              .mkString("one per directory: ", ", ", ""),
-          replay,
-          freezes);
+      return new RunResult(settings, run.load, failure, tooSlow, run.owners(), replay, freezes);
     }
   }
 
-  /// Starts the processes and runs `script` under load. Returns the reason if the run ended early.
-  Optional<String> run(Consumer<Chaos> script) throws IOException {
+  /// Describes the last known owner of each directory.
+  private String owners() {
+    return settings
+        .watched()
+        .toVector()
+        .map(d -> d + " at " + Names.of(poller.owner(d)))
+        .mkString("one per directory: ", ", ", "");
+  }
+
+  /// Starts the processes and runs `script` under load. Throws a [RunFailure] if the cluster fails.
+  void runScript(Consumer<Chaos> script) throws IOException {
     var shape = settings.setup().shape();
     out.accept(
         Text.format(
@@ -108,21 +108,16 @@ public final class ClusterRun {
             settings.seed()));
     settings.setup().names().forEach(processes::start);
     processes.whileWaiting(this::proceed);
-    try {
-      poller.awaitIdle();
-      load.setRunning(true);
-      script.accept(new Chaos(settings, processes, poller, out));
-      load.setRunning(false);
-      processes.await("the last writes to complete", load::isIdle);
-      poller.ranks().map(Names::of).forEach(this::writeBack);
-      poller.awaitIdle();
-      poller.audit();
-      view.accept(new ClusterSnapshot(poller.boxes(), 0));
-      load.readBack();
-      return Optional.empty();
-    } catch (RunFailure e) {
-      return Optional.of(String.valueOf(e.getMessage()));
-    }
+    poller.awaitIdle();
+    load.setRunning(true);
+    script.accept(new Chaos(settings, processes, poller, out));
+    load.setRunning(false);
+    processes.await("the last writes to complete", load::isIdle);
+    poller.ranks().map(Names::of).forEach(this::writeBack);
+    poller.awaitIdle();
+    poller.audit();
+    view.accept(new ClusterSnapshot(poller.boxes(), /* rate= */ 0));
+    load.readBack();
   }
 
   /// Makes a rank write its changed files back, until none is left.
@@ -161,13 +156,11 @@ public final class ClusterRun {
   /// the run instead, as it is terminal in the model, and so does a journal that has lost records.
   private void replace(String name) {
     var reason = processes.whyEnded(name);
-    if (reason.contains(ProcessGroup.ABORTED) || reason.contains(ProcessGroup.OUTDATED_JOURNAL)) {
-      throw new RunFailure(reason);
+    switch (ExitCause.of(reason)) {
+      case ABORTED, OUTDATED_JOURNAL -> throw new RunFailure(reason);
+      case OTHER -> throw new UserError(reason);
+      case GIVEN_UP -> out.accept(reason);
     }
-    if (!reason.contains(ProcessGroup.GIVEN_UP)) {
-      throw new UserError(reason);
-    }
-    out.accept(reason);
     processes.replace(name);
   }
 }

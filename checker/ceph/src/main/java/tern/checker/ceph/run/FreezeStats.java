@@ -19,7 +19,7 @@ import tern.runtime.Access;
 final class FreezeStats {
   private final Dir dir;
   private final int handovers;
-  private final List<Double> millis = new ArrayList<>();
+  private final List<Double> durations = new ArrayList<>();
   private TreeMap<String, Integer> crashesByPhase = TreeMap.empty();
   private OptionalLong frozenSince = OptionalLong.empty();
 
@@ -34,12 +34,12 @@ final class FreezeStats {
       phasesOf(before.mds().get(r).get())
           .forEach(phase -> crashesByPhase = crashesByPhase.put(phase, 1, Integer::sum));
     }
-    if (crashesByPhase.isEmpty() && millis.size() < handovers) {
-      boolean served = after.mds().exists(m -> Access.of(m._2, dir) == Access.HERE);
+    if (crashesByPhase.isEmpty() && durations.size() < handovers) {
+      boolean served = after.mds().valuesIterator().exists(m -> Access.of(m, dir) == Access.HERE);
       if (!served && frozenSince.isEmpty()) {
         frozenSince = OptionalLong.of(nanos);
       } else if (served && frozenSince.isPresent()) {
-        millis.add((nanos - frozenSince.getAsLong()) / 1e6);
+        durations.add((nanos - frozenSince.getAsLong()) / 1e6);
         frozenSince = OptionalLong.empty();
       }
     }
@@ -53,7 +53,7 @@ final class FreezeStats {
 
   /// Returns the duration of each freeze in milliseconds, in ascending order.
   List<Double> millis() {
-    return millis.stream().sorted().toList();
+    return durations.stream().sorted().toList();
   }
 
   Map<String, Integer> crashesByPhase() {

@@ -38,10 +38,15 @@ final class Load {
   private static final class TrackedFile {
     final Dir dir;
     final String name;
+
+    /// The highest number that the file is known to have held.
     long acknowledged;
+
+    /// The highest number that a writer has tried to write.
     long tried;
-    boolean busy;
-    boolean wrong;
+
+    boolean hasWriter;
+    boolean reportedWrong;
 
     TrackedFile(Dir dir, String name) {
       this.dir = dir;
@@ -57,10 +62,10 @@ final class Load {
   private final List<TrackedFile> files = new ArrayList<>();
   private final Map<Dir, Rank> owners = new HashMap<>();
   private final Queue<Retry> retries = new ArrayDeque<>();
-  private final List<String> wrong = new ArrayList<>();
+  private final List<String> wrongContents = new ArrayList<>();
   private final int busiestFiles;
   private boolean running;
-  private int busy;
+  private int busyWriters;
   private long writes;
 
   /// Creates the load and the files that it will write to. Each file initially contains the number
@@ -97,7 +102,7 @@ final class Load {
   }
 
   boolean isIdle() {
-    return busy == 0;
+    return busyWriters == 0;
   }
 
   long writes() {
@@ -110,7 +115,7 @@ final class Load {
 
   /// Returns a description of each file that had wrong contents.
   List<String> wrong() {
-    return List.copyOf(wrong);
+    return List.copyOf(wrongContents);
   }
 
   /// Retries failed requests, and assigns a file to each idle writer. Three in four writes go to
@@ -119,12 +124,12 @@ final class Load {
     while (!retries.isEmpty() && System.nanoTime() - retries.element().since() > RETRY_NANOS) {
       retries.remove().again().run();
     }
-    while (running && busy < Math.min(WRITERS, files.size())) {
+    while (running && busyWriters < Math.min(WRITERS, files.size())) {
       var file = randomFile();
-      if (!file.busy) {
-        file.busy = true;
-        busy++;
-        read(file);
+      if (!file.hasWriter) {
+        file.hasWriter = true;
+        busyWriters++;
+        readThenWrite(file);
       }
     }
   }
@@ -137,11 +142,11 @@ final class Load {
   }
 
   /// Reads and checks a file, and then writes its next number.
-  private void read(TrackedFile file) {
+  private void readThenWrite(TrackedFile file) {
     ask(
         file,
         new Operation.Read(file.dir, Bytes.of(file.name)),
-        0,
+        /* hops= */ 0,
         found -> {
           check(file, found.toString());
           write(file);
@@ -153,11 +158,11 @@ final class Load {
     ask(
         file,
         new Operation.Write(file.dir, next),
-        0,
+        /* hops= */ 0,
         _ -> {
           file.acknowledged = file.tried;
-          file.busy = false;
-          busy--;
+          file.hasWriter = false;
+          busyWriters--;
           writes++;
         });
   }
@@ -178,25 +183,34 @@ final class Load {
             case Answer.Elsewhere _ when hops < MAX_HOPS -> ask(file, operation, hops + 1, then);
             case Answer.Refused(var why) when !answer.equals(Caller.NOBODY) ->
                 throw new RunFailure("a request in " + file.dir + " is refused: " + why);
-            default -> retries.add(new Retry(System.nanoTime(), () -> read(file)));
+            // The rank is down or the owner is unknown, so start again from the read.
+            default -> retries.add(new Retry(System.nanoTime(), () -> readThenWrite(file)));
           }
         });
   }
 
   private void check(TrackedFile file, String text) {
-    long number = text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
-    if (number >= file.acknowledged && number <= file.tried) {
-      file.acknowledged = number;
-    } else if (!file.wrong) {
-      file.wrong = true;
-      wrong.add(
+    if (isPossibleContent(file, text)) {
+      file.acknowledged = Long.parseLong(text);
+    } else if (!file.reportedWrong) {
+      file.reportedWrong = true;
+      wrongContents.add(
           "%s contained write %s, although write %s had been acknowledged"
               .formatted(Path.of(file.dir.path(), file.name), text, file.acknowledged));
     }
   }
 
-  /// Checks the contents of the files on disk. Call this after the ranks have written all files
-  /// back.
+  /// Whether `text` is the file's last acknowledged number, or a later one that has been tried.
+  private static boolean isPossibleContent(TrackedFile file, String text) {
+    if (!text.matches("\\d{1,18}")) {
+      return false;
+    }
+    long number = Long.parseLong(text);
+    return number >= file.acknowledged && number <= file.tried;
+  }
+
+  /// Checks the contents of the files on disk. A file that its rank has not yet written back counts
+  /// as wrong.
   void readBack() throws IOException {
     for (var file : files) {
       check(file, Files.readString(path(file)));

@@ -1,7 +1,5 @@
 package tern.checker.ceph.run;
 
-import io.vavr.Tuple;
-import io.vavr.Tuple2;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,11 +44,15 @@ final class LogReplay {
   private final List<Event> events = new ArrayList<>();
   private final Map<String, String> violations = new LinkedHashMap<>();
 
+  private record Connection(Client client, Rank rank) {}
+
   /// The number of messages to each client from a crashed rank that the rank may never have sent.
-  private final Map<Tuple2<Client, Rank>, Integer> orphans = new HashMap<>();
+  private final Map<Connection, Integer> possiblyUnsent = new HashMap<>();
 
   private Model model;
   private Cluster cluster;
+
+  /// The time of the current log line, from the first line.
   private long nanos;
 
   /// The number of the monitor's latest bulletin.
@@ -93,7 +95,7 @@ final class LogReplay {
         if (cluster.isAlive()) {
           nanos = line.nanos() - lines.getFirst().nanos();
           follow(line.note());
-          dropStale();
+          dropStaleMessages();
         }
       }
     } catch (RunFailure e) {
@@ -115,27 +117,28 @@ final class LogReplay {
 
   private void follow(StepLogEntry entry) {
     switch (entry) {
-      case StepLogEntry.OfRank(Event.DropStale _, _, _) -> {}
+      case StepLogEntry.OfRank(Event.DropStale _, _, _) -> {} // the replay inserts these itself
       case StepLogEntry.OfRank(var event, var epoch, var digest) -> {
         takeAtRank(event, epoch);
         digest.forEach(
-            it -> compare(RunEvents.processOf(event), it == RunEvents.digest(event, cluster)));
+            it -> requireMatch(RunEvents.processOf(event), it == RunEvents.digest(event, cluster)));
       }
       case StepLogEntry.OfClient(var event, var heard, var digest) -> {
         heard.forEach(call -> skipUnsent((Event.Listening) event, call));
         take(event);
-        compare(RunEvents.processOf(event), digest == RunEvents.digest(event, cluster));
+        requireMatch(RunEvents.processOf(event), digest == RunEvents.digest(event, cluster));
       }
       case StepLogEntry.OfMonitor(var published) when published.number() > bulletin ->
-          publish(published);
-      case StepLogEntry.Opened opened -> open(opened);
+          followBulletin(published);
+      case StepLogEntry.Opened opened -> followJournalOpening(opened);
       case StepLogEntry.Audited(var r, var version, var digest)
           when version == treeVersion && !mds(r).halted() -> {
-        compare(Names.of(r), digest == Wire.digest(mds(r)));
+        requireMatch(Names.of(r), digest == Wire.digest(mds(r)));
         if (!checksEveryState && r.equals(Rank.ROOT)) {
-          check(cluster);
+          checkState();
         }
       }
+      // Ignore a repeated bulletin, and an audit of a halted rank or of another tree.
       case StepLogEntry.OfMonitor _, StepLogEntry.Audited _ -> {}
     }
   }
@@ -146,21 +149,18 @@ final class LogReplay {
       return; // the replay has already inserted this step
     }
     if (event instanceof Event.Seeing seen) {
-      var handled = seeing(event.r(), map -> map.epoch() == epoch || !hasSeen(event, epoch));
+      // A rank that aborts while handling a map logs its old epoch. Assume that it handled the
+      // oldest map in flight.
+      boolean keptEpoch = mds(event.r()).map().epoch() == epoch;
+      var handled = handlingOfMap(event.r(), map -> keptEpoch || map.epoch() == epoch);
       take(Enabled.renumbered(seen, handled.k()));
     } else {
       take(event);
     }
   }
 
-  /// Whether the `epoch` that a rank logged with `event` differs from the epoch of its current MDS
-  /// map. If so, `epoch` identifies the new map that the rank handled. A rank that aborts while
-  /// handling a new map logs its old epoch instead.
-  private boolean hasSeen(Event.AtRank event, int epoch) {
-    return mds(event.r()).map().epoch() != epoch;
-  }
-
-  private Event.Seeing seeing(Rank r, Predicate<MdsMap> wanted) {
+  /// Returns the event in which a rank handles the oldest `wanted` MDS map in flight to it.
+  private Event.Seeing handlingOfMap(Rank r, Predicate<MdsMap> wanted) {
     int index = cluster.maps().get(r).get().indexWhere(wanted);
     if (index < 0) {
       throw new RunFailure(Names.of(r) + " handled an MDS map that was not sent to it");
@@ -168,44 +168,47 @@ final class LogReplay {
     return Enabled.map(mds(r), index + 1);
   }
 
-  private void publish(Bulletin next) {
+  private void followBulletin(Bulletin next) {
     bulletin = next.number();
     for (var event : next.cause()) {
       if (event instanceof Event.PublishFailed(var r)
           && cluster.instances().get(r).contains(Instance.UNBOOTED)) {
-        take(seeing(r, map -> map.incarnationOf(r) > mds(r).incarnation()));
+        take(handlingOfMap(r, map -> map.incarnationOf(r) > mds(r).incarnation()));
       } else if (event instanceof Event.PublishReplay(var r)) {
-        halt(r);
+        haltIfRunning(r);
       }
       take(event);
     }
-    compare(Names.MONITOR, cluster.monitor().map().equals(next.map()));
+    requireMatch(Names.MONITOR, cluster.monitor().map().equals(next.map()));
     if (next.treeVersion() > treeVersion) {
       var change = next.change().get();
       treeVersion++;
       model = new Model(model.shape(), model.bounds(), change.apply(model.rules()));
       cluster = cluster.withMds(cluster.mds().mapValues(change::apply));
-      logLine("", change.toString());
-      check(cluster);
+      logRemark(change.toString());
+      checkState();
     }
   }
 
-  private void halt(Rank r) {
-    if (takeOrRefusal(new Event.Halt(r)).isEmpty()) {
+  private void haltIfRunning(Rank r) {
+    if (takeIfEnabled(new Event.Halt(r))) {
       cluster
           .calls()
-          .forEach((c, lines) -> orphans.put(Tuple.of(c, r), lines.get(r).get().down().size()));
+          .forEach((c, byRank) ->
+              possiblyUnsent.put(new Connection(c, r), byRank.get(r).get().down().size()));
     }
   }
 
-  private void open(StepLogEntry.Opened opened) {
+  /// Follows a new process that has opened a rank's journal: halts its predecessor, and lets
+  /// pending entries survive until the model's journal equals the one that the process found.
+  private void followJournalOpening(StepLogEntry.Opened opened) {
     var r = opened.rank();
-    halt(r);
+    haltIfRunning(r);
     if (opened.treeVersion() == treeVersion) {
       while (StepLogEntry.kept(mds(r)) != opened.digest() && !mds(r).journal().isEmpty()) {
         take(new Event.SurviveJournal(r));
       }
-      compare("the journal of " + Names.of(r), StepLogEntry.kept(mds(r)) == opened.digest());
+      requireMatch("the journal of " + Names.of(r), StepLogEntry.kept(mds(r)) == opened.digest());
     }
   }
 
@@ -214,63 +217,82 @@ final class LogReplay {
   /// model has no event for that loss: its steps are atomic, and every message from a rank to a
   /// client arrives.
   private void skipUnsent(Event.Listening event, Call call) {
-    var key = Tuple.of(event.c(), event.r());
-    var lines = cluster.calls().get(event.c()).get();
-    var line = lines.get(event.r()).get();
-    int skipped = line.down().indexOf(call);
-    int left = orphans.getOrDefault(key, 0);
-    if (skipped < 0 || skipped > left) {
+    var connection = new Connection(event.c(), event.r());
+    var byRank = cluster.calls().get(event.c()).get();
+    var inFlight = byRank.get(event.r()).get();
+    var toClient = inFlight.down();
+    int skipped = toClient.indexOf(call);
+    int maySkip = possiblyUnsent.getOrDefault(connection, 0);
+    if (skipped < 0 || skipped > maySkip) {
       throw new RunFailure(
           event.c() + " received a message that is not the next one from " + Names.of(event.r()));
     }
-    orphans.put(key, Math.max(0, left - skipped - 1));
+    int consumed = skipped + 1; // the skipped messages, and `call` itself
+    possiblyUnsent.put(connection, Math.max(0, maySkip - consumed));
     unsent += skipped;
-    line.down()
-        .take(skipped)
-        .forEach(lost -> logLine("", "not sent to " + event.c() + ": " + lost));
-    var rest = new Calls.Line(line.up(), line.down().drop(skipped));
-    cluster = cluster.withCalls(cluster.calls().put(event.c(), lines.put(event.r(), rest)));
+    toClient.take(skipped).forEach(lost -> logRemark("not sent to " + event.c() + ": " + lost));
+    var rest = new Calls.Line(inFlight.up(), toClient.drop(skipped));
+    cluster = cluster.withCalls(cluster.calls().put(event.c(), byRank.put(event.r(), rest)));
   }
 
-  private void dropStale() {
+  /// Drops the stale messages at the head of every channel.
+  private void dropStaleMessages() {
     cluster
         .net()
-        .forEach((p, row) ->
-            row.forEach(
-                (r, channel) -> channel.forEach(_ -> takeOrRefusal(new Event.DropStale(r, p)))));
+        .forEach((from, byReceiver) ->
+            byReceiver.forEach(
+                (to, channel) -> takeWhileEnabled(new Event.DropStale(to, from), channel.size())));
     cluster
         .calls()
-        .forEach((c, lines) ->
-            lines.forEach(
-                (r, line) -> line.down().forEach(_ -> takeOrRefusal(new Event.DropCall(c, r)))));
+        .forEach((c, byRank) ->
+            byRank.forEach((r, inFlight) ->
+                takeWhileEnabled(new Event.DropCall(c, r), inFlight.down().size())));
   }
 
-  private void take(Event event) {
-    takeOrRefusal(event)
-        .ifPresent(guard -> {
-          throw new RunFailure(RunEvents.title(event) + " is not enabled: " + guard);
-        });
-  }
-
-  /// Takes an event and returns empty, or else returns the guard that disables it.
-  private Optional<String> takeOrRefusal(Event event) {
-    var before = cluster;
-    switch (before.apply(model, event)) {
-      case Cluster.Outcome.Disabled(var guard) -> {
-        return Optional.of(guard);
-      }
-      case Cluster.Outcome.Happened(var next) -> cluster = next;
+  private void takeWhileEnabled(Event event, int maxTimes) {
+    int taken = 0;
+    while (taken < maxTimes && takeIfEnabled(event)) {
+      taken++;
     }
+  }
+
+  /// Takes an event, and throws a [RunFailure] if it is not enabled.
+  private void take(Event event) {
+    switch (cluster.apply(model, event)) {
+      case Cluster.Outcome.Happened(var next) -> advance(event, next);
+      case Cluster.Outcome.Disabled(var guard) ->
+          throw new RunFailure(RunEvents.title(event) + " is not enabled: " + guard);
+    }
+  }
+
+  /// Takes an event if it is enabled, and returns whether it was.
+  private boolean takeIfEnabled(Event event) {
+    if (cluster.apply(model, event) instanceof Cluster.Outcome.Happened(var next)) {
+      advance(event, next);
+      return true;
+    }
+    return false;
+  }
+
+  /// Moves to the state after an event, and records and checks the step.
+  private void advance(Event event, Cluster next) {
+    var before = cluster;
+    cluster = next;
     events.add(event);
     logLine(Integer.toString(events.size()), RunEvents.title(event));
     freezes.step(nanos, event, before, cluster);
     if (checksEveryState || !cluster.isAlive()) {
-      check(before);
+      checkStepFrom(before);
     }
-    return Optional.empty();
   }
 
-  private void check(Cluster before) {
+  /// Checks the properties in the current state, as if after a step that changes nothing.
+  private void checkState() {
+    checkStepFrom(cluster);
+  }
+
+  /// Checks the properties in the current state, and on the step that led to it from `before`.
+  private void checkStepFrom(Cluster before) {
     checked++;
     KernelViolation.in(model, before, cluster)
         .forEach(it ->
@@ -278,11 +300,16 @@ final class LogReplay {
                 it.name(), name -> Text.format("%s in step %,d", name, events.size())));
   }
 
-  private void compare(String what, boolean equal) {
+  private void requireMatch(String what, boolean equal) {
     if (!equal) {
       throw new RunFailure(what + " differs from the model");
     }
     compared++;
+  }
+
+  /// Logs something that is not a step, and so has no number.
+  private void logRemark(String remark) {
+    logLine(/* number= */ "", remark);
   }
 
   private void logLine(String number, String what) {

@@ -34,16 +34,16 @@ import tern.tla.support.TextFiles;
 /// Manages the processes of a run: starts them, kills them, and sends them requests. A run has a
 /// single thread, so it must do all its waiting in this class, which polls the sockets meanwhile.
 final class ProcessGroup implements AutoCloseable {
-  // Phrases in the last line of a process that stops itself; see whyEnded.
-  static final String ABORTED = "aborts on assertion";
-  static final String OUTDATED_JOURNAL = "has an outdated journal";
-  static final String GIVEN_UP = "has given it up";
-
   /// The exit code of a process that stops itself.
   private static final int STOPPED_ITSELF = 2;
 
   /// The number of ticks that a wait may last, on a disk that is not slowed down.
   private static final int MAX_TICKS = 450;
+
+  /// The number of lines of the JVM's own output that an error message quotes.
+  private static final int MAX_QUOTED_LINES = 4;
+
+  private static final int RETRY_MILLIS = 3;
 
   private final Path home;
   private final Function<String, Jvm> jvms;
@@ -54,7 +54,7 @@ final class ProcessGroup implements AutoCloseable {
   /// The processes that have been started, but have not replied to any request yet.
   private final Set<String> starting = new HashSet<>();
 
-  private Runnable whileWaiting = () -> {};
+  private Runnable waitingTask = () -> {};
 
   /// Writes the cluster's configuration to `home`, but starts no process.
   ProcessGroup(Setup setup, Path home, Function<String, Jvm> jvms) throws IOException {
@@ -62,15 +62,10 @@ final class ProcessGroup implements AutoCloseable {
     this.jvms = jvms;
     timeout = new StallTimeout(MAX_TICKS + setup.slowDisk(), () -> System.nanoTime() / 1_000_000);
     setup.write(home);
-    // Ignore warnings, because killed processes leave truncated messages.
-    caller =
-        new Site(
-                setup.model(),
-                home,
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                Disk.PLAIN,
-                _ -> {})
-            .caller();
+    // Killed processes leave truncated messages, which cause warnings.
+    Consumer<String> ignoreWarning = _ -> {};
+    var anyFreePort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    caller = new Site(setup.model(), home, anyFreePort, Disk.PLAIN, ignoreWarning).caller();
   }
 
   Caller caller() {
@@ -79,7 +74,7 @@ final class ProcessGroup implements AutoCloseable {
 
   /// Sets a task to run repeatedly whenever a method of this class is waiting.
   void whileWaiting(Runnable task) {
-    whileWaiting = task;
+    waitingTask = task;
   }
 
   void start(String name) {
@@ -90,7 +85,7 @@ final class ProcessGroup implements AutoCloseable {
               jvms.apply(name)
                   .command(Daemon.class, home.toString(), name)
                   .redirectErrorStream(true)
-                  .redirectOutput(errors(name).toFile())));
+                  .redirectOutput(outputFile(name).toFile())));
       starting.add(name);
     } catch (IOException e) {
       throw new UserError("cannot start " + name + ": " + TextFiles.reason(e), e);
@@ -103,7 +98,7 @@ final class ProcessGroup implements AutoCloseable {
     start(name);
   }
 
-  private Path errors(String name) {
+  private Path outputFile(String name) {
     return home.resolve(name + ".err");
   }
 
@@ -130,6 +125,7 @@ final class ProcessGroup implements AutoCloseable {
     processes.remove(name);
   }
 
+  /// Sends a signal, such as `STOP` or `CONT`, to a process.
   void signal(String name, String signal) {
     try {
       new ProcessBuilder("sh", "-c", "kill -" + signal + " " + pid(name)).start().onExit().join();
@@ -145,7 +141,7 @@ final class ProcessGroup implements AutoCloseable {
 
   /// Returns one line that says why a process has exited.
   String whyEnded(String name) {
-    return whyEnded(name, process(name).exitValue(), TextFiles.peek(errors(name)));
+    return whyEnded(name, process(name).exitValue(), TextFiles.peek(outputFile(name)));
   }
 
   /// Returns one line that says why a process has exited, given its exit code and output. A process
@@ -158,17 +154,22 @@ final class ProcessGroup implements AutoCloseable {
     if (code == STOPPED_ITSELF && !lines.isEmpty()) {
       return lines.last();
     }
-    return "%s exited with code %s".formatted(name, code)
-        + (lines.isEmpty() ? " and no error message" : lines.take(4).mkString(": ", "; ", ""));
+    var exit = "%s exited with code %s".formatted(name, code);
+    return lines.isEmpty()
+        ? exit + " and no error message"
+        : exit + ": " + lines.take(MAX_QUOTED_LINES).mkString("; ");
   }
 
+  /// Polls the sockets until `done` is true, or the [StallTimeout] ends the wait.
+  ///
+  /// @param what the awaited event, for the error message
   void await(String what, BooleanSupplier done) {
     int start = timeout.now();
     while (!done.getAsBoolean()) {
       starting.forEach(timeout::starting);
       timeout.check(start, what);
       caller.poll(1);
-      whileWaiting.run();
+      waitingTask.run();
     }
   }
 
@@ -200,6 +201,11 @@ final class ProcessGroup implements AutoCloseable {
     return answers.getFirst();
   }
 
+  /// Sends a command to a process repeatedly, until the process has carried it out.
+  ProcessStatus retryUntilDone(String to, ControlCommand command, String what) {
+    return retryUntil(to, command, what, _ -> true);
+  }
+
   /// Sends a command to a process repeatedly, until the process has carried it out and reports a
   /// status that satisfies `wanted`.
   ProcessStatus retryUntil(
@@ -210,12 +216,13 @@ final class ProcessGroup implements AutoCloseable {
         () -> {
           status(ask(to, command.operation()))
               .filter(wanted)
-              .ifPresentOrElse(found::add, () -> sleep(3));
+              .ifPresentOrElse(found::add, () -> sleep(RETRY_MILLIS));
           return !found.isEmpty();
         });
     return found.getFirst();
   }
 
+  /// Returns the status in the answer to a [ControlCommand], or empty if it was not carried out.
   static Optional<ProcessStatus> status(Answer answer) {
     return answer instanceof Answer.Done(var result)
         ? Optional.of(Wire.read(ProcessStatus.class, result))

@@ -34,10 +34,10 @@ public record RunResult(
 
   /// Returns the reason why the run proves nothing, although no check has failed.
   public Optional<String> inconclusive() {
-    return nothingFailed() ? tooSlow.or(this::untested) : Optional.empty();
+    return nothingFailed() ? tooSlow.or(this::whyUntested) : Optional.empty();
   }
 
-  private Optional<String> untested() {
+  private Optional<String> whyUntested() {
     boolean disturbed =
         settings.monitorKills() + replay.treeChanges() > 0
             || occurred(Event.ExportLoggedFinish.class)
@@ -48,17 +48,18 @@ public record RunResult(
           "the run tested nothing: %s; raise --handovers or --kill"
               .formatted(disturbed ? "no write was acknowledged" : "nothing migrated or failed"));
     }
-    return settings.setup().fault().toJavaOptional().flatMap(this::unexercised);
+    return settings.setup().fault().toJavaOptional().flatMap(this::whyUnexercised);
   }
 
   /// Returns the reason why a fault could not have shown in this run, if there is one.
-  private Optional<String> unexercised(InjectedBug fault) {
-    boolean needsMigration =
+  private Optional<String> whyUnexercised(InjectedBug fault) {
+    boolean needsBoth = fault == InjectedBug.EMPTY_IMPORT;
+    boolean needsOnlyMigration =
         fault == InjectedBug.THAWED
             || fault == InjectedBug.EMPTY_EXPORT
-            || fault == InjectedBug.LOSSY
-            || fault == InjectedBug.EMPTY_IMPORT;
-    boolean needsFailure = !needsMigration || fault == InjectedBug.EMPTY_IMPORT;
+            || fault == InjectedBug.LOSSY;
+    boolean needsMigration = needsBoth || needsOnlyMigration;
+    boolean needsFailure = !needsOnlyMigration;
     if (needsMigration && !occurred(Event.ExportLoggedFinish.class)) {
       return Optional.of("the fault %s needs a migration; raise --handovers".formatted(fault));
     }

@@ -40,7 +40,16 @@ public record RunSettings(
 
   /// Returns the settings of a run that has load, but no migrations and no faults.
   static RunSettings loadOnly(Setup setup, int files) {
-    return new RunSettings(setup, files, 0, 0, 0, 0, 0, 0, 0);
+    return new RunSettings(
+        setup,
+        files,
+        /* handovers= */ 0,
+        /* kills= */ 0,
+        /* pauses= */ 0,
+        /* stops= */ 0,
+        /* monitorKills= */ 0,
+        /* mkdirs= */ 0,
+        /* seed= */ 0);
   }
 
   /// Returns the default topology: a subtree `/a` with the given number of dirfrags, and the
@@ -60,13 +69,10 @@ public record RunSettings(
       tree.add(new Dir(above + "/d" + i % FAN_OUT));
       parent = parent.put(tree.getLast(), above);
     }
-    var links =
-        Vector.range(0, ranks)
-            .map(Rank::new)
-            .crossProduct()
-            .filter(it -> !it._1.equals(it._2))
-            .toVector();
-    var exports = moving.flatMap(d -> links.map(it -> new Rules.Wish(it._1, d, it._2)));
+    var all = Vector.range(0, ranks).map(Rank::new);
+    var exports =
+        moving.flatMap(
+            d -> all.flatMap(from -> all.remove(from).map(to -> new Rules.Wish(from, d, to))));
     var holding = new Shape.Holding(moving, TreeSet.empty(), TreeMap.empty());
     return Shape.plain(ranks, parent, TreeMap.of(Dir.ROOT, Rank.ROOT), TreeMap.empty(), exports)
         .withClients(

@@ -25,14 +25,15 @@ final class StatusPoller {
   /// tree is large, `awaitIdle` calls `audit` once in this many calls; otherwise it never does.
   private static final int AUDIT_INTERVAL = 10;
 
-  private record Seen(long asked, ProcessStatus status) {}
+  /// The status of a process, and the time at which it was requested.
+  private record Reply(long askedNanos, ProcessStatus status) {}
 
   private final RunSettings settings;
   private final ProcessGroup processes;
   private final Vector<String> names;
   private final TreeSet<Dir> dirs;
-  private final Map<String, Seen> seen = new HashMap<>();
-  private final Set<String> asking = new HashSet<>();
+  private final Map<String, Reply> replies = new HashMap<>();
+  private final Set<String> awaitingReply = new HashSet<>();
   private int idleWaits;
   private long lastPoll = System.nanoTime();
 
@@ -52,21 +53,22 @@ final class StatusPoller {
   }
 
   private void poll(String name, long now) {
-    if (asking.add(name)) {
+    if (awaitingReply.add(name)) {
       processes.send(
           name,
           new ControlCommand.Look(dirs).operation(),
           answer -> {
-            asking.remove(name);
+            awaitingReply.remove(name);
             ProcessGroup.status(answer)
                 .ifPresentOrElse(
-                    status -> seen.put(name, new Seen(now, status)), () -> seen.remove(name));
+                    status -> replies.put(name, new Reply(now, status)),
+                    () -> replies.remove(name));
           });
     }
   }
 
   Optional<ProcessStatus> status(String name) {
-    return Optional.ofNullable(seen.get(name)).map(Seen::status);
+    return Optional.ofNullable(replies.get(name)).map(Reply::status);
   }
 
   Vector<Rank> ranks() {
@@ -96,9 +98,7 @@ final class StatusPoller {
     try {
       processes.await(
           "the cluster to become idle",
-          () ->
-              names.forAll(name -> seen.containsKey(name) && seen.get(name).asked() - start > 0)
-                  && whyNotIdle().isEmpty());
+          () -> names.forAll(name -> hasReplySince(name, start)) && whyNotIdle().isEmpty());
     } catch (RunFailure e) {
       throw processes.ended().isEmpty()
           ? new RunFailure(e.getMessage() + whyNotIdle().map(why -> ": " + why).getOrElse(""))
@@ -107,6 +107,11 @@ final class StatusPoller {
     if (!settings.setup().isSmall() && idleWaits++ % AUDIT_INTERVAL == 0) {
       audit();
     }
+  }
+
+  private boolean hasReplySince(String name, long nanos) {
+    var reply = replies.get(name);
+    return reply != null && reply.askedNanos() - nanos > 0;
   }
 
   /// Makes each rank log a digest of its state, which the replay compares with the model.
@@ -141,11 +146,14 @@ final class StatusPoller {
     return ranks()
         .map(r ->
             new ClusterSnapshot.Box(
-                Names.of(r), state(r), dirs(r, Access.HERE), dirs(r, Access.WAIT)))
+                Names.of(r),
+                state(r),
+                dirsWithAccess(r, Access.HERE),
+                dirsWithAccess(r, Access.WAIT)))
         .toJavaList();
   }
 
-  private List<String> dirs(Rank r, Access access) {
+  private List<String> dirsWithAccess(Rank r, Access access) {
     return status(Names.of(r))
         .filter(_ -> List.of("active", "stopping").contains(state(r)))
         .map(it ->

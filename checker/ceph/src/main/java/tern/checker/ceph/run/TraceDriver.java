@@ -27,6 +27,9 @@ import tern.tla.UserError;
 /// event `Halt`, or a kill point) is carried out with `kill -9`. After each step, the state of the
 /// process must equal its state in the model.
 public final class TraceDriver {
+  /// The epoch in a command whose event handles no MDS map.
+  static final int NO_EPOCH = 0;
+
   private static final ControlCommand LOOK = new ControlCommand.Look(TreeSet.empty());
 
   /// The result of running a trace.
@@ -41,6 +44,9 @@ public final class TraceDriver {
   private final ProcessGroup processes;
   private final Consumer<String> out;
   private Cluster cluster;
+
+  /// The number of the monitor's latest bulletin that any process has reported. A process must have
+  /// seen it before it takes a step.
   private int bulletin = 1;
 
   private TraceDriver(
@@ -64,30 +70,33 @@ public final class TraceDriver {
             model.shape(),
             model.kills(),
             model.repairs(),
-            true,
-            0,
-            0,
-            Option.none(),
-            model.bounds().unmounts() > 0,
+            /* led= */ true,
+            /* slowDisk= */ 0,
+            /* port= */ 0,
+            /* fault= */ Option.none(),
+            /* unmounts= */ model.bounds().unmounts() > 0,
             model.reef());
     try (var processes = new ProcessGroup(setup, home, _ -> jvm)) {
       setup.names().forEach(processes::start);
-      processes.whileWaiting(() ->
-          processes
-              .ended()
-              .forEach(name -> {
-                var words = processes.whyEnded(name);
-                throw words.contains(ProcessGroup.ABORTED)
-                    ? new RunFailure(words)
-                    : new UserError(words);
-              }));
+      processes.whileWaiting(() -> requireNoExit(processes));
       var driver = new TraceDriver(model, events, processes, out);
       setup.names().forEach(driver::awaitReady);
       return driver.run();
     } catch (RunFailure e) {
-      return new Ending(false, List.of(), "DIVERGES: " + e.getMessage());
+      return new Ending(/* faithful= */ false, List.of(), "DIVERGES: " + e.getMessage());
     } catch (StallTimeout.TooSlow e) {
       throw new UserError(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /// Throws if a process has exited by itself: a [RunFailure] if it has aborted on an assertion.
+  private static void requireNoExit(ProcessGroup processes) {
+    var ended = processes.ended();
+    if (!ended.isEmpty()) {
+      var reason = processes.whyEnded(ended.getFirst());
+      throw ExitCause.of(reason) == ExitCause.ABORTED
+          ? new RunFailure(reason)
+          : new UserError(reason);
     }
   }
 
@@ -107,7 +116,7 @@ public final class TraceDriver {
                   RunEvents.title(event),
                   event instanceof Event.Halt ? ": kill -9" : ""));
       if (!next.isAlive()) {
-        return abort(event, KernelViolation.deaths(next).getFirst(), i + 1);
+        return expectAbort(event, KernelViolation.deaths(next).getFirst(), i + 1);
       }
       take(i, next);
       before = cluster;
@@ -126,19 +135,21 @@ public final class TraceDriver {
     var violated =
         KernelViolation.in(model, before, cluster).stream().map(KernelViolation::name).toList();
     return new Ending(
-        true,
+        /* faithful= */ true,
         violated,
         how + "; violated: " + (violated.isEmpty() ? "nothing" : String.join(", ", violated)));
   }
 
-  private Ending abort(Event event, Assertion assertion, int step) {
+  /// Makes a process take the step in which the model fails `assertion`. The process should exit,
+  /// which [#requireNoExit] reports as a [RunFailure]; here that failure is the expected result.
+  private Ending expectAbort(Event event, Assertion assertion, int step) {
     var words = processOf(event) + " aborts on assertion " + assertion;
     try {
       execute(processOf(event), event);
     } catch (RunFailure e) {
       if (words.equals(e.getMessage())) {
         return new Ending(
-            true,
+            /* faithful= */ true,
             List.of(assertion.toString()),
             "the process dies in step %s: %s".formatted(step, words));
       }
@@ -152,7 +163,8 @@ public final class TraceDriver {
     var event = events.get(index);
     switch (event) {
       case Event.Halt(var r) -> halt(r, index);
-      case Event.SurviveJournal _, Event.DropCall _ -> {}
+      case Event.SurviveJournal _ -> {} // halt has already synced the entry
+      case Event.DropCall _ -> {} // no process receives the message
       case Event.AtClient last when next.clients().get(last.c()).get().gone() -> {
         processes.kill(last.c().name());
         execute(Names.MONITOR, new Event.ClientGone(last.c()));
@@ -171,21 +183,29 @@ public final class TraceDriver {
     }
   }
 
+  /// Orders the process `to` to take a step, and returns its status afterwards.
   private ProcessStatus execute(String to, Event event) {
-    int epoch = 0;
+    int epoch = NO_EPOCH;
     if (event instanceof Event.AtRank at) {
-      epoch = cluster.input(at) instanceof Input.Published(var map) ? map.epoch() : 0;
-      if (Enabled.completedBy(cluster.mds().get(at.r()).get(), at)
-          .exists(entry -> !(entry instanceof Entry.ExportGo))) {
-        syncJournal(to, 1);
+      if (cluster.input(at) instanceof Input.Published(var map)) {
+        epoch = map.epoch();
+      }
+      if (completesJournalWrite(at)) {
+        syncJournal(to, /* entries= */ 1);
       }
     }
     awaitReady(to);
     var status =
-        processes.retryUntil(
-            to, new ControlCommand.Take(event, epoch), RunEvents.title(event), _ -> true);
+        processes.retryUntilDone(to, new ControlCommand.Take(event, epoch), RunEvents.title(event));
     bulletin = Math.max(bulletin, status.seen());
     return status;
+  }
+
+  /// Whether the event needs a pending journal entry to be on disk. `ExportGo` is only a flush of
+  /// the journal, and writes nothing itself.
+  private boolean completesJournalWrite(Event.AtRank event) {
+    return Enabled.completedBy(cluster.mds().get(event.r()).get(), event)
+        .exists(entry -> !(entry instanceof Entry.ExportGo));
   }
 
   private void awaitReady(String name) {

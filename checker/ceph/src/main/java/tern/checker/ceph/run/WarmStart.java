@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.function.Consumer;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.zip.Deflater;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.runtime.Names;
@@ -48,21 +50,28 @@ public final class WarmStart {
     var setup =
         new Setup(
             RunSettings.shape(/* ranks= */ 3, /* dirfrags= */ 1, /* clients= */ 1),
-            TreeSet.empty(),
+            /* kills= */ TreeSet.empty(),
             TreeSet.of(Repair.values()),
-            false,
-            0,
-            0,
-            Option.none());
-    var first = Names.of(Rank.ROOT);
+            /* led= */ false,
+            /* slowDisk= */ 0,
+            /* port= */ 0,
+            /* fault= */ Option.none());
+    var settings = RunSettings.loadOnly(setup, TRAINING_FILES);
+    Consumer<String> noLog = _ -> {};
+    Consumer<ClusterSnapshot> noView = _ -> {};
+    // The process of rank 0 writes the cache when it shuts down.
+    var trainee = Names.of(Rank.ROOT);
     try (var processes =
         new ProcessGroup(
             setup,
             home,
-            name -> name.equals(first) ? jvm.with("-XX:AOTCacheOutput=" + cache) : jvm)) {
-      new ClusterRun(RunSettings.loadOnly(setup, TRAINING_FILES), home, processes, _ -> {}, _ -> {})
-          .run(Chaos::warmUp);
-      processes.shutDown(first);
+            name -> name.equals(trainee) ? jvm.with("-XX:AOTCacheOutput=" + cache) : jvm)) {
+      try {
+        new ClusterRun(settings, home, processes, noLog, noView).runScript(Chaos::warmUp);
+      } catch (RunFailure _) {
+        // Training only affects speed, so a run that ends early is not an error.
+      }
+      processes.shutDown(trainee);
     } catch (StallTimeout.TooSlow e) {
       throw new UserError(String.valueOf(e.getMessage()), e);
     }
@@ -72,7 +81,7 @@ public final class WarmStart {
   private static Path jar(Path classes, Path jar) throws IOException {
     try (var out = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)));
         var files = Files.walk(classes)) {
-      out.setLevel(0);
+      out.setLevel(Deflater.NO_COMPRESSION);
       for (var file : files.filter(Files::isRegularFile).toList()) {
         out.putNextEntry(new JarEntry(classes.relativize(file).toString()));
         Files.copy(file, out);
