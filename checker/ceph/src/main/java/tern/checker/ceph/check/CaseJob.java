@@ -32,6 +32,8 @@ import tern.tla.support.FoundSoFar;
 /// If a cached TLC result has the same graph hashes, TLC is not run. Otherwise the graphs are
 /// compared state by state while TLC runs.
 record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, ProgressLine progressLine) {
+  /// The outcome if time runs out before any state has been compared.
+  private static final Outcome NOT_STARTED = new Outcome.Unfinished(0);
 
   /// The results of the spec and of the kernel for one case.
   record Found(SpecResults spec, KernelResults kernel) {}
@@ -46,11 +48,11 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
                 new ClusterSystem(work.kernel()),
                 ClusterQuestions.all(work.kernel()),
                 new Limits(Integer.MAX_VALUE, deadline.left()),
-                new Exploring());
+                new ExplorationProgress());
     var counts = new Counts(graph.size(), graph.transitions(), graph.depth(), secondsSince(begin));
     return new Found(
         use instanceof TlcUse.Never
-            ? withoutTlc(graph, TlcOnlyResults.skipped(work))
+            ? withoutComparison(graph, TlcOnlyResults.skipped(work))
             : withTlc(graph, use, inputs),
         new KernelResults(
             counts,
@@ -59,28 +61,27 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
             PropertyResults.violations(graph)));
   }
 
-  private SpecResults withoutTlc(StateGraph<Cluster, Event> graph, TlcOnlyResults tlcOnly) {
+  /// Returns the results of a case whose graph is not compared with TLC's. The graph's hash is
+  /// still computed, unless the graph is incomplete, or is large and has no expected hash.
+  private SpecResults withoutComparison(StateGraph<Cluster, Event> graph, TlcOnlyResults tlcOnly) {
     boolean hasExpectedHash = work.expected() != null && !work.expected().graphHash().isEmpty();
     if (!graph.complete() || (work.large() && !hasExpectedHash)) {
-      return SpecResults.none(notCompared(graph), "", tlcOnly);
+      var outcome = graph.complete() ? new Outcome.Alone() : NOT_STARTED;
+      return SpecResults.withoutHash(outcome, tlcOnly);
     }
     return digest(graph)
         .map(digest -> SpecResults.none(new Outcome.Alone(), digest.graphHash(), tlcOnly))
-        .orElseGet(() -> SpecResults.none(new Outcome.Unfinished(0), "", tlcOnly));
+        .orElseGet(() -> SpecResults.withoutHash(NOT_STARTED, tlcOnly));
   }
 
   private SpecResults withTlc(StateGraph<Cluster, Event> graph, TlcUse use, TlcInputs inputs) {
     if (!graph.complete() || work.large()) {
-      return withoutTlc(graph, checkTlcOnly(graph));
+      return withoutComparison(graph, checkTlcOnly(graph));
     }
     var slot = CacheSlot.of(use, inputs, spec.runs());
     return slot.flatMap(CacheSlot::read)
         .flatMap(entry -> fromCache(graph, entry))
         .orElseGet(() -> fromTlc(graph, entry -> slot.ifPresent(it -> it.write(entry))));
-  }
-
-  private static Outcome notCompared(StateGraph<Cluster, Event> graph) {
-    return graph.complete() ? new Outcome.Alone() : new Outcome.Unfinished(0);
   }
 
   /// Returns the spec's results from a cache entry. Returns empty unless the entry describes the
@@ -104,14 +105,15 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
             TlcOnlyResults.holding(work, graph.size())));
   }
 
+  /// Hashes the graph. Returns empty if time runs out.
   private Optional<GraphDigest> digest(StateGraph<Cluster, Event> graph) {
-    return GraphDigest.of(graph, new AsInSpec(), progress("hashing"));
+    return GraphDigest.of(graph, new ToSpec(), progress("hashing"));
   }
 
   /// Runs TLC, and passes the result to `cache` if the graphs of spec and kernel are equal and
   /// every property holds. A result with a warning is not cached, so the warning is always shown.
   private SpecResults fromTlc(StateGraph<Cluster, Event> graph, Consumer<TlcCache.Entry> cache) {
-    var compared = compare(graph);
+    var compared = compareWithSpec(graph);
     var outcome = compared.outcome();
     var tlcOnly = outcome instanceof Outcome.Different ? TlcOnlyResults.NONE : checkTlcOnly(graph);
     if (outcome instanceof Outcome.Equal(var certificate)
@@ -134,7 +136,7 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
     return TlcOnlyResults.of(work, spec, graph.size());
   }
 
-  private Compared compare(StateGraph<Cluster, Event> graph) {
+  private Compared compareWithSpec(StateGraph<Cluster, Event> graph) {
     try {
       var first = compareInOneRun(graph, spec);
       if (!isCutShort(first)) {
@@ -148,13 +150,14 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
     }
   }
 
+  /// Whether TLC stopped before the end of the graph for a reason other than the deadline.
   private static boolean isCutShort(Compared compared) {
     return compared.outcome() instanceof Outcome.Unfinished
         && !(compared.tlc().verdict() instanceof Verdict.Cancelled);
   }
 
   private Compared compareInOneRun(StateGraph<Cluster, Event> graph, SpecJob job) {
-    var conformance = new Conformance<>(graph, new AsInSpec(), progress("comparing"));
+    var conformance = new Conformance<>(graph, new ToSpec(), progress("comparing"));
     var result = job.run(conformance, graph.size());
     return new Compared(result, conformance.outcome(result.verdict()), conformance.digest());
   }
@@ -171,12 +174,12 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
   }
 
   /// Shows the progress of the exploration, and the violations that the manifest does not expect.
-  private final class Exploring implements ExploreProgress {
-    private final FoundSoFar found = new FoundSoFar();
+  private final class ExplorationProgress implements ExploreProgress {
+    private final FoundSoFar foundSoFar = new FoundSoFar();
 
     @Override
     public void at(int states, int waiting, long transitions, int depth) {
-      found.at(states);
+      foundSoFar.at(states);
       progressLine.show(
           work, () -> Text.format("exploring %,d states, %,d queued", states, waiting));
     }
@@ -187,15 +190,14 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
       var expected = work.expected();
       if (expected == null
           || expected.violations().stream().noneMatch(it -> it.property().equals(violation))) {
-        var text =
-            ExploreReport.violationText(violation, (StateGraph<Cluster, Event>) graph).orElse("");
-        found.add(text.isEmpty() ? "" : work + ": " + text);
+        var text = ExploreReport.violationText(violation, (StateGraph<Cluster, Event>) graph);
+        foundSoFar.add(text.map(it -> work + ": " + it).orElse(""));
       }
     }
   }
 
   /// Translates the kernel's states and events to the spec's values and actions.
-  private static final class AsInSpec implements Translation<Cluster, Event> {
+  private static final class ToSpec implements Translation<Cluster, Event> {
     private final ClusterCodec clusters = ClusterCodec.remembering();
 
     @Override

@@ -23,6 +23,8 @@ public final class CaseSuites {
 
   private static final String NO_ASSERTION = "NoAssertionInv";
 
+  private static final String NO_MESSAGE = "";
+
   private CaseSuites() {}
 
   /// Returns the XML with a suite for each report.
@@ -45,20 +47,20 @@ public final class CaseSuites {
     var cases = new ArrayList<PropertyCase>();
     for (var property : report.properties()) {
       if (!property.decided()) {
-        cases.add(skipped(property.name(), undecided(report, property)));
+        cases.add(skipped(property.name(), whyUndecided(report, property)));
       } else if (property.isReach()) {
-        cases.add(reach(report, property));
+        cases.add(reachCase(report, property));
       } else {
-        cases.add(holding(report, property));
+        cases.add(safetyOrTemporalCase(report, property));
       }
     }
     for (var violation : report.violations()) {
       if (cases.stream().noneMatch(it -> it.name().equals(violation.property()))) {
-        cases.add(violated(report, violation));
+        cases.add(violationCase(report, violation));
       }
     }
     cases.addAll(missingViolations(report));
-    cases.add(whole(report));
+    cases.add(wholeCase(report));
     return cases;
   }
 
@@ -74,7 +76,7 @@ public final class CaseSuites {
     return new PropertyCase(name, Outcome.SKIPPED, message);
   }
 
-  private static String undecided(CaseReport report, PropertyReport property) {
+  private static String whyUndecided(CaseReport report, PropertyReport property) {
     if (report.kernelOnly()) {
       return "not checked: it needs TLC";
     }
@@ -87,38 +89,39 @@ public final class CaseSuites {
 
   /// Returns the test case for a property that should be true in some reachable state. If no such
   /// state was found, the test case fails only if `manifest.json` requires this model to reach one.
-  private static PropertyCase reach(CaseReport report, PropertyReport property) {
+  private static PropertyCase reachCase(CaseReport report, PropertyReport property) {
     if (property.holds()) {
-      return passed(property.name(), "");
+      return passed(property.name(), NO_MESSAGE);
     }
     return report.work().reaches().contains(property.name())
         ? failure(property.name(), "not reached, but the manifest expects it")
         : skipped(property.name(), "not reached; the manifest does not require it in this model");
   }
 
-  private static PropertyCase holding(CaseReport report, PropertyReport property) {
+  private static PropertyCase safetyOrTemporalCase(CaseReport report, PropertyReport property) {
     if (property.holds()) {
-      return passed(property.name(), "");
+      return passed(property.name(), NO_MESSAGE);
     }
     if (property.name().equals(NO_ASSERTION)) {
+      // Each failed assertion has a test case of its own, which decides whether it is expected.
       return passed(NO_ASSERTION, "violated: see the test cases of the assertions that failed");
     }
     return report.violations().stream()
         .filter(violation -> violation.property().equals(property.name()))
         .findFirst()
-        .map(violation -> violated(report, violation))
+        .map(violation -> violationCase(report, violation))
         .orElseGet(() -> failure(property.name(), "violated"));
   }
 
-  private static PropertyCase violated(CaseReport report, Counterexample violation) {
+  private static PropertyCase violationCase(CaseReport report, Counterexample violation) {
     var how = "violated in " + Text.count(violation.steps(), "step");
     return report
         .known(violation)
-        .map(known -> expected(known, violation, how))
+        .map(known -> knownViolationCase(known, violation, how))
         .orElseGet(() -> failure(violation.property(), how + ", which is not expected"));
   }
 
-  private static PropertyCase expected(
+  private static PropertyCase knownViolationCase(
       Manifest.Violation known, Counterexample violation, String how) {
     return known.steps() == violation.steps()
         ? passed(violation.property(), how + ", as expected; repaired by " + known.repair())
@@ -148,7 +151,7 @@ public final class CaseSuites {
         : failure(known.property(), "not violated" + but);
   }
 
-  private static PropertyCase whole(CaseReport report) {
+  private static PropertyCase wholeCase(CaseReport report) {
     if (report.verdict() == CaseVerdict.UNFINISHED) {
       return new PropertyCase(WHOLE, Outcome.ERROR, "out of time");
     }

@@ -1,7 +1,5 @@
 package tern.checker.ceph.check;
 
-import static java.util.stream.Collectors.mapping;
-import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toList;
 import static tern.checker.binding.report.Units.number;
 
@@ -10,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
@@ -52,31 +51,27 @@ public final class ConformReport implements CommandResult {
     this.kernel = found.kernel();
     this.outcome = found.spec().outcome();
     this.tlcOnly = found.spec().tlcOnly();
-    this.scope = scope(tlc, warnings);
+    this.scope = scopeOf(work, found, tlc, warnings);
     this.seconds = seconds;
   }
 
-  private ComparisonScope scope(TlcJar tlc, List<TlcWarning> warnings) {
-    var namesByIsStep =
-        kernel.properties().stream()
-            .collect(
-                partitioningBy(
-                    property -> property.kind().equals(PropertyReport.STEP),
-                    mapping(PropertyReport::name, toList())));
+  private static ComparisonScope scopeOf(
+      Case work, CaseJob.Found found, TlcJar tlc, List<TlcWarning> warnings) {
+    var ofKernel = found.kernel().properties();
+    var compared = names(ofKernel, it -> !it.kind().equals(PropertyReport.STEP));
+    var temporal = names(ofKernel, it -> it.kind().equals(PropertyReport.STEP));
+    List<String> javaOnly = List.of();
+    var specOnly = work.properties().all().stream().map(Named::name).toList();
+    var checkedByTlc = names(found.spec().tlcOnly().properties(), PropertyReport::holds);
+    boolean skipsDeadlock =
+        found.spec().outcome() instanceof Outcome.Equal && work.config().deadlocks();
+    List<String> notes = skipsDeadlock ? List.of(DEADLOCK) : List.of();
     return new ComparisonScope(
-        tlc.version(),
-        namesByIsStep.getOrDefault(false, List.of()),
-        List.of(),
-        work.properties().all().stream().map(Named::name).toList(),
-        namesByIsStep.getOrDefault(true, List.of()),
-        tlcOnly.properties().stream()
-            .filter(PropertyReport::holds)
-            .map(PropertyReport::name)
-            .toList(),
-        outcome instanceof Outcome.Equal && work.config().deadlocks()
-            ? List.of(DEADLOCK)
-            : List.of(),
-        warnings);
+        tlc.version(), compared, javaOnly, specOnly, temporal, checkedByTlc, notes, warnings);
+  }
+
+  private static List<String> names(List<PropertyReport> all, Predicate<PropertyReport> wanted) {
+    return all.stream().filter(wanted).map(PropertyReport::name).toList();
   }
 
   /// Compares the kernel with the spec, on all processors.
@@ -84,9 +79,10 @@ public final class ConformReport implements CommandResult {
     long begin = System.nanoTime();
     int threads = Runtime.getRuntime().availableProcessors();
     try (var progress = new StatusLine();
-        var pool = SpecJob.pool(tlc, List.of(work), 1)) {
+        var pool = SpecJob.pool(tlc, List.of(work), /* parallel= */ 1)) {
       var spec = SpecJob.checking(work, pool, deadline).withoutProperties();
-      var job = new CaseJob(work, spec, threads, deadline, new ProgressLine(progress, 1, 1));
+      var line = new ProgressLine(progress, /* cases= */ 1, /* totalCost= */ 1);
+      var job = new CaseJob(work, spec, threads, deadline, line);
       var found = job.run(new TlcUse.Uncached(), TlcInputs.of(tlc));
       return new ConformReport(
           work, found, tlc, spec.warnings(), (System.nanoTime() - begin) / 1e9);
@@ -98,6 +94,8 @@ public final class ConformReport implements CommandResult {
     return CounterexamplePage.command(work.words(), tlcOnly.violations());
   }
 
+  /// Whether spec and kernel are equal, and the properties that only TLC checks hold. Throws a
+  /// [UserError] if the time limit has left that undecided.
   @Override
   public boolean holds() {
     if (outcome instanceof Outcome.Different) {
@@ -151,7 +149,7 @@ public final class ConformReport implements CommandResult {
   }
 
   private List<String> fullLines(Certificate certificate) {
-    var table = new TextTable(1);
+    var table = new TextTable(/* headerRows= */ 1);
     table.add("", "spec", "kernel");
     table.add("states", number(certificate.states()), number(kernel.counts().distinct()));
     table.add(
@@ -197,7 +195,7 @@ public final class ConformReport implements CommandResult {
     }
     if (!work.properties().all().isEmpty()) {
       json.set("properties", ReportJson.properties(tlcOnly.properties()));
-      json.set("violations", ReportJson.violations(tlcOnly.violations(), _ -> ""));
+      json.set("violations", ReportJson.violationsWithoutRepairs(tlcOnly.violations()));
     }
     ResultJson.addScope(json, scope, outcome instanceof Outcome.Equal);
     return json.put("equal", outcome instanceof Outcome.Equal)

@@ -75,7 +75,7 @@ public final class ExploreReport implements CommandResult {
     return violations.stream()
         .findFirst()
         .map(it -> PropertyResults.paths(graph).get(it.property()))
-        .map(path -> binding.explainPath(path, "", List.of()));
+        .map(path -> binding.explainPath(path, /* headline= */ "", /* notes= */ List.of()));
   }
 
   @Override
@@ -106,12 +106,12 @@ public final class ExploreReport implements CommandResult {
         lines.addAll(violation.lines());
       }
     }
-    lines.addAll(detail == Detail.FULL ? statistics() : holding());
+    lines.addAll(detail == Detail.FULL ? statistics() : holdingSummary());
     return CommandResult.text(lines.stream().map(Plain::of).toList());
   }
 
-  /// Counts the properties that hold.
-  private List<String> holding() {
+  /// Returns a line that counts the properties that hold.
+  private List<String> holdingSummary() {
     long count = properties.stream().filter(it -> !it.isReach() && it.holds()).count();
     var verdict = graph.complete() ? "properties hold" : "properties hold so far";
     return List.of("%s %s %s.".formatted(holds() ? "All" : "The other", count, verdict));
@@ -119,16 +119,17 @@ public final class ExploreReport implements CommandResult {
 
   private List<String> statistics() {
     var lines = new ArrayList<String>();
-    var verdicts = new TextTable(0);
+    var verdicts = new TextTable(/* headerRows= */ 0);
     for (var property : properties) {
       verdicts.add(
           "  " + property.name(), property.kind(), outcome(property), number(property.states()));
     }
-    section(lines, "Properties, with the number of states in which each is true", verdicts.lines());
-    var actions = new TextTable(0);
+    addSection(
+        lines, "Properties, with the number of states in which each is true", verdicts.lines());
+    var actions = new TextTable(/* headerRows= */ 0);
     graph.actionCounts().forEach((action, count) -> actions.add("  " + action, number(count)));
-    section(lines, "Actions", actions.lines());
-    section(lines, "Memory", memory.lines());
+    addSection(lines, "Actions", actions.lines());
+    addSection(lines, "Memory", memory.lines());
     lines.add("");
     lines.add(timing());
     return lines;
@@ -142,7 +143,7 @@ public final class ExploreReport implements CommandResult {
             seconds, extent.resumed(), extent.size() - extent.resumed());
   }
 
-  private static void section(List<String> lines, String title, List<String> content) {
+  private static void addSection(List<String> lines, String title, List<String> content) {
     lines.add("");
     lines.add(title);
     lines.addAll(content);
@@ -171,7 +172,7 @@ public final class ExploreReport implements CommandResult {
     json.put("livenessChecked", false);
     json.set("properties", ReportJson.properties(properties));
     json.set("memory", memory.json());
-    json.set("violations", ReportJson.violations(violations, _ -> ""));
+    json.set("violations", ReportJson.violationsWithoutRepairs(violations));
     ResultJson.addIfAny(json, "notChecked", notChecked);
     return json;
   }

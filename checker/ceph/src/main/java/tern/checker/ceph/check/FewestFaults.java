@@ -45,9 +45,9 @@ public record FewestFaults(
     var bounds = model.bounds();
     int searched = 0;
     long states = 0;
-    for (int sum = 0; sum <= sum(bounds); sum++) {
+    for (int sum = 0; sum <= total(bounds); sum++) {
       var found = new ArrayList<Budget>();
-      var ways = new ArrayList<Path<Cluster, Event>>();
+      var paths = new ArrayList<Path<Cluster, Event>>();
       for (var budget : budgets(bounds, sum)) {
         var system = new ClusterSystem(model.within(budget));
         var search = GoalSearch.find("budget " + (searched + 1), system, goal, Limits.NONE);
@@ -55,20 +55,20 @@ public record FewestFaults(
         states += search.states();
         search
             .path()
-            .ifPresent(way -> {
+            .ifPresent(path -> {
               found.add(budget);
-              ways.add(way);
+              paths.add(path);
             });
       }
       if (!found.isEmpty()) {
-        var way = ways.stream().min(Comparator.comparingInt(Path::length));
-        return new FewestFaults(found, way, searched, states);
+        var shortest = paths.stream().min(Comparator.comparingInt(Path::length));
+        return new FewestFaults(found, shortest, searched, states);
       }
     }
     return new FewestFaults(List.of(), Optional.empty(), searched, states);
   }
 
-  private static int sum(Budget budget) {
+  private static int total(Budget budget) {
     return KINDS.stream().mapToInt(budget::left).sum();
   }
 
@@ -120,11 +120,11 @@ public record FewestFaults(
     var failing = new HashSet<Rank>();
     for (var event : events) {
       // A failure has two events, halting and being declared failed; only the first is counted.
-      boolean second = event instanceof Event.Failing half && !failing.add(half.r());
+      boolean completesFailure = event instanceof Event.Failing half && !failing.add(half.r());
       if (event instanceof Event.PublishReplay takeover) {
         failing.remove(takeover.r());
       }
-      var kind = Budget.spentBy(event, second);
+      var kind = Budget.spentBy(event, completesFailure);
       spent = kind == null ? spent : spent.with(kind, spent.left(kind) + 1);
     }
     return listCounts(spent, List.of(Kind.values()));

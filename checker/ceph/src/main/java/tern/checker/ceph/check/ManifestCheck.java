@@ -10,7 +10,6 @@ import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Expected;
-import tern.checker.conform.Mismatch;
 import tern.checker.conform.Outcome;
 import tern.checker.engine.Text;
 import tern.checker.tlc.ActionCall;
@@ -23,66 +22,77 @@ import tern.checker.tlc.Verdict;
 /// them with the expected results in `manifest.json`.
 final class ManifestCheck {
   private final Case work;
-  private final SpecResults compared;
+  private final SpecResults spec;
   private final @Nullable TlcResult tlc;
   private final KernelResults kernel;
   private final TlcOnlyResults tlcOnly;
+
+  /// The violations that the kernel or TLC has found.
   private final List<Counterexample> violations;
+
+  /// The unexpected results so far, one sentence each.
   private final List<String> differences = new ArrayList<>();
 
   private ManifestCheck(Case work, CaseJob.Found found) {
     this.work = work;
-    this.compared = found.spec();
-    this.tlc = compared.tlc();
+    this.spec = found.spec();
+    this.tlc = spec.tlc();
     this.kernel = found.kernel();
-    this.tlcOnly = compared.tlcOnly();
+    this.tlcOnly = spec.tlcOnly();
     this.violations = new ArrayList<>(kernel.violations());
   }
 
   static CaseReport check(
       Case work, CaseJob.Found found, String tlcVersion, List<TlcWarning> warnings) {
-    return new ManifestCheck(work, found).report(tlcVersion, warnings);
+    var check = new ManifestCheck(work, found);
+    check.compareResults();
+    return check.report(tlcVersion, warnings);
   }
 
-  private CaseReport report(String tlcVersion, List<TlcWarning> warnings) {
+  /// Collects the violations and the unexpected results.
+  private void compareResults() {
     if (tlc != null) {
       addTlcViolations(tlc);
     }
     violations.addAll(tlcOnly.violations());
-    @Nullable Mismatch mismatch = null;
-    if (compared.outcome() instanceof Outcome.Different(var found, var states)) {
+    if (spec.outcome() instanceof Outcome.Different(_, var states)) {
       differences.add(Text.format("spec and kernel differ, after %,d equal states", states));
-      mismatch = found;
     }
-    var spec = tlc == null ? null : specCounts(tlc);
     if (isFinished()) {
       compareCounts();
       compareWithManifest();
     }
+  }
+
+  private CaseReport report(String tlcVersion, List<TlcWarning> warnings) {
+    var specCounts = tlc == null ? null : specCounts(tlc);
+    boolean equal = spec.outcome() instanceof Outcome.Equal;
+    var mismatch = spec.outcome() instanceof Outcome.Different(var first, _) ? first : null;
+    double seconds = (tlc == null ? 0 : tlc.seconds()) + kernel.counts().seconds();
+    boolean usedTlc =
+        tlc != null || tlcOnly.properties().stream().anyMatch(PropertyReport::decided);
     return new CaseReport(
         work,
-        spec,
+        specCounts,
         kernel.counts(),
-        compared.outcome() instanceof Outcome.Equal,
-        compared.cached(),
+        equal,
+        spec.cached(),
         kernel.actions(),
-        compared.graphHash(),
+        spec.graphHash(),
         properties(),
         violations,
         differences,
-        (tlc == null ? 0 : tlc.seconds()) + kernel.counts().seconds(),
+        seconds,
         mismatch,
         verdict(),
-        tlc != null || tlcOnly.properties().stream().anyMatch(PropertyReport::decided)
-            ? tlcVersion
-            : null,
+        usedTlc ? tlcVersion : null,
         warnings);
   }
 
   /// Whether the results are complete enough to be compared with the expected ones.
   private boolean isFinished() {
     boolean tlcCancelled = tlc != null && tlc.verdict() instanceof Verdict.Cancelled;
-    return switch (compared.outcome()) {
+    return switch (spec.outcome()) {
       // TLC was stopped at the mismatch, but the kernel's results are complete.
       case Outcome.Different _ -> true;
       case Outcome.Unfinished _ -> false;
@@ -92,7 +102,7 @@ final class ManifestCheck {
 
   /// Returns TLC's counts, without the steps that it generated more than once.
   private Counts specCounts(TlcResult result) {
-    long repeated = compared.outcome() instanceof Outcome.Equal(var it) ? it.repeated() : 0;
+    long repeated = spec.outcome() instanceof Outcome.Equal(var it) ? it.repeated() : 0;
     return new Counts(
         result.distinct(), result.transitions() - repeated, result.depth(), result.seconds());
   }
@@ -102,17 +112,20 @@ final class ManifestCheck {
     if (tlc == null || !exploredAll(tlc) || !differences.isEmpty()) {
       return;
     }
-    var spec = specCounts(tlc);
-    if (!spec.sameSize(kernel.counts())) {
-      differences.add("TLC counts %s, the kernel %s".formatted(text(spec), text(kernel.counts())));
+    var counts = specCounts(tlc);
+    if (!counts.sameSize(kernel.counts())) {
+      differences.add(
+          "TLC counts %s, the kernel %s".formatted(sizeText(counts), sizeText(kernel.counts())));
     }
   }
 
   /// Adds the violations that only TLC found.
   private void addTlcViolations(TlcResult tlc) {
     switch (tlc.verdict()) {
-      case Verdict.InvariantViolated(var name, var behaviour) -> addSafety(name, behaviour);
-      case Verdict.StepPropertyViolated(var name, var behaviour) -> addSafety(name, behaviour);
+      case Verdict.InvariantViolated(var name, var behaviour) ->
+          addSafetyViolation(name, behaviour);
+      case Verdict.StepPropertyViolated(var name, var behaviour) ->
+          addSafetyViolation(name, behaviour);
       case Verdict.TemporalViolated(var names, var behaviour) ->
           violations.add(new Counterexample(String.join(", ", names), trace(behaviour)));
       case Verdict.Deadlock(var behaviour) ->
@@ -127,10 +140,10 @@ final class ManifestCheck {
         || tlc.verdict() instanceof Verdict.TemporalViolated;
   }
 
-  private void addSafety(String name, Behaviour behaviour) {
-    boolean shared =
+  private void addSafetyViolation(String name, Behaviour behaviour) {
+    boolean kernelAgrees =
         kernel.properties().stream().anyMatch(p -> p.name().equals(name) && !p.holds());
-    if (!shared) {
+    if (!kernelAgrees) {
       violations.add(new Counterexample(name, trace(behaviour)));
       differences.add("TLC finds " + name + " violated, but the kernel does not");
     }
@@ -183,26 +196,26 @@ final class ManifestCheck {
     expect("distinct states", expected.distinct(), kernel.counts().distinct());
     expect("transitions", expected.transitions(), kernel.counts().transitions());
     expect("depth", expected.depth(), kernel.counts().depth());
-    if (!compared.graphHash().isEmpty()) {
-      expect("graph hash", expected.graphHash(), compared.graphHash());
+    if (!spec.graphHash().isEmpty()) {
+      expect("graph hash", expected.graphHash(), spec.graphHash());
     }
   }
 
   private void compareViolations(Expected expected) {
-    var known =
+    var unmatched =
         expected.violations().stream()
             .collect(Collectors.toMap(Manifest.Violation::property, Function.identity()));
     for (var violation : violations) {
-      var before = known.remove(violation.property());
-      if (before == null) {
+      var listed = unmatched.remove(violation.property());
+      if (listed == null) {
         differences.add(
             "%s is violated in %s steps, which is not expected"
                 .formatted(violation.property(), violation.steps()));
       } else {
-        expect("steps to violate " + violation.property(), before.steps(), violation.steps());
+        expect("steps to violate " + violation.property(), listed.steps(), violation.steps());
       }
     }
-    known
+    unmatched
         .values()
         .forEach(missing ->
             differences.add(
@@ -241,7 +254,7 @@ final class ManifestCheck {
     return value instanceof Number number ? Units.number(number.longValue()) : value.toString();
   }
 
-  private static String text(Counts counts) {
+  private static String sizeText(Counts counts) {
     return Text.format(
         "%,d states, %,d transitions, depth %d",
         counts.distinct(), counts.transitions(), counts.depth());

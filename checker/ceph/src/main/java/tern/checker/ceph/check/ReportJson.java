@@ -69,6 +69,13 @@ public final class ReportJson {
     return json;
   }
 
+  static JsonNode violationsWithoutRepairs(List<Counterexample> violations) {
+    return violations(violations, _ -> "");
+  }
+
+  /// Returns the violations as a JSON array.
+  ///
+  /// @param repair gives the name of the repair for a violation, or an empty string for none
   static JsonNode violations(
       List<Counterexample> violations, Function<Counterexample, String> repair) {
     var json = JsonNodeFactory.instance.arrayNode();

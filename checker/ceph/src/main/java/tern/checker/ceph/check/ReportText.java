@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tern.checker.binding.Detail;
@@ -36,11 +37,12 @@ public final class ReportText {
   public static List<String> of(List<CaseReport> reports, Paper paper, Detail detail) {
     var text = new ReportText(reports, paper, detail);
     text.addViolations();
+    text.addCounterexamples();
     text.addUndecided();
     text.addDifferences();
     text.addWarnings();
     text.addProperties();
-    text.addMeaning();
+    text.addPlainVerdict();
     text.addSummary();
     return text.lines.stream().map(Plain::of).toList();
   }
@@ -54,29 +56,36 @@ public final class ReportText {
       }
     }
     addSection("Violations", found);
+  }
+
+  /// Adds a section with the counterexample of each violated property that a model file names.
+  private void addCounterexamples() {
     for (var report : reports) {
-      report.violations().stream()
-          .filter(violation -> report.work().properties().has(violation.property()))
-          .forEach(violation ->
-              addSection(
-                  report.work() + ": " + violation.lines().getFirst(),
-                  steps(report.work(), violation)));
+      var work = report.work();
+      for (var violation : report.violations()) {
+        if (work.properties().has(violation.property())) {
+          var headline = violation.lines().getFirst();
+          addSection(work + ": " + headline, counterexampleBody(work, violation));
+        }
+      }
     }
   }
 
-  /// Draws the violation of an invariant, and lists the steps of any other, which may end in a
-  /// loop.
-  private List<String> steps(Case work, Counterexample violation) {
-    return work.properties().all().stream()
-        .filter(it -> it.invariant() && it.name().equals(violation.property()))
-        .findFirst()
-        .flatMap(_ -> violation.diagram(work.kernel(), paper, detail))
-        .map(it -> it.lines().skip(1).toList())
-        .orElse(violation.lines().subList(1, violation.steps() + 1));
+  /// Returns a counterexample without its headline. The violation of an invariant is drawn as a
+  /// diagram. Any other may end in a loop, so its steps are listed.
+  private List<String> counterexampleBody(Case work, Counterexample violation) {
+    boolean isInvariant =
+        work.properties().all().stream()
+            .anyMatch(it -> it.invariant() && it.name().equals(violation.property()));
+    Optional<String> diagram =
+        isInvariant ? violation.diagram(work.kernel(), paper, detail) : Optional.empty();
+    return diagram.isPresent()
+        ? diagram.get().lines().skip(1).toList()
+        : violation.lines().stream().skip(1).toList();
   }
 
   private static List<String> violationRows(CaseReport report) {
-    var table = new TextTable(0);
+    var table = new TextTable(/* headerRows= */ 0);
     for (var violation : report.violations()) {
       var repair = report.repair(violation);
       table.add(
@@ -145,21 +154,26 @@ public final class ReportText {
   /// Adds the sections that name the properties that hold in each case that has them. Tern's own
   /// are listed only in full detail.
   private void addProperties() {
+    var holding = propertiesThatHold();
+    if (detail == Detail.FULL) {
+      addNames("Properties that hold", holding.stream().filter(it -> !isFromFile(it)).toList());
+    }
+    addNames(
+        "Properties of your file that hold", holding.stream().filter(this::isFromFile).toList());
+  }
+
+  /// Returns the names of the properties that are known to hold in every case that has them.
+  private List<String> propertiesThatHold() {
     var holds = new LinkedHashMap<String, Boolean>();
     reports.stream()
         .flatMap(report -> report.properties().stream())
         .filter(it -> !it.isReach())
         .forEach(it -> holds.merge(it.name(), it.holds() && it.decided(), Boolean::logicalAnd));
-    holds.values().removeIf(it -> !it);
-    var byIsFromFile =
-        holds.keySet().stream()
-            .collect(
-                Collectors.partitioningBy(
-                    name -> reports.stream().anyMatch(it -> it.work().properties().has(name))));
-    if (detail == Detail.FULL) {
-      addNames("Properties that hold", byIsFromFile.getOrDefault(false, List.of()));
-    }
-    addNames("Properties of your file that hold", byIsFromFile.getOrDefault(true, List.of()));
+    return holds.keySet().stream().filter(holds::get).toList();
+  }
+
+  private boolean isFromFile(String property) {
+    return reports.stream().anyMatch(it -> it.work().properties().has(property));
   }
 
   private void addNames(String title, List<String> names) {
@@ -168,7 +182,7 @@ public final class ReportText {
     }
   }
 
-  private void addMeaning() {
+  private void addPlainVerdict() {
     var sentences = PlainVerdict.of(reports).stream();
     addParagraph(sentences.flatMap(it -> Paper.wrap(it, paper.width(), 2).stream()).toList());
   }
@@ -177,7 +191,8 @@ public final class ReportText {
     var verdicts =
         Arrays.stream(CaseVerdict.values())
             .filter(verdict -> withVerdict(verdict).findAny().isPresent())
-            .map(verdict -> withVerdict(verdict).count() + " " + verdict + known(verdict))
+            .map(verdict ->
+                withVerdict(verdict).count() + " " + verdict + knownViolationsSuffix(verdict))
             .collect(Collectors.joining(", "));
     addParagraph(List.of(verdicts));
     if (detail == Detail.FULL) {
@@ -206,7 +221,7 @@ public final class ReportText {
   /// Returns a suffix such as ` (2 known violations)`, which counts the violations in all cases
   /// with this verdict. Returns an empty string if there are none, or if the verdict is not
   /// `AS_EXPECTED`.
-  private String known(CaseVerdict verdict) {
+  private String knownViolationsSuffix(CaseVerdict verdict) {
     int known = withVerdict(verdict).mapToInt(report -> report.violations().size()).sum();
     return verdict == CaseVerdict.AS_EXPECTED && known > 0
         ? " (" + Text.count(known, "known violation") + ")"

@@ -26,6 +26,11 @@ record SpecResults(
 
   /// Returns the results of a case whose graph was not compared with the spec.
   static SpecResults none(Outcome outcome, String graphHash, TlcOnlyResults tlcOnly) {
-    return new SpecResults(null, /* cached= */ false, outcome, graphHash, tlcOnly);
+    return new SpecResults(/* tlc= */ null, /* cached= */ false, outcome, graphHash, tlcOnly);
+  }
+
+  /// Returns the results of a case whose graph was neither compared nor hashed.
+  static SpecResults withoutHash(Outcome outcome, TlcOnlyResults tlcOnly) {
+    return none(outcome, /* graphHash= */ "", tlcOnly);
   }
 }

@@ -81,7 +81,11 @@ public final class TlcCache {
 
   Optional<Entry> get(String key) {
     var file = directory.resolve(key);
-    var line = ENTRY.matcher(read(file));
+    var text = read(file);
+    if (text.isEmpty()) {
+      return Optional.empty();
+    }
+    var line = ENTRY.matcher(text.get());
     if (!line.matches() || !line.group("checksum").equals(checksum(key, line.group("fields")))) {
       return Optional.empty();
     }
@@ -96,15 +100,15 @@ public final class TlcCache {
             new GraphDigest(line.group("graphHash"), line.group("truthHash"))));
   }
 
-  private static String read(Path file) {
+  private static Optional<String> read(Path file) {
     // Opening a named pipe would block.
     if (!Files.isRegularFile(file)) {
-      return "";
+      return Optional.empty();
     }
     try (var in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(MAX_ENTRY_BYTES), ISO_8859_1);
+      return Optional.of(new String(in.readNBytes(MAX_ENTRY_BYTES), ISO_8859_1));
     } catch (IOException _) {
-      return "";
+      return Optional.empty();
     }
   }
 

@@ -19,7 +19,7 @@ record TlcOnlyResults(
   /// The maximum length of a quoted TLC error, which may contain whole states.
   private static final int MAX_ERROR_LENGTH = 250;
 
-  static final TlcOnlyResults NONE = new TlcOnlyResults(List.of(), List.of(), true);
+  static final TlcOnlyResults NONE = new TlcOnlyResults(List.of(), List.of(), /* complete= */ true);
 
   TlcOnlyResults {
     properties = List.copyOf(properties);
@@ -37,14 +37,14 @@ record TlcOnlyResults(
   static TlcOnlyResults of(Case work, SpecJob spec, long states) {
     var reports = new ArrayList<PropertyReport>();
     var violations = new ArrayList<Counterexample>();
-    var open = new ArrayDeque<List<Named>>();
-    add(open, work.properties().all());
-    while (!open.isEmpty()) {
-      var asked = open.remove();
+    var pendingRuns = new ArrayDeque<List<Named>>();
+    addRun(pendingRuns, work.properties().all());
+    while (!pendingRuns.isEmpty()) {
+      var asked = pendingRuns.remove();
       var verdict = spec.check(asked, states).verdict();
       if (verdict instanceof Verdict.Cancelled) {
-        open.add(asked);
-        open.forEach(left -> left.forEach(named -> reports.add(undecided(named))));
+        pendingRuns.add(asked);
+        pendingRuns.forEach(left -> left.forEach(named -> reports.add(undecided(named))));
         return new TlcOnlyResults(reports, violations, /* complete= */ false);
       }
       if (verdict instanceof Verdict.Holds) {
@@ -53,14 +53,14 @@ record TlcOnlyResults(
       }
       var suspects = asked.stream().filter(named -> isAbout(verdict, named, asked)).toList();
       if (suspects.size() != 1) {
-        asked.forEach(named -> add(open, List.of(named)));
+        asked.forEach(named -> addRun(pendingRuns, List.of(named)));
         continue;
       }
       var named = suspects.getFirst();
       reports.add(violated(named));
       violations.add(
           new Counterexample(named.name(), ManifestCheck.trace(behaviour(verdict, named))));
-      add(open, asked.stream().filter(other -> !other.equals(named)).toList());
+      addRun(pendingRuns, asked.stream().filter(other -> !other.equals(named)).toList());
     }
     return new TlcOnlyResults(reports, violations, /* complete= */ true);
   }
@@ -78,9 +78,9 @@ record TlcOnlyResults(
     return new TlcOnlyResults(reports.toList(), List.of(), /* complete= */ true);
   }
 
-  private static void add(ArrayDeque<List<Named>> open, List<Named> properties) {
+  private static void addRun(ArrayDeque<List<Named>> pendingRuns, List<Named> properties) {
     if (!properties.isEmpty()) {
-      open.add(properties);
+      pendingRuns.add(properties);
     }
   }
 
@@ -119,7 +119,8 @@ record TlcOnlyResults(
   }
 
   private static PropertyReport undecided(Named named) {
-    return new PropertyReport(named.name(), kind(named), false, 0, /* decided= */ false);
+    return new PropertyReport(
+        named.name(), kind(named), /* holds= */ false, /* states= */ 0, /* decided= */ false);
   }
 
   private static String kind(Named named) {

@@ -59,27 +59,29 @@ final class FindingsReader {
     var property = fields.get("property").string();
     var repair = repair(fields.get("repair"));
     var model = fields.get("model").string();
-    boolean seed = !fields.has("protocol");
+    boolean isSeedProtocol = !fields.has("protocol");
     var changes = fields.list("changes", LocatedJson::string);
     var seedLines =
-        seed && !fields.has("seedLines")
+        isSeedProtocol && !fields.has("seedLines")
             ? listedViolation(json, manifest, model, property, repair).seedLines()
             : fields.get("seedLines").string();
     var evidence = Evidence.read(fields.get("evidence"));
     var assertion = Finding.assertion(property);
+    boolean shortest =
+        changes.isEmpty() && (!fields.has("shortest") || fields.get("shortest").bool());
     return new Finding(
         fields.get("name").string(),
         fields.get("consequence").string(),
         property,
         repair,
         model,
-        seed ? Protocol.SEED : Protocol.of(fields.get("protocol").string()),
+        isSeedProtocol ? Protocol.SEED : Protocol.of(fields.get("protocol").string()),
         changes,
-        changes.isEmpty() && (!fields.has("shortest") || fields.get("shortest").bool()),
+        shortest,
         seedLines,
         source(fields, assertion.map(Assertion::ceph).orElse(repair.ceph()), evidence),
         evidence,
-        production(fields, assertion.isPresent()));
+        impact(fields, assertion.isPresent()));
   }
 
   private static Unmodelled unmodelled(LocatedJson json) {
@@ -98,7 +100,7 @@ final class FindingsReader {
         fields.get("consequence").string(),
         source(fields, evidence.function().orElse(""), evidence),
         evidence,
-        production(fields, /* asserts= */ true));
+        impact(fields, /* asserts= */ true));
   }
 
   private static Build build(LocatedJson json) {
@@ -114,6 +116,7 @@ final class FindingsReader {
   /// Returns the location of a bug in Ceph's source. Uses the function named in the JSON entry, if
   /// there is one, and otherwise the first in `place`.
   private static SourceLocation source(LocatedJson.Fields fields, String place, Evidence evidence) {
+    // The entry's own `later` takes precedence over what a run has shown.
     var observed = fields.has("later") ? Optional.<FixStatus>empty() : statusInTentacle(evidence);
     var later = observed.orElseGet(() -> fields.get("later").oneOf(FixStatus.values()));
     boolean isCompared = observed.isEmpty() && later != FixStatus.UNREAD;
@@ -147,7 +150,7 @@ final class FindingsReader {
   /// Reads the impact of a bug.
   ///
   /// @param asserts whether the bug fails an assertion, so that its effect is an abort by default
-  private static Impact production(LocatedJson.Fields fields, boolean asserts) {
+  private static Impact impact(LocatedJson.Fields fields, boolean asserts) {
     boolean aborts = asserts && !fields.has("effect");
     return new Impact(
         fields.get("likelihood").oneOf(Likelihood.values()),

@@ -42,43 +42,45 @@ public record MatrixText(
   }
 
   private List<String> table() {
-    var table = new TextTable(1);
+    var table = new TextTable(/* headerRows= */ 1);
     rows().forEach(row -> table.add(row.toArray(new String[0])));
     return table.lines();
   }
 
   /// Returns the matrix as rows of text. The first row and the first column are headings.
   private List<List<String>> rows() {
-    var rows = new TreeMap<Integer, TreeMap<Integer, KillResult>>();
+    var byExporter = new TreeMap<Integer, TreeMap<Integer, KillResult>>();
     matrix
         .cells()
         .forEach(cell ->
-            rows.computeIfAbsent(cell.pair().exporter(), _ -> new TreeMap<>())
+            byExporter.computeIfAbsent(cell.pair().exporter(), _ -> new TreeMap<>())
                 .put(cell.pair().importer(), cell));
     var columns = new TreeSet<Integer>();
-    rows.values().forEach(row -> columns.addAll(row.keySet()));
+    byExporter.values().forEach(row -> columns.addAll(row.keySet()));
     var table = new ArrayList<List<String>>();
     var head = new ArrayList<String>();
     head.add("exporter \\ importer");
     columns.forEach(column -> head.add(label(column)));
     table.add(head);
-    rows.forEach((exporter, row) -> {
+    byExporter.forEach((exporter, row) -> {
       var line = new ArrayList<String>();
       line.add(label(exporter));
       columns.forEach(column -> {
         var cell = row.get(column);
-        line.add(cell == null ? "" : word(cell));
+        line.add(cell == null ? "" : cellText(cell));
       });
       table.add(line);
     });
     return table;
   }
 
+  /// Returns the heading for the number of a kill point. The number 0 means that the rank is not
+  /// killed.
   private static String label(int number) {
     return number == 0 ? "none" : Integer.toString(number);
   }
 
-  private static String word(KillResult cell) {
+  private static String cellText(KillResult cell) {
     if (!cell.isReached()) {
       return UNREACHED;
     }
@@ -86,7 +88,7 @@ public record MatrixText(
   }
 
   private List<String> legend() {
-    var table = new TextTable(0);
+    var table = new TextTable(/* headerRows= */ 0);
     var points = new TreeSet<KillPoint>();
     matrix.cells().forEach(cell -> cell.pair().points().forEach(points::add));
     for (var point : points) {
@@ -107,8 +109,8 @@ public record MatrixText(
             unreached == 0
                 ? "all reachable"
                 : "%s unreachable (shown as %s)".formatted(unreached, UNREACHED)));
-    boolean right = matrix.cells().stream().allMatch(cell -> cell.complaints().isEmpty());
-    if (right && unreached < combinations) {
+    boolean hasNoComplaint = matrix.cells().stream().allMatch(cell -> cell.complaints().isEmpty());
+    if (hasNoComplaint && unreached < combinations) {
       lines.add(
           "In this model, every final owner is as expected, and no property is violated after the crashes.");
     }

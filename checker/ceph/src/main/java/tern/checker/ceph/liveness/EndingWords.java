@@ -27,16 +27,14 @@ record EndingWords(Model model, Set<FairSource> without) {
   /// Describes the earliest safety violation on a path, ignoring the path's last step. Returns
   /// empty if there is none.
   Optional<TraceConclusion> earlierViolation(Path<Cluster, Event> path) {
-
     for (int step = 1; step < path.length(); step++) {
-
       var violations = KernelViolation.in(model, path.state(step - 1), path.state(step));
       if (!violations.isEmpty()) {
         var names =
             violations.stream().map(KernelViolation::name).collect(Collectors.joining(", "));
         return Optional.of(
             new TraceConclusion(
-                true,
+                /* bad= */ true,
                 "✗ The last state violates nothing, but step %s violates %s."
                     .formatted(step, names),
                 List.of("Use --reduce to end the trace at that step."),
@@ -50,7 +48,7 @@ record EndingWords(Model model, Set<FairSource> without) {
   /// failure.
   TraceConclusion stuck(Cluster last) {
     return new TraceConclusion(
-        true,
+        /* bad= */ true,
         "✗ "
             + QuiescenceResult.PROPERTY
             + " does not hold: the cluster cannot come to rest from this state.",
@@ -72,7 +70,7 @@ record EndingWords(Model model, Set<FairSource> without) {
       headlines.add("✗ %s does not hold: %s.".formatted(property, neverEnd(tasks.toList())));
     }
     return new TraceConclusion(
-        true,
+        /* bad= */ true,
         String.join(" ", headlines),
         meaning(endless, path, steps),
         namesOf(endless),
@@ -106,7 +104,7 @@ record EndingWords(Model model, Set<FairSource> without) {
   List<String> unfair(List<Obligation> endless, List<Event> denied) {
     return List.of(
         "In this trace %s, but only because a fair action stays enabled and is never taken: %s."
-            .formatted(neverEnd(endless), calls(denied)),
+            .formatted(neverEnd(endless), actionList(denied)),
         "With --without %s the trace violates %s."
             .formatted(TraceCycle.kinds(denied), properties(endless)));
   }
@@ -117,15 +115,15 @@ record EndingWords(Model model, Set<FairSource> without) {
     var names = tasks.stream().map(Obligation::what).collect(Collectors.joining(", "));
     return "Still in progress: "
         + names
-        + (fairSteps.isEmpty() ? "." : "; enabled fair actions: " + calls(fairSteps) + ".");
+        + (fairSteps.isEmpty() ? "." : "; enabled fair actions: " + actionList(fairSteps) + ".");
   }
 
   private String enabledSteps(String what, Cluster last) {
     var steps = last.steps(model).map(Cluster.Step::event).asJava();
-    return steps.isEmpty() ? "No action is enabled here." : what + ": " + calls(steps) + ".";
+    return steps.isEmpty() ? "No action is enabled here." : what + ": " + actionList(steps) + ".";
   }
 
-  private String calls(List<Event> some) {
+  private String actionList(List<Event> some) {
     return some.stream()
         .map(event -> Actions.call(event).toString())
         .collect(Collectors.joining(", "));

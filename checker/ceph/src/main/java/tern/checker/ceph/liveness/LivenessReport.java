@@ -18,6 +18,7 @@ import tern.harness.Paper;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.tla.trace.NdjsonTrace;
+import tern.tla.trace.ValuePath;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -42,7 +43,7 @@ public record LivenessReport(
 
   /// Returns a table with one row for each report.
   public static List<String> table(List<LivenessReport> reports) {
-    var table = new TextTable(1);
+    var table = new TextTable(/* headerRows= */ 1);
     table.add(
         "model",
         "protocol",
@@ -57,7 +58,8 @@ public record LivenessReport(
     for (var report : reports) {
       var cells = new ArrayList<>(List.of(report.model, report.protocol));
       cells.add(Units.number(report.liveness.states()));
-      report.liveness.answers().forEach(answer -> cells.add(mark(answer)));
+      // The answers come in the order of the columns from "rest" to "stops".
+      report.liveness.answers().forEach(answer -> cells.add(tableCell(answer)));
       cells.add(Text.format("%.1f", report.seconds));
       cells.add(report.without.isEmpty() ? "all sources" : "all but " + names(report.without));
       table.add(cells.toArray(new String[0]));
@@ -73,7 +75,7 @@ public record LivenessReport(
     return liveness.answers().contains(answer);
   }
 
-  private static String mark(LivenessAnswer answer) {
+  private static String tableCell(LivenessAnswer answer) {
     return answer == LivenessAnswer.UNLESS_FAILED ? "holds*" : words(answer);
   }
 
@@ -96,12 +98,17 @@ public record LivenessReport(
   /// Returns the detailed text of this report.
   public List<String> lines() {
     var lines = new ArrayList<String>();
-    lines.add(Text.format("%s %s%s: %,d states", model, protocol, unfair(), liveness.states()));
-    var table = new TextTable(0);
+    lines.add(
+        Text.format(
+            "%s %s%s: %,d states", model, protocol, withoutFairnessSuffix(), liveness.states()));
+    var table = new TextTable(/* headerRows= */ 0);
     var rest = liveness.rest();
     table.add("  " + QuiescenceResult.PROPERTY, words(rest.answer()), restSentence(rest));
-    for (var ends : liveness.ends()) {
-      table.add("  " + ends.property(), words(ends.answer()), terminationSentence(ends));
+    for (var termination : liveness.ends()) {
+      table.add(
+          "  " + termination.property(),
+          words(termination.answer()),
+          terminationSentence(termination));
     }
     lines.addAll(table.lines());
     lines.addAll(Paper.wrap("Liveness assumes " + fairness() + ".", Paper.LEAST, 2));
@@ -120,13 +127,13 @@ public record LivenessReport(
     return kinds.stream().map(FairSource::toString).collect(Collectors.joining(", "));
   }
 
-  private String unfair() {
+  private String withoutFairnessSuffix() {
     return without.isEmpty() ? "" : " without fair " + names(without);
   }
 
   private String restSentence(QuiescenceResult<Cluster, Event> rest) {
     if (rest.answer() == LivenessAnswer.HOLDS) {
-      return "The cluster can come to rest from every state" + waiting(rest) + ".";
+      return "The cluster can come to rest from every state" + permanentFailureClause(rest) + ".";
     }
     var parts = new ArrayList<String>();
     parts.add(
@@ -142,26 +149,24 @@ public record LivenessReport(
     if (rest.stuck() > 0) {
       parts.add(Text.format("from %,d it cannot", rest.stuck()));
     }
-    return String.join("; ", parts) + waiting(rest) + ".";
+    return String.join("; ", parts) + permanentFailureClause(rest) + ".";
   }
 
-  private static String waiting(QuiescenceResult<Cluster, Event> rest) {
+  private static String permanentFailureClause(QuiescenceResult<Cluster, Event> rest) {
     return rest.waiting() == 0
         ? ""
         : Text.format(
             "; in %,d states that count as rest, a rank has failed permanently", rest.waiting());
   }
 
-  private static String terminationSentence(TerminationResult<Cluster, Event> ends) {
-    var afterAbort =
-        ends.failed() == 0
-            ? ""
-            : Text.format(
-                "In %,d states one is still in progress after a rank has aborted. ", ends.failed());
-    return afterAbort
-        + ends.lasso()
-            .map(LivenessReport::lassoSentence)
-            .orElseGet(() -> afterAbort.isEmpty() ? "Each one ends." : "Otherwise each one ends.");
+  private static String terminationSentence(TerminationResult<Cluster, Event> termination) {
+    var lasso = termination.lasso().map(LivenessReport::lassoSentence);
+    if (termination.failed() == 0) {
+      return lasso.orElse("Each one ends.");
+    }
+    return Text.format(
+        "In %,d states one is still in progress after a rank has aborted. %s",
+        termination.failed(), lasso.orElse("Otherwise each one ends."));
   }
 
   private static String lassoSentence(Lasso<Cluster, Event> lasso) {
@@ -184,7 +189,7 @@ public record LivenessReport(
     json.put("fairness", fairness());
     var properties = json.putArray("properties");
     putRest(properties.addObject());
-    liveness.ends().forEach(ends -> putTermination(properties.addObject(), ends));
+    liveness.ends().forEach(termination -> putTermination(properties.addObject(), termination));
     json.put("seconds", Units.rounded(seconds));
     return json;
   }
@@ -197,10 +202,10 @@ public record LivenessReport(
     rest.witness().ifPresent(path -> putSteps(json, "trace", story.behaviour(path)));
   }
 
-  private void putTermination(ObjectNode json, TerminationResult<Cluster, Event> ends) {
-    putAnswer(json, ends.property(), ends.answer());
-    json.put("died", ends.failed());
-    ends.lasso()
+  private void putTermination(ObjectNode json, TerminationResult<Cluster, Event> termination) {
+    putAnswer(json, termination.property(), termination.answer());
+    json.put("died", termination.failed());
+    termination.lasso()
         .ifPresent(lasso -> {
           json.put("task", lasso.obligation().what());
           putSteps(json, "stem", story.behaviour(lasso.stem()));
@@ -212,7 +217,7 @@ public record LivenessReport(
     json.put("name", property).put("answer", jsonValue(answer));
   }
 
-  private static void putSteps(ObjectNode json, String name, tern.tla.trace.ValuePath behaviour) {
+  private static void putSteps(ObjectNode json, String name, ValuePath behaviour) {
     var steps = json.putArray(name);
     NdjsonTrace.steps(behaviour).forEach(steps::add);
   }

@@ -22,6 +22,9 @@ import tern.tla.trace.ValuePath;
 /// violated liveness properties, or says why none is violated. `tern liveness` and `tern explain`
 /// share this class, so they describe a trace in the same words.
 public final class TraceEnding {
+  /// The number of repeating steps of a behaviour that stays in its last state forever.
+  private static final int STAYS_IN_LAST_STATE = 0;
+
   private final Model model;
   private final Set<FairSource> without;
   private final TraceConclusions.Repairs repairs;
@@ -77,7 +80,7 @@ public final class TraceEnding {
   /// Describes the safety violation in a behaviour's last step. If that step violates nothing,
   /// describes the behaviour's earliest safety violation instead.
   private TraceConclusion safetyViolation(ValuePath behaviour, Path<Cluster, Event> path) {
-    var last = TraceConclusions.of(model, behaviour, repairs, "");
+    var last = TraceConclusions.of(model, behaviour, repairs, /* otherwise= */ "");
     return last.bad() ? last : words.earlierViolation(path).orElse(last);
   }
 
@@ -87,8 +90,8 @@ public final class TraceEnding {
 
   private TraceConclusion ofInfinite(TraceConclusion safety, Path<Cluster, Event> path, int steps) {
     var cycle = TraceCycle.of(model, path, steps);
-    var endless = cycle.endless();
-    var denied = cycle.denied(without);
+    var endless = cycle.endless(); // the tasks that stay in progress
+    var denied = cycle.denied(without); // the fair steps that stay enabled but are never taken
     var where = EndingWords.where(path.length(), steps);
     if (!path.last().isAlive()) {
       return safety.with(
@@ -103,9 +106,10 @@ public final class TraceEnding {
     var harmless =
         endless.isEmpty()
             ? new TraceConclusion(
-                false, where + " That violates no liveness property: " + EndingWords.ALL_END)
+                /* bad= */ false,
+                where + " That violates no liveness property: " + EndingWords.ALL_END)
             : new TraceConclusion(
-                false,
+                /* bad= */ false,
                 where
                     + " That violates no liveness property, because the trace is not weakly fair.",
                 words.unfair(endless, denied),
@@ -133,7 +137,9 @@ public final class TraceEnding {
     return violation
         .or(() ->
             violationIfRepeated(
-                path, 0, "No fair action is enabled, and if no other step is taken"))
+                path,
+                STAYS_IN_LAST_STATE,
+                "No fair action is enabled, and if no other step is taken"))
         .orElseGet(() -> withoutViolation(path, earlier));
   }
 
@@ -152,7 +158,8 @@ public final class TraceEnding {
         "The trace ends here. %s, %s: that violates %s."
             .formatted(premise, EndingWords.neverEnd(endless), EndingWords.properties(endless));
     return Optional.of(
-        new TraceConclusion(true, headline, words.meaning(endless, path, steps), List.of()));
+        new TraceConclusion(
+            /* bad= */ true, headline, words.meaning(endless, path, steps), List.of()));
   }
 
   private TraceConclusion withoutViolation(Path<Cluster, Event> path, OptionalInt earlier) {
@@ -161,11 +168,12 @@ public final class TraceEnding {
         earlier.isEmpty() ? "" : ", in the same state as " + EndingWords.after(earlier.getAsInt());
     if (inProgress.isEmpty()) {
       return new TraceConclusion(
-          false, "The trace ends here" + again + "; no property is violated.");
+          /* bad= */ false,
+          "The trace ends here" + again + "; no property is violated.");
     }
-    var fairSteps = TraceCycle.of(model, path, 0).denied(Set.of());
+    var fairSteps = TraceCycle.of(model, path, STAYS_IN_LAST_STATE).denied(Set.of());
     return new TraceConclusion(
-        false,
+        /* bad= */ false,
         "The trace ends here%s; no property is violated so far.".formatted(again),
         List.of(words.inProgress(inProgress, fairSteps)),
         List.of());

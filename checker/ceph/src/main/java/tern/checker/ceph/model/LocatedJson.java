@@ -25,28 +25,31 @@ import tools.jackson.core.json.JsonFactory;
 /// @param place the prefix of an error about this value: `file:line:column: path: `
 /// @param content a map, a list, a string, a long, a boolean, or null for any other value
 public record LocatedJson(String place, @Nullable Object content) {
+  /// The path of the file's outermost value.
+  private static final String TOP_LEVEL = "";
 
   /// Reads a file; throws a [UserError] with the position if it is not valid JSON.
   public static LocatedJson read(Path file) {
     try (JsonParser parser =
         new JsonFactory().createParser(ObjectReadContext.empty(), TextFiles.read(file))) {
-      LocatedJson json = read(parser, parser.nextToken(), file.toString(), "");
+      LocatedJson json = read(parser, parser.nextToken(), file.toString(), TOP_LEVEL);
       if (parser.nextToken() != null) {
         throw new UserError(
-            place(file.toString(), parser.currentTokenLocation(), "")
+            errorPrefix(file.toString(), parser.currentTokenLocation(), TOP_LEVEL)
                 + "expected the end of the file");
       }
       return json;
     } catch (JacksonException failure) {
       throw new UserError(
-          place(file.toString(), failure.getLocation(), "") + failure.getOriginalMessage(),
+          errorPrefix(file.toString(), failure.getLocation(), TOP_LEVEL)
+              + failure.getOriginalMessage(),
           failure);
     }
   }
 
   private static LocatedJson read(
       JsonParser parser, @Nullable JsonToken token, String file, String path) {
-    String place = place(file, parser.currentTokenLocation(), path);
+    String place = errorPrefix(file, parser.currentTokenLocation(), path);
     return new LocatedJson(
         place,
         switch (token) {
@@ -158,6 +161,7 @@ public record LocatedJson(String place, @Nullable Object content) {
     throw error("expected true or false");
   }
 
+  /// Returns this value as a number that is not negative.
   public long whole() {
     if (content instanceof Long number && number >= 0) {
       return number;
@@ -165,6 +169,7 @@ public record LocatedJson(String place, @Nullable Object content) {
     throw error("expected a whole number");
   }
 
+  /// Returns the [#whole] number, limited to the largest `int`.
   public int count() {
     return Math.toIntExact(Math.min(whole(), Integer.MAX_VALUE));
   }
@@ -173,7 +178,7 @@ public record LocatedJson(String place, @Nullable Object content) {
     return new UserError(place + message);
   }
 
-  private static String place(String file, @Nullable TokenStreamLocation at, String path) {
+  private static String errorPrefix(String file, @Nullable TokenStreamLocation at, String path) {
     return file
         + ":"
         + (at == null ? "" : at.getLineNr() + ":" + at.getColumnNr() + ":")

@@ -22,6 +22,7 @@ import tern.tla.support.Suggestions;
 /// The expected results of each model, from `spec/models/manifest.json`. The file is maintained by
 /// hand and Tern never writes it: a changed number must be investigated, not overwritten.
 public record Manifest(List<Entry> models) {
+  /// The names that an entry's `reaches` may list: all actions and properties.
   private static final List<String> REACHABLE =
       Stream.concat(
               new EventCodec().names().keySet().stream(),
@@ -59,7 +60,10 @@ public record Manifest(List<Entry> models) {
     /// Returns the protocol by which a trace's header names these repairs. The header lists the
     /// repairs unless the protocol is `sound`.
     public static Protocol of(EnabledRepairs repairs) {
-      return repairs.reef() ? REEF : repairs.isAll() ? SOUND : SEED;
+      if (repairs.reef()) {
+        return REEF;
+      }
+      return repairs.isAll() ? SOUND : SEED;
     }
 
     /// Returns this protocol's name, as written in `manifest.json` and on the command line.
@@ -147,12 +151,12 @@ public record Manifest(List<Entry> models) {
   public static Manifest read(Path file) {
     List<LocatedJson> models = LocatedJson.read(file).object("models").get("models").array();
     Set<String> names = new HashSet<>();
-    return new Manifest(models.stream().map(json -> entry(json, names)).toList());
+    return new Manifest(models.stream().map(json -> readEntry(json, names)).toList());
   }
 
   /// Reads a name from `json`, adds it to the set `before`, and returns it. Throws a [UserError] if
   /// the set already contains the name.
-  private static String unique(LocatedJson json, Set<String> before) {
+  private static String readNewName(LocatedJson json, Set<String> before) {
     String name = json.string();
     if (!before.add(name)) {
       throw json.error(name + " is listed twice");
@@ -160,28 +164,28 @@ public record Manifest(List<Entry> models) {
     return name;
   }
 
-  private static Entry entry(LocatedJson json, Set<String> names) {
+  private static Entry readEntry(LocatedJson json, Set<String> names) {
     LocatedJson.Fields fields =
         json.object("name", "theme", "purpose", "set", "reaches", "seed", "sound", "reef");
     Map<Protocol, Expected> protocols = new EnumMap<>(Protocol.class);
     for (Protocol protocol : Protocol.values()) {
       if (fields.has(protocol.toString())) {
-        protocols.put(protocol, expected(fields.get(protocol.toString())));
+        protocols.put(protocol, readExpected(fields.get(protocol.toString())));
       }
     }
     if (protocols.isEmpty()) {
       throw json.error("expected seed or sound");
     }
     return new Entry(
-        unique(fields.get("name"), names),
+        readNewName(fields.get("name"), names),
         fields.get("theme").string(),
         fields.get("purpose").string(),
         fields.get("set").oneOf(Size.values()),
-        fields.list("reaches", it -> known(it, REACHABLE, "action or property")),
+        fields.list("reaches", it -> readKnownName(it, REACHABLE, "action or property")),
         protocols);
   }
 
-  private static Expected expected(LocatedJson json) {
+  private static Expected readExpected(LocatedJson json) {
     LocatedJson.Fields fields =
         json.object("distinct", "transitions", "depth", "graphHash", "properties", "violations");
     Set<String> violated = new HashSet<>();
@@ -191,19 +195,21 @@ public record Manifest(List<Entry> models) {
         fields.get("depth").count(),
         fields.get("graphHash").string(),
         fields.list("properties", LocatedJson::string),
-        fields.get("violations").array().stream().map(each -> violation(each, violated)).toList());
+        fields.get("violations").array().stream()
+            .map(each -> readViolation(each, violated))
+            .toList());
   }
 
-  private static Violation violation(LocatedJson json, Set<String> violated) {
+  private static Violation readViolation(LocatedJson json, Set<String> violated) {
     LocatedJson.Fields fields = json.object("property", "steps", "seedLines", "repair");
     return new Violation(
-        unique(fields.get("property"), violated),
+        readNewName(fields.get("property"), violated),
         fields.get("steps").count(),
         fields.get("seedLines").string(),
-        known(fields.get("repair"), Repairs.NAMES, "repair"));
+        readKnownName(fields.get("repair"), Repairs.NAMES, "repair"));
   }
 
-  private static String known(LocatedJson json, Collection<String> names, String what) {
+  private static String readKnownName(LocatedJson json, Collection<String> names, String what) {
     String name = json.string();
     if (!names.contains(name)) {
       throw json.error(name + " is not a known " + what + Suggestions.suggestion(name, names));

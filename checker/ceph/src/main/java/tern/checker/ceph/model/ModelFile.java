@@ -40,6 +40,8 @@ import tern.tla.support.TextFiles;
 /// @param properties the additional properties that the file names
 /// @param lines the line number of each constant in the file
 /// @param purpose the text of the file's leading comment
+/// @param dependencies the values that constants must keep, because operators were evaluated with
+///   them
 public record ModelFile(
     String name,
     Path path,
@@ -50,6 +52,9 @@ public record ModelFile(
     List<Dependency> dependencies) {
   private static final String SUFFIX = ".cfg";
   private static final String REPAIRS = "Repairs";
+
+  /// The line number of an error that concerns no particular line.
+  private static final int WHOLE_FILE = 0;
 
   /// An assumption under which the operator that defines a constant was evaluated.
   ///
@@ -70,23 +75,22 @@ public record ModelFile(
     String text = ModelText.read(path);
     String file = String.valueOf(path.getFileName());
     String name = isConfig(file) ? file.substring(0, file.length() - SUFFIX.length()) : file;
-    IntFunction<String> place = line -> path + (line == 0 ? "" : ":" + line);
+    IntFunction<String> place = line -> path + (line == WHOLE_FILE ? "" : ":" + line);
     ModelNames names = new ModelNames(spec, path.resolveSibling(name + ".tla"), place);
     ConfigFile entries = new ConfigFile(place, text);
     Config config = ConfigSubset.of(entries, names::value);
     SpecProperties properties = names.properties(entries);
-    return new ModelFile(
-        name,
-        path,
+    Config constantsOnly =
         config
             .over(SpecProperties.NONE.behaviours())
             .checking(List.of(), List.of())
-            .withDefaults(ModelCodec.DEFAULTS),
-        properties,
+            .withDefaults(ModelCodec.DEFAULTS);
+    Map<String, Integer> lines =
         entries.assignments().stream()
-            .collect(toMap(it -> it.name().text(), it -> it.name().line())),
-        ModelComment.of(text),
-        names.dependencies(entries));
+            .collect(toMap(it -> it.name().text(), it -> it.name().line()));
+    String purpose = ModelComment.of(text);
+    return new ModelFile(
+        name, path, constantsOnly, properties, lines, purpose, names.dependencies(entries));
   }
 
   /// Returns the configuration with constants overridden, each as `NAME=VALUE`, and with `repairs`
@@ -98,7 +102,8 @@ public record ModelFile(
     }
     Value configured = changed.constant(REPAIRS);
     if (!(configured instanceof SetOf set)) {
-      throw new UserError(place(REPAIRS) + ": " + REPAIRS + " must be a set of names, such as {}");
+      throw new UserError(
+          placeInFile(REPAIRS) + ": " + REPAIRS + " must be a set of names, such as {}");
     }
     if (!ModelCodec.areRepairs(set)) {
       throw new UserError(
@@ -135,7 +140,7 @@ public record ModelFile(
       if (!it.assumed().equals(changed.constants().getOrDefault(it.used(), it.assumed()))) {
         throw new UserError(
             "%s: the operator for %s depends on %s, which must then be %s; write its value in the operator instead"
-                .formatted(place(it.constant()), it.constant(), it.used(), it.assumed()));
+                .formatted(placeInFile(it.constant()), it.constant(), it.used(), it.assumed()));
       }
     }
     try {
@@ -153,11 +158,12 @@ public record ModelFile(
   String place(String constant, Config changed) {
     Value value = changed.constants().get(constant);
     return value == null || value.equals(config.constants().get(constant))
-        ? place(constant)
+        ? placeInFile(constant)
         : constant + "=" + Excerpt.of(value.toString());
   }
 
-  private String place(String constant) {
+  /// Returns `file:line` of a constant, or only the file if it omits the constant.
+  private String placeInFile(String constant) {
     Integer line = lines.get(constant);
     return line == null ? path.toString() : path + ":" + line;
   }
@@ -183,11 +189,12 @@ public record ModelFile(
 
   /// Returns all models in a directory, sorted by name.
   public static List<ModelFile> all(Path directory) {
-    return files(directory).stream().map(file -> read(file, spec(directory))).toList();
+    Path spec = specDirectory(directory);
+    return modelFiles(directory).stream().map(file -> read(file, spec)).toList();
   }
 
   /// Returns the spec's directory, given the directory of its models.
-  private static Path spec(Path directory) {
+  private static Path specDirectory(Path directory) {
     return directory.resolveSibling("");
   }
 
@@ -212,7 +219,8 @@ public record ModelFile(
           name + " is a TLA+ spec, which this command does not accept; use tern explore");
     }
     return read(
-        locate(directory, name).orElseThrow(() -> noSuchModel(directory, name)), spec(directory));
+        locate(directory, name).orElseThrow(() -> noSuchModel(directory, name)),
+        specDirectory(directory));
   }
 
   /// Finds the file for `name`, which is a file path or the name of a model in `directory`. If it
@@ -231,15 +239,16 @@ public record ModelFile(
 
   private static UserError noSuchModel(Path directory, String name) {
     if (isPath(name)) {
-      boolean there = name.indexOf('\0') < 0 && Files.isDirectory(Path.of(name));
-      return new UserError(there ? name + " is a directory" : "no such file: " + Excerpt.of(name));
+      boolean isDirectory = isValidPath(name) && Files.isDirectory(Path.of(name));
+      return new UserError(
+          isDirectory ? name + " is a directory" : "no such file: " + Excerpt.of(name));
     }
-    if (!name.isEmpty() && name.indexOf('\0') < 0 && Files.isRegularFile(Path.of(name))) {
+    if (!name.isEmpty() && isValidPath(name) && Files.isRegularFile(Path.of(name))) {
       return new UserError(
           "no model %s; to use the file of that name, write ./%1$s".formatted(name));
     }
     List<String> names =
-        files(directory).stream()
+        modelFiles(directory).stream()
             .map(path -> path.getFileName().toString().replace(SUFFIX, ""))
             .toList();
     var choices =
@@ -249,9 +258,14 @@ public record ModelFile(
         "no model " + Excerpt.of(name) + Suggestions.suggestionOr(name, names, choices));
   }
 
+  /// Whether [Path#of] accepts `name`, which it does unless the name has a null character.
+  private static boolean isValidPath(String name) {
+    return name.indexOf('\0') < 0;
+  }
+
   /// Lists the `.cfg` files in `directory`. Skips those whose names begin with `MC`, because they
   /// configure a TLA+ module such as `MCMigration` and are not models.
-  private static List<Path> files(Path directory) {
+  private static List<Path> modelFiles(Path directory) {
     try (Stream<Path> files = Files.list(directory)) {
       return files
           .filter(path -> path.toString().endsWith(SUFFIX))

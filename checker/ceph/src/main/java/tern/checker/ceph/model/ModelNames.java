@@ -32,7 +32,7 @@ final class ModelNames {
   private final Path spec;
   private final CompanionModule companion;
   private final IntFunction<String> place;
-  private @Nullable SpecModules modules;
+  private @Nullable SpecModules cachedSpecModules;
 
   /// Creates a resolver for one model file.
   ///
@@ -45,10 +45,11 @@ final class ModelNames {
     this.place = place;
   }
 
-  private SpecModules modules() {
-    SpecModules known = modules == null ? SpecModules.in(spec) : modules;
-    modules = known;
-    return known;
+  private SpecModules specModules() {
+    if (cachedSpecModules == null) {
+      cachedSpecModules = SpecModules.in(spec);
+    }
+    return cachedSpecModules;
   }
 
   /// Returns the value of an operator that is defined in the module next to the model file. A
@@ -72,7 +73,7 @@ final class ModelNames {
     }
     try {
       return ConfigSubset.literal("", definition.body());
-    } catch (UserError _) {
+    } catch (UserError _) { // not a literal
       return evaluate(name);
     }
   }
@@ -111,13 +112,14 @@ final class ModelNames {
     for (var token : file.after("PROPERTY", "PROPERTIES")) {
       addIfNew(all, property(token, /* invariant= */ false));
     }
-    boolean needed = all.stream().anyMatch(it -> modules().operator(it.name()) == null);
-    return new SpecProperties(behaviours, all, needed ? companion.file() : null);
+    boolean needsCompanion =
+        all.stream().anyMatch(it -> specModules().operator(it.name()) == null);
+    return new SpecProperties(behaviours, all, needsCompanion ? companion.file() : null);
   }
 
   private Named property(ConfigToken token, boolean invariant) {
     requireOneMeaning(token);
-    var name = KERNEL_PROPERTIES.contains(token.text()) ? token.text() : operator(token);
+    var name = KERNEL_PROPERTIES.contains(token.text()) ? token.text() : resolve(token);
     return new Named(name, invariant, place.apply(token.line()));
   }
 
@@ -133,7 +135,7 @@ final class ModelNames {
   /// Otherwise the spec's definition would silently be checked instead of the user's.
   private void requireOneMeaning(ConfigToken token) {
     var definition = companion.exists() ? companion.modules().operator(token.text()) : null;
-    var other = definition == null ? null : modules().operator(token.text());
+    var other = definition == null ? null : specModules().operator(token.text());
     if (definition != null && other != null && !other.isLike(definition)) {
       throw error(
           token,
@@ -144,36 +146,41 @@ final class ModelNames {
 
   /// Resolves a name in the model file to an operator, and returns the operator's name. Looks in
   /// the spec first, and then in the module next to the model file.
-  private String operator(ConfigToken token) {
-    var ofSpec = modules().operator(token.text());
+  private String resolve(ConfigToken token) {
+    var ofSpec = specModules().operator(token.text());
     var definition =
         ofSpec == null && companion.exists() ? companion.modules().operator(token.text()) : ofSpec;
     if (definition == null) {
-      var all = new TreeSet<>(modules().names());
-      if (companion.exists()) {
-        all.addAll(companion.modules().names());
-      }
-      boolean near = !Suggestions.to(token.text(), all).isEmpty();
-      var names = near ? all : KERNEL_PROPERTIES;
-      throw error(
-          token,
-          "the spec does not define "
-              + token.shown()
-              + Suggestions.hint(
-                  token.text(),
-                  names,
-                  "the modules " + spec.resolve("PropertiesOf") + "*.tla define"));
+      throw undefined(token);
     }
     if (definition.parameters()) {
       throw error(token, token.text() + " has parameters: name an operator without parameters");
     }
-    return ofSpec == null && isOfSpec(definition.body()) ? definition.body() : token.text();
+    // A definition such as `MyInv == TypeOK` only gives another name to an operator of the spec.
+    boolean isAlias = ofSpec == null && isOfSpec(definition.body());
+    return isAlias ? definition.body() : token.text();
+  }
+
+  /// Returns the error for an undefined name. It suggests a similar name if there is one, and
+  /// otherwise the kernel's properties.
+  private UserError undefined(ConfigToken token) {
+    var defined = new TreeSet<>(specModules().names());
+    if (companion.exists()) {
+      defined.addAll(companion.modules().names());
+    }
+    boolean hasSimilar = !Suggestions.to(token.text(), defined).isEmpty();
+    var hint =
+        Suggestions.hint(
+            token.text(),
+            hasSimilar ? defined : KERNEL_PROPERTIES,
+            "the modules " + spec.resolve("PropertiesOf") + "*.tla define");
+    return error(token, "the spec does not define " + token.shown() + hint);
   }
 
   /// Whether a name denotes an operator of the spec, wherever the model's own modules use it.
   private boolean isOfSpec(String name) {
-    var known = modules().parsed().declarations(name);
-    return modules().names().contains(name)
+    var known = specModules().parsed().declarations(name);
+    return specModules().names().contains(name)
         && companion.modules().parsed().declarations(name).stream()
             .allMatch(it -> known.stream().anyMatch(it::isLike));
   }
@@ -198,9 +205,11 @@ final class ModelNames {
     if (token.is(expected)) {
       return expected;
     }
-    var name = operator(token);
+    var name = resolve(token);
     boolean same =
-        expected.equals("Spec") ? modules().sameBehaviours(name) : modules().same(name, expected);
+        expected.equals("Spec")
+            ? specModules().sameBehaviours(name)
+            : specModules().same(name, expected);
     if (!same) {
       throw error(
           token,

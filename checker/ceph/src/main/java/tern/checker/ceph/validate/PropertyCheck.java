@@ -87,9 +87,9 @@ final class PropertyCheck {
     Step(Cluster before, Cluster after) {
       this.before = before;
       this.after = after;
-      for (var rank : after.mds()) {
-        if (rank._2 != previous(rank._2)) {
-          changed.add(rank._2);
+      for (var m : after.mds().valuesIterator()) {
+        if (m != previous(m)) {
+          changed.add(m);
         }
       }
     }

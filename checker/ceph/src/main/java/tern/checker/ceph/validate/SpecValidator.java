@@ -31,8 +31,8 @@ public final class SpecValidator {
     if (!spec.initialStates().contains(new ClusterCodec().encode(cluster))) {
       return Optional.of(
           new RejectedLine(
-              1,
-              0,
+              /* line= */ 1,
+              /* step= */ 0,
               "the kernel's initial state is not an initial state of the spec",
               List.of(),
               List.of()));

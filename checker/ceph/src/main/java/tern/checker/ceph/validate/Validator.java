@@ -60,30 +60,29 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
     this.corrections = new Corrections(model, header.head().revision());
     var initial = new Candidate<>(Cluster.initial(model), NO_STEPS);
     this.candidates =
-        List.of(mode == Mode.GENERATED ? initial : checkedWhole(initial, header.line()));
+        List.of(mode == Mode.GENERATED ? initial : withStateViolations(initial, header.line()));
   }
 
   @Override
   public Optional<RejectedLine> run(IntConsumer progress) {
     var mismatch = super.run(progress);
-    if (mismatch.isEmpty() && mode == Mode.GENERATED) {
-      candidates = candidates.stream().map(it -> checkedWhole(it, lastChecked)).toList();
+    boolean accepted = mismatch.isEmpty();
+    if (accepted && mode == Mode.GENERATED) {
+      candidates = candidates.stream().map(it -> withStateViolations(it, lastChecked)).toList();
     }
     return mismatch;
   }
 
-  /// Throws `TraceFormatException` if no behaviour that matches the log has the violation that its
-  /// header names. Returns a warning instead if the log is from an older revision, or the claim
-  /// cannot be checked.
+  /// Checks that a behaviour that matches the log has the violation that its header names, and
+  /// returns a warning if there is one. A missing violation is only a warning if the log is from an
+  /// older revision, or the claim cannot be checked; otherwise it throws `TraceFormatException`.
   public Optional<String> checkHeader() {
     var name = header.head().violates();
     if (name == null || candidates.stream().anyMatch(it -> violates(it, name))) {
       return Optional.empty();
     }
     var claim = "the header names a violation of " + name;
-    if (TraceEnding.properties().contains(name)
-        || (mode == Mode.GENERATED
-            && KernelViolation.named(name).orElse(null) instanceof KernelViolation.Forbidden)) {
+    if (!isChecked(name)) {
       return Optional.of("Warning: " + claim + ", which validate does not check");
     }
     if (header.head().revision() >= TraceHeader.REVISION) {
@@ -91,6 +90,16 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
     }
     return Optional.of(
         "Warning: " + claim + ", but the log has none; it may predate a correction of the model");
+  }
+
+  /// Whether a validation can find a violation of this property. It checks no liveness property,
+  /// and in a generated cluster no action property.
+  private boolean isChecked(String property) {
+    if (TraceEnding.properties().contains(property)) {
+      return false;
+    }
+    return mode != Mode.GENERATED
+        || !(KernelViolation.named(property).orElse(null) instanceof KernelViolation.Forbidden);
   }
 
   private boolean violates(Candidate<Cluster, Seq<Taken>> candidate, String name) {
@@ -101,72 +110,74 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
 
   @Override
   protected @Nullable LoggedStep next() {
-    var line = lines.next();
-    if (line == null) {
+    var logged = lines.next();
+    if (logged == null) {
       return null;
     }
-    if (mode == Mode.GENERATED && (line.call() == null || line.hasState())) {
+    if (mode == Mode.GENERATED && (logged.call() == null || logged.hasState())) {
       throw refusal(
-          line.line(),
+          logged.line(),
           "in the log of a generated cluster, each line must have an action and no state");
     }
     if (mode == Mode.SPEC && steps() == SpecValidator.MAX_STEPS) {
       throw refusal(
-          line.line(),
+          logged.line(),
           Text.format(
               "TLC validates at most %,d steps, but the log has more; add --kernel-only",
               SpecValidator.MAX_STEPS));
     }
-    return line;
+    return logged;
   }
 
   @Override
   protected LoggedStep blank(int line) {
-    return new LoggedStep(line, null, null, PartialState.ANY);
+    return new LoggedStep(line, /* call= */ null, /* event= */ null, PartialState.ANY);
   }
 
   @Override
   protected RejectedLine rejection(
-      LoggedStep line, int step, List<Candidate<Cluster, Seq<Taken>>> possible) {
-    var mismatch = super.rejection(line, step, possible);
-    if (step == 0) {
+      LoggedStep logged, int step, List<Candidate<Cluster, Seq<Taken>>> possible) {
+    var mismatch = super.rejection(logged, step, possible);
+    if (step == 0) { // the initial state does not match
       return mismatch;
     }
     var before = candidates.stream().map(Candidate::state).toList();
     var cause =
         possible.isEmpty()
-            ? RejectionCause.ofAction(model, line, before)
-            : RejectionCause.ofState(model, line, before);
-    return attributed(mismatch.because(mismatch.what() + cause, null), line);
+            ? RejectionCause.ofAction(model, logged, before)
+            : RejectionCause.ofState(model, logged, before);
+    return attributed(mismatch.because(mismatch.what() + cause, /* correction= */ null), logged);
   }
 
   /// Names the correction of the model that causes a mismatch in an older log, if one does.
-  private RejectedLine attributed(RejectedLine mismatch, LoggedStep line) {
+  private RejectedLine attributed(RejectedLine mismatch, LoggedStep logged) {
     return candidates.stream()
         .limit(MAX_ATTRIBUTED)
-        .flatMap(
-            it -> corrections.explainRejection(it.state(), line.call(), line::differences).stream())
+        .flatMap(it ->
+            corrections.explainRejection(it.state(), logged.call(), logged::differences).stream())
         .findFirst()
         .map(cause -> mismatch.because(cause.toString(), cause.correction()))
         .orElse(mismatch);
   }
 
   @Override
-  protected List<Candidate<Cluster, Seq<Taken>>> successors(LoggedStep line) {
-    var event = line.event();
-    // A line without an action may also stand for a step that changes nothing.
-    var next =
-        new ArrayList<Candidate<Cluster, Seq<Taken>>>(line.call() == null ? candidates : List.of());
+  protected List<Candidate<Cluster, Seq<Taken>>> successors(LoggedStep logged) {
+    var event = logged.event();
+    var next = new ArrayList<Candidate<Cluster, Seq<Taken>>>();
+    if (logged.call() == null) {
+      // A line without an action may also stand for a step that changes nothing.
+      next.addAll(candidates);
+    }
     for (var from : candidates) {
       if (event == null) {
         for (var step : from.state().steps(model)) {
-          if (line.names(step.event())) {
-            next.add(after(from, new Taken(line.line(), step.event()), step.next()));
+          if (logged.names(step.event())) {
+            next.add(extended(from, new Taken(logged.line(), step.event()), step.next()));
           }
         }
       } else if (!hasAborted(from)
           && from.state().applyAlive(model, event) instanceof Cluster.Outcome.Happened(var after)) {
-        next.add(after(from, new Taken(line.line(), event), after));
+        next.add(extended(from, new Taken(logged.line(), event), after));
       }
     }
     return next;
@@ -178,7 +189,9 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
     return !past.isEmpty() && candidate.state().assertionAt(past.head().event()) != null;
   }
 
-  private Candidate<Cluster, Seq<Taken>> after(
+  /// Returns a candidate extended by a step. Its past has the latest step first, and keeps the
+  /// earlier steps only in [Mode#SPEC].
+  private Candidate<Cluster, Seq<Taken>> extended(
       Candidate<Cluster, Seq<Taken>> from, Taken step, Cluster next) {
     return from.after((mode == Mode.SPEC ? from.past() : NO_STEPS).prepend(step), next);
   }
@@ -198,7 +211,8 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
             properties.violatedBy(before, after, candidate.violated()), line, step);
   }
 
-  private Candidate<Cluster, Seq<Taken>> checkedWhole(
+  /// Returns a copy of a candidate that also has the invariants that its state violates.
+  private Candidate<Cluster, Seq<Taken>> withStateViolations(
       Candidate<Cluster, Seq<Taken>> candidate, int line) {
     return candidate.violating(properties.violatedIn(candidate.state()), line, steps());
   }
