@@ -74,6 +74,8 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param head the header for traces of this model
 public record CephBinding(ModelFile file, Config config, Model model, TraceHeader head)
     implements Binding<Cluster, Member, Event> {
+  /// The start of the name of every constant that is a budget, such as `MaxExports`.
+  private static final String BUDGET_PREFIX = "Max";
 
   @Override
   public String name() {
@@ -142,7 +144,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
 
   @Override
   public CommandResult liveness(Limits limits) {
-    return new CephLiveness(this, liveness(Set.of(), Deadline.in(limits.time())));
+    return new CephLiveness(this, liveness(/* unfair= */ Set.of(), Deadline.in(limits.time())));
   }
 
   /// Checks the liveness properties; throws a [UserError] at the deadline.
@@ -164,6 +166,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
     return new CephFuzzTarget(this, situation, faults, times);
   }
 
+  /// Compares the kernel with Tern's own spec. Ignores `module` and `options`, which are for a
+  /// user's class and its spec.
   @Override
   public CommandResult conform(
       TlcJar tlc, Duration time, java.nio.file.@Nullable Path module, ComparisonOptions options) {
@@ -262,14 +266,17 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
       List<String> labels,
       boolean first) {
     var trace = explainer().explainChange(change, (CephBinding) other, labels);
+    // Only the first of several diagrams has a legend.
     return first ? trace : new CephTrace(trace.account().withLegend(List.of()));
   }
 
   @Override
   public Optional<TraceView> viewRejected(Trace trace, String problem) {
-    return trace.hasStates()
-        ? Optional.of(explainer().explain(ValuePath.of(trace), new TraceConclusion(true, problem)))
-        : Optional.empty();
+    if (!trace.hasStates()) {
+      return Optional.empty();
+    }
+    var conclusion = new TraceConclusion(/* bad= */ true, problem);
+    return Optional.of(explainer().explain(ValuePath.of(trace), conclusion));
   }
 
   @Override
@@ -288,11 +295,11 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
   /// not listed there, or if constants were overridden or repairs added.
   public Optional<Manifest.Expected> expected() {
     boolean changed = !head.set().isEmpty() || !head.repairs().isEmpty();
-    return changed || !file.path().startsWith(Installation.models())
-        ? Optional.empty()
-        : manifest()
-            .entry(name())
-            .map(entry -> entry.protocols().get(Protocol.of(EnabledRepairs.of(model))));
+    if (changed || !file.path().startsWith(Installation.models())) {
+      return Optional.empty();
+    }
+    var protocol = Protocol.of(EnabledRepairs.of(model));
+    return manifest().entry(name()).map(entry -> entry.protocols().get(protocol));
   }
 
   @Override
@@ -324,18 +331,18 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
   /// kind) is multiplied by `scale`. The trace header records the larger budgets, so that a trace
   /// replays without `--scale`.
   public CephBinding scaled(int scale) {
-    var set = new TreeMap<>(head.set());
+    var overrides = new TreeMap<>(head.set());
     var larger = config;
     for (var name : ModelCodec.DEFAULTS.keySet()) {
-      if (name.startsWith("Max")
+      if (name.startsWith(BUDGET_PREFIX)
           && config.constant(name) instanceof Int bound
           && bound.number() > 0) {
         int budget = Math.clamp((long) scale * bound.number(), 0, Integer.MAX_VALUE);
-        set.put(name, String.valueOf(budget));
+        overrides.put(name, String.valueOf(budget));
         larger = larger.with(name, Value.of(budget));
       }
     }
-    return with(larger, set, null);
+    return with(larger, overrides, /* violates= */ null);
   }
 
   /// Returns a copy of this model with the configuration `changed`. The copy's trace header records

@@ -50,9 +50,15 @@ final class CephFuzzTarget implements FuzzTarget {
 
   private final Target target;
 
+  /// Creates the target of a campaign.
+  ///
+  /// @param situation the situation to seek; empty to check the model's properties instead
+  /// @param faults the kinds of network fault to inject; empty for a reliable network
+  /// @param times the maximum number of network faults in a trace
   CephFuzzTarget(CephBinding ceph, String situation, List<Fault> faults, int times) {
     this.ceph = ceph;
     this.seeksSituation = !situation.isEmpty();
+    // A situation is found as a violation of the invariant that it never occurs.
     List<Question<Cluster, Member>> questions =
         seeksSituation
             ? List.of(
@@ -64,10 +70,10 @@ final class CephFuzzTarget implements FuzzTarget {
             .filter(_ -> faults.isEmpty())
             .map(it -> FuzzCoverage.of(Manifest.installed().entry(ceph.name()).orElseThrow(), it))
             .orElse(null);
+    var census = coverageOfModel == null ? null : coverageOfModel.census();
     this.target =
         faults.isEmpty()
-            ? new ClusterTarget(
-                ceph.model(), questions, coverageOfModel == null ? null : coverageOfModel.census())
+            ? new ClusterTarget(ceph.model(), questions, census)
             : new FaultyTarget(ceph.model(), questions, faults, times);
   }
 
@@ -96,30 +102,30 @@ final class CephFuzzTarget implements FuzzTarget {
   @Override
   public TraceView view(String name, String cause, List<String> schedule) {
     var behaviour = target.behaviour(schedule);
-    var otherwise = "After %s: %s".formatted(Text.count(schedule.size(), "step"), OneLine.of(name));
+    var fallbackHeadline =
+        "After %s: %s".formatted(Text.count(schedule.size(), "step"), OneLine.of(name));
     if (target instanceof FaultyTarget faulty && FaultyTarget.fault(schedule).isPresent()) {
-      return explainWithFaults(faulty, schedule, behaviour, otherwise);
+      return explainWithFaults(faulty, schedule, behaviour, fallbackHeadline);
     }
+    // The cause, if one is known, is the repair for the violation `name` and for no other.
     TraceConclusions.Repairs repairs =
-        violated -> Optional.of(cause).filter(it -> !it.isEmpty() && violated.equals(name));
-    var violating =
-        ceph.with(
-            ceph.config(),
-            ceph.head().set(),
-            KernelViolation.named(name).map(KernelViolation::name).orElse(null));
-    return violating
-        .explainer()
-        .explain(behaviour, TraceConclusions.of(ceph.model(), behaviour, repairs, otherwise));
+        violated ->
+            !cause.isEmpty() && violated.equals(name) ? Optional.of(cause) : Optional.empty();
+    var violates = KernelViolation.named(name).map(KernelViolation::name).orElse(null);
+    var withViolationInHeader = ceph.with(ceph.config(), ceph.head().set(), violates);
+    var conclusion = TraceConclusions.of(ceph.model(), behaviour, repairs, fallbackHeadline);
+    return withViolationInHeader.explainer().explain(behaviour, conclusion);
   }
 
   /// Explains a schedule with network faults. The kernel cannot replay it, so the explanation names
   /// the violations but not their cause.
   private CephTrace explainWithFaults(
-      FaultyTarget faulty, List<String> schedule, ValuePath behaviour, String otherwise) {
+      FaultyTarget faulty, List<String> schedule, ValuePath behaviour, String fallbackHeadline) {
     var violated =
         TraceConclusions.at(
             behaviour.last(), faulty.violations(schedule), TraceConclusions.Repairs.NONE);
-    var conclusion = violated.bad() ? violated : new TraceConclusion(false, otherwise);
+    var conclusion =
+        violated.bad() ? violated : new TraceConclusion(/* bad= */ false, fallbackHeadline);
     var explained = ceph.explainer().explain(behaviour, conclusion).account();
     var description = faulty.describe(schedule);
     return new CephTrace(explained, () -> description);
@@ -129,7 +135,7 @@ final class CephFuzzTarget implements FuzzTarget {
   public String log(List<String> schedule, Path file) {
     if (schedule.isEmpty()) {
       // A log without steps needs the initial state, which only a complete trace records.
-      return view("", "", schedule).storedIn(file).ndjson();
+      return view(/* name= */ "", /* cause= */ "", schedule).storedIn(file).ndjson();
     }
     return EventLog.text(
         ModelPath.stored(ceph.head(), file), ((ClusterTarget) target).events(schedule));

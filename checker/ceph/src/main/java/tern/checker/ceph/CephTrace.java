@@ -121,12 +121,11 @@ public record CephTrace(ExplainedTrace account, Supplier<TraceDescription> descr
   /// Returns the trace as text in the given format. The layout is fixed, and does not adapt to the
   /// user's terminal.
   public String text(TraceFormat format) {
-    return format.text(account, "", Paper.PLAIN);
+    return format.text(account, /* name= */ "", Paper.PLAIN);
   }
 
   /// Throws a [UserError] if a trace of Ceph's protocol has too many steps for the page.
   public static void requirePageLength(Trace trace) {
-
     requireAtMostPageSteps(trace.hasStates() ? changesOfState(trace) : trace.steps().size());
   }
 

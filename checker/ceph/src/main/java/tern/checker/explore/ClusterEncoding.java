@@ -63,6 +63,7 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
       throw new IllegalArgumentException("expected a pair of a tag and a value");
     }
 
+    /// Returns an element of the value, which must be a tuple. As in TLA+, the first is number 1.
     Value at(int place) {
       if (value instanceof Tuple parts) {
         return parts.at(place);
@@ -70,7 +71,7 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
       throw new IllegalArgumentException("expected a tuple");
     }
 
-    IllegalArgumentException unknown() {
+    IllegalArgumentException unknownTag() {
       return new IllegalArgumentException("unknown tag: " + tag);
     }
   }
@@ -84,9 +85,9 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
                   Value.tuple(
                       rankStates.encode(m),
                       statuses.encode(standing),
-                      ofSet(gone, clientIds),
-                      ofSet(blacklisted, clientIds),
-                      ofSet(unaware, clientIds)))
+                      encodeSet(gone, clientIds),
+                      encodeSet(blacklisted, clientIds),
+                      encodeSet(unaware, clientIds)))
               .toBytes();
       case Member.AtClient(var c, var k, var called, var down) ->
           new Tagged(
@@ -94,14 +95,16 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
                   Value.tuple(
                       clientIds.encode(c),
                       clientStates.encode(k),
-                      ofMap(called, counts),
-                      ofSet(down, rankIds)))
+                      encodeMap(called, counts),
+                      encodeSet(down, rankIds)))
               .toBytes();
       case Member.AtMonitor(var m, var instances, var behind) ->
           new Tagged(
                   MONITOR,
                   Value.tuple(
-                      monitors.encode(m), ofMap(instances, incarnations), ofSet(behind, rankIds)))
+                      monitors.encode(m),
+                      encodeMap(instances, incarnations),
+                      encodeSet(behind, rankIds)))
               .toBytes();
     };
   }
@@ -114,29 +117,29 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
           new Member.AtRank(
               rankStates.decode(tagged.at(1)),
               statuses.decode(tagged.at(2)),
-              set(tagged.at(3), clientIds),
-              set(tagged.at(4), clientIds),
-              set(tagged.at(5), clientIds));
+              decodeSet(tagged.at(3), clientIds),
+              decodeSet(tagged.at(4), clientIds),
+              decodeSet(tagged.at(5), clientIds));
       case CLIENT ->
           new Member.AtClient(
               clientIds.decode(tagged.at(1)),
               clientStates.decode(tagged.at(2)),
-              map(tagged.at(3), counts),
-              set(tagged.at(4), rankIds));
+              decodeMap(tagged.at(3), counts),
+              decodeSet(tagged.at(4), rankIds));
       case MONITOR ->
           new Member.AtMonitor(
               monitors.decode(tagged.at(1)),
-              map(tagged.at(2), incarnations),
-              set(tagged.at(3), rankIds));
-      default -> throw tagged.unknown();
+              decodeMap(tagged.at(2), incarnations),
+              decodeSet(tagged.at(3), rankIds));
+      default -> throw tagged.unknownTag();
     };
   }
 
-  private static <T> Value ofSet(TreeSet<T> set, TypeCodec<T> codec) {
+  private static <T> Value encodeSet(TreeSet<T> set, TypeCodec<T> codec) {
     return Value.tuple(set.toVector().map(codec::encode).asJava());
   }
 
-  private static <T extends Comparable<T>> TreeSet<T> set(Value value, TypeCodec<T> codec) {
+  private static <T extends Comparable<T>> TreeSet<T> decodeSet(Value value, TypeCodec<T> codec) {
     return TreeSet.ofAll(elements(value).stream().map(codec::decode).toList());
   }
 
@@ -144,14 +147,13 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
     return value instanceof Tuple tuple ? tuple.elements() : List.of();
   }
 
-  private <V> Value ofMap(TreeMap<Rank, V> map, TypeCodec<V> values) {
+  private <V> Value encodeMap(TreeMap<Rank, V> map, TypeCodec<V> values) {
     return Value.tuple(
-        map.toVector()
-            .map(each -> Value.tuple(rankIds.encode(each._1), values.encode(each._2)))
-            .asJava());
+        map.iterator((r, value) -> Value.tuple(rankIds.encode(r), values.encode(value)))
+            .toJavaList());
   }
 
-  private <V> TreeMap<Rank, V> map(Value value, TypeCodec<V> values) {
+  private <V> TreeMap<Rank, V> decodeMap(Value value, TypeCodec<V> values) {
     TreeMap<Rank, V> map = TreeMap.empty();
     for (var part : elements(value)) {
       if (part instanceof Tuple pair) {
@@ -180,7 +182,7 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
       case SAID -> new Input.Said(calls.decode(tagged.value));
       case MAIL -> new Input.Mail(messages.decode(tagged.value));
       case MAP -> new Input.Published(maps.decode(tagged.value));
-      default -> throw tagged.unknown();
+      default -> throw tagged.unknownTag();
     };
   }
 

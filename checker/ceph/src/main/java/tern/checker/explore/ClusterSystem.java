@@ -46,18 +46,17 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   private final Cluster initial;
   private final ClusterAssembler assembler;
 
-  /// The kinds of optional event, such as exports or failures, that this system generates. They are
-  /// the kinds with a non-zero count in this budget.
-  private final Budget possible;
+  /// The model's bounds. This system generates only the kinds of optional event, such as exports or
+  /// failures, whose bound is not zero.
+  private final Budget bounds;
 
-  /// Returns `new ClusterSystem(model)`, which generates no kind of optional event that the model's
-  /// bounds forbid entirely.
+  /// Returns the system of a model, exactly as the constructor does.
   public static ClusterSystem withinBounds(Model model) {
     return new ClusterSystem(model);
   }
 
   public ClusterSystem(Model model) {
-    this.possible = model.bounds();
+    this.bounds = model.bounds();
     this.model = model;
     this.ranks = model.shape().allRanks().toJavaList();
     this.initial = Cluster.initial(model);
@@ -67,7 +66,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
           links.add(new Link(from, to));
         }
       }
-      links.add(new Link(monitor(), to, /* skips= */ true));
+      links.add(new Link(monitorNode(), to, /* skips= */ true));
     }
     this.clientLinks =
         new ClientLinks(ranks, initial.clients().keySet().toJavaList(), links.size());
@@ -76,8 +75,12 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   }
 
   /// Returns the monitor's node index.
-  private int monitor() {
+  private int monitorNode() {
     return ranks.size();
+  }
+
+  private boolean isClient(int node) {
+    return node > monitorNode();
   }
 
   @Override
@@ -106,22 +109,23 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
       case Member.AtRank at ->
           Enabled.protocol(at.mds())
               .appendAll(Enabled.blacklistings(at.mds(), at.blacklisted()))
-              .appendAll(Enabled.environment(model.rules(), at.mds(), possible))
-              .flatMap(event -> rankMoves(at, event, input(at, event)))
+              .appendAll(Enabled.environment(model.rules(), at.mds(), bounds))
+              .flatMap(event -> rankMoves(at, event, inputOf(at, event)))
               .appendAll(haltMoves(at))
               .asJava();
       case Member.AtMonitor at ->
-          Enabled.monitor(at.monitor(), at.instances(), possible)
+          Enabled.monitor(at.monitor(), at.instances(), bounds)
               .flatMap(event -> monitorMoves(at, event))
               .asJava();
       case Member.AtClient at ->
-          Enabled.wishes(model.rules(), at.client(), possible)
-              .flatMap(event -> clientMoves(at, event, null))
+          Enabled.wishes(model.rules(), at.client(), bounds)
+              .flatMap(event -> clientMoves(at, event, /* call= */ null))
               .asJava();
     };
   }
 
-  private static Input input(Member.AtRank at, Event.AtRank event) {
+  /// Returns what an event that receives no message needs to know about a client.
+  private static Input inputOf(Member.AtRank at, Event.AtRank event) {
     return switch (event) {
       case Event.FindIdleSessions(_, var c) -> at.lease(c);
       case Event.KillSession(_, var c) -> at.lease(c);
@@ -132,7 +136,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   }
 
   private Vector<Move<Member, Input, Event>> haltMoves(Member.AtRank at) {
-    return Enabled.halt(at.mds(), at.standing(), possible)
+    return Enabled.halt(at.mds(), at.standing(), bounds)
         .flatMap(event -> rankMoves(at, event, new Input.Standing(at.standing())));
   }
 
@@ -148,7 +152,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
 
   private Vector<Move<Member, Input, Event>> receiveAtClient(
       int from, Member.AtClient at, Input message) {
-    return Enabled.listen(at.client(), ranks.get(from), possible)
+    return Enabled.listen(at.client(), ranks.get(from), bounds)
         .flatMap(event -> clientMoves(at, event, ((Input.Said) message).call()));
   }
 
@@ -168,7 +172,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
               Input.Blacklisted _ ->
               Vector.empty();
         };
-    return Enabled.withTrims(events, possible).flatMap(event -> rankMoves(at, event, message));
+    return Enabled.withTrims(events, bounds).flatMap(event -> rankMoves(at, event, message));
   }
 
   /// Returns the move of an event at a rank, or no move if the event is disabled.
@@ -188,31 +192,32 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
                   at.with(next),
                   effects
                       .flatMap(effect -> engineEffects(next.rank(), effect))
-                      .appendAll(notifyMonitor(at.mds(), next))
+                      .appendAll(notesToMonitor(at.mds(), next))
                       .asJava()));
     };
   }
 
-  /// Notifies the monitor, within the same step, if the rank's incarnation has halted, stopped or
-  /// booted, or has taken a map.
-  private Vector<Effect<Input>> notifyMonitor(Mds before, Mds next) {
+  /// Returns the notifications that tell the monitor, within the same step, that the rank's
+  /// incarnation has halted, stopped or booted, or has taken a map.
+  private Vector<Effect<Input>> notesToMonitor(Mds before, Mds next) {
     var now = Instance.of(next);
     Vector<Note> notes =
         now == Instance.of(before) ? Vector.empty() : Vector.of(new Note.Lives(next.rank(), now));
     if (now == Instance.RUNS && next.map().epoch() != before.map().epoch()) {
       notes = notes.append(new Note.Sees(next.rank(), next.map().epoch()));
     }
-    return notes.map(note -> new Effect.Tell<>(monitor(), note));
+    return notes.map(note -> new Effect.Tell<>(monitorNode(), note));
   }
 
+  /// Translates an effect of the kernel into effects on the engine's channels and nodes.
   private Vector<Effect<Input>> engineEffects(Rank from, tern.kernel.Effect effect) {
     return switch (effect) {
       case tern.kernel.Effect.Send(var to, var message) ->
           Vector.of(
               new Effect.Send<>(
-                  link(ranks.indexOf(from), ranks.indexOf(to)), new Input.Mail(message)));
+                  linkBetween(ranks.indexOf(from), ranks.indexOf(to)), new Input.Mail(message)));
       case tern.kernel.Effect.Ask(var wanted) ->
-          Vector.of(new Effect.Tell<>(monitor(), new Note.AsksFor(from, wanted)));
+          Vector.of(new Effect.Tell<>(monitorNode(), new Note.AsksFor(from, wanted)));
       case tern.kernel.Effect.Say(var to, var call) ->
           Vector.ofAll(clientLinks.sendToClient(from, to, call));
       case tern.kernel.Effect.LoseMail _ -> emptyLinksInto(ranks.indexOf(from));
@@ -226,7 +231,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
         .map(Effect.Empty::new);
   }
 
-  private int link(int from, int to) {
+  private int linkBetween(int from, int to) {
     for (int link = 0; link < links.size(); link++) {
       if (links.get(link).from() == from && links.get(link).to() == to) {
         return link;
@@ -251,7 +256,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
                   completesFailure,
                   at.with(next),
                   publish(next.map(), readers)
-                      .appendAll(notifyStatus(at.monitor(), next))
+                      .appendAll(statusNotes(at.monitor(), next))
                       .asJava()));
     };
   }
@@ -272,33 +277,37 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
       case Reaction.Taken(var next, _) when event instanceof Event.BlacklistClient ->
           Vector.of(
               clientMove(event, at.with(next), clientLinks.notifyRanks(new Note.IsBlacklisted(c))));
-      case Reaction.Taken(var next, var said) -> {
-        var after = call instanceof Call.Reconnect ? at.heard(((Event.Listening) event).r()) : at;
-        // A message to a rank whose reconnect request is still unread goes to the old incarnation.
-        var delivered = said.reject(say -> after.called().containsKey(say.to()));
+      case Reaction.Taken taken -> {
+        var receiver =
+            call instanceof Call.Reconnect ? at.heard(((Event.Listening) event).r()) : at;
         yield Vector.of(
-            clientMove(
-                event,
-                after.with(next),
-                delivered
-                    .map(say -> clientLinks.sendToRank(c, say))
-                    .appendAll(clientLinks.notifyAwareness(c, at.state(), next))
-                    .asJava()));
+            clientMove(event, receiver.with(taken.next()), clientEffects(receiver, taken)));
       }
     };
+  }
+
+  /// Returns the messages and notifications that a client's step sends to the ranks. A message to a
+  /// rank whose reconnect request is still unread goes to the old incarnation, and so is lost.
+  private List<Effect<Input>> clientEffects(Member.AtClient at, Reaction.Taken step) {
+    return step.said()
+        .reject(say -> at.called().containsKey(say.to()))
+        .map(say -> clientLinks.sendToRank(at.client(), say))
+        .appendAll(clientLinks.notifyAwareness(at.client(), at.state(), step.next()))
+        .asJava();
   }
 
   private Vector<Effect<Input>> publish(MdsMap map, TreeSet<Rank> readers) {
     return readers
         .toVector()
-        .map(r -> new Effect.Send<>(link(monitor(), ranks.indexOf(r)), new Input.Published(map)));
+        .map(r -> linkBetween(monitorNode(), ranks.indexOf(r)))
+        .map(link -> new Effect.Send<>(link, new Input.Published(map)));
   }
 
   /// Returns the notifications for each rank whose status (up, stopped or failed) differs between
   /// two states of the monitor. The rank is notified within the same step, because its status
   /// decides whether it can halt. The clients are notified too, because they look up the rank's
   /// address in the monitor's map.
-  private Vector<Effect<Input>> notifyStatus(Monitor before, Monitor next) {
+  private Vector<Effect<Input>> statusNotes(Monitor before, Monitor next) {
     var changed = Vector.ofAll(ranks).filter(r -> status(before.map(), r) != status(next.map(), r));
     return changed
         .<Effect<Input>>map(
@@ -362,7 +371,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   /// clients.
   @Override
   public boolean ignores(int link, Member value) {
-    return links.get(link).from() > monitor()
+    return isClient(links.get(link).from())
         && value instanceof Member.AtRank at
         && at.mds().state() == MdsMap.State.STOPPED;
   }
@@ -383,15 +392,19 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return map.state().containsValue(MdsMap.State.FAILED);
   }
 
+  /// Whether all of the node's unfinished work, if any, waits for a failed rank. A rank may then
+  /// have ambiguous imports, but no other migration.
   @Override
   public boolean isSettled(Member value) {
     return switch (value) {
       case Member.AtClient _ -> true;
-      case Member.AtRank(var m, _, _, _, _) ->
-          m.exports().isEmpty() && m.imports().keySet().forAll(m.ambiguousImports()::containsKey);
-      case Member.AtMonitor(var monitor, _, _) ->
-          !monitor.map().isDegraded() || hasFailed(monitor.map());
+      case Member.AtRank at -> hasOnlyAmbiguousImports(at.mds());
+      case Member.AtMonitor at -> !at.monitor().map().isDegraded() || hasFailed(at.monitor().map());
     };
+  }
+
+  private static boolean hasOnlyAmbiguousImports(Mds m) {
+    return m.exports().isEmpty() && m.imports().keySet().forAll(m.ambiguousImports()::containsKey);
   }
 
   /// Whether the node is a rank whose migration is waiting for a client to connect. No client is

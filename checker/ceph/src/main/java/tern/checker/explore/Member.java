@@ -72,8 +72,9 @@ public sealed interface Member {
             new AtRank(mds, standing, gone.add(c), blacklisted, unaware.remove(c));
         case Note.IsBlacklisted(var c) ->
             new AtRank(mds, standing, gone, blacklisted.add(c), unaware.remove(c));
-        case Note.IsUnaware(var c, var is) ->
-            new AtRank(mds, standing, gone, blacklisted, is ? unaware.add(c) : unaware.remove(c));
+        case Note.IsUnaware(var c, var isUnaware) ->
+            new AtRank(
+                mds, standing, gone, blacklisted, isUnaware ? unaware.add(c) : unaware.remove(c));
         default -> throw new IllegalStateException("a rank does not accept this note: " + note);
       };
     }
@@ -94,14 +95,14 @@ public sealed interface Member {
     /// Returns this node after the monitor has published the map in its state `next`. If that map
     /// gives a rank a new incarnation, that incarnation is marked as not yet booted.
     AtMonitor with(Monitor next) {
-      var begun =
-          instances.map(
-              (r, instance) -> Tuple.of(r, isSame(r, next) ? instance : Instance.UNBOOTED));
-      return new AtMonitor(
-          next, begun, TreeSet.ofAll(begun.filterValues(Instance.RUNS::equals).keySet()));
+      var updated =
+          instances.map((r, instance) ->
+              Tuple.of(r, keepsIncarnation(r, next) ? instance : Instance.UNBOOTED));
+      var running = TreeSet.ofAll(updated.filterValues(Instance.RUNS::equals).keySet());
+      return new AtMonitor(next, updated, /* behind= */ running);
     }
 
-    private boolean isSame(Rank r, Monitor next) {
+    private boolean keepsIncarnation(Rank r, Monitor next) {
       return next.map().incarnationOf(r) == monitor.map().incarnationOf(r);
     }
 

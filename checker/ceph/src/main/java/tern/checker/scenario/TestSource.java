@@ -26,7 +26,9 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.session.Client;
 
-/// Generates the source of a JUnit test class that replays traces with [Scenario].
+/// Generates the source of a JUnit test class that replays traces with [Scenario]. The methods are
+/// written first, and collect the imports and constants that they use; the class is then assembled
+/// around them.
 public final class TestSource {
 
   /// A trace that becomes one test method.
@@ -55,7 +57,7 @@ public final class TestSource {
 
   private final SortedMap<String, Constant> constants = new TreeMap<>();
   private final Set<String> imports = new TreeSet<>();
-  private final Set<String> names = new HashSet<>();
+  private final Set<String> methodNames = new HashSet<>();
   private final StringBuilder methods = new StringBuilder();
 
   private TestSource() {}
@@ -96,27 +98,28 @@ public final class TestSource {
     return text.append(methods).append("}\n").toString();
   }
 
-  private void addMethod(Case it) {
-    var expectations = expectations(it);
-    methods.append("\n  /// ").append(JavaText.comment(it.title())).append(".\n  @Test\n  void ");
-    methods.append(methodName(it)).append("() {\n    Scenario.given(");
-    methods.append(Plain.literal(it.shape())).append(')');
-    if (it.model().reef()) {
+  private void addMethod(Case trace) {
+    var expectations = expectations(trace);
+    methods.append("\n  /// ").append(JavaText.comment(trace.title()));
+    methods.append(".\n  @Test\n  void ");
+    methods.append(reserveMethodName(trace)).append("() {\n    Scenario.given(");
+    methods.append(Plain.literal(trace.shape())).append(')');
+    if (trace.model().reef()) {
       chainCall("onReef()");
     }
     for (var kind : Kind.values()) {
-      int times = it.model().bounds().left(kind);
+      int times = trace.model().bounds().left(kind);
       if (times > 0) {
-        chainCall("allowing(%s.%s, %s)".formatted(imported(Kind.class), kind.name(), times));
+        chainCall("allowing(%s.%s, %s)".formatted(importType(Kind.class), kind.name(), times));
       }
     }
-    for (var point : it.model().kills()) {
-      chainCall("killingAt(%s.%s)".formatted(imported(KillPoint.class), point.name()));
+    for (var point : trace.model().kills()) {
+      chainCall("killingAt(%s.%s)".formatted(importType(KillPoint.class), point.name()));
     }
-    for (var repair : it.model().repairs()) {
-      chainCall("repairedBy(%s.%s)".formatted(imported(Repair.class), repair.name()));
+    for (var repair : trace.model().repairs()) {
+      chainCall("repairedBy(%s.%s)".formatted(importType(Repair.class), repair.name()));
     }
-    it.path().steps().forEach(step -> chainCall("when(" + construction(step.event()) + ")"));
+    trace.path().steps().forEach(step -> chainCall("when(" + construction(step.event()) + ")"));
     expectations.forEach(this::chainCall);
     methods.append(";\n  }\n");
   }
@@ -126,7 +129,7 @@ public final class TestSource {
   }
 
   /// Adds an import for a type, and returns its simple name.
-  private String imported(Class<?> type) {
+  private String importType(Class<?> type) {
     imports.add(type.getName().replace('$', '.'));
     return type.getSimpleName();
   }
@@ -137,65 +140,70 @@ public final class TestSource {
         .map(component -> argument(event, component))
         .collect(
             joining(
-                ", ", "new %s.%s(".formatted(imported(Event.class), type.getSimpleName()), ")"));
+                ", ", "new %s.%s(".formatted(importType(Event.class), type.getSimpleName()), ")"));
   }
 
   private String argument(Event event, KernelReflection.Component component) {
     return switch (component.accessor().apply(event)) {
-      case Rank rank -> rank(rank);
-      case Dir dir -> dir(dir.path());
-      case Client client -> client(client);
+      case Rank rank -> rankConstant(rank);
+      case Dir dir -> dirConstant(dir.path());
+      case Client client -> clientConstant(client);
       case Integer number -> number.toString();
       case null, default ->
           throw new IllegalStateException("unsupported type of event parameter: " + component);
     };
   }
 
-  private String rank(Rank rank) {
+  private String rankConstant(Rank rank) {
     var number = Integer.toString(rank.number());
-    return constant("R" + number, imported(Rank.class), number);
+    return declareConstant("R" + number, importType(Rank.class), number);
   }
 
-  private String client(Client client) {
-    return constant(client.name(), imported(Client.class), Plain.literal(client.name()));
+  private String clientConstant(Client client) {
+    return declareConstant(client.name(), importType(Client.class), Plain.literal(client.name()));
   }
 
-  private String dir(String path) {
-    var type = imported(Dir.class);
-    return path.equals("/") ? type + ".ROOT" : constant(path, type, Plain.literal(path));
+  private String dirConstant(String path) {
+    var type = importType(Dir.class);
+    return path.equals("/") ? type + ".ROOT" : declareConstant(path, type, Plain.literal(path));
   }
 
   /// Declares a constant in the generated class, unless it is already declared, and returns the
   /// constant's name.
   ///
   /// @param like the text from which the name is derived; for example, `/a/b` gives `A_B`
-  private String constant(String like, String type, String argument) {
+  private String declareConstant(String like, String type, String argument) {
     var constant = new Constant(type, "new %s(%s)".formatted(type, argument));
     var word = like.replaceFirst("^/", "").replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
     var name = word.matches("[A-Z].*") ? word : "N" + word;
     var free = name;
-    for (int number = 2;
-        !constant.equals(constants.computeIfAbsent(free, _ -> constant));
-        number++) {
+    for (int number = 2; isTakenByOther(free, constant); number++) {
       free = name + "_" + number;
     }
+    constants.put(free, constant);
     return free;
+  }
+
+  private boolean isTakenByOther(String name, Constant constant) {
+    return constants.containsKey(name) && !constant.equals(constants.get(name));
   }
 
   /// Returns the `then` calls for the end of a trace: one for each assertion failure and each
   /// violated property.
-  private List<String> expectations(Case it) {
+  private List<String> expectations(Case trace) {
     var expectations = new ArrayList<String>();
-    for (var participant : Participant.all(it.path().last())) {
-      var assertion = participant.assertion(it.path().last());
+    for (var participant : Participant.all(trace.path().last())) {
+      var assertion = participant.assertion(trace.path().last());
       if (assertion != null) {
         var who =
-            participant.isClient() ? client(participant.asClient()) : rank(participant.asRank());
+            participant.isClient()
+                ? clientConstant(participant.asClient())
+                : rankConstant(participant.asRank());
         expectations.add(
-            "thenDies(%s, %s.%s)".formatted(who, imported(Assertion.class), assertion.name()));
+            "thenDies(%s, %s.%s)".formatted(who, importType(Assertion.class), assertion.name()));
       }
     }
-    for (var violation : KernelViolation.at(it.model(), it.path())) {
+    for (var violation : KernelViolation.at(trace.model(), trace.path())) {
       if (!(violation instanceof KernelViolation.Death)) {
         expectations.add("thenViolates(\"" + violation.name() + "\")");
       }
@@ -203,25 +211,26 @@ public final class TestSource {
     return expectations.isEmpty() ? List.of("thenNothingIsWrong()") : expectations;
   }
 
-  /// Returns a name for the test method, such as `r1DiesOfHandleExportCancelUnknown`. A number is
-  /// appended if the name is taken.
-  private String methodName(Case it) {
-    var last = it.path().last();
+  /// Reserves and returns a name for a test method, such as `r1DiesOfHandleExportCancelUnknown`. A
+  /// number is appended if the name is taken.
+  private String reserveMethodName(Case trace) {
+    var last = trace.path().last();
     var death =
         Participant.all(last).stream()
             .filter(participant -> participant.assertion(last) != null)
             .map(participant -> participant + "DiesOf" + participant.assertion(last))
             .findFirst();
-    var violations = KernelViolation.at(it.model(), it.path());
+    var violations = KernelViolation.at(trace.model(), trace.path());
     var name =
         death.orElseGet(() ->
             violations.isEmpty()
                 ? "nothingIsWrong"
                 : uncapitalized(violations.getFirst().name()) + "IsViolated");
     var free = name;
-    for (int number = 2; !names.add(free); number++) {
+    for (int number = 2; methodNames.contains(free); number++) {
       free = name + number;
     }
+    methodNames.add(free);
     return free;
   }
 

@@ -15,13 +15,12 @@ public final class EventLog {
   private EventLog() {}
 
   public static String text(TraceHeader head, List<Event> events) {
-    return NdjsonTrace.write(head, stateless(events), false);
+    return NdjsonTrace.write(head, stateless(events), /* withStates= */ false);
   }
 
   /// Wraps `events` in a behaviour, so that they can be written as a trace without states. The
   /// behaviour's states are placeholders, and must not be used.
   public static ValuePath stateless(List<Event> events) {
-
     var calls = new HashMap<Event, NamedCall>();
     var unwritten = Value.set();
     var moves =

@@ -46,7 +46,7 @@ public final class FaultyTarget implements Target {
   private static final String WITHOUT_FAULT = "no ";
 
   private final Model model;
-  private final ClusterOutline names = new ClusterOutline();
+  private final ClusterOutline clusterOutline = new ClusterOutline();
   private final Walker<Cluster, Host<Member, Input>, Input, Act<Event>> walker;
 
   /// Creates a target that injects at most `times` network faults into a trace.
@@ -57,29 +57,27 @@ public final class FaultyTarget implements Target {
     var system =
         Unreliable.of(new ClusterSystem(model), times, faults.toArray(Fault[]::new))
             .on(link -> link.from() < ranks && link.to() < ranks);
-    var plain = names.outline();
-    var outline =
-        new Outline<Host<Member, Input>, Input, Act<Event>>(
-            host ->
-                plain.node().apply(host.node())
-                    + host.held().stream()
-                        .map(Unreliable.Held::message)
-                        .map(plain.message())
-                        .toList(),
-            host -> plain.detail().apply(host.node()),
-            plain.message(),
-            act -> call(act).toString());
-    this.walker =
-        new Walker<>(
-            system,
-            questions.stream().map(it -> it.<Host<Member, Input>>through(Host::node)).toList(),
-            outline,
-            null);
+    var hostQuestions =
+        questions.stream().map(it -> it.<Host<Member, Input>>through(Host::node)).toList();
+    this.walker = new Walker<>(system, hostQuestions, hostOutline(), /* census= */ null);
+  }
+
+  /// Returns the cluster's outline, extended with the messages that the network holds back at each
+  /// node.
+  private Outline<Host<Member, Input>, Input, Act<Event>> hostOutline() {
+    var plain = clusterOutline.outline();
+    return new Outline<>(
+        host ->
+            plain.node().apply(host.node())
+                + host.held().stream().map(Unreliable.Held::message).map(plain.message()).toList(),
+        host -> plain.detail().apply(host.node()),
+        plain.message(),
+        act -> call(act).toString());
   }
 
   private NamedCall call(Act<Event> act) {
     return switch (act) {
-      case OfProtocol<Event>(var event, _) -> names.call(event);
+      case OfProtocol<Event>(var event, _) -> clusterOutline.call(event);
       case OfNetwork<Event>(var fault, int from, int to) ->
           NamedCall.of(fault.action(), List.of("p", "r"), List.of(Value.of(from), Value.of(to)));
     };
@@ -95,7 +93,8 @@ public final class FaultyTarget implements Target {
     return MAX_SEARCH_STATES;
   }
 
-  /// Returns the first network fault of a schedule.
+  /// Returns the first network fault of a schedule. The fuzzer stores steps only by name, as
+  /// `Action(parameters)`, so a fault is recognised by its action.
   public static Optional<Fault> fault(List<String> schedule) {
     return schedule.stream()
         .flatMap(step -> Stream.of(Fault.values()).filter(it -> step.startsWith(it.action() + "(")))
@@ -107,7 +106,7 @@ public final class FaultyTarget implements Target {
   /// the violation, so preventing the first fault is enough to remove it.
   @Override
   public Causes causes(List<Finding> findings) {
-    var repairs = new RepairCauses(model, findings, names::events);
+    var repairs = new RepairCauses(model, findings, clusterOutline::events);
     return new Causes() {
       @Override
       public String of(String name, List<String> schedule) {
@@ -151,6 +150,7 @@ public final class FaultyTarget implements Target {
       var move = behaviour.moves().get(steps.size());
       if (step.event() instanceof OfProtocol<Event>(Event.Delivery event, boolean overtakes)
           && overtakes) {
+        // The step receives the second message of its channel, because the first is delayed.
         describer.overtake(Participant.of(event.p()), Participant.of(event.r()), /* place= */ 2);
       }
       steps.add(
@@ -191,12 +191,12 @@ public final class FaultyTarget implements Target {
         describer.follow(before, move).number(),
         String.valueOf(move.call()),
         "network: " + act.fault(),
-        REASON,
-        REASON,
-        to,
-        null,
-        List.of(change),
-        List.of(),
+        /* plainly= */ REASON,
+        /* reason= */ REASON,
+        /* actor= */ to,
+        /* arrival= */ null,
+        /* changes= */ List.of(change),
+        /* sent= */ List.of(),
         Status.LIVES);
   }
 }

@@ -24,10 +24,11 @@ import tern.kernel.cluster.Model;
 public final class LazyWalk {
   private static final int MAX_DELAY = 400;
 
-  /// The share of actions that a walk delays often, and the probability of such a delay.
-  private static final double SLOW_ACTIONS = 1 / 6.0;
+  /// The share of actions that a walk delays often.
+  private static final double SLOW_ACTION_SHARE = 1 / 6.0;
 
-  private static final double OFTEN = 0.8;
+  /// The probability that a step of such an action is delayed.
+  private static final double SLOW_DELAY_CHANCE = 0.8;
 
   /// The attempts to find an optional step when no other step is enabled.
   private static final int LAST_ATTEMPTS = 12;
@@ -54,19 +55,25 @@ public final class LazyWalk {
           .toJavaList();
 
   /// The steps of one action from one source, which are delayed together.
-  private record Lane(StepSource source, Class<?> action) {}
+  private record DelayGroup(StepSource source, Class<?> action) {}
 
-  private record Delayed(Lane lane, Event event, int until) {}
+  private record Delayed(DelayGroup group, Event event, int until) {}
 
   private final Model model;
   private final SplittableRandom random;
 
-  /// The sources that may have an enabled step, and those that are known to have none.
-  private final List<StepSource> sources;
+  /// The sources that may have an enabled step.
+  private final List<StepSource> awake;
 
-  private final List<StepSource> idle = new ArrayList<>();
+  /// The sources that are known to have no enabled step.
+  private final List<StepSource> asleep = new ArrayList<>();
+
   private final List<Event> events = new ArrayList<>();
-  private final Map<Lane, Integer> delays = new HashMap<>();
+
+  /// For each delayed group, the length that the walk must have before the group's next step.
+  private final Map<DelayGroup, Integer> delays = new HashMap<>();
+
+  /// For each action, the probability that a step of it is delayed.
   private final Map<Class<?>, Double> delayChances = new HashMap<>();
 
   /// The budgets whose steps have all been tried in the current state.
@@ -74,7 +81,7 @@ public final class LazyWalk {
 
   private final double usualDelayChance;
   private final double optionalChance;
-  private List<Kind> kinds;
+  private List<Kind> affordableKinds;
   private Cluster state;
   private boolean alive;
 
@@ -82,10 +89,10 @@ public final class LazyWalk {
   public LazyWalk(Model model, Cluster start, SplittableRandom random) {
     this.model = model;
     this.state = start;
-    this.kinds = affordable(start.budget());
+    this.affordableKinds = affordable(start.budget());
     this.alive = start.isAlive();
     this.random = random;
-    this.sources = StepSource.all(start);
+    this.awake = StepSource.all(start);
     // Both probabilities are log-uniform over one order of magnitude.
     this.usualDelayChance = 0.02 * Math.pow(10, random.nextDouble());
     this.optionalChance = 0.05 * Math.pow(10, random.nextDouble());
@@ -113,13 +120,15 @@ public final class LazyWalk {
     }
     var delayed = new ArrayList<Delayed>();
     int i = 0;
-    while (i < sources.size()) {
+    while (i < awake.size()) {
       var source = drawSource(i);
-      int before = delayed.size();
-      if (offer(source.events(state).asJava(), event -> takeOrDelay(source, event, delayed))) {
+      int delayedBefore = delayed.size();
+      if (tryInTurn(source.events(state).asJava(), event -> takeOrDelay(source, event, delayed))) {
         return true;
-      } else if (delayed.size() == before) {
-        idle.add(sources.remove(i));
+      }
+      boolean hasDelayedStep = delayed.size() > delayedBefore;
+      if (!hasDelayedStep) {
+        asleep.add(awake.remove(i));
       } else {
         i++;
       }
@@ -129,8 +138,8 @@ public final class LazyWalk {
 
   /// Takes a weakly fair step, and delays none. Returns false if the cluster is at rest.
   public boolean takeFair() {
-    for (int i = 0; i < sources.size(); i++) {
-      if (offer(drawSource(i).events(state).asJava(), it -> state.isOwed(it) && take(it))) {
+    for (int i = 0; i < awake.size(); i++) {
+      if (tryInTurn(drawSource(i).events(state).asJava(), it -> state.isOwed(it) && take(it))) {
         return true;
       }
     }
@@ -145,7 +154,9 @@ public final class LazyWalk {
   /// Takes the step if it is enabled, and returns whether it was.
   public boolean take(Event event) {
     if (alive && state.applyAlive(model, event) instanceof Cluster.Outcome.Happened(var next)) {
-      kinds = next.budget().equals(state.budget()) ? kinds : affordable(next.budget());
+      if (!next.budget().equals(state.budget())) {
+        affordableKinds = affordable(next.budget());
+      }
       tried.clear();
       wakeSources(event, next);
       state = next;
@@ -156,27 +167,37 @@ public final class LazyWalk {
     return false;
   }
 
-  /// Moves the idle sources that a step may have enabled back to `sources`.
+  /// Moves the sleeping sources that a step may have enabled back to `awake`.
   private void wakeSources(Event event, Cluster next) {
-    if (event instanceof Event.AtRank at
-        && !(event instanceof Event.Seeing)
-        && !next.mds().get(at.r()).get().halted()
-        && next.monitor().equals(state.monitor())) {
-      idle.removeIf(source -> source.dependsOn(at.r()) && sources.add(source));
+    if (event instanceof Event.AtRank at && isLocal(at, next)) {
+      for (var sleepers = asleep.iterator(); sleepers.hasNext(); ) {
+        var source = sleepers.next();
+        if (source.dependsOn(at.r())) {
+          sleepers.remove();
+          awake.add(source);
+        }
+      }
     } else {
-      sources.addAll(idle);
-      idle.clear();
+      awake.addAll(asleep);
+      asleep.clear();
     }
   }
 
-  /// Returns a random one of the sources from index `i` on, and moves it to that index.
-  private StepSource drawSource(int i) {
-    Collections.swap(sources, i, random.nextInt(i, sources.size()));
-    return sources.get(i);
+  /// Whether a rank's step can have enabled only the sources that depend on that rank.
+  private boolean isLocal(Event.AtRank event, Cluster next) {
+    return !(event instanceof Event.Seeing)
+        && !next.mds().get(event.r()).get().halted()
+        && next.monitor().equals(state.monitor());
   }
 
-  /// Offers the events to `attempt`, from a random one on, until it returns true.
-  private boolean offer(List<? extends Event> all, Predicate<Event> attempt) {
+  /// Returns a random one of the awake sources from index `i` on, and moves it to that index.
+  private StepSource drawSource(int i) {
+    Collections.swap(awake, i, random.nextInt(i, awake.size()));
+    return awake.get(i);
+  }
+
+  /// Tries the events in turn, from a random one on, and returns whether an attempt succeeded.
+  private boolean tryInTurn(List<? extends Event> all, Predicate<Event> attempt) {
     int first = all.size() < 2 ? 0 : random.nextInt(all.size());
     for (int i = 0; i < all.size(); i++) {
       if (attempt.test(all.get((first + i) % all.size()))) {
@@ -186,25 +207,29 @@ public final class LazyWalk {
     return false;
   }
 
+  /// Tries to take a step, and returns whether it did. If the step is delayed, adds it to `delayed`
+  /// instead.
   private boolean takeOrDelay(StepSource source, Event event, List<Delayed> delayed) {
-    var lane = new Lane(source, event.getClass());
-    int until = delayOf(lane);
+    var group = new DelayGroup(source, event.getClass());
+    int until = drawEndOfDelay(group);
     if (until > events.size()) {
-      delayed.add(new Delayed(lane, event, until));
+      delayed.add(new Delayed(group, event, until));
       return false;
     }
     return takeOrVary(event);
   }
 
-  /// Returns the length that the walk must have before the lane's next step. May begin a delay.
-  private int delayOf(Lane lane) {
-    int until = delays.getOrDefault(lane, 0);
+  /// Draws whether a group that is not delayed begins a delay. Returns the length that the walk
+  /// must have before the group's next step.
+  private int drawEndOfDelay(DelayGroup group) {
+    int until = delays.getOrDefault(group, 0);
     double chance =
         delayChances.computeIfAbsent(
-            lane.action(), _ -> random.nextDouble() < SLOW_ACTIONS ? OFTEN : usualDelayChance);
+            group.action(),
+            _ -> random.nextDouble() < SLOW_ACTION_SHARE ? SLOW_DELAY_CHANCE : usualDelayChance);
     if (until <= events.size() && random.nextDouble() < chance) {
       until = events.size() + 1 + (int) Math.pow(MAX_DELAY, random.nextDouble());
-      delays.put(lane, until);
+      delays.put(group, until);
     }
     return until;
   }
@@ -218,15 +243,15 @@ public final class LazyWalk {
     delayed.sort(Comparator.comparingInt(Delayed::until));
     for (var next : delayed) {
       if (takeOrVary(next.event())) {
-        delays.remove(next.lane());
+        delays.remove(next.group());
         return true;
       }
     }
     return false;
   }
 
-  /// Takes a fair step, or sometimes its form that also trims the cache. A source's optional steps
-  /// are taken equally seldom.
+  /// Tries a source's step. Usually takes it only if it is weakly fair. One time in
+  /// [#VARIANT_ODDS], prefers its variant that also trims the cache, and accepts an optional step.
   private boolean takeOrVary(Event event) {
     if (random.nextInt(VARIANT_ODDS) > 0) {
       return state.isOwed(event) && take(event);
@@ -245,13 +270,14 @@ public final class LazyWalk {
 
   /// Draws a budget that is not used up, and tries the steps that it allows or that need none.
   private boolean tryOptional() {
-    var allowed = kinds.get(random.nextInt(kinds.size()));
+    var allowed = affordableKinds.get(random.nextInt(affordableKinds.size()));
     if (tried.contains(allowed)
         || (FAULTS.contains(allowed) && random.nextDouble() > faultChance())) {
       return false;
     }
     tried.add(allowed);
-    return offer(optionalEvents(Budget.NONE.with(allowed, 1)), it -> !state.isOwed(it) && take(it));
+    var candidates = optionalEvents(Budget.NONE.with(allowed, 1));
+    return tryInTurn(candidates, it -> !state.isOwed(it) && take(it));
   }
 
   /// Returns the budgets that are not used up. If all are, returns one that no optional step needs.
@@ -260,15 +286,16 @@ public final class LazyWalk {
     return kinds.isEmpty() ? List.of(Kind.DRAINS) : kinds;
   }
 
-  /// Favours the time in which an import is undecided. Otherwise all faults would come before the
-  /// first migration.
+  /// Returns the probability of trying a fault, which is highest while an import is undecided.
+  /// Otherwise all faults would come before the first migration.
   private double faultChance() {
-    if (state.mds().forAll(m -> m._2.durableImports().isEmpty())) {
+    if (state.mds().valuesIterator().forAll(m -> m.durableImports().isEmpty())) {
       return FAULT_WITHOUT_IMPORT;
     }
     return state.isWhole() ? FAULT_DURING_IMPORT : FAULT_DURING_IMPORT_AND_RECOVERY;
   }
 
+  /// Returns the candidates for an optional step under the budget `only`. Some may be disabled.
   private List<Event> optionalEvents(Budget only) {
     var all = new ArrayList<Event>();
     if (only.failures() + only.stops() + only.restarts() + only.lapses() + only.epochs() > 0) {

@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.engine.fuzz.Cut;
 import tern.kernel.Event;
+import tern.kernel.Mds;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Check;
@@ -27,7 +28,7 @@ public final class WideSearch {
   public static final String ENDLESS = "EndlessWalk";
 
   /// The number of consecutive fair steps that make a walk endless, unless they spend a budget.
-  public static final int PATIENCE = 2_000;
+  public static final int ENDLESS_AFTER_STEPS = 2_000;
 
   /// The number of endless steps that a shrunk trace shows.
   private static final int SHOWN_ENDLESS_STEPS = 40;
@@ -35,7 +36,7 @@ public final class WideSearch {
   private static final Vector<Property> INVARIANTS = ofKind(Property.Kind.INV);
 
   /// The invariants that can be violated while a migration or recovery is in progress.
-  private static final Vector<Property> ALWAYS =
+  private static final Vector<Property> INVARIANTS_WHILE_BUSY =
       INVARIANTS.filter(it ->
           it.check() instanceof Check.OfRank
               || it.check() instanceof Check.OfRanks
@@ -76,7 +77,8 @@ public final class WideSearch {
   public WideSearch walk(int count, int length) {
     for (int i = 0; i < count && stepsLeft > 0; i++) {
       var walk = new LazyWalk(model, start, random.split());
-      if (explore(walk, length)) {
+      boolean endedAtRest = takeAnySteps(walk, length);
+      if (!endedAtRest) {
         settle(walk);
       }
       walks++;
@@ -97,19 +99,19 @@ public final class WideSearch {
     return walks;
   }
 
-  /// Takes steps of any kind. Returns false if the walk has ended at rest.
-  private boolean explore(LazyWalk walk, int length) {
+  /// Takes steps of any kind, and returns whether the walk has ended at rest.
+  private boolean takeAnySteps(LazyWalk walk, int length) {
     while (canContinue(walk) && walk.events().size() < length) {
       var before = walk.state();
       if (!walk.takeAny()) {
         check(INVARIANTS, walk);
         if (!walk.takeOptional()) {
-          return false;
+          return true;
         }
       }
-      checkStep(walk, before);
+      countAndCheckStep(walk, before);
     }
-    return true;
+    return false;
   }
 
   /// Takes fair steps until the cluster is at rest, or the walk counts as endless.
@@ -121,10 +123,10 @@ public final class WideSearch {
         check(INVARIANTS, walk);
         return;
       }
-      checkStep(walk, before);
+      countAndCheckStep(walk, before);
       if (!walk.state().budget().equals(before.budget())) {
         lastSpent = walk.events().size();
-      } else if (walk.events().size() - lastSpent == PATIENCE) {
+      } else if (walk.events().size() - lastSpent == ENDLESS_AFTER_STEPS) {
         report(ENDLESS, walk.events());
         return;
       }
@@ -135,7 +137,7 @@ public final class WideSearch {
     return stepsLeft > 0 && walk.isAlive();
   }
 
-  private void checkStep(LazyWalk walk, Cluster before) {
+  private void countAndCheckStep(LazyWalk walk, Cluster before) {
     steps++;
     stepsLeft--;
     var after = walk.state();
@@ -147,7 +149,7 @@ public final class WideSearch {
     }
     boolean due = walk.events().size() % CHECK_EVERY == 0;
     if (due) {
-      check(QuietInvariants.isQuiet(after) ? INVARIANTS : ALWAYS, walk);
+      check(QuietInvariants.isQuiet(after) ? INVARIANTS : INVARIANTS_WHILE_BUSY, walk);
     }
     if (due || changesJournal(event, before, after)) {
       ACTION_PROPERTIES
@@ -158,12 +160,11 @@ public final class WideSearch {
 
   private static boolean changesJournal(Event event, Cluster before, Cluster after) {
     return event instanceof Event.AtRank at
-        && !before
-            .mds()
-            .get(at.r())
-            .get()
-            .durable()
-            .equals(after.mds().get(at.r()).get().durable());
+        && !mdsOf(before, at).durable().equals(mdsOf(after, at).durable());
+  }
+
+  private static Mds mdsOf(Cluster cluster, Event.AtRank event) {
+    return cluster.mds().get(event.r()).get();
   }
 
   private void check(Vector<Property> invariants, LazyWalk walk) {
@@ -183,15 +184,17 @@ public final class WideSearch {
     Cut.minimise(
         needed::size,
         cut -> {
-          if (continued(model, cut.apply(needed), PATIENCE).takeFair()) {
+          var walk = replayAndContinue(model, cut.apply(needed), ENDLESS_AFTER_STEPS);
+          boolean stillEndless = walk.takeFair();
+          if (stillEndless) {
             needed.subList(cut.from(), cut.to()).clear();
           }
         });
-    return new Violation(ENDLESS, continued(model, needed, SHOWN_ENDLESS_STEPS).events());
+    return new Violation(ENDLESS, replayAndContinue(model, needed, SHOWN_ENDLESS_STEPS).events());
   }
 
   /// Takes those of `events` that are enabled, and then up to `fair` fair steps.
-  private static LazyWalk continued(Model model, List<Event> events, int fair) {
+  private static LazyWalk replayAndContinue(Model model, List<Event> events, int fair) {
     var walk = new LazyWalk(model, Cluster.initial(model), new SplittableRandom(0));
     events.forEach(walk::take);
     int taken = 0;

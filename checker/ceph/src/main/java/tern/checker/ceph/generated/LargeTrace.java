@@ -1,6 +1,5 @@
 package tern.checker.ceph.generated;
 
-import io.vavr.collection.TreeMap;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,9 +20,11 @@ import tern.checker.engine.fuzz.Cut;
 import tern.harness.Paper;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.kernel.session.Client;
 
 /// A walk of a large cluster that ends in a violation. It can be reduced and drawn as a diagram.
 public final class LargeTrace {
@@ -38,10 +39,15 @@ public final class LargeTrace {
 
   private static final int SHORTEST_SUFFIX = 64;
 
+  /// The events that a replay has taken, and whether they reproduce this trace's violation.
+  private record Replay(List<Event> taken, boolean reproduces) {}
+
   private final Model model;
   private final Cluster initial;
   private final KernelViolation violation;
   private List<Event> events;
+
+  /// The work of the reduction so far, in replayed steps.
   private long work;
 
   public LargeTrace(Model model, Cluster initial, String name, List<Event> events) {
@@ -67,9 +73,9 @@ public final class LargeTrace {
   /// Tries a small model in which one directory migrates, and then one with nested migrations.
   private void trySmallModel() {
     int walked = events.size();
-    for (boolean nested : List.of(false, true)) {
-      if (events.size() == walked) {
-        SmallReproducer.find(model, violation.name(), nested)
+    for (var migrations : SmallReproducer.Migrations.values()) {
+      if (events.size() == walked) { // no shorter trace has been found yet
+        SmallReproducer.find(model, violation.name(), migrations)
             .filter(it -> it.size() < walked)
             .ifPresent(this::attempt);
       }
@@ -101,28 +107,35 @@ public final class LargeTrace {
 
   /// Replays `fewer`, and adopts its enabled events as the trace if they reproduce the violation.
   private void attempt(List<Event> fewer) {
-    work +=
-        fewer.size()
-            + (violation instanceof KernelViolation.Death
-                ? 0
-                : (long) (INVARIANT_COST * model.shape().parent().size()));
-    var taken = new ArrayList<Event>();
-    if (reproduces(model, fewer, step -> taken.add(step.event()))) {
-      events = taken;
+    work += fewer.size() + costOfCheck();
+    var replay = replay(model, fewer);
+    if (replay.reproduces()) {
+      events = replay.taken();
     }
   }
 
-  /// Returns whether replaying the events in `some` reproduces this trace's violation. Events that
-  /// are not enabled are skipped.
+  private long costOfCheck() {
+    return violation instanceof KernelViolation.Death
+        ? 0
+        : (long) (INVARIANT_COST * model.shape().parent().size());
+  }
+
+  private Replay replay(Model variant, List<Event> candidates) {
+    return observedReplay(variant, candidates, /* observer= */ _ -> {});
+  }
+
+  /// Takes those of `candidates` that are enabled, up to the first that fails an assertion.
   ///
-  /// @param taken receives each step that is taken
-  private boolean reproduces(
-      Model variant, List<Event> some, Consumer<Step<Cluster, Event>> taken) {
+  /// @param observer receives each step with its state, which the result does not keep
+  private Replay observedReplay(
+      Model variant, List<Event> candidates, Consumer<Step<Cluster, Event>> observer) {
+    var taken = new ArrayList<Event>();
     var before = initial;
     var cluster = initial;
-    for (var event : some) {
+    for (var event : candidates) {
       if (cluster.applyAlive(variant, event) instanceof Cluster.Outcome.Happened(var next)) {
-        taken.accept(new Step<>(event, next));
+        taken.add(event);
+        observer.accept(new Step<>(event, next));
         before = cluster;
         cluster = next;
         if (next.assertionAt(event) != null) {
@@ -130,7 +143,7 @@ public final class LargeTrace {
         }
       }
     }
-    return violation.isIn(variant, before, cluster);
+    return new Replay(taken, violation.isIn(variant, before, cluster));
   }
 
   /// Returns the name of a repair that removes this violation, if there is one. Only the repairs of
@@ -139,16 +152,14 @@ public final class LargeTrace {
     return findings.stream()
         .filter(it -> it.property().equals(violation.name()))
         .map(Finding::repair)
-        .filter(it ->
-            !reproduces(
-                new Model(
-                    model.shape(),
-                    model.bounds(),
-                    model.rules().withRepairs(model.repairs().add(it))),
-                events,
-                _ -> {}))
+        .filter(it -> !replay(repairedBy(it), events).reproduces())
         .findFirst()
         .map(Repair::toString);
+  }
+
+  private Model repairedBy(Repair repair) {
+    var rules = model.rules().withRepairs(model.repairs().add(repair));
+    return new Model(model.shape(), model.bounds(), rules);
   }
 
   /// Draws a sequence diagram, limited to the participants that act and the directories that
@@ -159,44 +170,40 @@ public final class LargeTrace {
           "%s: %,d steps are too many for a diagram.\n", violation.name(), events.size());
     }
     var steps = new ArrayList<Step<Cluster, Event>>();
-    reproduces(model, events, steps::add);
-    var participants = new HashSet<Object>();
+    observedReplay(model, events, steps::add);
+    var ranks = new HashSet<Rank>();
+    var clients = new HashSet<Client>();
     var dirs = new HashSet<Dir>();
     for (var step : steps) {
       if (step.event() instanceof Event.AtRank at) {
-        participants.add(at.r());
+        ranks.add(at.r());
         dirs.addAll(
             Slice.changed(initial.mds().get(at.r()).get(), step.next().mds().get(at.r()).get()));
       } else if (step.event() instanceof Event.AtClient at) {
-        participants.add(at.c());
+        clients.add(at.c());
       }
     }
     var slice = Slice.of(model.rules().tree(), dirs);
-    var behaviour =
-        new KernelMachine(model)
-            .behaviour(
-                new Path<>(
-                    cut(initial, participants, slice),
-                    steps.stream()
-                        .map(it -> new Step<>(it.event(), cut(it.next(), participants, slice)))
-                        .toList()));
+    var restrictedSteps =
+        steps.stream()
+            .map(it -> new Step<>(it.event(), restrict(it.next(), ranks, clients, slice)))
+            .toList();
+    var path = new Path<>(restrict(initial, ranks, clients, slice), restrictedSteps);
+    var behaviour = new KernelMachine(model).behaviour(path);
     var description = TraceDescription.of(behaviour);
     var ending = TraceConclusions.at(behaviour.last(), List.of(violation), repairs);
     return Diagram.of(description, List.of(), ending, paper, detail);
   }
 
-  private static Cluster cut(Cluster cluster, Set<Object> participants, Slice slice) {
+  private static Cluster restrict(
+      Cluster cluster, Set<Rank> ranks, Set<Client> clients, Slice slice) {
     return new Cluster(
-        some(cluster.mds(), participants).mapValues(slice::cut),
-        some(cluster.net(), participants),
-        some(cluster.maps(), participants),
+        cluster.mds().filterKeys(ranks::contains).mapValues(slice::cut),
+        cluster.net().filterKeys(ranks::contains),
+        cluster.maps().filterKeys(ranks::contains),
         cluster.monitor(),
-        some(cluster.clients(), participants),
-        some(cluster.calls(), participants),
+        cluster.clients().filterKeys(clients::contains),
+        cluster.calls().filterKeys(clients::contains),
         cluster.budget());
-  }
-
-  private static <K, V> TreeMap<K, V> some(TreeMap<K, V> all, Set<Object> participants) {
-    return all.filterKeys(participants::contains);
   }
 }

@@ -21,6 +21,7 @@ import tern.kernel.Rank;
 import tern.kernel.Transition;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.kernel.session.Client;
 
 /// Runs one random walk of a large cluster: picks a [StepSource], then tries its events. A source
 /// without an enabled event is set aside until its participant changes, so no step scans the whole
@@ -44,6 +45,7 @@ final class Runner {
   /// The random value that decides which sources are slow in this walk.
   private final long salt;
 
+  // The sources that may have an enabled event: a list to draw from, and the same as a set.
   private final List<StepSource> awake = new ArrayList<>();
   private final Set<StepSource> awakeSet = new HashSet<>();
 
@@ -75,20 +77,21 @@ final class Runner {
 
   /// Takes a random step and returns its event. Returns null if no enabled step is found.
   ///
-  /// @param load whether the step may be a fault or an external event
-  @Nullable Event step(boolean load) {
-    var event = draw(load);
+  /// @param withWorkload whether the step may be a fault or an external event
+  @Nullable Event step(boolean withWorkload) {
+    var event = takeRandom(withWorkload);
     if (event == null) {
       wakeAll();
-      event = draw(false);
+      event = takeRandom(/* withWorkload= */ false);
     }
     return event;
   }
 
-  private @Nullable Event draw(boolean load) {
-
-    for (int failed = 0; !awake.isEmpty() || (load && failed < MAX_FAILED_DRAWS); failed++) {
-      boolean external = load && random.nextInt(SOURCE_WEIGHT * awake.size() + 1) == 0;
+  private @Nullable Event takeRandom(boolean withWorkload) {
+    for (int failed = 0;
+        !awake.isEmpty() || (withWorkload && failed < MAX_FAILED_DRAWS);
+        failed++) {
+      boolean external = withWorkload && random.nextInt(SOURCE_WEIGHT * awake.size() + 1) == 0;
       var event = external ? takeExternal() : takeFrom(random.nextInt(awake.size()));
       if (event != null) {
         return event;
@@ -118,19 +121,23 @@ final class Runner {
         return event;
       }
     }
-    awake.set(place, awake.getLast());
-    awake.removeLast();
-    awakeSet.remove(source);
+    removeAwake(place);
+    // A source without events needs no record, because the step that gives it one wakes it.
     if (!events.isEmpty()) {
-      asleep
-          .computeIfAbsent(
-              source instanceof StepSource.AtRank at ? at.r() : Rank.NONE,
-              _ -> new LinkedHashSet<>())
-          .add(source);
+      var rank = source instanceof StepSource.AtRank at ? at.r() : Rank.NONE;
+      asleep.computeIfAbsent(rank, _ -> new LinkedHashSet<>()).add(source);
     }
     return null;
   }
 
+  /// Removes the awake source at index `place` in constant time, by moving the last one there.
+  private void removeAwake(int place) {
+    awakeSet.remove(awake.get(place));
+    awake.set(place, awake.getLast());
+    awake.removeLast();
+  }
+
+  /// Takes a step if it is enabled and fails no assertion, and returns whether it did.
   private boolean take(Event event) {
     if (event instanceof Event.AtRank at) {
       return cluster.affords(at) && takeAtRank(at);
@@ -154,24 +161,19 @@ final class Runner {
     if (event instanceof Event.Listening at && isGone(before, at) == isGone(next, at)) {
       wake(new StepSource.Up(at.c(), at.r()));
       if (at instanceof Event.ClientHandleCaps) { // it may send to the migration's other rank
-        next.clients()
-            .get(at.c())
-            .get()
-            .sessions()
-            .forEach((r, _) -> wake(new StepSource.Up(at.c(), r)));
+        wakeSessions(next, at.c());
       }
     } else {
       if (event instanceof Event.ClientUnmount(var c)) {
-        before
-            .clients()
-            .get(c)
-            .get()
-            .sessions()
-            .keySet()
-            .forEach(r -> wake(new StepSource.Up(c, r)));
+        wakeSessions(before, c);
       }
       wakeAll();
     }
+  }
+
+  /// Wakes the channels from a client to the ranks with which it has a session in `state`.
+  private void wakeSessions(Cluster state, Client c) {
+    state.clients().get(c).get().sessions().forEach((r, _) -> wake(new StepSource.Up(c, r)));
   }
 
   private static boolean isGone(Cluster cluster, Event.AtClient event) {
@@ -180,25 +182,31 @@ final class Runner {
 
   private boolean takeAtRank(Event.AtRank event) {
     var r = event.r();
-    switch (Kernel.step(model.rules(), cluster.mds().get(r).get(), event, cluster.input(event))) {
-      case Transition.Disabled _ -> {}
-      case Transition.Died(var assertion) -> aborts.accept(event, assertion);
+    var m = cluster.mds().get(r).get();
+    return switch (Kernel.step(model.rules(), m, event, cluster.input(event))) {
+      case Transition.Disabled _ -> false;
+      case Transition.Died(var assertion) -> {
+        aborts.accept(event, assertion);
+        yield false;
+      }
       case Transition.Taken(var next, var effects) -> {
         cluster = cluster.after(event, next, effects);
         wake(new StepSource.Own(r));
         wakeAt(r);
         for (var effect : effects) {
-          wake(
-              switch (effect) {
-                case Effect.Send(var to, _) -> new StepSource.Channel(r, to);
-                case Effect.Say(var to, _) -> new StepSource.Down(to, r);
-                case Effect.Ask _, Effect.LoseMail _ -> new StepSource.OfMonitor();
-              });
+          wake(sourceEnabledBy(r, effect));
         }
-        return true;
+        yield true;
       }
-    }
-    return false;
+    };
+  }
+
+  private static StepSource sourceEnabledBy(Rank from, Effect effect) {
+    return switch (effect) {
+      case Effect.Send(var to, _) -> new StepSource.Channel(from, to);
+      case Effect.Say(var to, _) -> new StepSource.Down(to, from);
+      case Effect.Ask _, Effect.LoseMail _ -> new StepSource.OfMonitor();
+    };
   }
 
   private void wake(StepSource source) {

@@ -1,5 +1,6 @@
 package tern.checker.ceph.generated;
 
+import io.vavr.Tuple2;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import java.util.HashSet;
@@ -48,19 +49,23 @@ record Slice(TreeSet<Dir> dirs) {
     var rest = before.iterator();
     var old = nextOrNull(rest);
     for (var entry : after) {
-      while (old != null && old != entry && old._1.compareTo(entry._1) <= 0) {
-        dirs.add(old._1);
+      while (old != null && old != entry && keyOf(old).compareTo(keyOf(entry)) <= 0) {
+        dirs.add(keyOf(old));
         old = nextOrNull(rest);
       }
       if (old == entry) {
         old = nextOrNull(rest);
       } else {
-        dirs.add(entry._1);
+        dirs.add(keyOf(entry));
       }
     }
     for (; old != null; old = nextOrNull(rest)) {
-      dirs.add(old._1);
+      dirs.add(keyOf(old));
     }
+  }
+
+  private static Dir keyOf(Tuple2<Dir, ?> entry) {
+    return entry._1;
   }
 
   private static <T> @Nullable T nextOrNull(Iterator<T> iterator) {

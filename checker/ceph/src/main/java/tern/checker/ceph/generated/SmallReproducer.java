@@ -21,15 +21,20 @@ final class SmallReproducer {
   private static final int RANKS = 4;
   private static final int EXPORTS = 3;
 
+  /// The directories that may migrate in the small model, in the order in which they are tried.
+  enum Migrations {
+    /// Only one directory inside the project.
+    SINGLE,
+    /// That directory, and the project's top directory.
+    NESTED
+  }
+
   private SmallReproducer() {}
 
   /// Searches briefly for a violation of the property `name`, by fuzzing a small version of the
   /// model `large`. Returns a reduced trace, or empty if no violation is found.
-  ///
-  /// @param nested whether two nested directories may migrate: a project's top directory, and one
-  ///   directory inside it. If false, only the inner directory may migrate.
-  static Optional<List<Event>> find(Model large, String name, boolean nested) {
-    var target = ClusterTarget.seeking(model(large, nested), name);
+  static Optional<List<Event>> find(Model large, String name, Migrations migrations) {
+    var target = ClusterTarget.seeking(model(large, migrations), name);
     return new Campaign(target.subject(), CampaignSettings.of(0, EVENTS, Strategy.GUIDED), null)
         .first(hit -> hit.name().equals(name))
         .map(hit -> {
@@ -39,7 +44,7 @@ final class SmallReproducer {
         });
   }
 
-  private static Model model(Model large, boolean nested) {
+  private static Model model(Model large, Migrations migrations) {
     int ranks = Math.min(RANKS, large.shape().ranks());
     var all =
         new ClusterSize(ranks, 3 * ranks + 1, Math.min(2, large.shape().clients().size())).shape();
@@ -47,7 +52,7 @@ final class SmallReproducer {
         all.exports()
             .filter(it ->
                 Slice.home(it.dir()).equals(ClusterSize.home(1))
-                    && (nested || !all.parent().containsValue(it.dir())));
+                    && (migrations == Migrations.NESTED || !all.parent().containsValue(it.dir())));
     var budget = Budget.NONE;
     for (var kind : Budget.Kind.values()) {
       budget =

@@ -13,7 +13,9 @@ import tern.checker.ceph.describe.Participant;
 import tern.checker.engine.Path;
 import tern.kernel.Event;
 import tern.kernel.MdsMap;
+import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
+import tern.kernel.session.Client;
 import tern.tla.support.ReadOnly;
 
 /// The happens-before relation of a trace. A step comes after
@@ -41,6 +43,8 @@ public final class Causality {
   /// @param past the steps that happen before this step, and the step itself
   private record Link(Participant at, int sentIn, BitSet past) {}
 
+  private record Session(Client client, Rank rank) {}
+
   private final List<Link> links = new ArrayList<>();
 
   /// The step in which each rank last asked the monitor to change the rank's state in the MDS map.
@@ -57,7 +61,7 @@ public final class Causality {
   private final Map<Participant, Integer> blacklisted = new HashMap<>();
 
   /// The latest step in which each client dropped its session with each rank.
-  private final Map<Event, Integer> closed = new HashMap<>();
+  private final Map<Session, Integer> closed = new HashMap<>();
 
   private Causality() {}
 
@@ -73,8 +77,8 @@ public final class Causality {
       int sentIn = taken != null ? taken.sentIn() : causality.enabling(step.event());
       var past = new BitSet();
       past.set(number);
-      causality.join(past, lastAt.getOrDefault(at, NO_STEP));
-      causality.join(past, sentIn);
+      causality.addPastOf(past, lastAt.getOrDefault(at, NO_STEP));
+      causality.addPastOf(past, sentIn);
       lastAt.put(at, number);
       causality.links.add(new Link(at, sentIn, past));
       causality.recordEnabling(number, before, step.event(), step.next());
@@ -90,7 +94,7 @@ public final class Causality {
     return switch (event) {
       case Event.FindIdleSessions(var r, var c) ->
           ended.getOrDefault(
-              Participant.of(c), closed.getOrDefault(new Event.ClientHandleSession(c, r), NO_STEP));
+              Participant.of(c), closed.getOrDefault(new Session(c, r), NO_STEP));
       case Event.ApplyBlacklist it -> blacklisted.getOrDefault(Participant.of(it.c()), NO_STEP);
       case Event.PublishStopped it -> asked.getOrDefault(Participant.of(it.r()), NO_STEP);
       case Event.PublishWanted it -> asked.getOrDefault(Participant.of(it.r()), NO_STEP);
@@ -114,10 +118,10 @@ public final class Causality {
         || (event instanceof Event.AtRank && at.mds(after).state() == MdsMap.State.STOPPED)) {
       ended.putIfAbsent(at, number);
     }
-    if (event instanceof Event.ClientHandleSession(_, var r)
+    if (event instanceof Event.ClientHandleSession(var c, var r)
         && !at.clientState(before).isUnawareOf(r)
         && at.clientState(after).isUnawareOf(r)) {
-      closed.put(event, number);
+      closed.put(new Session(c, r), number);
     }
     var requests = after.monitor().asked().reject(before.monitor().asked()::contains);
     requests.keySet().forEach(rank -> asked.put(Participant.of(rank), number));
@@ -126,9 +130,9 @@ public final class Causality {
     }
   }
 
-  private void join(BitSet past, int step) {
+  private void addPastOf(BitSet past, int step) {
     if (step != NO_STEP) {
-      past.or(links.get(step - 1).past());
+      past.or(link(step).past());
     }
   }
 
