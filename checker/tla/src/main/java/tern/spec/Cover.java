@@ -50,10 +50,16 @@ final class Cover {
     final List<ActionCall> untried = new ArrayList<>();
     final List<Link> links = new ArrayList<>();
 
-    /// The last search that has reached this place, and the link by which it did.
-    int search;
+    /// The number of the last search that has reached this place.
+    int lastSearch;
 
+    /// The link by which that search came here; null if it began here.
     @Nullable Link reachedBy;
+
+    void markReached(int search, @Nullable Link by) {
+      lastSearch = search;
+      reachedBy = by;
+    }
   }
 
   /// A call that has led from one place to another.
@@ -61,6 +67,8 @@ final class Cover {
     final Place from;
     final ActionCall call;
     final Place to;
+
+    /// How often in a row the call has led elsewhere.
     int misses;
 
     Link(Place from, ActionCall call, Place to) {
@@ -129,6 +137,7 @@ final class Cover {
     var enabledBefore = Set.copyOf(run.enabled());
     var next = take(run, goal, goal.untried.removeLast());
     if (prefersNewCalls) {
+      // Calls are tried from the end of the list, where this puts the newly enabled ones.
       next.untried.sort(Comparator.comparing(call -> !enabledBefore.contains(call)));
     }
     return true;
@@ -155,19 +164,19 @@ final class Cover {
         });
   }
 
-  /// Searches breadth-first for a place with an untried call.
+  /// Searches breadth-first for a place with an untried call. Until the next search, the links
+  /// `reachedBy` lead back from that place to `from`.
   private @Nullable Place nearest(Place from) {
-    from.search = ++searches;
-    from.reachedBy = null;
+    int search = ++searches;
+    from.markReached(search, /* by= */ null);
     for (var queue = new ArrayDeque<>(List.of(from)); !queue.isEmpty(); ) {
       var place = queue.remove();
       if (!place.untried.isEmpty()) {
         return place;
       }
       for (var link : place.links) {
-        if (link.to.search != searches && link.misses < MAX_MISSES) {
-          link.to.search = searches;
-          link.to.reachedBy = link;
+        if (link.to.lastSearch != search && link.misses < MAX_MISSES) {
+          link.to.markReached(search, link);
           queue.add(link.to);
         }
       }

@@ -32,6 +32,7 @@ import tern.tla.log.PartialValue;
 /// far, so the code may take any outcome that the spec allows.
 final class Run {
   private final TraceSeries series;
+  private final LazyGraph graph;
   private final Object driver;
   private final DriverClass driverClass;
   private final DriverUse use;
@@ -46,9 +47,12 @@ final class Run {
   private SpecPath current;
 
   /// A path through the spec, as a list that begins with its last edge.
+  ///
+  /// @param edge the last edge; null if the path is only an initial state
+  /// @param before the path without `edge`; null if `edge` is
   private record SpecPath(Node end, @Nullable Edge edge, @Nullable SpecPath before) {
     static SpecPath startingAt(Node start) {
-      return new SpecPath(start, null, null);
+      return new SpecPath(start, /* edge= */ null, /* before= */ null);
     }
 
     SpecPath then(Edge next) {
@@ -56,12 +60,27 @@ final class Run {
     }
   }
 
+  /// The result of the driver's last call.
+  ///
+  /// @param differences compares the result with the one that a path expects
+  /// @param thrown the exception that stands for the result; null if the call has returned
+  private record CallResult(
+      Function<SpecPath, List<Difference>> differences, @Nullable Throwable thrown) {
+    /// The result of `init`, which fits every path.
+    static final CallResult OF_INIT = new CallResult(path -> List.of(), /* thrown= */ null);
+
+    List<Difference> differencesFrom(SpecPath path) {
+      return differences.apply(path);
+    }
+  }
+
   private interface DriverCall<T extends @Nullable Object> {
-    T call() throws InvocationTargetException;
+    T invoke() throws InvocationTargetException;
   }
 
   private Run(TraceSeries series, Node start, Object driver) {
     this.series = series;
+    this.graph = series.spec.graph;
     this.driver = driver;
     this.driverClass = series.spec.driverClass(driver);
     this.use = series.use;
@@ -76,18 +95,19 @@ final class Run {
     var run = new Run(series, start, driver);
     Closer closer = run::close;
     try (closer) {
-      run.require("init", () -> run.driverClass.init(driver, start));
-      run.continueWith(run.matching(run.paths, path -> List.of(), null));
+      run.callWithoutFailure("init", () -> run.driverClass.init(driver, start));
+      run.continueWith(run.observeAndMatch(run.paths, CallResult.OF_INIT));
       if (!run.states().contains(start)) {
         run.use.countOtherStart();
       }
       series.countTrace(run.driverClass, run.states());
       script.accept(run);
       run.use.note(run.driverClass.values.doubts());
-      run.use.note(series.spec.graph.tlcWarnings());
+      run.use.note(run.graph.tlcWarnings());
     }
   }
 
+  /// An [AutoCloseable] without a checked exception.
   private interface Closer extends AutoCloseable {
     @Override
     void close();
@@ -102,7 +122,7 @@ final class Run {
             traces.run();
           });
     } catch (HangException hang) {
-      var run = (Run) hang.position;
+      var run = (Run) hang.position; // as watch() has told the watchdog
       var stack = new Exception("the driver is still here");
       stack.setStackTrace(hang.getStackTrace());
       throw run.failure(
@@ -122,7 +142,7 @@ final class Run {
 
   /// Prepares the values that the code will be compared with, if it takes these edges.
   void prefetch(List<Edge> edges) {
-    series.spec.graph.prefetch(edges.stream().map(it -> it.to).toList(), observed);
+    graph.prefetch(edges.stream().map(it -> it.to).toList(), observed);
   }
 
   /// Returns the calls that are enabled in all of [#states].
@@ -134,12 +154,14 @@ final class Run {
 
   /// Returns the number of calls that are enabled in only some of [#states].
   int uncertain() {
-    return paths.size() < 2
-        ? 0
-        : (int) paths.stream().flatMap(it -> calls(it).stream()).distinct().count()
-            - enabled().size();
+    if (paths.size() < 2) {
+      return 0;
+    }
+    long enabledInAny = paths.stream().flatMap(it -> calls(it).stream()).distinct().count();
+    return (int) enabledInAny - enabled().size();
   }
 
+  /// Returns the calls that are enabled at the end of a path.
   private List<ActionCall> calls(SpecPath path) {
     return path.end.edges().stream()
         .filter(it -> it.withinConstraints && driverClass.performs(it))
@@ -191,21 +213,26 @@ final class Run {
     current = allowed.getFirst();
     var command = command(current);
     use.countCall(command);
-    List<SpecPath> matching;
+    var matching = observeAndMatch(allowed, callDriver(command));
+    continueWith(matching);
+    series.countStep(
+        driverClass, matching.stream().map(it -> Objects.requireNonNull(it.edge)).toList());
+  }
+
+  /// Has the driver perform a command. An exception is a result, named by its class, if the spec
+  /// expects a result, and otherwise a failure.
+  private CallResult callDriver(Command command) {
     try {
       var result = watch(() -> driverClass.perform(driver, command));
-      matching = matching(allowed, path -> resultDifferences(path, result), null);
+      return new CallResult(path -> resultDifferences(path, result), /* thrown= */ null);
     } catch (InvocationTargetException e) {
       var thrown = e.getCause();
       if (command.result() == null) {
         throw failure(current, action(current), List.of("the call throws " + thrown), thrown);
       }
       var name = e.getTargetException().getClass().getSimpleName();
-      matching = matching(allowed, path -> resultDifferences(path, name), thrown);
+      return new CallResult(path -> resultDifferences(path, name), thrown);
     }
-    continueWith(matching);
-    series.countStep(
-        driverClass, matching.stream().map(it -> Objects.requireNonNull(it.edge)).toList());
   }
 
   private Command command(SpecPath path) {
@@ -223,48 +250,42 @@ final class Run {
 
   /// Observes the code, and returns the `allowed` paths that agree with it.
   ///
-  /// @param results compares the result of the last call with the one that a path expects
-  /// @param thrown the exception that stands for that result, if the call has thrown one
   /// @throws Divergence if no path agrees
-  private List<SpecPath> matching(
-      List<SpecPath> allowed,
-      Function<SpecPath, List<Difference>> results,
-      @Nullable Throwable thrown) {
+  private List<SpecPath> observeAndMatch(List<SpecPath> allowed, CallResult result) {
     var observation = observe();
     var matching = new ArrayList<SpecPath>();
     for (var path : allowed) {
-      if (results.apply(path).isEmpty() && stateDifferences(path.end, observation).isEmpty()) {
+      if (result.differencesFrom(path).isEmpty()
+          && stateDifferences(path.end, observation).isEmpty()) {
         matching.add(path);
       }
     }
     if (matching.isEmpty()) {
-      throw nearestMismatch(allowed, results, observation, thrown);
+      throw nearestMismatch(allowed, result, observation);
     }
     return matching;
   }
 
   private Map<String, ?> observe() {
-    var observation = require("observe", () -> driverClass.observe(driver));
+    var observation = callWithoutFailure("observe", () -> driverClass.observe(driver));
     observed = observation.keySet();
-    use.countObservation(observed, series.spec.graph::isConstant);
+    use.countObservation(observed, graph::isConstant);
     return observation;
   }
 
   /// Returns the failure on the path that differs least from the code, first in its result.
   private Divergence nearestMismatch(
-      List<SpecPath> allowed,
-      Function<SpecPath, List<Difference>> results,
-      Map<String, ?> observation,
-      @Nullable Throwable thrown) {
+      List<SpecPath> allowed, CallResult result, Map<String, ?> observation) {
     Function<SpecPath, List<Difference>> all =
         path ->
             Stream.concat(
-                    results.apply(path).stream(), stateDifferences(path.end, observation).stream())
+                    result.differencesFrom(path).stream(),
+                    stateDifferences(path.end, observation).stream())
                 .toList();
     var nearest =
         Collections.min(
             allowed,
-            Comparator.comparingInt((SpecPath it) -> results.apply(it).size())
+            Comparator.comparingInt((SpecPath it) -> result.differencesFrom(it).size())
                 .thenComparingInt(it -> all.apply(it).size()));
     var lines =
         new ArrayList<>(all.apply(nearest).stream().map(DifferenceText::ofMismatch).toList());
@@ -272,7 +293,7 @@ final class Run {
     if (outcomes > 1) {
       lines.add(Text.format("(the spec allows %,d outcomes, and this is the nearest)", outcomes));
     }
-    return failure(nearest, action(nearest), lines, thrown);
+    return failure(nearest, action(nearest), lines, result.thrown());
   }
 
   /// Keeps one of the `matching` paths for each state in which they end.
@@ -286,6 +307,7 @@ final class Run {
             : List.of();
   }
 
+  /// Returns a key that is equal for paths that end in one state and expect one result.
   private List<?> outcome(SpecPath path) {
     return path.edge == null ? List.of(path.end) : List.of(path.end, command(path));
   }
@@ -308,11 +330,12 @@ final class Run {
   }
 
   private void close() {
-    require("close", () -> driverClass.close(driver));
+    callWithoutFailure("close", () -> driverClass.close(driver));
   }
 
   /// Calls a method of the driver that must not throw.
-  private <T extends @Nullable Object> T require(String method, DriverCall<T> call) {
+  private <T extends @Nullable Object> T callWithoutFailure(
+      String method, DriverCall<T> call) {
     try {
       return watch(call);
     } catch (InvocationTargetException e) {
@@ -325,7 +348,7 @@ final class Run {
       throws InvocationTargetException {
     Watchdog.at(this);
     try {
-      return call.call();
+      return call.invoke();
     } finally {
       Watchdog.inOwnCode();
     }

@@ -23,12 +23,12 @@ record WantedStep(String place, @Nullable NamedCall call, Value state, boolean i
   static final Value ANY_STATE = Value.tuple();
 
   static WantedStep of(String place, ActionCall call, Value state) {
-    return new WantedStep(place, named(call), state, false);
+    return new WantedStep(place, named(call), state, /* inTlcJson= */ false);
   }
 
   /// Returns a step whose action is unknown.
   static WantedStep ofState(String place, Value state) {
-    return new WantedStep(place, null, state, false);
+    return new WantedStep(place, /* call= */ null, state, /* inTlcJson= */ false);
   }
 
   boolean matches(Edge edge) {

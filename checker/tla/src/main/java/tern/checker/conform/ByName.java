@@ -54,24 +54,30 @@ public final class ByName<S, E> implements Translation<S, E> {
   /// The fields of a value of one of Quint's sum types.
   private static final List<Value> VARIANT = List.of(Value.of("tag"), Value.of("value"));
 
-  private final Map<Class<?>, RecordLayout> layouts;
-  private final Set<String> merged = ConcurrentHashMap.newKeySet();
   private final Mode mode;
+
+  /// The layout of each record class that has been translated.
+  private final Map<Class<?>, RecordLayout> layouts;
+
+  /// The kinds of part in which the translations so far have lost information; see [#merged].
+  private final Set<String> merged = ConcurrentHashMap.newKeySet();
+
   private final Consumer<Object> observer;
 
-  /// The variants of the translation.
+  /// The variants of the translation. They differ in how they choose the [RecordLayout] of a class,
+  /// and in whether they are *total*: whether they accept the values that TLA+ does not have.
   private enum Mode {
-    /// See [ByName#ByName()].
+    /// Not total; uses [RecordLayout#standard].
     STRICT,
-    /// See [ByName#strictInferring].
+    /// Not total; infers layouts from the spec's values.
     STRICT_INFERRING,
-    /// See [ByName#total].
+    /// Total; uses [RecordLayout#ofTraces].
     TOTAL,
-    /// See [ByName#totalInferring].
+    /// Total; infers layouts, and Quint's variants, from the spec's values.
     TOTAL_INFERRING,
-    /// See [ByName#ofPredicates].
+    /// Total; uses [RecordLayout#standard].
     OF_PREDICATES,
-    /// See [ByName#ofDiffs].
+    /// Total; uses [RecordLayout#ofDiffs].
     OF_DIFFS;
 
     /// Whether the values that TLA+ does not have are accepted.
@@ -92,7 +98,7 @@ public final class ByName<S, E> implements Translation<S, E> {
   }
 
   private ByName(Mode mode) {
-    this(mode, new ConcurrentHashMap<>(), unused -> {});
+    this(mode, new ConcurrentHashMap<>(), /* observer= */ unused -> {});
   }
 
   private ByName(Mode mode, Map<Class<?>, RecordLayout> layouts, Consumer<Object> observer) {
@@ -110,7 +116,7 @@ public final class ByName<S, E> implements Translation<S, E> {
   /// Returns a translation that accepts every value, and adds the layouts that it infers to
   /// `layouts`.
   static ByName<Object, Object> totalInferring(Map<Class<?>, RecordLayout> layouts) {
-    return new ByName<>(Mode.TOTAL_INFERRING, layouts, unused -> {});
+    return new ByName<>(Mode.TOTAL_INFERRING, layouts, /* observer= */ unused -> {});
   }
 
   /// Returns a translation that accepts every value, for traces. An optional value becomes a set of
@@ -121,14 +127,14 @@ public final class ByName<S, E> implements Translation<S, E> {
     return new ByName<>(Mode.TOTAL);
   }
 
-  /// Like [#total], but a tag never replaces a component.
+  /// Returns a translation as [#total] does, but in which a tag never replaces a component.
   @Internal
   public static ByName<Object, Object> ofPredicates() {
     return new ByName<>(Mode.OF_PREDICATES);
   }
 
-  /// Like [#total], but keeps all components, and tags every record that is one of several
-  /// alternatives.
+  /// Returns a translation as [#total] does, but which keeps all components, and tags every record
+  /// that is one of several alternatives.
   @Internal
   public static ByName<Object, Object> ofDiffs() {
     return new ByName<>(Mode.OF_DIFFS);
@@ -190,14 +196,8 @@ public final class ByName<S, E> implements Translation<S, E> {
     return switch (event) {
       case Record call -> {
         var name = call.getClass().getSimpleName();
-        ComponentSamples parameters =
-            (component, index) ->
-                () ->
-                    calls
-                        .get()
-                        .filter(it -> it.name().equals(name) && it.parameters().size() > index)
-                        .map(it -> it.parameters().get(index));
-        yield new ActionCall(name, parts(call, parameters));
+        ComponentSamples parameters = (component, index) -> samplesOfParameter(calls, name, index);
+        yield new ActionCall(name, components(call, parameters));
       }
       case Enum<?> constant -> new ActionCall(constant.toString(), List.of());
       case null, default ->
@@ -205,6 +205,16 @@ public final class ByName<S, E> implements Translation<S, E> {
               "an event must be a record or an enum constant named after an action, not "
                   + typeName(event));
     };
+  }
+
+  /// Returns the values that the spec's calls of an action have for the parameter at `index`.
+  private static SpecSamples samplesOfParameter(
+      Supplier<Stream<ActionCall>> calls, String action, int index) {
+    return () ->
+        calls
+            .get()
+            .filter(it -> it.name().equals(action) && it.parameters().size() > index)
+            .map(it -> it.parameters().get(index));
   }
 
   /// Returns an example of each layout that has been inferred, sorted.
@@ -220,11 +230,12 @@ public final class ByName<S, E> implements Translation<S, E> {
     return object == null ? "null" : object.getClass().getSimpleName();
   }
 
-  /// Translates a value as the table above describes.
+  /// Translates a value as the table of [ByName] describes.
   public Value value(@Nullable Object object) {
     return value(object, SpecSamples.NONE);
   }
 
+  /// Translates a value. `samples` are the spec's values at the same place in a state or action.
   Value value(@Nullable Object object, SpecSamples samples) {
     if (object instanceof String || object instanceof Enum) {
       observer.accept(object);
@@ -331,9 +342,9 @@ public final class ByName<S, E> implements Translation<S, E> {
 
   private Value function(Map<?, ?> map, SpecSamples functions) {
     var mappings = new HashMap<Value, Value>();
-    map.forEach((key, value) -> {
+    map.forEach((key, mapped) -> {
       var argument = value(key, functions.keys());
-      var old = mappings.put(argument, value(value, functions.at(argument)));
+      var old = mappings.put(argument, value(mapped, functions.at(argument)));
       if (old != null) {
         noteMerge("keys of a map", argument);
       }
@@ -350,11 +361,9 @@ public final class ByName<S, E> implements Translation<S, E> {
           case OF_DIFFS -> layouts.computeIfAbsent(type, RecordLayout::ofDiffs);
           case STRICT_INFERRING, TOTAL_INFERRING -> RecordLayout.infer(type, samples, layouts);
         };
-    return layout.value(
-        type,
-        parts(
-            record,
-            (name, index) -> samples.parts(it -> layout.component(it, name, index).stream())));
+    ComponentSamples componentSamples =
+        (name, index) -> samples.parts(it -> layout.component(it, name, index).stream());
+    return layout.value(type, components(record, componentSamples));
   }
 
   /// Returns the components of a record as TLA+ values, by name, in declaration order.
@@ -364,13 +373,13 @@ public final class ByName<S, E> implements Translation<S, E> {
 
   private Map<String, Value> fields(Record record, ComponentSamples samples) {
     var fields = new LinkedHashMap<String, Value>();
-    var parts = parts(record, samples).iterator();
+    var parts = components(record, samples).iterator();
     RecordType.of(record.getClass()).names().forEach(name -> fields.put(name, parts.next()));
     return fields;
   }
 
   /// Translates the components of a record, in declaration order.
-  private List<Value> parts(Record record, ComponentSamples samples) {
+  private List<Value> components(Record record, ComponentSamples samples) {
     var parts = new ArrayList<Value>();
     for (var accessor : RecordType.of(record.getClass()).accessors()) {
       var part = RecordType.read(accessor, record);

@@ -42,16 +42,21 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   private final ClassTranslation<S, E> translation;
   private final boolean comparesNames;
   private final List<Predicate<S>> bounds;
+
+  /// The spec without its constraints; null if it has none.
   private final @Nullable SpecEvaluator unconstrained;
+
   private final List<Property<S>> properties;
   private final List<Property<S>> required;
   private final Supplier<Limits> limits;
   private final ConformProgress progress;
 
   /// The indexes in `properties` of those that the spec defines.
-  private final List<Integer> shared = new ArrayList<>();
+  private final List<Integer> sharedIndexes = new ArrayList<>();
 
   private SpecOutline outline = SpecOutline.EMPTY;
+
+  // Both are null until TLC has read the spec and called outline(), which precedes all states.
   private @Nullable LazyStateGraph<S, ?, E> search;
   private @Nullable Conformance<S, E> conformance;
 
@@ -114,10 +119,10 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
     for (int i = 0; i < properties.size(); i++) {
       var property = properties.get(i);
       if (ScopeFinder.isPredicate(outline, property)) {
-        shared.add(i);
+        sharedIndexes.add(i);
       } else if (required.contains(property)) {
         var message = "the spec defines no state predicate " + property.name();
-        throw new TlcException(new Fault(Fault.Kind.CONFIG, message, List.of()), null);
+        throw new TlcException(new Fault(Fault.Kind.CONFIG, message, List.of()), /* state= */ null);
       }
     }
     var started = startSearch(protocol);
@@ -128,7 +133,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   private <N> LazyStateGraph<S, N, E> startSearch(NodeSystem<S, N, ?, E> system) {
     var questions = new ArrayList<Question<S, N>>();
     var seen = new HashMap<String, Integer>();
-    for (int index : shared) {
+    for (int index : sharedIndexes) {
       var it = properties.get(index);
       // A caller may pass its own version of a declared property, but questions need distinct
       // names.
@@ -171,17 +176,20 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
 
   @Override
   public boolean begin(List<Value> initial) {
-    translation.expect(() ->
-        (unconstrained == null ? initial : unconstrainedStarts())
-            .stream().map(state -> new TraceStep(ActionCall.INIT, state)).toList());
+    // The spec's values show the translation how the class's records are written.
+    translation.expect(() -> asInitSteps(unconstrained == null ? initial : unconstrainedStarts()));
     return conformance().begin(initial);
+  }
+
+  private static List<TraceStep> asInitSteps(List<Value> states) {
+    return states.stream().map(state -> new TraceStep(ActionCall.INIT, state)).toList();
   }
 
   @Override
   public boolean next(Expansion theirs) {
     translation.expect(
         () -> unconstrained == null ? theirs.successors() : unconstrainedSteps(theirs.state()));
-    var truths = shared.stream().map(theirs.truths()::get).toList();
+    var truths = sharedIndexes.stream().map(theirs.truths()::get).toList();
     return conformance().next(new Expansion(theirs.state(), truths, theirs.successors()));
   }
 
@@ -193,20 +201,21 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   /// Completes the comparison, given the verdict with which TLC ended.
   Result<S, E> finish(Verdict verdict) {
     if (conformance == null && verdict instanceof Verdict.Failed(var fault, var unused)) {
-      throw new TlcException(fault, null);
+      throw new TlcException(fault, /* state= */ null);
     }
     if (conformance == null && verdict instanceof Verdict.Cancelled) {
-      return new Result<>(new Outcome.Unfinished(0), null, notes(List.of()), outline);
+      return new Result<>(
+          new Outcome.Unfinished(/* states= */ 0), /* finding= */ null, notes(List.of()), outline);
     }
     List<String> warnings = List.of();
     if (search != null) {
       search.requireUnchanged();
-      if (conformance().outcome(verdict, TreeMap::new) instanceof Outcome.Equal) {
+      if (conformance().isEqual(verdict)) {
         warnings = checkEqualGraph(search, verdict);
       }
     }
     var outcome = conformance().outcome(verdict, this::actionCounts);
-    return new Result<>(outcome, conformance().finding(verdict), notes(warnings), outline);
+    return new Result<>(outcome, conformance().firstFinding(verdict), notes(warnings), outline);
   }
 
   /// Looks for the differences that equal graphs can hide: fatal failures, and states that are
@@ -216,8 +225,8 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
     var distinguishable = explored.checkMerges(conformance()::isCompared, limits.get());
     distinguishable.witness().ifPresent(conformance()::compareDistinguishable);
     var warnings = new ArrayList<String>();
-    if (conformance().finding(verdict) == null) {
-      distinguishable.warning(false).ifPresent(warnings::add);
+    if (conformance().firstFinding(verdict) == null) {
+      distinguishable.warning(/* hasOtherPredicates= */ false).ifPresent(warnings::add);
     }
     if (!failures.isEmpty()) {
       warnings.add(
@@ -234,7 +243,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
     for (int number = 0; number < graph.size(); number++) {
       if (conformance().isCompared(number)) {
         cursor.go(number);
-        cursor.forEachStep((event, fair, next) -> {});
+        cursor.forEachStep((event, fair, next) -> {}); // a failure shows only in an expansion
         Optional.ofNullable(cursor.failure()).ifPresent(failures::add);
       }
     }

@@ -12,7 +12,8 @@ import tern.checker.engine.Internal;
 /// @param names whether steps must agree in their actions, and not only in their states
 @Internal
 public record ComparisonOptions(@Nullable Path config, List<Path> library, boolean names) {
-  public static final ComparisonOptions DEFAULT = new ComparisonOptions(null, List.of(), true);
+  public static final ComparisonOptions DEFAULT =
+      new ComparisonOptions(/* config= */ null, List.of(), /* names= */ true);
 
   public ComparisonOptions {
     library = List.copyOf(library);

@@ -52,7 +52,7 @@ public record ComparisonResult(
   /// Returns the lines that describe the first difference; empty if none was found.
   public List<String> difference() {
     return graphs instanceof Outcome.Different(var mismatch, var unused)
-        ? Stream.concat(story(mismatch).stream(), hints.stream().map(Plain::of)).toList()
+        ? Stream.concat(describe(mismatch).stream(), hints.stream().map(Plain::of)).toList()
         : List.of();
   }
 
@@ -63,10 +63,10 @@ public record ComparisonResult(
 
   /// Returns the lines that describe the spec's violation; empty if none was found.
   public List<String> counterexample() {
-    return violation == null ? List.of() : story(violation);
+    return violation == null ? List.of() : describe(violation);
   }
 
-  private List<String> story(Mismatch mismatch) {
+  private List<String> describe(Mismatch mismatch) {
     return MismatchStory.tell(mismatch, start, "class", ActionCall::toString);
   }
 

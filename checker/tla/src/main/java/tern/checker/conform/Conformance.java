@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
@@ -28,14 +29,14 @@ import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
 
-/// Compares the kernel's state graph with the graph that TLC reports, state by state, and stops at
-/// the first difference.
+/// Compares the state graph of the Java side, which is Tern's kernel or a user's class, with the
+/// graph that TLC reports. It proceeds state by state, and stops at the first difference.
 ///
 /// TLC expands states in the order in which it finds them. So while the two graphs agree, this
 /// class can predict which state TLC will report next. It still compares the reported state with
 /// the predicted one in full, which detects a fingerprint collision in TLC.
 public final class Conformance<S, E> implements GraphListener {
-  private final JavaGraph<S, E> kernel;
+  private final JavaGraph<S, E> javaSide;
   private final StateGraph<S, E> graph;
   private final Translation<S, E> translation;
   private final ConformProgress progress;
@@ -50,17 +51,23 @@ public final class Conformance<S, E> implements GraphListener {
   private final Queue<Integer> waiting = new ArrayDeque<>();
 
   /// The number of states that have been compared and found equal.
-  private int done;
+  private int equalStates;
 
-  private @Nullable Finding<S, E> finding;
+  /// The mismatch that has stopped the comparison; null while the graphs agree.
+  private @Nullable Finding<S, E> recorded;
 
   /// Creates a comparison, to be passed to TLC as its [GraphListener].
   ///
-  /// @param graph the kernel's complete state graph
+  /// @param graph the Java side's complete state graph
   /// @param progress a callback that is called after each state, and can cancel the comparison
   public Conformance(
       StateGraph<S, E> graph, Translation<S, E> translation, ConformProgress progress) {
-    this(JavaGraph.complete(graph), translation, progress, state -> true, AllowedDifferences.NONE);
+    this(
+        JavaGraph.requireComplete(graph),
+        translation,
+        progress,
+        /* expand= */ state -> true,
+        AllowedDifferences.NONE);
   }
 
   /// Creates a comparison with a graph that is still being explored.
@@ -77,51 +84,56 @@ public final class Conformance<S, E> implements GraphListener {
     this.matcher = new StepMatcher<>(allowed);
     this.graph = graph;
     this.translation = translation;
-    this.kernel = new JavaGraph<>(graph, translation);
+    this.javaSide = new JavaGraph<>(graph, translation);
     this.progress = progress;
   }
 
-  /// Returns the names of the state predicates that were evaluated on the kernel's graph.
+  /// Returns the names of the state predicates that were evaluated on the Java side's graph.
   @Override
   public List<String> predicates() {
-    return kernel.predicates();
+    return javaSide.predicates();
   }
 
   @Override
   public boolean begin(List<Value> theirs) {
-    var ours = new LinkedHashMap<Value, Integer>();
-    for (int number = 0; number < graph.starts(); number++) {
-      kernel.requireSame(ours.putIfAbsent(kernel.value(number), number), number);
-    }
+    var all = javaSide.initialStates();
     var spec = Set.copyOf(theirs);
-    var unmatched = Unmatched.NONE;
-    if (!spec.isEmpty() && ours.keySet().containsAll(spec)) {
-      ours.values().removeIf(allowed::isOutside);
-      if (!ours.keySet().containsAll(spec)) {
-        unmatched = Unmatched.START_OUTSIDE;
-      }
-      if (!spec.containsAll(ours.keySet())) {
-        notIn(allowed.unconstrainedStarts(), spec).forEach(ours::remove);
-      }
-    }
+    // Bounds can excuse only additional states of the Java side, never a missing one.
+    boolean coversSpec = !spec.isEmpty() && all.keySet().containsAll(spec);
+    var ours = coversSpec ? withinBounds(all, spec) : all;
     if (!spec.equals(ours.keySet())) {
-      finding = new Finding<>(beginning(theirs, ours.keySet()), null, null, unmatched);
+      boolean boundExcludesStart = coversSpec && !ours.keySet().containsAll(spec);
+      var unmatched = boundExcludesStart ? Unmatched.START_OUTSIDE : Unmatched.NONE;
+      recorded = Finding.inInitialStates(beginning(theirs, ours.keySet()), unmatched);
       return false;
     }
-    theirs.forEach(state -> enqueue(ours.getOrDefault(state, StateGraph.INITIAL)));
+    theirs.forEach(state -> enqueue(Objects.requireNonNull(ours.get(state))));
     return true;
   }
 
-  /// Describes how the initial states of the spec (`theirs`) and of the kernel (`ours`) differ.
+  /// Returns the Java side's initial states, without those that its own bound or the spec's
+  /// constraints exclude.
+  ///
+  /// @param spec the spec's initial states within its constraints
+  private Map<Value, Integer> withinBounds(Map<Value, Integer> starts, Set<Value> spec) {
+    var within = new LinkedHashMap<>(starts);
+    within.values().removeIf(allowed::isOutside);
+    if (!spec.containsAll(within.keySet())) { // otherwise TLC need not be asked
+      notIn(allowed.unconstrainedStarts(), spec).forEach(within::remove);
+    }
+    return within;
+  }
+
+  /// Describes how the initial states of the spec (`theirs`) and of the Java side (`ours`) differ.
   private static Mismatch beginning(List<Value> theirs, Set<Value> ours) {
     var onlySpec = notIn(theirs, ours);
-    var onlyKernel = notIn(ours, Set.copyOf(theirs));
+    var onlyJava = notIn(ours, Set.copyOf(theirs));
     return new Mismatch.Beginning(
         Stream.concat(onlySpec.stream(), theirs.stream().filter(ours::contains)).toList(),
-        onlyKernel.isEmpty() ? ours.iterator().next() : onlyKernel.getFirst(),
-        onlySpec.isEmpty() || onlyKernel.isEmpty()
+        onlyJava.isEmpty() ? ours.iterator().next() : onlyJava.getFirst(),
+        onlySpec.isEmpty() || onlyJava.isEmpty()
             ? List.of()
-            : Diff.between(onlySpec.getFirst(), onlyKernel.getFirst()));
+            : Diff.between(onlySpec.getFirst(), onlyJava.getFirst()));
   }
 
   private static <T> List<T> notIn(Collection<T> some, Set<T> others) {
@@ -134,19 +146,19 @@ public final class Conformance<S, E> implements GraphListener {
     if (!expand.test(at)) {
       return false;
     }
-    finding = compareState(at, theirs);
-    if (finding != null) {
+    recorded = compareState(at, theirs);
+    if (recorded != null) {
       return false;
     }
-    done++;
-    return progress.at(done, graph.size());
+    equalStates++;
+    return progress.at(equalStates, graph.size());
   }
 
   @Override
   public void fail(Value state, Fault fault) {
     int at = dequeue(state);
-    var mismatch = new Mismatch.Unevaluated(kernel.path(at), state, fault.toString());
-    finding = findingAt(kernel, at, mismatch, Unmatched.NONE);
+    var mismatch = new Mismatch.Unevaluated(javaSide.path(at), state, fault.toString());
+    recorded = findingAt(javaSide, at, mismatch, Unmatched.NONE);
   }
 
   /// Returns the finding for a mismatch in the state of `side` with this number.
@@ -169,8 +181,8 @@ public final class Conformance<S, E> implements GraphListener {
 
   private int dequeue(Value state) {
     Integer number = waiting.poll();
-    if (number == null || !kernel.value(number).equals(state)) {
-      kernel.requireDistinct();
+    if (number == null || !javaSide.value(number).equals(state)) {
+      javaSide.requireDistinct();
       throw new IllegalStateException("TLC expanded a state out of order: " + state);
     }
     return number;
@@ -179,28 +191,29 @@ public final class Conformance<S, E> implements GraphListener {
   /// Compares the predicates and steps of a state, and returns any mismatch. If there is none, adds
   /// the state to the hash and queues its new successors.
   private @Nullable Finding<S, E> compareState(int at, Expansion theirs) {
-    var names = kernel.predicates();
-    var truths = kernel.truths(at);
+    var names = javaSide.predicates();
+    var truths = javaSide.truths(at);
     for (int i = 0; i < names.size(); i++) {
-      boolean ours = truths.get(i);
-      if (ours != theirs.truths().get(i)) {
+      boolean inJava = truths.get(i);
+      boolean inSpec = theirs.truths().get(i);
+      if (inJava != inSpec) {
         var mismatch =
-            new Mismatch.Truth(kernel.path(at), theirs.state(), names.get(i), !ours, ours);
-        return findingAt(kernel, at, mismatch, Unmatched.NONE);
+            new Mismatch.Truth(javaSide.path(at), theirs.state(), names.get(i), inSpec, inJava);
+        return findingAt(javaSide, at, mismatch, Unmatched.NONE);
       }
     }
-    var edges = kernel.steps(at);
+    var edges = javaSide.steps(at);
     var match = matcher.match(theirs.state(), theirs.successors(), edges);
     if (!match.extra().isEmpty()) {
-      var mismatch = new Mismatch.Steps(kernel.path(at), theirs.state(), match.extra());
-      return findingAt(kernel, at, mismatch, match.unmatched());
+      var mismatch = new Mismatch.Steps(javaSide.path(at), theirs.state(), match.extra());
+      return findingAt(javaSide, at, mismatch, match.unmatched());
     }
-    kernel.addToHash(at, match.shared());
+    javaSide.addToHash(at, match.shared());
     for (var edge : match.shared().values()) {
       events.merge(edge.event(), 1L, Long::sum);
       enqueue(edge.target());
     }
-    edges.stream().filter(edge -> !found.get(edge.target())).forEach(kernel::forget);
+    edges.stream().filter(edge -> !found.get(edge.target())).forEach(javaSide::forget);
     return null;
   }
 
@@ -212,21 +225,31 @@ public final class Conformance<S, E> implements GraphListener {
     return outcome(verdict, graph::actionCounts);
   }
 
-  /// Returns the outcome of the comparison, with `actions` as the kernel's counts of steps.
+  /// Returns the outcome of the comparison, with `actions` as the Java side's counts of steps.
   Outcome outcome(Verdict verdict, Supplier<SortedMap<String, Long>> actions) {
-    var first = finding(verdict);
+    var first = firstFinding(verdict);
     if (first != null) {
-      return new Outcome.Different(first.mismatch(), done);
+      return new Outcome.Different(first.mismatch(), equalStates);
     }
-    if (done > 0 && done == found.cardinality()) {
+    if (isComplete()) {
       return new Outcome.Equal(certificate(actions.get()));
     }
     if (verdict instanceof Verdict.Holds) {
-      kernel.requireDistinct();
+      javaSide.requireDistinct();
       throw new IllegalStateException(
-          "TLC reported only %s of %s states".formatted(done, found.cardinality()));
+          "TLC reported only %s of %s states".formatted(equalStates, found.cardinality()));
     }
-    return new Outcome.Unfinished(done);
+    return new Outcome.Unfinished(equalStates);
+  }
+
+  /// Whether the outcome is [Outcome.Equal], given the verdict with which TLC ended.
+  boolean isEqual(Verdict verdict) {
+    return firstFinding(verdict) == null && isComplete();
+  }
+
+  /// Whether every state that TLC has found has been compared.
+  private boolean isComplete() {
+    return equalStates > 0 && equalStates == found.cardinality();
   }
 
   /// Whether the state with this number is part of the compared graph.
@@ -244,16 +267,16 @@ public final class Conformance<S, E> implements GraphListener {
     var spec = steps(graph, witness.merged());
     var ours = steps(witness.apart(), number);
     var truths = unmerged.truths(number);
-    var differing = kernel.truths(witness.merged());
+    var differing = javaSide.truths(witness.merged()); // becomes the predicates that differ
     differing.xor(truths);
     if (!differing.isEmpty()) {
       int first = differing.nextSetBit(0);
       boolean holds = truths.get(first);
       var mismatch = new Mismatch.Truth(path, state, predicates().get(first), !holds, holds);
-      finding = findingAt(unmerged, number, mismatch, Unmatched.NONE);
+      recorded = findingAt(unmerged, number, mismatch, Unmatched.NONE);
     } else if (!matcher.keys(state, spec).equals(matcher.keys(state, ours))) {
       var mismatch = new Mismatch.Steps(path, state, StepComparison.extraSteps(spec, ours));
-      finding = findingAt(unmerged, number, mismatch, Unmatched.NONE);
+      recorded = findingAt(unmerged, number, mismatch, Unmatched.NONE);
     }
   }
 
@@ -268,43 +291,43 @@ public final class Conformance<S, E> implements GraphListener {
 
   private Certificate certificate(SortedMap<String, Long> actions) {
     return new Certificate(
-        done,
-        kernel.transitions(),
+        equalStates,
+        javaSide.transitions(),
         matcher.repeated(),
         matcher.specActions(),
         actions,
         digest().graphHash(),
-        ComparisonScope.of(kernel.predicates()));
+        ComparisonScope.of(javaSide.predicates()));
   }
 
   /// Returns the first mismatch, given the verdict with which TLC ended; null if there is none.
-  @Nullable Finding<S, E> finding(Verdict verdict) {
-    return finding == null && verdict instanceof Verdict.Failed(var fault, var behaviour)
+  @Nullable Finding<S, E> firstFinding(Verdict verdict) {
+    return recorded == null && verdict instanceof Verdict.Failed(var fault, var behaviour)
         ? unevaluated(fault, behaviour)
-        : finding;
+        : recorded;
   }
 
-  /// Returns the number of the kernel's steps that have been compared, for each event.
+  /// Returns the number of the Java side's steps that have been compared, for each event.
   Map<E, Long> events() {
     return events;
   }
 
   /// Returns the hashes of the part of the state graph that has been compared so far. If the
-  /// outcome is [Outcome.Equal], they identify both TLC's whole graph and the kernel's.
+  /// outcome is [Outcome.Equal], they identify both TLC's whole graph and the Java side's.
   public GraphDigest digest() {
-    return kernel.digest();
+    return javaSide.digest();
   }
 
   /// Returns the mismatch for a state in which TLC could not evaluate the spec. `behaviour` is
-  /// TLC's path to that state, along which the spec and the kernel agree.
+  /// TLC's path to that state, along which the spec and the Java side agree.
   private Finding<S, E> unevaluated(Fault fault, Behaviour behaviour) {
     if (behaviour.steps().isEmpty() || fault.kind() == Fault.Kind.SYSTEM) {
-      throw new TlcException(fault, null);
+      throw new TlcException(fault, /* state= */ null);
     }
     var start = ifSeveralStarts(behaviour.steps().getFirst().state());
     List<ActionCall> path = behaviour.steps().stream().skip(1).map(TraceStep::action).toList();
     var mismatch =
         new Mismatch.Unevaluated(path, behaviour.steps().getLast().state(), fault.toString());
-    return new Finding<>(mismatch, start, null, Unmatched.NONE);
+    return new Finding<>(mismatch, start, /* approach= */ null, Unmatched.NONE);
   }
 }

@@ -11,7 +11,7 @@ import tern.checker.value.Difference;
 /// @param action the step's action and parameters
 /// @param nearest the other side's closest step of the same action; null if it has none
 /// @param differences the differences between the successors of the two steps, with the spec's
-///   values on the left and the kernel's on the right. If `nearest` is null, the list is empty,
+///   values on the left and the Java side's on the right. If `nearest` is null, the list is empty,
 ///   except that in a comparison without names it has the changes that the step makes.
 public record ExtraStep(
     Side side, ActionCall action, @Nullable ActionCall nearest, List<Difference> differences) {

@@ -10,4 +10,10 @@ import tern.checker.value.Value;
 ///   initial state, or if the mismatch is in the initial states
 /// @param approach the Java side's path to the state of the mismatch; null if it is unknown
 record Finding<S, E>(
-    Mismatch mismatch, @Nullable Value start, @Nullable Path<S, E> approach, Unmatched unmatched) {}
+    Mismatch mismatch, @Nullable Value start, @Nullable Path<S, E> approach, Unmatched unmatched) {
+
+  /// Returns the finding for a mismatch in the initial states, to which no path leads.
+  static <S, E> Finding<S, E> inInitialStates(Mismatch mismatch, Unmatched unmatched) {
+    return new Finding<>(mismatch, /* start= */ null, /* approach= */ null, unmatched);
+  }
+}

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
 import tern.checker.tlc.ActionCall;
@@ -14,7 +14,7 @@ import tern.checker.tlc.TraceStep;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
 
-/// The kernel's state graph, translated to TLA+ values on demand.
+/// The state graph of the Java side of a comparison, translated to TLA+ values on demand.
 ///
 /// A state's translation is cached when a step first reaches the state, and dropped once the
 /// state's own steps have been processed. A later step that leads back to the state therefore
@@ -36,6 +36,8 @@ final class JavaGraph<S, E> {
 
   private final Map<E, ActionCall> actions = new HashMap<>();
   private final Map<ActionCall, String> labels = new HashMap<>();
+
+  /// The digest of each state by its number; null where none has been needed.
   private GraphHash.Digest[] digests;
 
   /// The numbers of the states that have been added to the hash.
@@ -60,7 +62,7 @@ final class JavaGraph<S, E> {
   }
 
   /// Returns `graph`, or throws an [IllegalArgumentException] if it is incomplete.
-  static <S, E> StateGraph<S, E> complete(StateGraph<S, E> graph) {
+  static <S, E> StateGraph<S, E> requireComplete(StateGraph<S, E> graph) {
     if (!graph.complete()) {
       throw new IllegalArgumentException("the state graph is incomplete");
     }
@@ -100,7 +102,7 @@ final class JavaGraph<S, E> {
         number,
         (event, next) -> {
           var value = value(next);
-          requireSame(numbers.putIfAbsent(value, next), next);
+          putDistinct(numbers, value, next);
           steps.add(new Edge<>(new TraceStep(action(event), value), event, next));
         });
     return steps;
@@ -160,25 +162,43 @@ final class JavaGraph<S, E> {
     var numbers = new HashMap<GraphHash.Digest, Integer>();
     for (int number = 0; number < digests.length; number++) {
       if (digests[number] != null || number < graph.starts()) {
-        requireSame(numbers.putIfAbsent(digestOf(number), number), number);
+        putDistinct(numbers, digestOf(number), number);
       }
     }
   }
 
-  /// Throws unless `other`, the number of a state with the same translation, is null or `number`.
-  void requireSame(@Nullable Integer other, int number) {
-    if (other == null || other == number) {
-      return;
+  /// Returns the number of each initial state by its translation, in the graph's order.
+  ///
+  /// @throws IllegalArgumentException if two initial states have one translation
+  Map<Value, Integer> initialStates() {
+    var numbers = new LinkedHashMap<Value, Integer>();
+    for (int number = 0; number < graph.starts(); number++) {
+      putDistinct(numbers, value(number), number);
     }
+    return numbers;
+  }
+
+  /// Maps a state's translation, or a digest of it, to the state's number.
+  ///
+  /// @throws IllegalArgumentException if `numbers` has another state under that key
+  private <K> void putDistinct(Map<K, Integer> numbers, K key, int number) {
+    Integer other = numbers.putIfAbsent(key, number);
+    if (other != null && other != number) {
+      throw sameTranslation(other, number);
+    }
+  }
+
+  /// Returns the error for two states that have one translation.
+  private IllegalArgumentException sameTranslation(int other, int number) {
     if (graph.state(other).equals(graph.state(number))) {
-      throw new IllegalArgumentException(
+      return new IllegalArgumentException(
           "state(nodes, links, purse) returns %s for two different states: include every node, channel and budget"
               .formatted(graph.state(number)));
     }
     var names = ByName.total();
     var differences =
         Diff.between(names.value(graph.state(other)), names.value(graph.state(number)));
-    throw new IllegalArgumentException(
+    return new IllegalArgumentException(
         "two states differ (%s), but both are translated to %s: each state needs a value of its own"
             .formatted(
                 differences.isEmpty()
@@ -197,12 +217,12 @@ final class JavaGraph<S, E> {
     return graph.path(number).steps().stream().map(step -> action(step.event())).toList();
   }
 
-  /// Returns the initial state of that path.
+  /// Returns the initial state of the [#path] to the state with this number.
   Value start(int number) {
     return translation.state(graph.path(number).initial());
   }
 
-  /// Returns that path with its Java states and events.
+  /// Returns the [#path] to the state with this number, with its Java states and events.
   Path<S, E> javaPath(int number) {
     return graph.path(number);
   }

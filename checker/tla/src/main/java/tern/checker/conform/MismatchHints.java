@@ -27,10 +27,10 @@ final class MismatchHints {
     if (mismatch instanceof Mismatch.Beginning beginning) {
       return ofCase(beginning.spec(), List.of(beginning.kernel()));
     }
-    var hints = new ArrayList<>(ofCase(values(steps.spec()), values(steps.kernel())));
+    var hints = new ArrayList<>(ofCase(values(steps.spec()), values(steps.javaSide())));
     if (hints.isEmpty()
         && !steps.spec().isEmpty()
-        && successors(steps.spec()).equals(successors(steps.kernel()))) {
+        && successors(steps.spec()).equals(successors(steps.javaSide()))) {
       hints.add(
           "These steps differ only in their names. To compare without names, use withoutNames() or --without-names.");
     }
@@ -43,11 +43,11 @@ final class MismatchHints {
   /// Returns a line if all steps that one side lacks change nothing, or if that side only lacks a
   /// further outcome of an action.
   private static List<String> ofOutcomes(Mismatch.Steps difference, Unmatched steps) {
-    if (steps.spec().isEmpty() == steps.kernel().isEmpty()) {
+    if (steps.spec().isEmpty() == steps.javaSide().isEmpty()) {
       return List.of();
     }
     var lacking = steps.spec().isEmpty() ? "spec" : "class";
-    var extra = steps.spec().isEmpty() ? steps.kernel() : steps.spec();
+    var extra = steps.spec().isEmpty() ? steps.javaSide() : steps.spec();
     if (successors(extra).equals(Set.of(difference.state()))) {
       return List.of("The %s lacks only steps that change nothing.".formatted(lacking));
     }

@@ -17,14 +17,14 @@ import tern.harness.Plain;
 public final class MismatchStory {
   private static final int MAX_DIFFERENCES = 20;
 
-  private final Function<ActionCall, String> names;
+  private final Function<ActionCall, String> actionText;
   private final List<String> lines = new ArrayList<>();
 
   private final String javaSide;
 
   private MismatchStory(String javaSide, Function<ActionCall, String> names) {
     this.javaSide = javaSide;
-    this.names = names;
+    this.actionText = names;
   }
 
   /// Returns the lines that describe a mismatch, with actions in TLA+ notation.
@@ -34,11 +34,11 @@ public final class MismatchStory {
 
   /// Returns the lines that describe a mismatch.
   ///
-  /// @param java the name for the Java side in the text, such as `kernel`
+  /// @param javaSide the name for the Java side in the text, such as `kernel`
   /// @param names formats an action
   public static List<String> tell(
-      Mismatch mismatch, String java, Function<ActionCall, String> names) {
-    return tell(mismatch, null, java, names);
+      Mismatch mismatch, String javaSide, Function<ActionCall, String> names) {
+    return tell(mismatch, /* start= */ null, javaSide, names);
   }
 
   /// Returns the lines that describe a mismatch, whose path begins in `start` unless that is null.
@@ -47,26 +47,26 @@ public final class MismatchStory {
       @Nullable Value start,
       String javaSide,
       Function<ActionCall, String> names) {
-    var story = new MismatchStory(javaSide, names);
+    var report = new MismatchStory(javaSide, names);
     switch (mismatch) {
-      case Mismatch.Beginning beginning -> story.beginning(beginning);
-      case Mismatch.Violation violation -> story.violation(violation);
+      case Mismatch.Beginning beginning -> report.addBeginning(beginning);
+      case Mismatch.Violation violation -> report.addViolation(violation);
       case Mismatch.Steps(var path, var unused, var extra) -> {
-        story.path(start, path);
-        extra.forEach(story::extra);
+        report.addPath(start, path);
+        extra.forEach(report::addExtraStep);
       }
       case Mismatch.Truth(var path, var unused, var predicate, var spec, var kernel) -> {
-        story.path(start, path);
-        story.lines.add(
+        report.addPath(start, path);
+        report.lines.add(
             "%s is %s in the spec and %s in the %s.".formatted(predicate, spec, kernel, javaSide));
       }
       case Mismatch.Unevaluated(var path, var unused, var problem) -> {
-        story.path(start, path);
-        story.lines.add("TLC cannot evaluate the spec in this state:");
-        problem.lines().forEach(line -> story.lines.add("  " + line.strip()));
+        report.addPath(start, path);
+        report.lines.add("TLC cannot evaluate the spec in this state:");
+        problem.lines().forEach(line -> report.lines.add("  " + line.strip()));
       }
     }
-    return story.lines.stream().map(Plain::of).toList();
+    return report.lines.stream().map(Plain::of).toList();
   }
 
   /// Formats a state as its variables with their values, such as `x = 1, y = {}`.
@@ -81,18 +81,19 @@ public final class MismatchStory {
     return String.join(", ", variables);
   }
 
-  private void beginning(Mismatch.Beginning it) {
+  private void addBeginning(Mismatch.Beginning it) {
+    // There are differences only if each side has an initial state that the other lacks.
     boolean bothHaveExtra = !it.differences().isEmpty();
     if (bothHaveExtra && it.spec().size() == 1) {
       lines.add("The spec and the %s have different initial states:".formatted(javaSide));
-      differences(it.differences());
+      addDifferences(it.differences());
       return;
     }
-    boolean specHasKernelState = it.spec().contains(it.kernel());
-    if (bothHaveExtra || specHasKernelState) {
+    boolean specHasJavaState = it.spec().contains(it.kernel());
+    if (bothHaveExtra || specHasJavaState) {
       lines.add("Only the spec begins with " + variables(it.spec().getFirst()) + ".");
     }
-    if (!specHasKernelState) {
+    if (!specHasJavaState) {
       lines.add("Only the " + javaSide + " begins with " + variables(it.kernel()) + ".");
     }
     if (it.spec().isEmpty()) {
@@ -100,7 +101,7 @@ public final class MismatchStory {
     }
   }
 
-  private void violation(Mismatch.Violation violation) {
+  private void addViolation(Mismatch.Violation violation) {
     var properties = violation.properties();
     lines.add(
         switch (properties.size()) {
@@ -110,11 +111,11 @@ public final class MismatchStory {
         });
     var steps = violation.behaviour().steps();
     if (!steps.isEmpty()) {
-      start(steps.getFirst().state(), steps.size() - 1);
+      addStart(steps.getFirst().state(), steps.size() - 1);
     }
     for (int i = 1; i < steps.size(); i++) {
-      step(i, steps.get(i).action());
-      changes(Diff.between(steps.get(i - 1).state(), steps.get(i).state()));
+      addStep(i, steps.get(i).action());
+      addChanges(Diff.between(steps.get(i - 1).state(), steps.get(i).state()));
     }
     var loop = violation.behaviour().loop();
     if (loop != null && loop.action().equals(ActionCall.STUTTER)) {
@@ -124,11 +125,11 @@ public final class MismatchStory {
           loop.backTo() == 0 ? "the initial state" : "the state after step " + loop.backTo();
       lines.add(
           "Then %s leads back to %s, and this repeats forever."
-              .formatted(names.apply(loop.action()), target));
+              .formatted(actionText.apply(loop.action()), target));
     }
   }
 
-  private void changes(List<Difference> changes) {
+  private void addChanges(List<Difference> changes) {
     for (var change : changes) {
       lines.add(
           "      • %s: %s → %s"
@@ -136,32 +137,33 @@ public final class MismatchStory {
     }
   }
 
-  private void path(@Nullable Value start, List<ActionCall> path) {
+  private void addPath(@Nullable Value start, List<ActionCall> path) {
     if (start != null) {
-      start(start, path.size());
+      addStart(start, path.size());
     } else if (path.isEmpty()) {
       lines.add("In the initial state:");
     }
     for (int i = 0; i < path.size(); i++) {
-      step(i + 1, path.get(i));
+      addStep(i + 1, path.get(i));
     }
   }
 
-  private void start(Value state, int stepsAfter) {
+  private void addStart(Value state, int stepsAfter) {
     lines.add((stepsAfter == 0 ? "In" : "From") + " the initial state " + variables(state) + ":");
   }
 
-  private void step(int number, ActionCall action) {
-    lines.add("%4s  %s".formatted(number, names.apply(action)));
+  private void addStep(int number, ActionCall action) {
+    lines.add("%4s  %s".formatted(number, actionText.apply(action)));
   }
 
-  private void extra(ExtraStep extra) {
+  private void addExtraStep(ExtraStep extra) {
     var side = extra.side();
     var nearest = extra.nearest();
-    var action = names.apply(extra.action());
+    var action = actionText.apply(extra.action());
+    // Differences without a nearest step are the step's own changes: names were not compared.
     if (nearest == null && !extra.differences().isEmpty()) {
       lines.add("Then only the %s can make this change, by %s:".formatted(name(side), action));
-      changes(extra.differences());
+      addChanges(extra.differences());
       return;
     }
     if (nearest != null && nearest.equals(extra.action())) {
@@ -176,20 +178,20 @@ public final class MismatchStory {
           "  The closest step that the "
               + name(side.other())
               + " allows is "
-              + names.apply(nearest)
+              + actionText.apply(nearest)
               + (extra.differences().isEmpty() ? ", which gives the same state." : ":"));
     }
-    differences(extra.differences());
+    addDifferences(extra.differences());
   }
 
-  private void differences(List<Difference> differences) {
-    differences.stream().limit(MAX_DIFFERENCES).forEach(this::difference);
+  private void addDifferences(List<Difference> differences) {
+    differences.stream().limit(MAX_DIFFERENCES).forEach(this::addDifference);
     if (differences.size() > MAX_DIFFERENCES) {
       lines.add("  ... and " + (differences.size() - MAX_DIFFERENCES) + " more differences");
     }
   }
 
-  private void difference(Difference difference) {
+  private void addDifference(Difference difference) {
     lines.add(
         "  %s: spec %s, %s %s"
             .formatted(

@@ -56,7 +56,12 @@ public final class SameGraph<S, E> {
   /// Begins a comparison of a protocol with the spec whose root module is in the file `module`.
   public static <S, E> SameGraph<S, E> of(NodeSystem<S, ?, ?, E> protocol, Path module) {
     return new SameGraph<>(
-        protocol, module, ComparisonOptions.DEFAULT, null, Mapping.of(protocol), List.of());
+        protocol,
+        module,
+        ComparisonOptions.DEFAULT,
+        /* tlc= */ null,
+        Mapping.of(protocol),
+        /* required= */ List.of());
   }
 
   /// Uses the TLC configuration in `file`. The default is the `.cfg` file beside the module. If
@@ -80,7 +85,8 @@ public final class SameGraph<S, E> {
   /// Compares only the states, and which of them follows which. Steps that change nothing are left
   /// out on both sides.
   public SameGraph<S, E> withoutNames() {
-    return withOptions(new ComparisonOptions(options.config(), options.library(), false));
+    return withOptions(
+        new ComparisonOptions(options.config(), options.library(), /* names= */ false));
   }
 
   /// Maps each state to the spec's variables, given as a record or as a map from their names. The
@@ -125,14 +131,14 @@ public final class SameGraph<S, E> {
   ///   file names; the message shows the steps that lead there
   public Certificate require() {
     var comparison = comparison();
-    var result = resultOf(comparison);
+    var result = runAndWarn(comparison);
     var name =
         protocol.getClass().isHidden() ? "The protocol" : protocol.getClass().getSimpleName();
     var sides = name + " and " + module.getFileName();
     return switch (result.outcome()) {
       case Outcome.Equal(var certificate) -> certificate;
       case Outcome.Different unused ->
-          throw new AssertionError(result.text(sides) + save(result, comparison.properties, sides));
+          throw new AssertionError(saveAndDescribe(result, comparison.properties, sides));
       default ->
           throw new IllegalStateException(
               Text.format(
@@ -144,25 +150,30 @@ public final class SameGraph<S, E> {
   /// Explores the protocol and its spec, and returns the result of comparing their state graphs.
   /// The result is [Outcome.Unfinished] if the states fill the heap.
   public Outcome run() {
-    return resultOf(comparison()).outcome();
+    return runAndWarn(comparison()).outcome();
   }
 
-  /// Saves the steps that lead to a difference, and returns a line on how to open them.
+  /// Returns the text of a difference. If steps of the protocol lead to it, saves them, and adds a
+  /// line on how to open them.
   @SuppressWarnings("unchecked") // the path is one of this protocol
-  private String save(ComparisonResult result, List<Property<S>> properties, String sides) {
+  private String saveAndDescribe(
+      ComparisonResult result, List<Property<S>> properties, String sides) {
+    var text = result.text(sides);
     var path = (tern.checker.engine.Path<S, E>) result.approach();
-    var lines = result.text(sides).lines().toList();
-    return path == null
-        ? ""
-        : ("\n" + TraceFiles.save(protocol, properties, path, new TraceEnd.Finite(), lines))
-            .stripTrailing();
+    if (path == null) {
+      return text;
+    }
+    var advice =
+        TraceFiles.save(protocol, properties, path, new TraceEnd.Finite(), text.lines().toList());
+    return text + ("\n" + advice).stripTrailing();
   }
 
   private SpecComparison<S, E> comparison() {
     return new SpecComparison<>(protocol, module, options, mapping, required);
   }
 
-  private ComparisonResult resultOf(SpecComparison<S, E> comparison) {
+  /// Runs a comparison, and prints its warnings on standard error.
+  private ComparisonResult runAndWarn(SpecComparison<S, E> comparison) {
     var limits =
         new Limits(Limits.NONE.states(), Limits.NONE.time(), Runtime.getRuntime().maxMemory());
     var result = comparison.run(tlc == null ? TlcJar.bundled() : tlc, limits, ConformProgress.NONE);
@@ -211,6 +222,7 @@ public final class SameGraph<S, E> {
       Translation<S, E> translation,
       List<Property<S>> properties) {
     var comparison = of(protocol, module).withTlc(tlc).withRequired(properties);
+    // The default mapping is by name too, and also infers the layout of records from the spec.
     return translation instanceof ByName
         ? comparison.run()
         : comparison.variables(translation::state).actions(translation::action).run();

@@ -26,7 +26,8 @@ import tern.tla.support.TextFiles;
 ///
 /// @param places the directories and jars to give to TLC
 /// @param notes the lines for the certificate
-/// @param unpacked the directory of the unpacked modules, which [#close] deletes
+/// @param unpacked the directory of the unpacked modules, which [#close] deletes; null if the jars
+///   are used as they are
 record SpecLibrary(List<Path> places, List<String> notes, @Nullable Path unpacked)
     implements AutoCloseable {
   private static final String OVERRIDE = "tlc2/overrides/\\w+\\.class";
@@ -37,20 +38,20 @@ record SpecLibrary(List<Path> places, List<String> notes, @Nullable Path unpacke
   /// @throws UserError if a place is neither, or is a TLC
   static SpecLibrary of(Path module, List<Path> places, TlcJar tlc) {
     if (places.isEmpty()) {
-      return new SpecLibrary(places, List.of(), null);
+      return new SpecLibrary(places, List.of(), /* unpacked= */ null);
     }
-    var used = "the library was " + places.stream().map(Path::toString).collect(joining(", "));
-    var jars =
-        new TlcSpec(module, "", places).library().stream().filter(Files::isRegularFile).toList();
+    var libraryNote =
+        "the library was " + places.stream().map(Path::toString).collect(joining(", "));
+    var jars = TlcSpec.libraryJars(module, places);
     try {
       if (canLoad(tlc, jars)) {
-        return new SpecLibrary(places, List.of(used), null);
+        return new SpecLibrary(places, List.of(libraryNote), /* unpacked= */ null);
       }
       var unpacked = unpack(jars);
       return new SpecLibrary(
           Stream.concat(places.stream().filter(Files::isDirectory), Stream.of(unpacked)).toList(),
           List.of(
-              used,
+              libraryNote,
               "the library's Java overrides need a newer TLC, so its TLA+ definitions were used"),
           unpacked);
     } catch (IOException e) {

@@ -8,22 +8,22 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Diff;
 
-/// Compares the steps that the spec allows in one state with those that the kernel allows in the
+/// Compares the steps that the spec allows in one state with those that the Java side allows in the
 /// same state.
 final class StepComparison {
   private StepComparison() {}
 
-  /// Returns the steps that only the spec or only the kernel allows, each paired with the most
+  /// Returns the steps that only the spec or only the Java side allows, each paired with the most
   /// similar step of the other side. If both sides have the same action call but different
   /// successors, the difference is reported once, as a step of the spec.
-  static List<ExtraStep> extraSteps(Collection<TraceStep> spec, Collection<TraceStep> kernel) {
+  static List<ExtraStep> extraSteps(Collection<TraceStep> spec, Collection<TraceStep> javaSteps) {
     var extra = new ArrayList<ExtraStep>();
-    var onlySpec = spec.stream().filter(step -> !kernel.contains(step)).toList();
-    var onlyKernel = kernel.stream().filter(step -> !spec.contains(step)).toList();
+    var onlySpec = spec.stream().filter(step -> !javaSteps.contains(step)).toList();
+    var onlyJava = javaSteps.stream().filter(step -> !spec.contains(step)).toList();
     for (var step : onlySpec) {
-      extra.add(extra(Side.SPEC, step, nearest(step, onlyKernel, kernel)));
+      extra.add(extra(Side.SPEC, step, nearest(step, onlyJava, javaSteps)));
     }
-    for (var step : onlyKernel) {
+    for (var step : onlyJava) {
       if (onlySpec.stream().noneMatch(other -> other.action().equals(step.action()))) {
         extra.add(extra(Side.KERNEL, step, nearest(step, onlySpec, spec)));
       }
@@ -47,7 +47,7 @@ final class StepComparison {
   /// action name. It prefers a step with the same parameters, then a step in `extraThere`, then the
   /// step whose successor state differs least from that of `step`.
   ///
-  /// @param step a step that only one side (the spec or the kernel) allows
+  /// @param step a step that only one side (the spec or the Java side) allows
   /// @param extraThere the steps that only the other side allows
   /// @param allThere all steps of the other side
   private static @Nullable TraceStep nearest(

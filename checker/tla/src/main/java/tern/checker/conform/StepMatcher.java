@@ -13,12 +13,12 @@ import tern.checker.tlc.TraceStep;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
 
-/// Pairs the spec's steps from a state with the kernel's, and counts the spec's steps.
+/// Pairs the spec's steps from a state with the Java side's, and counts the spec's steps.
 ///
-/// A step that only the kernel has is excused in two cases: it leaves the kernel's own bound, or
+/// A step that only the Java side has is excused in two cases: it leaves the class's own bound, or
 /// the spec has the very same step and one of its constraints has cut it off. A step of the spec
-/// that leaves the kernel's bound is a difference, or else the first case could hide a step into a
-/// state of the compared graph.
+/// that leaves that bound is a difference, or else the first case could hide a step into a state of
+/// the compared graph.
 final class StepMatcher<E> {
   /// The action that every step has in a comparison without names.
   private static final ActionCall UNNAMED = new ActionCall("", List.of());
@@ -30,7 +30,7 @@ final class StepMatcher<E> {
 
   /// The result for one state.
   ///
-  /// @param shared the kernel's steps that the spec has too, in TLC's order, each under the name
+  /// @param shared the Java side's steps that the spec has too, in TLC's order, each under the name
   ///   and successor by which it was compared
   /// @param extra the steps that only one side allows
   record Match<E>(
@@ -40,7 +40,7 @@ final class StepMatcher<E> {
     this.allowed = allowed;
   }
 
-  /// Pairs the spec's steps from a state (`theirs`) with the kernel's (`edges`).
+  /// Pairs the spec's steps from a state (`theirs`) with the Java side's (`edges`).
   Match<E> match(Value state, List<TraceStep> theirs, List<JavaGraph.Edge<E>> edges) {
     var ours = new LinkedHashMap<TraceStep, JavaGraph.Edge<E>>();
     edges.stream()
@@ -76,7 +76,7 @@ final class StepMatcher<E> {
     return new Match<>(shared, unmatched, extra);
   }
 
-  /// Returns the kernel's steps that are neither shared with the spec, nor beyond a bound.
+  /// Returns the Java side's steps that are neither shared with the spec, nor beyond a bound.
   private Map<TraceStep, JavaGraph.Edge<E>> unexcused(
       Value state, Map<TraceStep, JavaGraph.Edge<E>> ours, Set<TraceStep> shared) {
     var rest = new LinkedHashMap<>(ours);
@@ -93,7 +93,7 @@ final class StepMatcher<E> {
     return new ExtraStep(side, step.action(), null, Diff.between(state, step.state()));
   }
 
-  /// Returns the spec's steps that count, under the names that the kernel uses.
+  /// Returns the spec's steps that count, under the names that the Java side uses.
   private List<TraceStep> named(Value state, List<TraceStep> spec, Set<TraceStep> ours) {
     return allowed.comparesNames()
         ? names.of(spec, ours)

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +30,8 @@ public final class TemporalCheck implements AutoCloseable {
   private final List<String> properties;
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
 
-  /// Completes when every property has an answer, or when the others are given up.
+  /// Completes when every property has an answer, or when the others are given up. Its value
+  /// is not used.
   private final CompletableFuture<Boolean> over = new CompletableFuture<>();
 
   private volatile long maxStates = Long.MAX_VALUE;
@@ -77,7 +79,7 @@ public final class TemporalCheck implements AutoCloseable {
       while (!open.isEmpty() && !over.isDone()) {
         var asked = open.remove();
         if (!asked.isEmpty()) {
-          open.addAll(storeAnswers(asked, run(asked)));
+          runUnlessOver(asked).ifPresent(result -> open.addAll(storeAnswers(asked, result)));
         }
       }
     } catch (RuntimeException e) {
@@ -87,17 +89,18 @@ public final class TemporalCheck implements AutoCloseable {
     }
   }
 
-  private TlcResult run(List<String> asked) {
+  /// Has TLC check these properties. Returns nothing if the check has been given up.
+  private Optional<TlcResult> runUnlessOver(List<String> asked) {
     TlcRun run;
     synchronized (this) {
       if (over.isDone()) {
-        return new TlcResult(new Verdict.Cancelled(), 0, 0, 0, 0, 0);
+        return Optional.empty();
       }
       run = spec.check(asked, progress -> cancelBeyondLimit(progress.distinct()));
       running = run;
     }
     try (run) {
-      return run.await();
+      return Optional.of(run.await());
     }
   }
 
@@ -114,7 +117,7 @@ public final class TemporalCheck implements AutoCloseable {
       return List.of();
     }
     var answer = answer(result);
-    var named =
+    var blamed =
         switch (verdict) {
           case Verdict.InvariantViolated it -> List.of(it.name());
           case Verdict.StepPropertyViolated it -> List.of(it.name());
@@ -125,9 +128,9 @@ public final class TemporalCheck implements AutoCloseable {
       asked.forEach(name -> answers.put(name, answer));
       return List.of();
     }
-    if (answer instanceof Answer.Violated && named.size() == 1 && asked.containsAll(named)) {
-      answers.put(named.getFirst(), answer);
-      return List.of(asked.stream().filter(it -> !named.contains(it)).toList());
+    if (answer instanceof Answer.Violated && blamed.size() == 1 && asked.containsAll(blamed)) {
+      answers.put(blamed.getFirst(), answer);
+      return List.of(asked.stream().filter(it -> !blamed.contains(it)).toList());
     }
     return asked.stream().map(List::of).toList();
   }

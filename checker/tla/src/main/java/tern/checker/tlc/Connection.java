@@ -71,7 +71,7 @@ final class Connection {
     } catch (IOException ignored) {
       // The child was killed in the middle of a frame.
     }
-    TlcException ended = new TlcException(child.exitFault(), null);
+    TlcException ended = new TlcException(child.exitFault(), /* state= */ null);
     end = ended;
     open.values().forEach(question -> question.answer().completeExceptionally(ended));
   }

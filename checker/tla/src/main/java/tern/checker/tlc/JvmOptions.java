@@ -33,7 +33,7 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
 
   /// Returns the options for a JVM that runs long enough for the optimising compiler.
   static JvmOptions ofLongRun(int threads, int megabytes) {
-    return new JvmOptions(threads, megabytes, false);
+    return new JvmOptions(threads, megabytes, /* shortRun= */ false);
   }
 
   /// Whether a JVM that searches this many states in total is faster without the optimising JIT

@@ -27,7 +27,13 @@ public record NamedStep(
 
   /// Returns a step that calls no further action.
   public static NamedStep of(TraceStep step) {
-    return new NamedStep(List.of(step.action()), 0, step.action(), step.state(), true, false);
+    return new NamedStep(
+        List.of(step.action()),
+        /* named= */ 0,
+        /* formerAction= */ step.action(),
+        step.state(),
+        /* withinConstraints= */ true,
+        /* stutters= */ false);
   }
 
   public NamedStep withState(Value state) {

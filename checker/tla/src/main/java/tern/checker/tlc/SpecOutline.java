@@ -16,7 +16,9 @@ import tern.checker.value.ByteReader;
 /// @param fairness whether the specification has a fairness condition or another temporal conjunct
 public record SpecOutline(Map<String, Operator> operators, Set<String> actions, boolean fairness) {
   /// The outline of a spec that TLC has not read.
-  @Internal public static final SpecOutline EMPTY = new SpecOutline(Map.of(), Set.of(), false);
+  @Internal
+  public static final SpecOutline EMPTY =
+      new SpecOutline(Map.of(), Set.of(), /* fairness= */ false);
 
   /// The definition of an operator.
   ///

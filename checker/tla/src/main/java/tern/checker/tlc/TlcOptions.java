@@ -15,6 +15,6 @@ public record TlcOptions(int workers, boolean deadlocks, int megabytes) {
 
   /// Returns options with this many workers, no deadlock check and Java's default heap.
   public static TlcOptions workers(int workers) {
-    return new TlcOptions(workers, false, JvmOptions.DEFAULT_HEAP);
+    return new TlcOptions(workers, /* deadlocks= */ false, JvmOptions.DEFAULT_HEAP);
   }
 }

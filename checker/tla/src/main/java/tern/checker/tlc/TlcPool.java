@@ -49,7 +49,8 @@ public final class TlcPool implements AutoCloseable {
   ///
   /// @param graph receives the state graph; null if the graph is not needed
   public TlcRun startSized(TlcSpec spec, long states, @Nullable GraphListener graph) {
-    var options = new TlcOptions(1, false, JvmOptions.heapFor(states));
+    var options =
+        new TlcOptions(/* workers= */ 1, /* deadlocks= */ false, JvmOptions.heapFor(states));
     return startPooled(spec, options, unused -> {}, graph);
   }
 

@@ -16,6 +16,10 @@ import tern.checker.value.ByteWriter;
 
 /// One model-checking run of TLC, in a child JVM.
 public final class TlcRun implements AutoCloseable {
+  private static final Progress NO_PROGRESS =
+      new Progress(
+          /* distinct= */ 0, /* generated= */ 0, /* queue= */ 0, /* depth= */ 0, /* seconds= */ 0);
+
   private final ChildProcess child;
   private final Consumer<ChildProcess> release;
   private final Consumer<Progress> listener;
@@ -23,8 +27,11 @@ public final class TlcRun implements AutoCloseable {
   private final CompletableFuture<TlcResult> result = new CompletableFuture<>();
   private volatile boolean cancelled;
   private volatile List<KnownBugSite> bugSites = List.of();
+
+  /// Whether the child has been passed to `release`, so that this run must no longer close it.
   private boolean released;
-  private Progress last = new Progress(0, 0, 0, 0, 0);
+
+  private Progress lastProgress = NO_PROGRESS;
 
   private TlcRun(
       ChildProcess child,
@@ -44,19 +51,19 @@ public final class TlcRun implements AutoCloseable {
       TlcJar jar, TlcSpec spec, TlcOptions options, Consumer<Progress> listener) {
     ChildProcess child =
         ChildProcess.start(jar, spec, JvmOptions.ofLongRun(options.workers(), options.megabytes()));
-    return startIn(child, ChildProcess::close, spec, options, listener, null);
+    return startIn(child, ChildProcess::close, spec, options, listener, /* graph= */ null);
   }
 
   /// Starts TLC with one worker, and streams the state graph to `graph`.
   public static TlcRun start(TlcJar jar, TlcSpec spec, GraphListener graph) {
-    return start(jar, spec, graph, false);
+    return start(jar, spec, graph, /* deadlocks= */ false);
   }
 
   /// Starts TLC with one worker, and streams the state graph to `graph`.
   ///
   /// @param deadlocks whether a state without successors is an error
   public static TlcRun start(TlcJar jar, TlcSpec spec, GraphListener graph, boolean deadlocks) {
-    var options = new TlcOptions(1, deadlocks, JvmOptions.DEFAULT_HEAP);
+    var options = new TlcOptions(/* workers= */ 1, deadlocks, JvmOptions.DEFAULT_HEAP);
     ChildProcess child =
         ChildProcess.start(jar, spec, JvmOptions.ofLongRun(options.workers(), options.megabytes()));
     return startIn(child, ChildProcess::close, spec, options, unused -> {}, graph);
@@ -155,11 +162,12 @@ public final class TlcRun implements AutoCloseable {
     return job;
   }
 
-  /// Waits for TLC's next frame. Unlike a call of the listener, that may take any time.
+  /// Waits for TLC's next frame. The watchdog times only the calls of the graph listener, which
+  /// run user code, so it is paused meanwhile.
   private @Nullable ByteReader receive() throws IOException {
-    Watchdog.inOwnCode(); // pauses the watchdog
+    Watchdog.inOwnCode();
     ByteReader frame = child.frames().receive();
-    Watchdog.atStart(); // resumes it, with no position to report
+    Watchdog.atStart(); // resumes the watchdog, with no position to report
     return frame;
   }
 
@@ -176,8 +184,8 @@ public final class TlcRun implements AutoCloseable {
           return partialResult(new Verdict.Failed(Fault.read(next), Behaviour.NONE));
         }
         if (kind == ReplyKind.PROGRESS) {
-          last = CheckReplies.readProgress(next);
-          listener.accept(last);
+          lastProgress = CheckReplies.readProgress(next);
+          listener.accept(lastProgress);
         } else if (kind == ReplyKind.BUG_SITES) {
           bugSites = KnownBugSite.read(next);
         } else if (reader != null && !reader.read(kind, next)) {
@@ -195,6 +203,11 @@ public final class TlcRun implements AutoCloseable {
 
   private TlcResult partialResult(Verdict verdict) {
     return new TlcResult(
-        verdict, last.distinct(), last.generated(), 0, last.depth(), last.seconds());
+        verdict,
+        lastProgress.distinct(),
+        lastProgress.generated(),
+        /* initial= */ 0, // TLC reports this number only with its result
+        lastProgress.depth(),
+        lastProgress.seconds());
   }
 }

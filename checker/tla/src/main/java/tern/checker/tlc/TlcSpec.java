@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import tern.checker.engine.Internal;
 import tern.checker.tlc.wire.SpecLocation;
 import tern.tla.UserError;
 import tern.tla.support.TextFiles;
@@ -28,12 +29,31 @@ public record TlcSpec(Path module, String config, List<Path> library) {
   }
 
   public TlcSpec {
+    library = checkedLibrary(library);
+    module = checkedModule(module);
+  }
+
+  /// Returns the absolute paths of the jars in a library, for a spec that has no configuration yet.
+  ///
+  /// @throws UserError if the constructor would reject the module or the library
+  @Internal
+  public static List<Path> libraryJars(Path module, List<Path> library) {
+    var jars = checkedLibrary(library).stream().filter(Files::isRegularFile).toList();
+    var unused = checkedModule(module);
+    return jars;
+  }
+
+  private static List<Path> checkedLibrary(List<Path> library) {
     library.forEach(TlcSpec::requireLibrary);
-    library = library.stream().map(path -> path.toAbsolutePath().normalize()).toList();
-    module = module.toAbsolutePath().normalize();
-    if (!module.toString().endsWith(".tla") || !Files.isRegularFile(module)) {
-      throw new UserError("no such module: " + module);
+    return library.stream().map(path -> path.toAbsolutePath().normalize()).toList();
+  }
+
+  private static Path checkedModule(Path module) {
+    var file = module.toAbsolutePath().normalize();
+    if (!file.toString().endsWith(".tla") || !Files.isRegularFile(file)) {
+      throw new UserError("no such module: " + file);
     }
+    return file;
   }
 
   private static void requireLibrary(Path entry) {

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// is an array, a record an object, a set `{"#set": [...]}`, and any other function `{"#map":
 /// [[key, value], ...]}`. Reading also accepts ITF's `{"#tup": [...]}` and `{"#bigint": "..."}`.
 public final class ValueJson {
-  /// The value for which `null` stands where it is a value.
+  /// The value that stands for JSON's or Java's `null`, where a format allows that.
   @Internal public static final Value NULL = Value.record(Map.of("null", Value.of(true)));
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -32,7 +32,7 @@ public final class ValueJson {
 
   private final Leniency leniency;
 
-  /// The JSON that is accepted although it is no value of TLC.
+  /// The JSON that is accepted although it is not a value of TLC.
   private enum Leniency {
     NONE,
     /// `null` is read as [#NULL].
@@ -49,11 +49,11 @@ public final class ValueJson {
   public static JsonNode toJson(Value value) {
     return switch (value) {
       case Bool bool -> NODES.booleanNode(bool.truth());
-      case Int number -> NODES.numberNode(number.number());
+      case Int integer -> NODES.numberNode(integer.number());
       case Str string -> NODES.stringNode(string.text());
-      case Tuple tuple -> array(tuple.elements());
-      case SetOf set -> NODES.objectNode().set("#set", array(set.elements()));
-      case Fn function -> isObject(function) ? object(function) : map(function);
+      case Tuple tuple -> toArray(tuple.elements());
+      case SetOf set -> NODES.objectNode().set("#set", toArray(set.elements()));
+      case Fn function -> isObject(function) ? toObject(function) : toTaggedMap(function);
     };
   }
 
@@ -82,15 +82,16 @@ public final class ValueJson {
     return new ValueJson(Leniency.NONE).read(json);
   }
 
-  /// Like [#fromTokens], but reads `null` as [#NULL].
+  /// Reads a value as [#fromTokens] does, but reads `null` as [#NULL].
   @Internal
-  public static Value nullable(JsonTokens json) {
+  public static Value fromTokensWithNull(JsonTokens json) {
     return new ValueJson(Leniency.NULL_AS_VALUE).read(json);
   }
 
-  /// Like [#fromTokens], but reads a large integer or an `#unserializable` value as its text.
+  /// Reads a value as [#fromTokens] does, but a large integer or an `#unserializable` value becomes
+  /// its text.
   @Internal
-  public static Value lenient(JsonTokens json) {
+  public static Value fromTokensWithUnsupported(JsonTokens json) {
     return new ValueJson(Leniency.UNSUPPORTED_AS_TEXT).read(json);
   }
 
@@ -102,14 +103,14 @@ public final class ValueJson {
       case VALUE_TRUE -> Value.of(true);
       case VALUE_FALSE -> Value.of(false);
       case VALUE_STRING -> new Str(json.text());
-      case VALUE_NUMBER_INT -> integer(json.text());
-      case START_ARRAY -> Tuple.of(elements(json));
-      case START_OBJECT -> fromObject(json);
+      case VALUE_NUMBER_INT -> parseInteger(json.text());
+      case START_ARRAY -> Tuple.of(readElements(json));
+      case START_OBJECT -> readObject(json);
       case null, default -> throw new IllegalArgumentException("not a TLA+ value: " + found(json));
     };
   }
 
-  private Value fromObject(JsonTokens json) {
+  private Value readObject(JsonTokens json) {
     Map<Value, Value> fields = new TreeMap<>();
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.text();
@@ -117,7 +118,7 @@ public final class ValueJson {
         if (!fields.isEmpty()) {
           throw new IllegalArgumentException("not a TLA+ value: " + name + " beside other fields");
         }
-        return tagged(name, json);
+        return readTagged(name, json);
       }
       json.nextToken();
       fields.put(new Str(name), read(json));
@@ -126,16 +127,16 @@ public final class ValueJson {
   }
 
   /// Reads one of ITF's tagged objects, such as `{"#set": [...]}`, whose only key is `name`.
-  private Value tagged(String name, JsonTokens json) {
+  private Value readTagged(String name, JsonTokens json) {
     json.nextToken();
     Value value =
         switch (name) {
-          case "#set" -> SetOf.of(elements(json));
-          case "#tup" -> Tuple.of(elements(json));
-          case "#map" -> function(json);
-          case "#bigint" -> integer(string(name, json));
+          case "#set" -> SetOf.of(readElements(json));
+          case "#tup" -> Tuple.of(readElements(json));
+          case "#map" -> readFunction(json);
+          case "#bigint" -> parseInteger(readString(name, json));
           case "#unserializable" ->
-              asText("the trace marks a value as #unserializable", string(name, json));
+              textIfLenient("the trace marks a value as #unserializable", readString(name, json));
           default -> throw new IllegalArgumentException("not a TLA+ value: {" + brief(name) + "}");
         };
     if (json.nextToken() != JsonToken.END_OBJECT) {
@@ -145,11 +146,11 @@ public final class ValueJson {
     return value;
   }
 
-  private Value function(JsonTokens json) {
+  private Value readFunction(JsonTokens json) {
     Map<Value, Value> mappings = new TreeMap<>();
     requireArray(json);
     while (json.nextToken() != JsonToken.END_ARRAY) {
-      List<Value> pair = elements(json);
+      List<Value> pair = readElements(json);
       if (pair.size() != 2) {
         throw new IllegalArgumentException("not a pair of key and value: " + brief(pair));
       }
@@ -161,7 +162,7 @@ public final class ValueJson {
     return Fn.of(mappings);
   }
 
-  private List<Value> elements(JsonTokens json) {
+  private List<Value> readElements(JsonTokens json) {
     requireArray(json);
     List<Value> elements = new ArrayList<>();
     while (json.nextToken() != JsonToken.END_ARRAY) {
@@ -176,7 +177,7 @@ public final class ValueJson {
     }
   }
 
-  private static String string(String name, JsonTokens json) {
+  private static String readString(String name, JsonTokens json) {
     if (json.currentToken() != JsonToken.VALUE_STRING) {
       throw new IllegalArgumentException(
           "expected a string for " + name + ", found " + found(json));
@@ -184,18 +185,19 @@ public final class ValueJson {
     return json.text();
   }
 
-  private Value integer(String digits) {
+  private Value parseInteger(String digits) {
     if (!INTEGER.matcher(digits).matches()) {
       throw new IllegalArgumentException("not an integer: " + brief(digits));
     }
     try {
       return Int.of(Integer.parseInt(digits));
     } catch (NumberFormatException ignored) {
-      return asText("an integer does not fit in TLC's 32 bits", digits);
+      return textIfLenient("an integer does not fit in TLC's 32 bits", digits);
     }
   }
 
-  private Value asText(String error, String text) {
+  /// Returns an unsupported value as a string if that is allowed, and otherwise throws `error`.
+  private Value textIfLenient(String error, String text) {
     if (leniency != Leniency.UNSUPPORTED_AS_TEXT) {
       throw new IllegalArgumentException(error + ": " + brief(text));
     }
@@ -223,13 +225,13 @@ public final class ValueJson {
         .allMatch(key -> key instanceof Str name && !name.text().startsWith("#"));
   }
 
-  private static ArrayNode array(List<Value> elements) {
+  private static ArrayNode toArray(List<Value> elements) {
     ArrayNode array = NODES.arrayNode();
     elements.forEach(element -> array.add(toJson(element)));
     return array;
   }
 
-  private static ObjectNode object(Fn function) {
+  private static ObjectNode toObject(Fn function) {
     ObjectNode object = NODES.objectNode();
     for (int i = 0; i < function.size(); i++) {
       if (function.domain().key(i) instanceof Str name) {
@@ -239,7 +241,7 @@ public final class ValueJson {
     return object;
   }
 
-  private static ObjectNode map(Fn function) {
+  private static ObjectNode toTaggedMap(Fn function) {
     ArrayNode pairs = NODES.arrayNode();
     for (int i = 0; i < function.size(); i++) {
       pairs.add(

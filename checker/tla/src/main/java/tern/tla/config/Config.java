@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import tern.checker.value.Bool;
 import tern.checker.value.Fn;
 import tern.checker.value.Int;
@@ -40,7 +41,10 @@ public record Config(
 
   /// The prefix for the names of generated TLA+ operators. Such an operator supplies a constant's
   /// value if a `.cfg` file cannot express that value.
-  private static final String OPERATOR = "Tern";
+  private static final String OPERATOR_PREFIX = "Tern";
+
+  /// The beginning of a record as TLC prints it: `[name |->`.
+  private static final Pattern RECORD_START = Pattern.compile("\\[\\s*\\w+\\s*\\|->");
 
   /// The part of a configuration that says which behaviours TLC explores: either `SPECIFICATION`,
   /// or `INIT` and `NEXT`.
@@ -84,7 +88,7 @@ public record Config(
   /// one.
   public Config with(String name, Value value) {
     Value old = constant(name);
-    if (!sameType(old, value)) {
+    if (!canReplace(old, value)) {
       throw new UserError(
           "%s must be %s, such as %s, not %s: %s"
               .formatted(name, type(old), shown(old), type(value), shown(value)));
@@ -102,14 +106,14 @@ public record Config(
   /// record, written as TLC prints it, may replace a string, such as the name of a topology.
   public Config set(String assignment) {
     int equals = assignment.indexOf('=');
-    String name = assignment.substring(0, Math.max(equals, 0)).strip();
+    String name = equals < 0 ? "" : assignment.substring(0, equals).strip();
     String text = assignment.substring(equals + 1).strip();
     if (name.isEmpty() || text.isEmpty()) {
       throw new UserError("expected NAME=VALUE, such as MaxPins=2, not " + Excerpt.of(assignment));
     }
     Value old = constant(name);
     boolean unquoted = (old instanceof Str || old instanceof Fn) && !text.startsWith("\"");
-    if (unquoted && text.matches("(?s)\\[\\s*\\w+\\s*\\|->.*")) {
+    if (unquoted && RECORD_START.matcher(text).lookingAt()) {
       try {
         return replaced(name, ValueReader.parse(text));
       } catch (ValueReader.BadText e) {
@@ -162,11 +166,11 @@ public record Config(
       constants.forEach((name, value) ->
           text.append("  ")
               .append(name)
-              .append(isPlain(value) ? " = " + value : " <- " + OPERATOR + name)
+              .append(isPlain(value) ? " = " + value : " <- " + OPERATOR_PREFIX + name)
               .append('\n'));
     }
-    list(text, "INVARIANTS", invariants);
-    list(text, "PROPERTIES", properties);
+    appendNames(text, "INVARIANTS", invariants);
+    appendNames(text, "PROPERTIES", properties);
     if (!deadlocks) {
       text.append("CHECK_DEADLOCK FALSE\n");
     }
@@ -178,7 +182,7 @@ public record Config(
   public String definitions() {
     return constants.entrySet().stream()
         .filter(constant -> !isPlain(constant.getValue()))
-        .map(constant -> OPERATOR + constant.getKey() + " == " + constant.getValue() + "\n")
+        .map(it -> OPERATOR_PREFIX + it.getKey() + " == " + it.getValue() + "\n")
         .collect(joining());
   }
 
@@ -194,7 +198,7 @@ public record Config(
     };
   }
 
-  private static void list(StringBuilder text, String keyword, List<String> names) {
+  private static void appendNames(StringBuilder text, String keyword, List<String> names) {
     if (!names.isEmpty()) {
       text.append(keyword).append('\n');
       names.forEach(name -> text.append("  ").append(name).append('\n'));
@@ -205,14 +209,15 @@ public record Config(
     return Excerpt.of(value.toString());
   }
 
-  private static boolean sameType(Value a, Value b) {
-    if (a instanceof SetOf x && b instanceof SetOf y) {
-      return x.size() == 0
-          || y.size() == 0
-          || sameType(x.elements().getFirst(), y.elements().getFirst());
+  /// Whether a value has the type of the `old` one. An empty set has the type of any set.
+  private static boolean canReplace(Value old, Value value) {
+    if (old instanceof SetOf oldSet && value instanceof SetOf newSet) {
+      return oldSet.size() == 0
+          || newSet.size() == 0
+          || canReplace(oldSet.elements().getFirst(), newSet.elements().getFirst());
     }
-    boolean named = a instanceof Fn && b instanceof Str; // a name may replace a topology
-    return named || a.getClass().equals(b.getClass());
+    boolean namesRecord = old instanceof Fn && value instanceof Str; // such as a topology
+    return namesRecord || old.getClass().equals(value.getClass());
   }
 
   private static String type(Value value) {

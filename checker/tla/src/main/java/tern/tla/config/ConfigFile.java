@@ -41,11 +41,13 @@ public final class ConfigFile {
           "TYPE",
           "TYPE_CONSTRAINT");
 
-  private final IntFunction<String> place;
+  private final IntFunction<String> placeOfLine;
   private final String text;
   private final List<ConfigToken> tokens;
   private final List<Entry> entries = new ArrayList<>();
   private final List<Assignment> assignments = new ArrayList<>();
+
+  /// The index of the next token, while the constructor parses the file.
   private int position;
 
   /// A keyword with the tokens that follow it.
@@ -60,8 +62,8 @@ public final class ConfigFile {
 
   /// An assignment `name = value`, or a substitution `name <- value`.
   ///
-  /// @param sign the token after the name, which is neither `=` nor `<-` in `f(1) = 2` and `I!c =
-  ///   2`
+  /// @param sign the token after the name. It is usually `=` or `<-`, but is `(` in `f(1) = 2`, and
+  ///   `!` in `I!c = 2`
   public record Assignment(ConfigToken name, ConfigToken sign, List<ConfigToken> value) {
     public boolean isSubstitution() {
       return sign.is("<-");
@@ -73,13 +75,13 @@ public final class ConfigFile {
   /// @param place maps a line number to the location that begins an error message; it also receives
   ///   [#WHOLE_FILE]
   public ConfigFile(IntFunction<String> place, String text) {
-    this.place = place;
+    this.placeOfLine = place;
     this.text = text;
     this.tokens = new ConfigLexer(place, text).tokens();
     while (peek().kind() != Kind.END) {
       var keyword = take();
       int start = position;
-      section(keyword);
+      parseEntry(keyword);
       entries.add(new Entry(keyword, tokens.subList(start, position)));
     }
   }
@@ -127,7 +129,7 @@ public final class ConfigFile {
         .filter(entry -> !keywords.contains(entry.keyword().text()))
         .flatMap(entry -> Stream.concat(Stream.of(entry.keyword()), entry.tokens().stream()))
         .forEach(it -> rest.replace(it.start(), it.start() + it.text().length(), it.text()));
-    return new ConfigFile(place, rest.toString());
+    return new ConfigFile(placeOfLine, rest.toString());
   }
 
   /// Returns a copy in which the constant `name` has another value. Each entry keeps its line.
@@ -153,7 +155,7 @@ public final class ConfigFile {
 
   /// Returns the location of a line, or of the [#WHOLE_FILE].
   public String place(int line) {
-    return place.apply(line);
+    return placeOfLine.apply(line);
   }
 
   /// Parses the tokens of a value. A model value becomes the string of its name.
@@ -164,7 +166,8 @@ public final class ConfigFile {
     return ValueReader.parse(text);
   }
 
-  private void section(ConfigToken keyword) {
+  /// Consumes the tokens that follow a keyword, and collects any assignments among them.
+  private void parseEntry(ConfigToken keyword) {
     if (!keyword.isKeyword()) {
       throw error(
           keyword,
@@ -187,7 +190,7 @@ public final class ConfigFile {
       }
       case "CONSTANT", "CONSTANTS" -> {
         while (peek().isName() || peek().kind() == Kind.OPERATOR) {
-          assignments.add(assignment());
+          assignments.add(parseAssignment());
         }
       }
       default -> {
@@ -198,14 +201,14 @@ public final class ConfigFile {
     }
   }
 
-  private Assignment assignment() {
+  private Assignment parseAssignment() {
     var name = take();
     var sign = peek();
-    while (peek().is("!")) {
+    while (peek().is("!")) { // a name in an instance, as in I!c
       position++;
       take();
     }
-    skipBrackets("(", ")");
+    skipBrackets("(", ")"); // the arguments in f(1) = 2
     var found = take();
     if (!found.is("=") && !found.is("<-")) {
       throw missingSign(name, found);
@@ -245,9 +248,12 @@ public final class ConfigFile {
     return tokens.get(position);
   }
 
+  /// Consumes the next token. The end of the file is never consumed.
   private ConfigToken take() {
     var token = peek();
-    position += token.kind() == Kind.END ? 0 : 1;
+    if (token.kind() != Kind.END) {
+      position++;
+    }
     return token;
   }
 

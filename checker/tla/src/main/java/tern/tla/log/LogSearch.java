@@ -27,18 +27,26 @@ public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
   /// The number of steps between two reports of progress.
   private static final int PROGRESS_STEPS = 1024;
 
+  /// The step number of a line that describes the initial state.
+  private static final int INITIAL_STEP = 0;
+
   protected final Trace header;
+
+  /// The states that match the log so far. A subclass sets the initial ones before [#run].
   protected List<Candidate<S, P>> candidates = List.of();
 
   /// The number of the last line that has had an action or a state.
   protected int lastChecked;
 
+  /// The maximum number of candidates in this search.
   protected final int width;
+
   private int steps;
   private int blankSteps;
 
   /// A line of a log, in the model's terms.
   public interface Line<S> {
+    /// Returns the number of this line in its file.
     int line();
 
     @Nullable NamedCall call();
@@ -76,6 +84,7 @@ public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
   /// Returns the actions that are enabled in a state, with their parameters.
   protected abstract Stream<String> enabled(S state);
 
+  /// Returns the last action of these steps, for a message.
   protected abstract String lastAction(P past);
 
   /// Called if more states match a line than the search tracks. Unless this method throws, the
@@ -93,17 +102,17 @@ public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
   /// @param progress receives the number of steps from time to time
   public Optional<RejectedLine> run(IntConsumer progress) {
     // Blank lines cannot fail, so they are followed only when a later line needs their states.
-    int waiting = 0;
-    for (var line = next(); line != null; line = next()) {
-      if (line.call() == null && !line.hasState()) {
-        waiting++;
+    int pendingBlanks = 0;
+    for (var logged = next(); logged != null; logged = next()) {
+      if (logged.call() == null && !logged.hasState()) {
+        pendingBlanks++;
         blankSteps++;
         steps++;
         continue;
       }
-      followBlanks(waiting, line.line());
-      waiting = 0;
-      var mismatch = follow(line);
+      followBlanks(pendingBlanks, logged.line());
+      pendingBlanks = 0;
+      var mismatch = follow(logged);
       if (mismatch.isPresent()) {
         return mismatch;
       }
@@ -122,54 +131,56 @@ public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
   }
 
   /// Follows the last `count` lines, which say nothing, until they add no further candidate. What
-  /// happens in them is attributed to the line `next`.
-  private void followBlanks(int count, int next) {
+  /// happens in them is attributed to the line with the number `nextLine`.
+  private void followBlanks(int count, int nextLine) {
     List<Candidate<S, P>> before = List.of();
     for (int i = 0; i < count && !candidates.equals(before); i++) {
       before = candidates;
-      keep(successors(blank(next)), next, steps + 1);
+      keep(successors(blank(nextLine)), nextLine, steps + 1);
     }
   }
 
-  private Optional<RejectedLine> follow(L line) {
-    var call = line.call();
-    boolean init = steps == 0 && call != null && call.action().equals(NamedCall.INIT);
-    int step = init ? 0 : steps + 1;
-    var possible = init ? candidates : successors(line);
+  /// Advances the candidates by one line, or returns the reason why none can follow it.
+  private Optional<RejectedLine> follow(L logged) {
+    var call = logged.call();
+    boolean isInit = steps == 0 && call != null && call.action().equals(NamedCall.INIT);
+    int step = isInit ? INITIAL_STEP : steps + 1;
+    var possible = isInit ? candidates : successors(logged);
     var fitting =
-        line.hasState()
-            ? possible.stream().filter(it -> line.differences(it.state()).isEmpty()).toList()
+        logged.hasState()
+            ? possible.stream().filter(it -> logged.differences(it.state()).isEmpty()).toList()
             : possible;
     if (fitting.isEmpty()) {
-      return Optional.of(rejection(line, step, possible));
+      return Optional.of(rejection(logged, step, possible));
     }
-    keep(fitting, line.line(), step);
+    keep(fitting, logged.line(), step);
     steps = step;
-    lastChecked = line.line();
+    lastChecked = logged.line();
     return Optional.empty();
   }
 
   /// Explains why the model does not allow a line.
   ///
   /// @param possible the candidates that the line's action leads to, none of which has its state
-  protected RejectedLine rejection(L line, int step, List<Candidate<S, P>> possible) {
+  protected RejectedLine rejection(L logged, int step, List<Candidate<S, P>> possible) {
     var allowed = candidates.stream().flatMap(it -> enabled(it.state())).distinct().toList();
     if (possible.isEmpty()) {
       return new RejectedLine(
-          line.line(), step, line.callText() + " is not enabled", allowed, List.of());
+          logged.line(), step, logged.callText() + " is not enabled", allowed, List.of());
     }
     var nearest =
         Collections.min(
-            possible, Comparator.comparingInt(it -> line.differences(it.state()).size()));
-    var differences = line.differences(nearest.state());
+            possible, Comparator.comparingInt(it -> logged.differences(it.state()).size()));
+    var differences = logged.differences(nearest.state());
     var apart = " differs in " + Text.count(differences.size(), "place");
-    if (step == 0) {
-      return new RejectedLine(line.line(), 0, "the initial state" + apart, List.of(), differences);
+    if (step == INITIAL_STEP) {
+      return new RejectedLine(
+          logged.line(), step, "the initial state" + apart, List.of(), differences);
     }
     var how =
         candidates.contains(nearest) ? "without a step" : "after " + lastAction(nearest.past());
     var what = "the closest state of the model, " + how + "," + apart;
-    return new RejectedLine(line.line(), step, what, allowed, differences);
+    return new RejectedLine(logged.line(), step, what, allowed, differences);
   }
 
   /// Checks the properties of the candidates that match a line, and keeps one for each state.
@@ -212,15 +223,15 @@ public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
 
   /// Returns the fewest steps of the model that match the lines accepted so far.
   public int fewestSteps() {
-    return certain().fewestSteps();
+    return mergedCandidates().fewestSteps();
   }
 
   /// Returns the violations of every behaviour that matches the lines accepted so far.
   public List<LoggedViolation> violations() {
-    return certain().violations();
+    return mergedCandidates().violations();
   }
 
-  private Candidate<S, P> certain() {
+  private Candidate<S, P> mergedCandidates() {
     return candidates.stream().reduce(this::merge).orElseThrow();
   }
 }

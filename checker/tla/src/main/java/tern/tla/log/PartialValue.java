@@ -89,7 +89,7 @@ public record PartialValue(Set<String> ignored, Keys keys) {
   private static Value plain(JsonNode json) {
     try (var parser = json.traverse(ObjectReadContext.empty())) {
       parser.nextToken();
-      return ValueJson.nullable(new JacksonTokens(parser));
+      return ValueJson.fromTokensWithNull(new JacksonTokens(parser));
     }
   }
 

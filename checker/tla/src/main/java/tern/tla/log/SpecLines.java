@@ -72,7 +72,14 @@ final class SpecLines {
 
   /// Returns a line that has neither an action nor a state.
   SpecLine blank(int line) {
-    return new SpecLine(file, line, null, List.of(), true, null, values);
+    return new SpecLine(
+        file,
+        line,
+        /* call= */ null,
+        /* parameters= */ List.of(),
+        /* fitsInstances= */ true,
+        /* state= */ null,
+        values);
   }
 
   /// Returns the next line, or null at the end of the log. Throws [TraceFormatException] if the
@@ -102,9 +109,9 @@ final class SpecLines {
     var call = line.call();
     var state = line.state();
     if (call != null) {
-      require(line, "the next-state relation has no action ", call.action(), actions);
+      requireAmong(line, "the next-state relation has no action ", call.action(), actions);
       for (var name : call.parameters().keySet()) {
-        require(line, call.action() + " has no parameter ", name, parameters);
+        requireAmong(line, call.action() + " has no parameter ", name, parameters);
       }
     }
     if (state != null && !state.isObject()) {
@@ -116,15 +123,17 @@ final class SpecLines {
     if (state != null) {
       state.propertyNames().stream()
           .filter(it -> !log.ignored().contains(it))
-          .forEach(it -> require(line, "the spec has no variable ", it, variables));
+          .forEach(it -> requireAmong(line, "the spec has no variable ", it, variables));
     }
   }
 
   /// Whether a module that the root only instantiates may have an action with a call's parameters.
   private boolean fitsInstances(@Nullable NamedCall call) {
-    var own = call == null ? null : parsed.find(call.action()).orElse(null);
-    return call == null
-        || own == null
+    if (call == null) {
+      return true;
+    }
+    var own = parsed.find(call.action()).orElse(null);
+    return own == null
         || parsed.declarations(call.action()).stream()
             .filter(it -> !it.equals(own))
             .anyMatch(it -> it.parameterNames().containsAll(call.parameters().keySet()));
@@ -166,11 +175,12 @@ final class SpecLines {
     return json.isNull() ? ValueJson.toJson(ValueJson.NULL) : json;
   }
 
-  private void require(
-      LogReader.Line line, String otherwise, String name, Collection<String> names) {
+  /// Throws unless `names` has `name`. The message is `errorPrefix`, the name and a hint.
+  private void requireAmong(
+      LogReader.Line line, String errorPrefix, String name, Collection<String> names) {
     if (!names.contains(name)) {
       var hint = names.isEmpty() ? "" : Suggestions.hint(name, names, "the spec has");
-      throw new TraceFormatException(file, line.number(), otherwise + Excerpt.of(name) + hint);
+      throw new TraceFormatException(file, line.number(), errorPrefix + Excerpt.of(name) + hint);
     }
   }
 }

@@ -21,7 +21,7 @@ public final class CheckedOutput extends FilterOutputStream {
   /// Wraps standard output, installs the wrapper as `System.out`, and returns it.
   public static CheckedOutput install() {
     var output = new CheckedOutput(new FileOutputStream(FileDescriptor.out));
-    System.setOut(new PrintStream(output, false, System.out.charset()));
+    System.setOut(new PrintStream(output, /* autoFlush= */ false, System.out.charset()));
     return output;
   }
 

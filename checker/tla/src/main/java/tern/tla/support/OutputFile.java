@@ -42,7 +42,8 @@ public final class OutputFile {
     write(Map.of(file, text));
   }
 
-  /// Writes several files, or none if one of them cannot be written.
+  /// Writes several files, or none if one of them cannot be written. Like [#renew], this may
+  /// overwrite an input file of the current command.
   public static void write(Map<Path, String> texts) {
     var drafts = new ArrayList<AtomicFile>();
     try {
@@ -93,12 +94,12 @@ public final class OutputFile {
 
   /// Appends to a device, a pipe or an open file descriptor.
   private static void append(Path file, String text) throws IOException {
-    if (STANDARD_OUTPUT.contains(place(file))) {
+    if (STANDARD_OUTPUT.contains(absoluteName(file))) {
       System.out.print(text);
       System.out.flush();
       return;
     }
-    try (var out = new FileOutputStream(file.toFile(), true)) {
+    try (var out = new FileOutputStream(file.toFile(), /* append= */ true)) {
       out.write(text.getBytes(UTF_8));
     } catch (IOException e) {
       if (!CheckedOutput.isReaderGone(e)) {
@@ -175,11 +176,11 @@ public final class OutputFile {
   /// Whether a path names a device, a pipe or an open file descriptor of a process. Such a file is
   /// appended to, not replaced.
   public static boolean isStream(Path file) {
-    return OPEN_FILE.matcher(place(file)).matches()
+    return OPEN_FILE.matcher(absoluteName(file)).matches()
         || (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file));
   }
 
-  private static String place(Path file) {
+  private static String absoluteName(Path file) {
     return file.toAbsolutePath().normalize().toString();
   }
 

@@ -28,7 +28,8 @@ public record Declaration(
 
   /// Returns a declaration without parameters or conjuncts: a constant, a variable or an instance.
   static Declaration simple(String name, Kind kind, String body, Path file, int line) {
-    return new Declaration(name, kind, false, List.of(), body, List.of(), file, line);
+    return new Declaration(
+        name, kind, /* parameters= */ false, List.of(), body, List.of(), file, line);
   }
 
   /// Whether both declarations have the same text, wherever they are.

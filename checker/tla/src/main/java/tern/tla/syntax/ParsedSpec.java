@@ -27,9 +27,12 @@ import tla2sany.st.TreeNode;
 public final class ParsedSpec {
   private final List<Path> directories;
   private final List<ParsedModule> modules = new ArrayList<>();
-  private final List<Declaration> declarations = new ArrayList<>();
+  private final List<Declaration> allDeclarations = new ArrayList<>();
+
+  /// For each module that has been read, the declarations that others can import, by name.
   private final Map<String, Map<String, Declaration>> exports = new HashMap<>();
-  private final Map<String, Declaration> visible;
+
+  private final Map<String, Declaration> visibleInRoot;
 
   /// For each imported module, the files that have its name. The first one is read.
   private final List<List<Path>> copies = new ArrayList<>();
@@ -38,7 +41,7 @@ public final class ParsedSpec {
   /// directory of `library` that has them. Any other module, such as a standard one, is empty.
   public ParsedSpec(Path root, List<Path> library) {
     directories = Stream.concat(Stream.of(root.resolveSibling("")), library.stream()).toList();
-    visible = read(root, new HashMap<>());
+    visibleInRoot = read(root, new HashMap<>());
   }
 
   /// Returns this spec, or throws a [UserError] if a module has a syntax error.
@@ -53,17 +56,17 @@ public final class ParsedSpec {
 
   /// Returns the declaration that a name denotes in the root module.
   public Optional<Declaration> find(String name) {
-    return Optional.ofNullable(visible.get(name));
+    return Optional.ofNullable(visibleInRoot.get(name));
   }
 
   /// Returns the declarations of one kind that the root module has or imports.
   public List<Declaration> visible(Kind kind) {
-    return visible.values().stream().filter(it -> it.kind() == kind).toList();
+    return visibleInRoot.values().stream().filter(it -> it.kind() == kind).toList();
   }
 
   /// Returns the declarations of a name in every module, even those that the root cannot see.
   public List<Declaration> declarations(String name) {
-    return declarations.stream().filter(it -> it.name().equals(name)).toList();
+    return allDeclarations.stream().filter(it -> it.name().equals(name)).toList();
   }
 
   /// Returns the tokens in the definitions of a name, and of all names that they use in turn.
@@ -71,6 +74,7 @@ public final class ParsedSpec {
     var used = new HashSet<String>();
     for (var open = new ArrayDeque<>(List.of(name)); !open.isEmpty(); ) {
       declarations(open.remove()).stream()
+          // The lexer skips all text before the beginning of a module.
           .flatMap(it -> ParsedModule.tokens("---- MODULE " + it.body()).stream())
           .filter(used::add)
           .forEach(open::add);
@@ -100,7 +104,9 @@ public final class ParsedSpec {
             .filter(it -> !it.getImage().equals("N_Theorem"))
             .flatMap(Trees::tokens)
             .collect(Collectors.toMap(TreeNode::getImage, token -> 1, Integer::sum));
-    return visible.values().stream().filter(it -> counts.getOrDefault(it.name(), 0) == 1).toList();
+    return visibleInRoot.values().stream()
+        .filter(it -> counts.getOrDefault(it.name(), 0) == 1) // only in its own declaration
+        .toList();
   }
 
   private static Stream<TreeNode> statements(TreeNode module) {
@@ -136,15 +142,16 @@ public final class ParsedSpec {
         .findFirst();
   }
 
+  /// Parses a file, and reads its module as [#readModule] does.
   private Map<String, Declaration> read(Path file, Map<String, Declaration> exported) {
     var module = ParsedModule.read(file);
     modules.add(module);
-    return module.tree() == null ? Map.of() : scope(file, module.tree(), exported);
+    return module.tree() == null ? Map.of() : readModule(file, module.tree(), exported);
   }
 
   /// Returns the declarations that are visible in a module, and adds those that are not `LOCAL` to
   /// `exported`.
-  private Map<String, Declaration> scope(
+  private Map<String, Declaration> readModule(
       Path file, TreeNode module, Map<String, Declaration> exported) {
     var extended = children(module, "N_Extends").getFirst().heirs();
     for (int i = 1; i < extended.length; i += 2) { // skips EXTENDS and the commas
@@ -154,8 +161,8 @@ public final class ParsedSpec {
     for (var statement : statements(module).toList()) {
       boolean local =
           Trees.tokens(statement).limit(1).anyMatch(it -> Trees.text(it).equals("LOCAL"));
-      for (var declaration : declared(file, statement)) {
-        declarations.add(declaration);
+      for (var declaration : readStatement(file, statement)) {
+        allDeclarations.add(declaration);
         scope.put(declaration.name(), declaration);
         if (!local) {
           exported.put(declaration.name(), declaration);
@@ -165,7 +172,9 @@ public final class ParsedSpec {
     return scope;
   }
 
-  private List<Declaration> declared(Path file, TreeNode statement) {
+  /// Returns the declarations that a statement adds to the scope of its module. Also reads any
+  /// module that the statement instantiates or contains.
+  private List<Declaration> readStatement(Path file, TreeNode statement) {
     int line = statement.getLocation().beginLine();
     var parts =
         Stream.of(statement.heirs()).filter(it -> !it.getImage().matches("LOCAL|,")).toList();
@@ -175,20 +184,20 @@ public final class ParsedSpec {
             statement.getImage().equals("N_ParamDeclaration") ? Kind.CONSTANT : Kind.VARIABLE;
         yield parts.stream()
             .skip(1)
-            .map(it -> Declaration.simple(name(it), kind, "", file, line))
+            .map(it -> Declaration.simple(name(it), kind, /* body= */ "", file, line))
             .toList();
       }
       case "N_OperatorDefinition", "N_FunctionDefinition" -> {
         var left = parts.getFirst();
         var body = left.heirs().length == 0 ? statement : parts.getLast(); // f[x \in S] == ...
-        boolean parameters = left.heirs().length > 1;
+        boolean hasParameters = left.heirs().length > 1;
         var names = children(left, "N_IdentDecl").stream().map(ParsedSpec::name).toList();
         var conjuncts = Trees.conjuncts(body).map(Trees::text).toList();
         yield List.of(
             new Declaration(
                 name(left),
                 Kind.OPERATOR,
-                parameters,
+                hasParameters,
                 names,
                 Trees.text(body),
                 conjuncts,
@@ -199,14 +208,14 @@ public final class ParsedSpec {
       case "N_ModuleDefinition" -> {
         var unused = instance(last(statement)); // reads the module, whose names need a prefix
         var text = Trees.text(last(statement));
-        declarations.add(
+        allDeclarations.add(
             Declaration.simple(name(parts.getFirst()), Kind.OPERATOR, text, file, line));
         yield List.of();
       }
       case "N_Module" -> {
         var exported = new LinkedHashMap<String, Declaration>();
-        exports.put(parts.getFirst().heirs()[1].getImage(), exported);
-        var unused = scope(file, statement, exported);
+        exports.put(moduleName(parts.getFirst()).getImage(), exported);
+        var unused = readModule(file, statement, exported);
         yield List.of();
       }
       default -> List.of();
@@ -219,9 +228,15 @@ public final class ParsedSpec {
         node.getImage().startsWith("N_Ident") && node.heirs().length > 0 ? node.heirs()[0] : node);
   }
 
+  /// Returns the name in `INSTANCE Name` or `---- MODULE Name ----`, which follows the keyword.
+  private static TreeNode moduleName(TreeNode node) {
+    return node.heirs()[1];
+  }
+
+  /// Returns the operators that an `INSTANCE` imports.
   private List<Declaration> instance(TreeNode instance) {
     var substitutions = children(instance, "N_Substitution").stream().map(Trees::text).toList();
-    return exportsOf(instance.heirs()[1]).values().stream()
+    return exportsOf(moduleName(instance)).values().stream()
         .filter(it -> it.kind() == Kind.OPERATOR)
         .map(it -> substitutions.isEmpty() ? it : it.with(String.join(", ", substitutions)))
         .toList();

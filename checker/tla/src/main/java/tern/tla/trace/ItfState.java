@@ -33,7 +33,7 @@ record ItfState(Value variables, @Nullable String action) {
         ValueSchema schema = spec.schema(name);
         Value value =
             schema instanceof ValueSchema.Atom
-                ? ValueJson.lenient(json)
+                ? ValueJson.fromTokensWithUnsupported(json)
                 : ValueJson.fromTokens(json);
         variables.put(name, ValueCoercion.fit(schema, value));
       }

@@ -84,6 +84,7 @@ public final class LogReader {
     return contents.lines.get();
   }
 
+  /// Detects the log's format from its beginning, and then reads it again from the start.
   private Contents begin(Header header) {
     in.mark(LOOKAHEAD);
     TraceFormatException problem = null;
@@ -102,7 +103,7 @@ public final class LogReader {
     in.mark(0); // lets the stream drop what it has read
     if (header == Header.OPTIONAL && problem instanceof JsonTrace.NoHeader) {
       var empty = new Trace(file, 1, TraceHeader.UNKNOWN, List.of());
-      return streamed(unused -> new NdjsonReader.Header(empty, null));
+      return streamed(unused -> new NdjsonReader.Header(empty, /* repeated= */ null));
     }
     return ndjson ? streamed(NdjsonReader::header) : whole(problem);
   }
@@ -151,10 +152,8 @@ public final class LogReader {
   private static List<RecordedStep> withInit(List<RecordedStep> steps) {
     var named = new ArrayList<>(steps);
     if (!steps.isEmpty() && steps.getFirst().call() == null) {
-      named.set(
-          0,
-          new RecordedStep(
-              steps.getFirst().line(), new NamedCall(NamedCall.INIT), steps.getFirst().state()));
+      var first = named.removeFirst();
+      named.addFirst(new RecordedStep(first.line(), new NamedCall(NamedCall.INIT), first.state()));
     }
     return named;
   }

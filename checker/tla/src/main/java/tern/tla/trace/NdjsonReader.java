@@ -30,6 +30,8 @@ final class NdjsonReader {
   private final String file;
   private final JsonTokens json;
   private final TraceSpec spec;
+
+  /// The keys to skip; null if the command has no `--ignore-key`, so that no error suggests it.
   private final @Nullable Set<String> ignored;
 
   /// The header line.
@@ -64,10 +66,10 @@ final class NdjsonReader {
   }
 
   static Trace read(String file, JsonTokens json, TraceSpec spec) {
-    return new NdjsonReader(file, json, spec, null).trace();
+    return new NdjsonReader(file, json, spec, /* ignored= */ null).readTrace();
   }
 
-  private Trace trace() {
+  private Trace readTrace() {
     Header header = header();
     Trace empty = header.trace();
     ValueSchema schema = new ValueSchema.RecordOf(new TreeMap<>(spec.variables()));
@@ -80,11 +82,11 @@ final class NdjsonReader {
       steps.removeFirst();
     }
     boolean hasStates = new Trace(file, empty.line(), empty.head(), steps).hasStates();
+    // In a trace with states, the first line is the initial state, which cannot repeat as a step.
+    int maxRepeated = hasStates ? steps.size() - 1 : steps.size();
     JsonMember repeated = header.repeated();
     OptionalInt loop =
-        repeated == null
-            ? OptionalInt.empty()
-            : OptionalInt.of(repeated.number(steps.size() - (hasStates ? 1 : 0)));
+        repeated == null ? OptionalInt.empty() : OptionalInt.of(repeated.number(maxRepeated));
     return new Trace(file, empty.line(), empty.head(), steps, loop, Trace.Format.NDJSON);
   }
 
@@ -96,7 +98,7 @@ final class NdjsonReader {
         JsonMember.read(file, json, name -> HEADER_KEYS.contains(name) || !isIgnored(name));
     for (JsonMember member : members.values()) {
       if (!HEADER_KEYS.contains(member.name())) {
-        throw member.error(unknown("the header", member.name(), HEADER_KEYS));
+        throw member.error(unknownKeyMessage("the header", member.name(), HEADER_KEYS));
       }
     }
     Trace empty = new Trace(file, line, HeadJson.read(members), List.of());
@@ -107,7 +109,7 @@ final class NdjsonReader {
     return ignored != null && ignored.contains(key);
   }
 
-  private String unknown(String owner, String key, List<String> known) {
+  private String unknownKeyMessage(String owner, String key, List<String> known) {
     return JsonMember.unknown(owner, key, known)
         + (ignored == null
             ? ""
@@ -148,14 +150,15 @@ final class NdjsonReader {
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.text();
       if (!STEP_KEYS.contains(name) && !isIgnored(name)) {
+        // A key of the header at the start of a line means that another trace begins there.
         throw action == null && state == null && HeadJson.KEYS.contains(name)
             ? new TraceFormatException(file, line, JsonTrace.SECOND_TRACE)
-            : new IllegalArgumentException(unknown("a step", name, STEP_KEYS));
+            : new IllegalArgumentException(unknownKeyMessage("a step", name, STEP_KEYS));
       }
       if (json.nextToken() != JsonToken.VALUE_NULL) {
         switch (name) {
-          case "action" -> action = action();
-          case "params" -> parameters = parameters();
+          case "action" -> action = readAction();
+          case "params" -> parameters = readParameters();
           case "state" -> state = states.get();
           default -> json.skipChildren();
         }
@@ -184,6 +187,7 @@ final class NdjsonReader {
     return new NamedCall(action, ordered);
   }
 
+  /// Converts a skipped parameter, which may be any JSON, to an integer or a string.
   private static Value atom(JsonTree json) {
     if (json.isInt()) {
       return Value.of(json.intValue());
@@ -191,7 +195,7 @@ final class NdjsonReader {
     return Value.of(json.isString() ? json.text() : json.toString());
   }
 
-  private String action() {
+  private String readAction() {
     if (json.currentToken() != JsonToken.VALUE_STRING) {
       throw new IllegalArgumentException(
           "expected a string for action, found "
@@ -200,7 +204,7 @@ final class NdjsonReader {
     return identifier("action", json.text());
   }
 
-  private Parameters parameters() {
+  private Parameters readParameters() {
     JsonMember.requireObject(json);
     var given = new Parameters(new LinkedHashMap<>(), new LinkedHashMap<>(), new HashSet<>());
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
@@ -210,7 +214,7 @@ final class NdjsonReader {
       } else if (isIgnored(name)) {
         given.skipped().put(name, JsonTree.read(json));
       } else {
-        given.values().put(identifier("parameter", name), ValueJson.nullable(json));
+        given.values().put(identifier("parameter", name), ValueJson.fromTokensWithNull(json));
       }
     }
     return given;

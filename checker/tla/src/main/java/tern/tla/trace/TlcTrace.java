@@ -30,6 +30,10 @@ final class TlcTrace {
   private static final Pattern VARIABLE_LINE =
       Pattern.compile("(?m)^[ \\t/\\\\]*+(\\w++) *+=(?!=)");
 
+  // The groups of ACTION.
+  private static final int ACTION_NAME = 1;
+  private static final int ACTION_PARAMETERS = 2;
+
   // The groups of VARIABLE: the conjunction sign, if any, and the name.
   private static final int BULLET = 1;
   private static final int NAME = 2;
@@ -46,8 +50,10 @@ final class TlcTrace {
   private final List<RecordedStep> steps = new ArrayList<>();
 
   /// The variables of the last state that has been read.
-  private Map<String, Value> state = new TreeMap<>();
+  private Map<String, Value> lastState = new TreeMap<>();
 
+  /// The number of last steps that repeat forever, which is 0 if the last state stutters. Empty
+  /// until the trace ends in a loop.
   private OptionalInt repeated = OptionalInt.empty();
 
   private TlcTrace(String file, TlcLines lines, TraceSpec spec) {
@@ -72,30 +78,35 @@ final class TlcTrace {
     return Optional.of(new Trace(file, 1, TraceHeader.UNKNOWN, trace.steps, trace.repeated));
   }
 
+  /// Reads the part of the text that begins with the heading at `place`.
+  ///
+  /// @param next the following heading; null if this one is the last
   private void add(TlcLines.Place place, TlcLines.@Nullable Place next) {
     TlcHeading heading = place.heading();
     if (repeated.isPresent() || (heading.isFirst() && !steps.isEmpty())) {
       throw bad(place, JsonTrace.SECOND_TRACE);
     }
     switch (heading.kind()) {
-      case STATE -> {
-        if (heading.number() != steps.size() + 1) {
-          throw bad(
-              place, "expected state " + (steps.size() + 1) + ", found state " + heading.number());
-        }
-        String title = title(place);
-        NamedCall call = heading.number() == 1 ? null : call(place, title);
-        int titleStart = place.end() - heading.title().length();
-        Variables given = readVariables(titleStart + title.length());
-        state = completed(place, given, next != null || isEnded(given.end()));
-        refuseStrayVariables(given.end(), next == null ? text.length() : next.end());
-        steps.add(new RecordedStep(place.line(), call, Value.record(state)));
-      }
+      case STATE -> addState(place, next);
       case STUTTERING -> repeated = OptionalInt.of(0);
       case BACK -> goBack(place);
     }
   }
 
+  private void addState(TlcLines.Place place, TlcLines.@Nullable Place next) {
+    int number = place.heading().number();
+    if (number != steps.size() + 1) {
+      throw bad(place, "expected state " + (steps.size() + 1) + ", found state " + number);
+    }
+    String title = title(place);
+    NamedCall call = number == 1 ? null : call(place, title);
+    Variables given = readVariables(titleStart(place) + title.length());
+    lastState = completed(place, given, /* whole= */ next != null || followsEmptyLine(given.end()));
+    refuseStrayVariables(given.end(), next == null ? text.length() : next.end());
+    steps.add(new RecordedStep(place.line(), call, Value.record(lastState)));
+  }
+
+  /// Adds the step of a heading `Back to state N`, which closes the loop.
   private void goBack(TlcLines.Place place) {
     int number = place.heading().number();
     if (number < 1 || number > steps.size()) {
@@ -116,23 +127,32 @@ final class TlcTrace {
     if (open < 0 || title.indexOf('>', open) >= 0) {
       return title;
     }
-    int start = place.end() - title.length();
+    int start = titleStart(place);
     int close = text.indexOf('>', place.end());
-    return close < 0 || close - start > MAX_TITLE || text.indexOf('=', start) < close
-        ? title
-        : text.substring(start, close + 1);
+    // A bracket after an equals sign belongs to the value of a variable.
+    boolean isWrapped =
+        close >= 0 && close - start <= MAX_TITLE && text.indexOf('=', start) >= close;
+    return isWrapped ? text.substring(start, close + 1) : title;
   }
 
+  /// Returns the index in the text at which a heading's title begins.
+  private static int titleStart(TlcLines.Place place) {
+    return place.end() - place.heading().title().length();
+  }
+
+  /// Returns the call that a title names; null if it names no action of the spec.
   private @Nullable NamedCall call(TlcLines.Place place, String title) {
     Matcher action = ACTION.matcher(title);
-    if (!action.find() || !spec.isAction(action.group(1))) {
+    if (!action.find() || !spec.isAction(action.group(ACTION_NAME))) {
       return null;
     }
-    String parameters = Objects.requireNonNullElse(action.group(2), "");
+    String name = action.group(ACTION_NAME);
+    String parameters = Objects.requireNonNullElse(action.group(ACTION_PARAMETERS), "");
     try {
-      return spec.call(action.group(1), new ValueReader(parameters + ")", 0).list(")"));
+      var values = new ValueReader(parameters + ")", 0); // a list needs a token that ends it
+      return spec.call(name, values.list(")"));
     } catch (ValueReader.BadText e) {
-      throw bad(place, "in the parameters of " + action.group(1) + ": " + e.getMessage());
+      throw bad(place, "in the parameters of " + name + ": " + e.getMessage());
     }
   }
 
@@ -140,7 +160,7 @@ final class TlcTrace {
   private void refuseStrayVariables(int from, int to) {
     Matcher stray = VARIABLE_LINE.matcher(text).region(Math.min(from, to), to);
     while (stray.find()) {
-      if (state.containsKey(stray.group(1))) {
+      if (lastState.containsKey(stray.group(1))) {
         throw new TraceFormatException(
             file,
             lines.lineAt(stray.start()),
@@ -184,7 +204,7 @@ final class TlcTrace {
     if (variables.isEmpty() && (steps.isEmpty() || !whole)) {
       throw bad(place, "this state has no variables");
     }
-    List<String> missing = new ArrayList<>(state.keySet());
+    List<String> missing = new ArrayList<>(lastState.keySet());
     missing.removeAll(variables.keySet());
     if (!missing.isEmpty() && !whole) {
       throw new TraceFormatException(
@@ -193,7 +213,7 @@ final class TlcTrace {
           "the text ends within state %s, before %s: if the remaining variables are unchanged, add an empty line"
               .formatted(place.heading().number(), String.join(", ", missing)));
     }
-    missing.forEach(name -> variables.put(name, state.get(name)));
+    missing.forEach(name -> variables.put(name, lastState.get(name)));
     return variables;
   }
 
@@ -207,12 +227,12 @@ final class TlcTrace {
   }
 
   /// Whether an empty line precedes `position`. TLC prints one after each complete state.
-  private boolean isEnded(int position) {
-    int ends = 0;
+  private boolean followsEmptyLine(int position) {
+    int lineBreaks = 0;
     for (int i = position - 1; i >= 0 && Character.isWhitespace(text.charAt(i)); i--) {
-      ends += text.charAt(i) == '\n' ? 1 : 0;
+      lineBreaks += text.charAt(i) == '\n' ? 1 : 0;
     }
-    return ends > 1;
+    return lineBreaks > 1;
   }
 
   private TraceFormatException bad(TlcLines.Place place, String message) {

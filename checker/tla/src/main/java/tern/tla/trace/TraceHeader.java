@@ -36,7 +36,12 @@ public record TraceHeader(
 
   /// The header of a trace from another tool, which says nothing about its model.
   public static final TraceHeader UNKNOWN =
-      new TraceHeader(null, null, List.of(), new TreeMap<>(), null);
+      new TraceHeader(
+          /* model= */ null,
+          /* protocol= */ null,
+          /* repairs= */ List.of(),
+          /* set= */ new TreeMap<>(),
+          /* violates= */ null);
 
   /// Returns a trace header that names a protocol but no model.
   ///

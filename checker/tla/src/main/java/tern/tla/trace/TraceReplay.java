@@ -54,8 +54,15 @@ public final class TraceReplay {
     /// Creates a failure that no correction explains.
     public Divergence(
         ValuePath behaviour, int line, int step, String what, List<Difference> differences) {
-      this(behaviour, line, step, what, differences, null);
+      this(behaviour, line, step, what, differences, /* correction= */ null);
     }
+  }
+
+  /// The result of matching one step of the trace with the target's steps.
+  private sealed interface Match {
+    record Found(ValuePath.Move move) implements Match {}
+
+    record Failed(Divergence divergence) implements Match {}
   }
 
   private final ReplayTarget target;
@@ -75,21 +82,23 @@ public final class TraceReplay {
     int first = 0;
     RecordedStep begin = steps.getFirst();
     if (trace.hasStates()) {
-      first = 1;
+      first = 1; // the first entry is the initial state, and no step
       Value given = begin.state();
       if (given != null && !fits(given, state)) {
         return new Divergence(
             behaviour(),
             begin.line(),
-            0,
+            /* step= */ 0,
             "the initial state differs from the model's",
             differences(given, state));
       }
     }
     for (RecordedStep step : steps.subList(first, steps.size())) {
-      Divergence divergence = take(step, state);
-      if (divergence != null) {
-        return divergence;
+      switch (match(step, state)) {
+        case Match.Found(var move) -> done.add(move);
+        case Match.Failed(var divergence) -> {
+          return divergence;
+        }
       }
       state = done.getLast().next();
       target.follow(step.call(), state);
@@ -116,24 +125,30 @@ public final class TraceReplay {
     return new ValuePath(target.initial(), done);
   }
 
-  /// Adds the move that matches a step to `done`, and returns null. If no move matches, returns the
-  /// failure instead.
-  private @Nullable Divergence take(RecordedStep step, Value state) {
+  /// Finds the target's move from `state` that matches a step.
+  private Match match(RecordedStep step, Value state) {
     Value expected = step.state();
     NamedCall call = step.call();
     if (expected != null
         && fits(expected, state)
         && (call == null || target.mayStutter(state, call))) {
-      done.add(new ValuePath.Move(step.call(), state)); // a step in which nothing happens
-      return null;
+      return new Match.Found(new ValuePath.Move(call, state)); // a step in which nothing happens
     }
     List<ValuePath.Move> named = target.moves(state, step.call());
     List<ValuePath.Move> fitting =
         named.stream().filter(move -> expected == null || fits(expected, move.next())).toList();
     if (fitting.size() == 1 || (expected != null && !fitting.isEmpty())) {
-      done.add(fitting.getFirst());
-      return null;
+      return new Match.Found(fitting.getFirst());
     }
+    return new Match.Failed(explain(step, state, named));
+  }
+
+  /// Explains why a step cannot be replayed from `state`.
+  ///
+  /// @param named the target's moves that have the step's action
+  private Divergence explain(RecordedStep step, Value state, List<ValuePath.Move> named) {
+    Value expected = step.state();
+    NamedCall call = step.call();
     if (named.isEmpty()) {
       String enabled = calls(target.moves(state));
       String why =

@@ -1,10 +1,10 @@
 package tern.tla.trace;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import tern.checker.value.Int;
 import tern.checker.value.SetOf;
 import tern.checker.value.Value;
@@ -30,7 +30,8 @@ public final class ValueReader {
   private static final int MAX_QUOTED_DIGITS = 40;
   private static final int MAX_EXPANDED = 1_000_000;
   private static final List<String> SET_OPERATORS = List.of("\\X", "\\cup", "\\cap", "\\ ");
-  private static final String UNEXPANDED = "expected the elements of a set, found an expression";
+  private static final String UNEXPANDED_SET_MESSAGE =
+      "expected the elements of a set, found an expression";
 
   /// Thrown for a syntax error, with the index of the offending character.
   public static final class BadText extends RuntimeException {
@@ -48,7 +49,10 @@ public final class ValueReader {
   }
 
   private final String text;
-  private int position;
+
+  /// The index of the first character that has not been consumed.
+  private int cursor;
+
   private int depth;
 
   /// The number of elements that intervals and power sets have been expanded to so far.
@@ -56,12 +60,12 @@ public final class ValueReader {
 
   public ValueReader(String text, int position) {
     this.text = text;
-    this.position = position;
+    this.cursor = position;
   }
 
   /// Moves to another index of the text.
   public void moveTo(int position) {
-    this.position = position;
+    this.cursor = position;
     depth = 0;
   }
 
@@ -75,34 +79,42 @@ public final class ValueReader {
     return value;
   }
 
-  /// Skips whitespace, and returns the index of the next character.
+  /// Returns the index of the next character that is not whitespace.
   public int position() {
-    while (position < text.length() && Character.isWhitespace(text.charAt(position))) {
-      position++;
+    int next = cursor;
+    while (next < text.length() && Character.isWhitespace(text.charAt(next))) {
+      next++;
     }
-    return position;
+    return next;
+  }
+
+  /// Moves to the [#position], and returns it.
+  private int skipWhitespace() {
+    cursor = position();
+    return cursor;
   }
 
   boolean atEnd() {
     return position() == text.length();
   }
 
+  /// Reads one value.
   public Value read() {
     if (++depth > MAX_DEPTH) {
-      throw new BadText(position, "the value is nested too deeply");
+      throw new BadText(cursor, "the value is nested too deeply");
     }
-    int start = position();
+    int start = skipWhitespace();
     Value value = factor();
     if (looksAt("@@")) {
       Map<Value, Value> union = new TreeMap<>(mappings(value, start));
       while (accept("@@")) {
-        int next = position();
+        int next = skipWhitespace();
         mappings(factor(), next).forEach(union::putIfAbsent);
       }
       value = Value.function(union);
     }
     if (looksAt("\\") && SET_OPERATORS.stream().anyMatch(this::looksAt)) {
-      throw new BadText(position, UNEXPANDED);
+      throw new BadText(cursor, UNEXPANDED_SET_MESSAGE);
     }
     depth--;
     return value;
@@ -116,21 +128,21 @@ public final class ValueReader {
   }
 
   private Value factor() {
-    int start = position();
+    int start = skipWhitespace();
     Value left = term();
     if (accept(":>")) {
       return Value.function(Map.of(left, term()));
     }
     if (accept("..")) {
-      int next = position();
+      int next = skipWhitespace();
       return interval(number(left, start), number(term(), next), start);
     }
     return left;
   }
 
   private static int number(Value value, int position) {
-    if (value instanceof Int number) {
-      return number.number();
+    if (value instanceof Int integer) {
+      return integer.number();
     }
     throw new BadText(position, "expected an integer, found " + Fields.brief(value));
   }
@@ -158,10 +170,9 @@ public final class ValueReader {
       throw new BadText(position, "the power sets contain more than a million elements");
     }
     List<Value> subsets = new ArrayList<>();
-    for (int bits = 0; bits < 1 << size; bits++) {
-      int chosen = bits;
-      var places = IntStream.range(0, size).filter(i -> (chosen >> i & 1) == 1);
-      subsets.add(Value.set(places.mapToObj(set.elements()::get).toList()));
+    for (long bits = 0; bits < 1 << size; bits++) { // each bit chooses the element at its index
+      var chosen = BitSet.valueOf(new long[] {bits}).stream();
+      subsets.add(Value.set(chosen.mapToObj(set.elements()::get).toList()));
     }
     return Value.set(subsets);
   }
@@ -184,11 +195,11 @@ public final class ValueReader {
     if (atEnd()) {
       throw unexpected("a value");
     }
-    char c = text.charAt(position);
+    char c = text.charAt(skipWhitespace());
     if (c == '"') {
       return string();
     }
-    if (c == '-' || (Character.isDigit(c) && !isName())) {
+    if (c == '-' || (Character.isDigit(c) && !digitsBeginName())) {
       return integer();
     }
     String name = name();
@@ -196,19 +207,19 @@ public final class ValueReader {
       case "" -> throw unexpected("a value");
       case "TRUE" -> Value.of(true);
       case "FALSE" -> Value.of(false);
-      case "SUBSET" -> powerSet(read(), position);
+      case "SUBSET" -> powerSet(read(), cursor);
       default -> {
         if (name.equals("UNION") || (name.equals("Seq") && looksAt("("))) {
-          throw new BadText(position, UNEXPANDED);
+          throw new BadText(cursor, UNEXPANDED_SET_MESSAGE);
         }
         yield Value.of(name);
       }
     };
   }
 
-  /// Whether the digits at the current position begin a name, such as `1st`.
-  private boolean isName() {
-    int end = position;
+  /// Whether the digits at the current cursor begin a name, such as `1st`.
+  private boolean digitsBeginName() {
+    int end = cursor;
     while (end < text.length()
         && (Character.isDigit(text.charAt(end)) || text.charAt(end) == '_')) {
       end++;
@@ -231,7 +242,7 @@ public final class ValueReader {
   private Value record() {
     Map<String, Value> fields = new TreeMap<>();
     do {
-      int start = position();
+      int start = skipWhitespace();
       String name = name();
       if (name.isEmpty()) {
         throw unexpected("a field name");
@@ -246,30 +257,30 @@ public final class ValueReader {
   }
 
   private Value integer() {
-    int start = position++;
-    while (position < text.length() && Character.isDigit(text.charAt(position))) {
-      position++;
+    int start = cursor++;
+    while (cursor < text.length() && Character.isDigit(text.charAt(cursor))) {
+      cursor++;
     }
-    String digits = text.substring(start, Math.min(position, start + MAX_QUOTED_DIGITS));
+    String digits = text.substring(start, Math.min(cursor, start + MAX_QUOTED_DIGITS));
     try {
       return Value.of(Integer.parseInt(digits));
     } catch (NumberFormatException ignored) {
-      String rest = position > start + MAX_QUOTED_DIGITS ? "..." : "";
+      String rest = cursor > start + MAX_QUOTED_DIGITS ? "..." : "";
       throw new BadText(start, "not a 32-bit integer: " + digits + rest);
     }
   }
 
   private Value string() {
     StringBuilder string = new StringBuilder();
-    int start = position++;
+    int start = cursor++;
     boolean hasLineBreak = false;
-    while (position < text.length() && position - start <= MAX_TOKEN) {
-      char c = text.charAt(position++);
+    while (cursor < text.length() && cursor - start <= MAX_TOKEN) {
+      char c = text.charAt(cursor++);
       if (c == '"') {
         return Value.of(string.toString());
       }
-      if (c == '\\' && position < text.length()) {
-        string.append(unescaped(text.charAt(position++)));
+      if (c == '\\' && cursor < text.length()) {
+        string.append(unescaped(text.charAt(cursor++)));
       } else if (c != '\n') {
         string.append(c);
       } else if (hasLineBreak) {
@@ -280,7 +291,7 @@ public final class ValueReader {
     }
     throw new BadText(
         start,
-        position - start > MAX_TOKEN
+        cursor - start > MAX_TOKEN
             ? "a string is longer than " + MAX_TOKEN + " characters"
             : "the string that begins here does not end");
   }
@@ -297,24 +308,25 @@ public final class ValueReader {
 
   /// Reads a name, or returns an empty string if none follows.
   private String name() {
-    int start = position();
-    while (position < text.length()
-        && (Character.isLetterOrDigit(text.charAt(position)) || text.charAt(position) == '_')) {
-      position++;
+    int start = skipWhitespace();
+    while (cursor < text.length()
+        && (Character.isLetterOrDigit(text.charAt(cursor)) || text.charAt(cursor) == '_')) {
+      cursor++;
     }
-    if (position - start > MAX_TOKEN) {
+    if (cursor - start > MAX_TOKEN) {
       throw new BadText(start, "a name is longer than " + MAX_TOKEN + " characters");
     }
-    return text.substring(start, position);
+    return text.substring(start, cursor);
   }
 
+  /// Skips whitespace, and returns whether `token` follows.
   private boolean looksAt(String token) {
-    return text.startsWith(token, position());
+    return text.startsWith(token, skipWhitespace());
   }
 
   boolean accept(String token) {
     if (looksAt(token)) {
-      position += token.length();
+      cursor += token.length();
       return true;
     }
     return false;
@@ -327,7 +339,8 @@ public final class ValueReader {
   }
 
   private BadText unexpected(String expected) {
-    String found = atEnd() ? "the end of the file" : "'" + text.charAt(position) + "'";
-    return new BadText(position, "expected " + expected + ", found " + found);
+    skipWhitespace();
+    String found = atEnd() ? "the end of the file" : "'" + text.charAt(cursor) + "'";
+    return new BadText(cursor, "expected " + expected + ", found " + found);
   }
 }

@@ -65,7 +65,7 @@ record ActionFragments(ITool tool) {
   }
 
   private List<SemanticNode> ofOperator(OpApplNode call, Context bound) {
-    if (!(tool.lookup(call.getOperator(), bound, false) instanceof OpDefNode operator)) {
+    if (!(Formulas.lookup(tool, call.getOperator(), bound) instanceof OpDefNode operator)) {
       return List.of(call);
     }
     Context inside = bound;

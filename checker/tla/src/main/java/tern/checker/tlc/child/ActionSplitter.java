@@ -32,7 +32,7 @@ import util.Assert.TLCRuntimeException;
 /// TLC's own splitting continues into the bodies of these actions, so TLC names a step after the
 /// innermost operator that is called. Both ways of splitting give the same successor states.
 final class ActionSplitter {
-  private static final String UNNAMED = "Next";
+  private static final String NEXT = "Next";
 
   private final ITool tool;
   private final List<NamedAction> actions = new ArrayList<>();
@@ -72,7 +72,7 @@ final class ActionSplitter {
 
     Scope in(OpDefNode operator) {
       var names = Stream.concat(enclosing.stream(), Stream.of(name(operator)));
-      return new Scope(bound, outside, operator, names.filter(it -> !it.equals(UNNAMED)).toList());
+      return new Scope(bound, outside, operator, names.filter(it -> !it.equals(NEXT)).toList());
     }
   }
 
@@ -81,7 +81,7 @@ final class ActionSplitter {
       case LetInNode let -> split(let.getBody(), scope.let());
       case LabelNode label -> split(label.getBody(), scope);
       case OpApplNode call -> splitCall(call, scope);
-      default -> whole(node, scope);
+      default -> addUnsplit(node, scope);
     }
   }
 
@@ -94,18 +94,18 @@ final class ActionSplitter {
           split(disjunct, scope);
         }
       }
-      default -> whole(call, scope);
+      default -> addUnsplit(call, scope);
     }
   }
 
   private void splitOperator(OpApplNode call, Scope scope) {
-    if (!(tool.lookup(call.getOperator(), scope.bound(), false) instanceof OpDefNode operator)) {
-      whole(call, scope);
+    if (!(Formulas.lookup(tool, call.getOperator(), scope.bound()) instanceof OpDefNode operator)) {
+      addUnsplit(call, scope);
     } else if (operator.getArity() == 0
         && (isDisjunction(operator.getBody()) || isOnlyAction(operator))) {
       split(operator.getBody(), scope.in(operator));
     } else {
-      action(call, scope, operator);
+      addCall(call, scope, operator);
     }
   }
 
@@ -119,7 +119,7 @@ final class ActionSplitter {
       }
     } catch (TLCRuntimeException | EvalException ignored) {
       // The quantified set depends on the state, so this disjunct cannot be split.
-      whole(exists, scope);
+      addUnsplit(exists, scope);
       return;
     }
     bindings.forEach(binding -> split(exists.getArgs()[0], scope.exists(binding)));
@@ -127,7 +127,7 @@ final class ActionSplitter {
 
   /// Adds an operator call as an action. If all its arguments are constant, they are evaluated here
   /// and become the action's parameters.
-  private void action(OpApplNode call, Scope scope, OpDefNode operator) {
+  private void addCall(OpApplNode call, Scope scope, OpDefNode operator) {
     String name = operator.getName().toString();
     FormalParamNode[] formals = operator.getParams();
     ExprOrOpArgNode[] arguments = call.getArgs();
@@ -146,8 +146,9 @@ final class ActionSplitter {
     add(name, parameters, new Action(operator.getBody(), bound, operator), scope);
   }
 
-  private void whole(SemanticNode node, Scope scope) {
-    add(name(scope.inside()), List.of(), new Action(node, scope.bound(), scope.inside()), scope);
+  private void addUnsplit(SemanticNode node, Scope scope) {
+    var action = new Action(node, scope.bound(), scope.inside());
+    add(name(scope.inside()), /* parameters= */ List.of(), action, scope);
   }
 
   private void add(String name, List<IValue> parameters, Action action, Scope scope) {
@@ -157,12 +158,12 @@ final class ActionSplitter {
 
   /// Returns the name of a disjunct that stands directly in this operator, or in none.
   static String name(@Nullable OpDefNode operator) {
-    return operator == null ? UNNAMED : operator.getName().toString();
+    return operator == null ? NEXT : operator.getName().toString();
   }
 
   /// Whether the operator is a next-state relation with a single disjunct, such as `Next == Tick`.
   private static boolean isOnlyAction(OpDefNode operator) {
-    return operator.getName().toString().equals(UNNAMED)
+    return operator.getName().toString().equals(NEXT)
         && operator.getBody() instanceof OpApplNode call
         && call.getOperator() instanceof OpDefNode
         && SpecTree.opcode(call) == SpecTree.NOT_BUILT_IN;

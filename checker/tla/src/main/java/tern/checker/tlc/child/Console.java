@@ -16,7 +16,7 @@ final class Console extends PrintStream {
   private static final Deque<String> ERRORS = new ConcurrentLinkedDeque<>();
 
   Console() {
-    super(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+    super(OutputStream.nullOutputStream(), /* autoFlush= */ false, StandardCharsets.UTF_8);
   }
 
   @Override

@@ -71,8 +71,8 @@ final class Domain {
   Value function(Value[] values) {
     Value[] sorted = sort(values);
     return names != null
-        ? new RecordValue(names, sorted, true)
-        : new FcnRcdValue(keys, sorted, true);
+        ? new RecordValue(names, sorted, /* isNorm= */ true)
+        : new FcnRcdValue(keys, sorted, /* isNorm= */ true);
   }
 
   private Value[] sort(Value[] values) {

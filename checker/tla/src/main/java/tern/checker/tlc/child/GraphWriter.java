@@ -36,7 +36,7 @@ import tlc2.util.IStateWriter;
 final class GraphWriter implements InvocationHandler {
   private static final int FRAME_SIZE = 1 << 16;
 
-  private final FrameStream frames;
+  private final FrameStream parent;
   private final SpecLocation location;
   private final GraphRequest request;
   private final TlcEncoder encoder = new TlcEncoder();
@@ -52,16 +52,25 @@ final class GraphWriter implements InvocationHandler {
   private @Nullable TLCState current;
 
   private @Nullable SpecInfo specInfo;
-  private ByteWriter out = new ByteWriter();
 
-  /// The length of the part of `out` that holds only whole states.
-  private int complete;
+  /// The frame that is being filled, directly and through `encoder`. Only [#beginFrame] sets it.
+  private ByteWriter frame = new ByteWriter();
 
-  /// Whether an error has ended the graph, so that nothing more is written.
-  private boolean failed;
+  /// The length of the part of `frame` that holds only whole states.
+  private int completeLength;
 
-  /// The error that interrupted this writer in the middle of a frame; null if there was none.
-  private @Nullable Fault broken;
+  private Status status = new Status.Writing();
+
+  /// Whether the graph is still being written, and if not, why.
+  private sealed interface Status {
+    record Writing() implements Status {}
+
+    /// A predicate cannot be evaluated, and the parent has been told.
+    record Unevaluated() implements Status {}
+
+    /// An error has interrupted a frame. [GraphWriter#finish] throws it.
+    record Broken(Fault fault) implements Status {}
+  }
 
   /// The data that is available only once TLC has read the spec: the spec itself, the numbering of
   /// its actions, the actions that they call, and the evaluator of the requested predicates.
@@ -77,8 +86,8 @@ final class GraphWriter implements InvocationHandler {
     }
   }
 
-  GraphWriter(FrameStream frames, SpecLocation location, GraphRequest request) {
-    this.frames = frames;
+  GraphWriter(FrameStream parent, SpecLocation location, GraphRequest request) {
+    this.parent = parent;
     this.location = location;
     this.request = request;
   }
@@ -106,13 +115,12 @@ final class GraphWriter implements InvocationHandler {
     if (method.getDeclaringClass() == Object.class) {
       return method.invoke(this, arguments);
     }
-    if (method.getName().equals("writeState") && arguments != null && !failed) {
+    if (method.getName().equals("writeState") && arguments != null && isWriting()) {
       try {
         write(arguments);
       } catch (RuntimeException | Error failure) {
         // The exception stops TLC, which keeps only its text.
-        broken = TlcErrors.evaluating(failure, List.of());
-        failed = true;
+        status = new Status.Broken(TlcErrors.evaluating(failure, List.of()));
         throw failure;
       }
     }
@@ -126,7 +134,7 @@ final class GraphWriter implements InvocationHandler {
       initial.add((TLCState) arguments[0]);
       waiting.add((TLCState) arguments[0]);
     } else if (arguments.length == 4 && arguments[3] instanceof Action action) {
-      step((TLCState) arguments[0], (TLCState) arguments[1], isNew(arguments[2]), action);
+      writeStep((TLCState) arguments[0], (TLCState) arguments[1], isNew(arguments[2]), action);
     }
   }
 
@@ -138,19 +146,19 @@ final class GraphWriter implements InvocationHandler {
   }
 
   @SuppressWarnings("ReferenceEquality") // All steps from a state pass the same object.
-  private void step(TLCState from, TLCState to, boolean isNew, Action action) {
+  private void writeStep(TLCState from, TLCState to, boolean isNew, Action action) {
     if (from != current) {
       advanceTo(from);
     }
     if (isNew) {
       waiting.add(to);
     }
-    if (!failed) {
-      int number = specInfo().numbers().of(action);
-      out.writeCount(1 + number);
+    if (isWriting()) {
+      int index = specInfo().numbers().of(action);
+      frame.writeCount(ReplyKind.FIRST_ACTION + index);
       specInfo().spec().write(to, encoder);
       if (request.nestsActions()) {
-        rememberStep(from, specInfo().spec().actions().get(number), to);
+        rememberStep(from, specInfo().spec().actions().get(index), to);
       }
     }
   }
@@ -181,15 +189,13 @@ final class GraphWriter implements InvocationHandler {
     specInfo = SpecInfo.of(TLCGlobals.mainChecker.tool, request);
     LoadedSpec spec = specInfo.spec();
     send(KnownBugScanner.frame(spec.tool(), location, request.predicates()));
-    ByteWriter head = new ByteWriter();
-    head.writeByte(ReplyKind.BEGINNING);
-    spec.writeSignature(head);
-    spec.writeOutline(head);
-    encoder.begin(head);
-    head.writeCount(initial.size());
+    beginFrame(ReplyKind.BEGINNING);
+    spec.writeSignature(frame);
+    spec.writeOutline(frame);
+    frame.writeCount(initial.size());
     initial.forEach(state -> spec.write(state, encoder));
-    send(head);
-    beginFrame();
+    send(frame);
+    beginFrame(ReplyKind.GRAPH);
   }
 
   /// Ends the current state and begins `state`. The states that wait before it have no steps.
@@ -209,42 +215,40 @@ final class GraphWriter implements InvocationHandler {
 
   /// Writes a state with the values of the predicates. Its steps are written next.
   private void beginState(TLCState state) {
-    if (failed) {
+    if (!isWriting()) {
       return;
     }
     try {
-      specInfo().truths().write(state, out);
+      specInfo().truths().write(state, frame);
       specInfo().spec().write(state, encoder);
     } catch (FaultException failure) {
-      fail(state, failure);
+      reportUnevaluated(state, failure);
     }
   }
 
   /// Ends the current state's list of steps. Sends the buffered states to the parent JVM if they
   /// fill a frame.
   private void endState() {
-    if (failed || out.size() == complete) {
+    if (!isWriting() || frame.size() == completeLength) {
       return;
     }
-    out.writeCount(ReplyKind.END_OF_STEPS);
-    specInfo().inner().write(currentSteps, out, encoder);
+    frame.writeCount(ReplyKind.END_OF_STEPS);
+    specInfo().inner().write(currentSteps, frame, encoder);
     currentSteps.clear();
-    complete = out.size();
-    if (complete >= FRAME_SIZE) {
-      sendFrame();
+    completeLength = frame.size();
+    if (completeLength >= FRAME_SIZE) {
+      sendStates();
     }
   }
 
   /// Reports that a predicate cannot be evaluated in `state`. No further states are sent.
-  private void fail(TLCState state, FaultException failure) {
-    sendFrame();
-    ByteWriter last = new ByteWriter();
-    last.writeByte(ReplyKind.UNEVALUATED);
-    encoder.begin(last);
+  private void reportUnevaluated(TLCState state, FaultException failure) {
+    sendStates();
+    beginFrame(ReplyKind.UNEVALUATED);
     specInfo().spec().write(state, encoder);
-    failure.fault().write(last);
-    send(last);
-    failed = true;
+    failure.fault().write(frame);
+    send(frame);
+    status = new Status.Unevaluated();
   }
 
   /// Sends the states that are still pending.
@@ -253,8 +257,8 @@ final class GraphWriter implements InvocationHandler {
   ///   dropped, because its list of steps may be incomplete
   /// @throws FaultException if this writer has failed to encode the graph
   void finish(boolean exhausted) {
-    if (broken != null) {
-      throw new FaultException(broken);
+    if (status instanceof Status.Broken(var fault)) {
+      throw new FaultException(fault);
     }
     if (initial.isEmpty() && !exhausted) {
       return;
@@ -267,27 +271,33 @@ final class GraphWriter implements InvocationHandler {
         endState();
       }
     }
-    if (!failed) {
-      sendFrame();
+    if (isWriting()) {
+      sendStates();
     }
   }
 
-  private void beginFrame() {
-    out = new ByteWriter();
-    out.writeByte(ReplyKind.GRAPH);
-    complete = out.size();
-    encoder.begin(out);
+  private boolean isWriting() {
+    return status instanceof Status.Writing;
   }
 
-  private void sendFrame() {
-    out.cut(complete);
-    send(out);
-    beginFrame();
+  /// Replaces `frame` by an empty one of this [ReplyKind], and directs `encoder` to it.
+  private void beginFrame(int kind) {
+    frame = new ByteWriter();
+    frame.writeByte(kind);
+    completeLength = frame.size();
+    encoder.begin(frame);
   }
 
-  private void send(ByteWriter frame) {
+  /// Sends the whole states in `frame`, drops any incomplete one, and begins the next frame.
+  private void sendStates() {
+    frame.cut(completeLength);
+    send(frame);
+    beginFrame(ReplyKind.GRAPH);
+  }
+
+  private void send(ByteWriter finished) {
     try {
-      frames.send(frame);
+      parent.send(finished);
     } catch (IOException gone) {
       throw new UncheckedIOException("cannot write to the parent process", gone);
     }

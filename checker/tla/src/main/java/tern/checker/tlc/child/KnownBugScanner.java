@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -36,8 +37,11 @@ import tlc2.util.Context;
 
 /// Finds the places at which a spec uses a construct that a [KnownBug] affects.
 final class KnownBugScanner {
+  /// The standard operators that take a sequence.
   private static final Set<String> ON_SEQUENCES =
       Set.of("Head", "Tail", "Append", "\\o", "SubSeq", "SelectSeq", "SortSeq");
+
+  /// The standard operators that take an operator.
   private static final Set<String> WITH_OPERATOR = Set.of("SelectSeq", "SortSeq", "BagOfAll");
 
   /// Each strong fairness condition doubles a count that TLC keeps in an `int`.
@@ -63,7 +67,8 @@ final class KnownBugScanner {
     this.functionSets = flow.from(tree.callsOf(ToolGlobals.OPCODE_sof));
     this.sequenceSets =
         flow.from(
-            tree.callsOf(SpecTree.NOT_BUILT_IN).filter(call -> standardName(call).equals("Seq")));
+            tree.callsOf(SpecTree.NOT_BUILT_IN)
+                .filter(call -> standardName(call).filter("Seq"::equals).isPresent()));
   }
 
   /// Returns the sites in the assumptions, and in the definitions that the configuration or
@@ -76,7 +81,7 @@ final class KnownBugScanner {
         roots.add(operator.getBody());
       }
     }
-    return new KnownBugScanner(tool, new SpecTree(tool, roots)).all();
+    return new KnownBugScanner(tool, new SpecTree(tool, roots)).scan();
   }
 
   /// Returns a [ReplyKind#BUG_SITES] frame with the result of [#of].
@@ -90,8 +95,8 @@ final class KnownBugScanner {
   /// Returns a test of whether the configuration mentions a name.
   private static Predicate<String> mentions(SpecLocation location) {
     try {
-      return new ConfigFile(line -> "", Files.readString(Path.of(location.config() + ".cfg")))
-          ::mentions;
+      String file = location.config() + ".cfg";
+      return new ConfigFile(line -> file, Files.readString(Path.of(file)))::mentions;
     } catch (UserError ignored) {
       return name -> true; // TLC has accepted the file, so any definition may be in use
     } catch (IOException failure) {
@@ -99,7 +104,7 @@ final class KnownBugScanner {
     }
   }
 
-  private List<KnownBugSite> all() {
+  private List<KnownBugSite> scan() {
     tree.calls().forEach(this::inspect);
     for (Action conjunct : tool.getTemporals()) {
       if (conjunct.pred instanceof OpApplNode call
@@ -119,14 +124,15 @@ final class KnownBugScanner {
   private void inspect(OpApplNode call) {
     var arguments = call.getArgs();
     switch (opcode(call)) {
-      case SpecTree.NOT_BUILT_IN -> inspectStandard(call);
+      case SpecTree.NOT_BUILT_IN ->
+          standardName(call).ifPresent(name -> inspectStandard(name, call));
       case ToolGlobals.OPCODE_eq, ToolGlobals.OPCODE_noteq -> inspectEquation(call);
       case ToolGlobals.OPCODE_in, ToolGlobals.OPCODE_notin -> {
         if (lazy.contains(arguments[0]) && sequenceSets.contains(arguments[1])) {
           add(KnownBug.LAZY_SEQUENCE, call);
         }
       }
-      case ToolGlobals.OPCODE_exc -> {
+      case ToolGlobals.OPCODE_exc -> { // [f EXCEPT ...]
         // Two functions share an update only if the first has a name.
         if (!(arguments[0] instanceof OpApplNode base && opcode(base) == ToolGlobals.OPCODE_exc)
             && lazy.contains(arguments[0])) {
@@ -138,8 +144,8 @@ final class KnownBugScanner {
           add(KnownBug.CONSTANT_TEMPORAL, call);
         }
       }
-      case ToolGlobals.OPCODE_bf -> {
-        if (strongFairness(call, Context.Empty) > MAX_STRONG_FAIRNESS) {
+      case ToolGlobals.OPCODE_bf -> { // \A x \in S : ...
+        if (countStrongFairness(call, Context.Empty) > MAX_STRONG_FAIRNESS) {
           add(KnownBug.STRONG_FAIRNESS, call);
         }
       }
@@ -147,12 +153,12 @@ final class KnownBugScanner {
     }
   }
 
-  private void inspectStandard(OpApplNode call) {
-    String name = standardName(call);
+  private void inspectStandard(String name, OpApplNode call) {
     var arguments = call.getArgs();
-    // The second argument of Append is an element.
+    // Only concatenation has a second sequence. The second argument of Append is an element.
+    int sequenceArguments = name.equals("\\o") ? 2 : 1;
     if (ON_SEQUENCES.contains(name)
-        && Stream.of(arguments).limit(name.equals("\\o") ? 2 : 1).anyMatch(lazy::contains)) {
+        && Stream.of(arguments).limit(sequenceArguments).anyMatch(lazy::contains)) {
       add(KnownBug.LAZY_SEQUENCE, call);
     }
     if (WITH_OPERATOR.contains(name)
@@ -184,11 +190,11 @@ final class KnownBugScanner {
     }
   }
 
-  /// Returns the name of the operator if TLC implements it in Java, or else an empty string.
-  private String standardName(OpApplNode call) {
+  /// Returns the name of the operator if TLC implements it in Java.
+  private Optional<String> standardName(OpApplNode call) {
     return call.getOperator() instanceof OpDefNode operator && tree.isNative(operator)
-        ? operator.getSource().getName().toString()
-        : "";
+        ? Optional.of(operator.getSource().getName().toString())
+        : Optional.empty();
   }
 
   /// Whether a formula is constant. A parameter has the level of a constant, but may stand for
@@ -201,7 +207,7 @@ final class KnownBugScanner {
   }
 
   /// Counts the strong fairness conditions that a formula conjoins.
-  private long strongFairness(SemanticNode node, Context bound) {
+  private long countStrongFairness(SemanticNode node, Context bound) {
     if (!(node instanceof OpApplNode call) || call.getLevel() != LevelConstants.TemporalLevel) {
       return 0;
     }
@@ -209,16 +215,16 @@ final class KnownBugScanner {
       return switch (opcode(call)) {
         case SpecTree.NOT_BUILT_IN ->
             call.getOperator() instanceof OpDefNode operator
-                ? strongFairness(operator.getBody(), bound)
+                ? countStrongFairness(operator.getBody(), bound)
                 : 0;
         case ToolGlobals.OPCODE_sf -> 1;
         case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
-            Stream.of(call.getArgs()).mapToLong(part -> strongFairness(part, bound)).sum();
-        case ToolGlobals.OPCODE_bf -> {
+            Stream.of(call.getArgs()).mapToLong(part -> countStrongFairness(part, bound)).sum();
+        case ToolGlobals.OPCODE_bf -> { // \A x \in S : ...
           var all = tool.contexts(call, bound, TLCState.Empty, TLCState.Empty, EvalControl.Clear);
           long count = 0;
           for (Context next = all.nextElement(); next != null; next = all.nextElement()) {
-            count += strongFairness(call.getArgs()[0], next);
+            count += countStrongFairness(call.getArgs()[0], next);
           }
           yield count;
         }

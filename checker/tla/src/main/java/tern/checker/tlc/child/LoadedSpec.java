@@ -33,7 +33,7 @@ final class LoadedSpec {
   private final ITool tool;
   private final List<NamedAction> actions;
   private final UniqueString[] variables;
-  private final Set<UniqueString> names;
+  private final Set<UniqueString> variableNames;
   private OperatorRoles.@Nullable Roles roles;
 
   LoadedSpec(ITool tool) {
@@ -44,7 +44,7 @@ final class LoadedSpec {
             .map(OpDeclNode::getName)
             .sorted(Comparator.comparing(UniqueString::toString))
             .toArray(UniqueString[]::new);
-    this.names = Set.of(variables);
+    this.variableNames = Set.of(variables);
   }
 
   /// Loads a spec for evaluation on this many threads.
@@ -107,7 +107,7 @@ final class LoadedSpec {
   }
 
   boolean hasVariable(UniqueString name) {
-    return names.contains(name);
+    return variableNames.contains(name);
   }
 
   /// Whether the root module has a parameterless operator of this name that has a value in a single
@@ -146,7 +146,7 @@ final class LoadedSpec {
       var message = name + " is an action or a temporal formula, so it has no value in one state";
       throw new FaultException(Kind.CONFIG, message);
     }
-    Object found = tool.lookup(symbol, Context.Empty, false);
+    Object found = Formulas.lookup(tool, symbol, Context.Empty);
     return found instanceof IValue value
         ? value
         : evaluator.eval(operatorOf(found, symbol).getBody(), Context.Empty, state);

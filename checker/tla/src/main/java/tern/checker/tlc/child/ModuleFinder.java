@@ -33,7 +33,7 @@ final class ModuleFinder extends SimpleFilenameToStream {
   @Override
   public File resolve(String name, boolean isModule) {
     if (!isModule) {
-      return super.resolve(name, false);
+      return super.resolve(name, /* isModule= */ false);
     }
     String module = name.endsWith(SUFFIX) ? name.substring(0, name.lastIndexOf('.')) : name;
     File file = modules.get(module);
@@ -54,10 +54,10 @@ final class ModuleFinder extends SimpleFilenameToStream {
   }
 
   private File find(String module) throws IOException {
-    File file = super.resolve(module, true);
+    File file = super.resolve(module, /* isModule= */ true);
     Optional<String> text = Optional.empty();
     if (!file.exists()) {
-      text = ProofLibraries.standIn(module, other -> resolve(other, true).exists());
+      text = ProofLibraries.standIn(module, other -> resolve(other, /* isModule= */ true).exists());
       text.ifPresent(unused -> standIns.add(module));
     } else if (file.isFile() && file.canRead()) {
       byte[] bytes = Files.readAllBytes(file.toPath());

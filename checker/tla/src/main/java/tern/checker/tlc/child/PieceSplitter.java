@@ -80,7 +80,7 @@ final class PieceSplitter {
   }
 
   private void splitOperator(Piece piece, OpApplNode call) {
-    if (!(tool.lookup(call.getOperator(), piece.bound(), false) instanceof OpDefNode operator)
+    if (!(Formulas.lookup(tool, call.getOperator(), piece.bound()) instanceof OpDefNode operator)
         || !Formulas.isAction(operator)
         || operator.getBody() == null
         || operator.getInRecursive()) {
@@ -88,7 +88,7 @@ final class PieceSplitter {
       return;
     }
     var path = piece.path().calling(Call.of(operator, call, piece.bound()));
-    Context inside = tool.getOpContext(operator, call.getArgs(), piece.bound(), true);
+    Context inside = Formulas.inCall(tool, operator, call, piece.bound());
     split(new Piece(piece.outer(), operator.getBody(), inside, path, piece.frame()));
   }
 

@@ -39,7 +39,10 @@ final class Sany {
   static Fault faultOf(String module, ModuleFinder resolver) {
     Sany sany = new Sany(module, resolver);
     try {
-      SANY.frontEndMain(sany.spec, module, new PrintStream(sany.log, true, StandardCharsets.UTF_8));
+      SANY.frontEndMain(
+          sany.spec,
+          module,
+          new PrintStream(sany.log, /* autoFlush= */ true, StandardCharsets.UTF_8));
     } catch (FrontEndException failure) {
       return new Fault(Kind.PARSE, TlcErrors.message(failure), List.of());
     }
@@ -61,7 +64,7 @@ final class Sany {
   }
 
   private @Nullable Fault syntaxFaultIn(String module) {
-    File file = resolver.resolve(module, true);
+    File file = resolver.resolve(module, /* isModule= */ true);
     if (file.isFile() && !beginsModule(file)) {
       return new Fault(Kind.PARSE, noModule(file), List.of());
     }
@@ -69,7 +72,7 @@ final class Sany {
     PrintStream out = ToolIO.out;
     try (InputStream text = new FileInputStream(file)) {
       TLAplusParser parser = new TLAplusParser(text);
-      ToolIO.out = new PrintStream(output, true, StandardCharsets.UTF_8);
+      ToolIO.out = new PrintStream(output, /* autoFlush= */ true, StandardCharsets.UTF_8);
       if (parser.parse()) {
         return null;
       }

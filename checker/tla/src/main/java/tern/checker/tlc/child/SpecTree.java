@@ -128,7 +128,7 @@ final class SpecTree {
 
   /// Returns TLC's value for a name if it has one, or else the name's definition.
   Object lookup(SymbolNode name) {
-    return tool.lookup(name, Context.Empty, false);
+    return Formulas.lookup(tool, name, Context.Empty);
   }
 
   /// Returns `roots` and every node that repeated applications of `next` reach.

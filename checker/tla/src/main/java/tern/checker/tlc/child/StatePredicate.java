@@ -18,7 +18,7 @@ record StatePredicate(String name, Object definition) {
     OpDefNode operator = spec.operator(name);
     return new StatePredicate(
         name,
-        switch (spec.tool().lookup(operator, Context.Empty, false)) {
+        switch (Formulas.lookup(spec.tool(), operator, Context.Empty)) {
           case OpDefNode substitute -> substitute.getBody();
           case IValue value -> value;
           default -> operator.getBody();

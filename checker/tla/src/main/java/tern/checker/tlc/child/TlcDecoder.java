@@ -47,7 +47,7 @@ final class TlcDecoder {
       }
       case Tag.SET -> {
         Value[] elements = readAll(in.readCount());
-        Value set = new SetEnumValue(new ValueVec(elements), false).normalize();
+        Value set = new SetEnumValue(new ValueVec(elements), /* isNorm= */ false).normalize();
         yield elements.length == 0 ? set : remember(set);
       }
       case Tag.NEW_DOMAIN -> {

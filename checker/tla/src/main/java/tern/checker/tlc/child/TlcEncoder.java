@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.child.ModelValues.Kind;
 import tern.checker.tlc.child.ModelValues.Place;
 import tern.checker.value.ByteWriter;
@@ -38,7 +37,12 @@ final class TlcEncoder {
   private final IdentityNumbers strings = new IdentityNumbers();
   private final IdentityNumbers composites = new IdentityNumbers();
   private final Map<List<Object>, Keys> domains = new HashMap<>();
+
+  /// The buffer of the current message, as given to [#begin] or [#beginReply].
   private ByteWriter out = new ByteWriter();
+
+  // The numbers of strings, domains and non-empty composite values in this message. The parent
+  // counts them too, so each count is the back-reference of the next such value.
   private int stringCount;
   private int domainCount;
   private int compositeCount;
@@ -49,17 +53,22 @@ final class TlcEncoder {
   /// The index of the domain of the variables in this message, or `ABSENT` before the first state.
   private int stateDomain = ABSENT;
 
-  /// Cached data for encoding the domain of a TLA+ function. `order` is the order in which the
-  /// parent JVM expects the keys. `message` identifies the last message that contained the domain,
-  /// and `number` is the index by which that message refers back to it.
+  /// The cached data for encoding the domain of a TLA+ function.
   private static final class Keys {
-    final boolean sequence;
-    final int[] order;
-    int message;
-    int number;
+    /// Whether the domain is 1..n, so that the function is written as a tuple.
+    final boolean isSequence;
 
-    Keys(boolean sequence, int[] order) {
-      this.sequence = sequence;
+    /// The indexes of TLC's keys, in the order in which the parent JVM expects the keys.
+    final int[] order;
+
+    /// The number of the last message that contained the domain.
+    int lastMessage;
+
+    /// The index by which that message refers back to the domain.
+    int backReference;
+
+    Keys(boolean isSequence, int[] order) {
+      this.isSequence = isSequence;
       this.order = order;
     }
   }
@@ -132,7 +141,7 @@ final class TlcEncoder {
     for (UniqueString variable : variables) {
       write(state.lookup(variable));
     }
-    compositeCount++;
+    compositeCount++; // the parent counts the record, although nothing refers back to it
   }
 
   private void writeComposite(Value value) {
@@ -143,14 +152,10 @@ final class TlcEncoder {
       return;
     }
     switch (value) {
-      case RecordValue record -> writeFunction(value, keysOfRecord(record), null, record.values);
-      case TupleValue tuple -> writeTuple(value, tuple.elems);
-      case SetEnumValue set -> writeSet(value, set);
-      case FcnRcdValue function -> {
-        function.normalize();
-        Value[] domain = function.getDomainAsValues();
-        writeFunction(value, keysOfFunction(domain), domain, function.values);
-      }
+      case RecordValue record -> writeRecord(record);
+      case TupleValue tuple -> writeTuple(tuple);
+      case SetEnumValue set -> writeSet(set);
+      case FcnRcdValue function -> writeFunction(function);
       default -> {
         if (value.toFcnRcd() instanceof FcnRcdValue function) {
           write(function);
@@ -192,10 +197,12 @@ final class TlcEncoder {
     for (int i = 0; i < size; i++) {
       writeInt(interval.low + i);
     }
-    compositeCount += size > 0 ? 1 : 0;
+    if (size > 0) {
+      compositeCount++; // the parent counts the set, although nothing refers back to it
+    }
   }
 
-  private void writeSet(Value value, SetEnumValue set) {
+  private void writeSet(SetEnumValue set) {
     ValueVec elements = set.elems;
     int size = elements.size();
     out.writeByte(Tag.SET);
@@ -203,46 +210,76 @@ final class TlcEncoder {
     for (int i = 0; i < size; i++) {
       write(elements.elementAt(i));
     }
-    remember(value, size);
+    remember(set, size);
   }
 
-  private void writeTuple(Value value, Value[] elements) {
+  private void writeTuple(TupleValue tuple) {
+    Value[] elements = tuple.elems;
     out.writeByte(Tag.TUPLE);
     out.writeCount(elements.length);
     for (Value element : elements) {
       write(element);
     }
-    remember(value, elements.length);
+    remember(tuple, elements.length);
   }
 
-  /// Writes the TLA+ function `value`. A function whose domain is 1..n is written as a tuple.
-  ///
-  /// @param domain the function's keys, or null if `value` is a record, whose field names are then
-  ///   used
-  private void writeFunction(Value value, Keys keys, Value @Nullable [] domain, Value[] values) {
-    if (keys.sequence) {
-      out.writeByte(Tag.TUPLE);
-      out.writeCount(values.length);
-    } else if (keys.message == message) {
-      out.writeByte(Tag.OLD_DOMAIN);
-      out.writeCount(keys.number);
+  private void writeRecord(RecordValue record) {
+    Keys keys = keysOfRecord(record);
+    if (isKnown(keys)) {
+      writeKnownDomain(keys);
     } else {
-      keys.message = message;
-      keys.number = domainCount++;
-      out.writeByte(Tag.NEW_DOMAIN);
-      out.writeCount(values.length);
+      beginNewDomain(keys);
       for (int index : keys.order) {
-        if (domain != null) {
-          write(domain[index], Place.KEY);
-        } else if (value instanceof RecordValue record) {
-          writeName(record.names[index], Kind.STRING, Place.KEY);
-        }
+        writeName(record.names[index], Kind.STRING, Place.KEY);
       }
     }
+    writeValues(record, keys, record.values);
+  }
+
+  private void writeFunction(FcnRcdValue function) {
+    function.normalize();
+    Value[] domain = function.getDomainAsValues();
+    Keys keys = keysOfFunction(domain);
+    if (isKnown(keys)) {
+      writeKnownDomain(keys);
+    } else {
+      beginNewDomain(keys);
+      for (int index : keys.order) {
+        write(domain[index], Place.KEY);
+      }
+    }
+    writeValues(function, keys, function.values);
+  }
+
+  /// Whether the parent can do without the keys: they are 1..n, or occur earlier in this message.
+  private boolean isKnown(Keys keys) {
+    return keys.isSequence || keys.lastMessage == message;
+  }
+
+  private void writeKnownDomain(Keys keys) {
+    if (keys.isSequence) {
+      out.writeByte(Tag.TUPLE);
+      out.writeCount(keys.order.length);
+    } else {
+      out.writeByte(Tag.OLD_DOMAIN);
+      out.writeCount(keys.backReference);
+    }
+  }
+
+  /// Writes the head of a domain whose keys follow.
+  private void beginNewDomain(Keys keys) {
+    keys.lastMessage = message;
+    keys.backReference = domainCount++;
+    out.writeByte(Tag.NEW_DOMAIN);
+    out.writeCount(keys.order.length);
+  }
+
+  /// Writes the values of a function whose domain has been written.
+  private void writeValues(Value function, Keys keys, Value[] values) {
     for (int index : keys.order) {
       write(values[index]);
     }
-    remember(value, values.length);
+    remember(function, values.length);
   }
 
   /// Gives a composite value its index for back-references. An empty value has none.
@@ -278,11 +315,11 @@ final class TlcEncoder {
       Integer[] order = new Integer[values.length];
       Arrays.setAll(order, i -> i);
       Arrays.sort(order, (i, j) -> values[i].compareTo(values[j]));
-      boolean sequence = true;
+      boolean isSequence = true;
       for (int i = 0; i < order.length; i++) {
-        sequence &= values[order[i]].equals(tern.checker.value.Value.of(i + 1));
+        isSequence &= values[order[i]].equals(tern.checker.value.Value.of(i + 1));
       }
-      known = new Keys(sequence, Arrays.stream(order).mapToInt(i -> i).toArray());
+      known = new Keys(isSequence, Arrays.stream(order).mapToInt(i -> i).toArray());
       domains.put(keys, known);
     }
     return known;

@@ -30,8 +30,8 @@ public final class ReplyKind {
 
   /// A part of the state graph: several states with their outgoing steps. Each entry holds the
   /// values of the predicates that the parent requested, then the state, then its steps. A step is
-  /// an action number (from 1) and a successor state; [#END_OF_STEPS] follows the last step. If
-  /// requested, the actions that each step calls follow.
+  /// an action number (see [#FIRST_ACTION]) and a successor state; [#END_OF_STEPS] follows the last
+  /// step. If requested, the actions that each step calls follow.
   public static final int GRAPH = 8;
 
   /// A report that one of the predicates that the parent requested cannot be evaluated. Contains
@@ -46,6 +46,9 @@ public final class ReplyKind {
 
   /// The action number that ends the steps of a state.
   public static final int END_OF_STEPS = 0;
+
+  /// The action number of the spec's first action. The other actions follow in order.
+  public static final int FIRST_ACTION = END_OF_STEPS + 1;
 
   /// In a counterexample, the number of the loop's first state if there is no loop.
   public static final int NO_LOOP = 0;

@@ -1,0 +1,155 @@
+package tern.spec;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tern.checker.conform.SpecEvaluator;
+import tern.checker.tlc.NamedStep;
+import tern.checker.tlc.SpecOutline;
+import tern.checker.tlc.TraceStep;
+import tern.checker.value.Value;
+
+/// The spec behind a [LazyGraph]: a TLA+ module, or steps that Java code supplies. The graph's lock
+/// guards the answers that a source caches.
+sealed interface GraphSource {
+  /// Returns the spec's name, for messages.
+  String name();
+
+  List<Value> initialStates();
+
+  /// Returns the steps from a state, with the calls of [#helpers].
+  List<NamedStep> steps(Value state);
+
+  /// Returns the steps from a state, perhaps without the calls of [#helpers].
+  List<NamedStep> stepsWithoutHelpers(Value state);
+
+  /// Returns the names of the operators that the spec's actions call.
+  Set<String> helpers();
+
+  SpecOutline outline();
+
+  /// Returns the names of the actions that the user wrote in `Next`.
+  Set<String> listedActions();
+
+  /// Returns the names to which the configuration gives a value.
+  List<String> constants();
+
+  /// Returns a sentence for each construct of the spec on which this TLC has a known bug.
+  List<String> tlcWarnings();
+
+  /// A spec without a TLA+ module, and so without operators or constants.
+  record InJava(String name, List<Value> initialStates, Function<Value, List<TraceStep>> successors)
+      implements GraphSource {
+    @Override
+    public List<NamedStep> steps(Value state) {
+      return successors.apply(state).stream().map(NamedStep::of).toList();
+    }
+
+    @Override
+    public List<NamedStep> stepsWithoutHelpers(Value state) {
+      return steps(state);
+    }
+
+    @Override
+    public Set<String> helpers() {
+      return Set.of();
+    }
+
+    @Override
+    public SpecOutline outline() {
+      return SpecOutline.EMPTY;
+    }
+
+    @Override
+    public Set<String> listedActions() {
+      return Set.of();
+    }
+
+    @Override
+    public List<String> constants() {
+      return List.of();
+    }
+
+    @Override
+    public List<String> tlcWarnings() {
+      return List.of();
+    }
+  }
+
+  /// A TLA+ module, which TLC evaluates.
+  final class InTla implements GraphSource {
+    private final SpecEvaluator tlc;
+
+    // Each answer is null until it is first needed. It is kept, since TLC may stop between tests.
+    private @Nullable Set<String> helpers;
+    private @Nullable SpecOutline outline;
+    private @Nullable Set<String> listedActions;
+    private @Nullable List<String> tlcWarnings;
+
+    InTla(SpecEvaluator tlc) {
+      this.tlc = tlc;
+    }
+
+    SpecEvaluator tlc() {
+      return tlc;
+    }
+
+    @Override
+    public String name() {
+      return String.valueOf(tlc.module().getFileName());
+    }
+
+    @Override
+    public List<Value> initialStates() {
+      return tlc.starts();
+    }
+
+    @Override
+    public List<NamedStep> steps(Value state) {
+      return tlc.namedSteps(state);
+    }
+
+    @Override
+    public List<NamedStep> stepsWithoutHelpers(Value state) {
+      return tlc.service().namedStepsWithoutHelpers(List.of(state)).getFirst();
+    }
+
+    @Override
+    public Set<String> helpers() {
+      if (helpers == null) {
+        helpers = tlc.service().helpers();
+      }
+      return helpers;
+    }
+
+    @Override
+    public SpecOutline outline() {
+      if (outline == null) {
+        outline = tlc.service().outline();
+      }
+      return outline;
+    }
+
+    @Override
+    public Set<String> listedActions() {
+      if (listedActions == null) {
+        listedActions = tlc.service().listedActions();
+      }
+      return listedActions;
+    }
+
+    @Override
+    public List<String> constants() {
+      return tlc.config().assignments().stream().map(it -> it.name().text()).toList();
+    }
+
+    @Override
+    public List<String> tlcWarnings() {
+      if (tlcWarnings == null) {
+        tlcWarnings = tlc.service().warnings().stream().map(it -> it + ".").toList();
+      }
+      return tlcWarnings;
+    }
+  }
+}
