@@ -24,7 +24,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The interface through which commands use a protocol: either one of Ceph's models or a user's
-/// class. [Capabilities] has its optional parts.
+/// class or spec. [Capabilities] has its optional parts.
 ///
 /// @param <S> the type of a state
 /// @param <N> the type of one node's state
@@ -49,6 +49,7 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
   /// Returns the arguments that select this protocol on a command line.
   String arguments();
 
+  /// Returns the protocol as the engine runs it, without any reduction.
   NodeSystem<S, N, ?, E> system();
 
   /// Returns the properties that the explorer evaluates on states and steps.
@@ -103,8 +104,8 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
   ///
   /// @param situation the state predicate to search for instead of violations; empty for none
   /// @param faults the kinds of network fault to inject
-  /// @param times the maximum number of network faults in one trace
-  FuzzTarget fuzz(String situation, List<Fault> faults, int times);
+  /// @param maxFaults the maximum number of network faults in one trace
+  FuzzTarget fuzz(String situation, List<Fault> faults, int maxFaults);
 
   /// Explores the protocol and returns its complete state graph, for comparison with the graph of
   /// another variant of the same protocol.
@@ -152,7 +153,7 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
   }
 
   /// Whether the header of a trace describes this model, and no option has changed it.
-  default boolean isDescribedBy(TraceHeader said) {
+  default boolean isDescribedBy(TraceHeader header) {
     return true;
   }
 
@@ -200,6 +201,7 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
     head().set().forEach(json.putObject("set")::put);
     json.put("complete", graph.complete()).put("completeDepth", graph.completeDepth());
     graph.stopped().ifPresent(why -> json.put("stopped", why.name().toLowerCase(Locale.ROOT)));
+    // The key is "kernel" for a class or spec too, because scripts rely on it.
     var counts = json.putObject("kernel").put("distinct", graph.extent().size());
     counts.put("transitions", graph.transitions()).put("depth", graph.depth());
     graph.actionCounts().forEach(json.putObject("actions")::put);

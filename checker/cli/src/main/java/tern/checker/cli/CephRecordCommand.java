@@ -64,7 +64,8 @@ final class CephRecordCommand extends Subcommand {
     var lab = new Lab(new ClusterSetup(ceph.root()), Programs.onPath());
     var logs = output == null ? Path.of(scenario + "-" + seed) : output;
     PlanRunner.prepare(logs, List.of(logs));
-    var run = lab.run(plan, false, Optional.of(logs), step -> print(Plain.of(step)));
+    var run =
+        lab.run(plan, /* isControl= */ false, Optional.of(logs), step -> print(Plain.of(step)));
     boolean complete = run.verdict() == PlanVerdict.NO_SYMPTOM;
     print(
         Plain.of(

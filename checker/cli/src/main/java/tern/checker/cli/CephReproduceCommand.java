@@ -109,10 +109,12 @@ final class CephReproduceCommand extends Subcommand {
               + " cluster does not start, the control fails or the order is prevented (default: off).")
   private boolean bisect;
 
+  /// The results of [#run], from which [#call] derives the exit code of `--bisect`.
   private List<Reproduction> results = List.of();
 
-  /// Whether the command line was accepted, so that an error is the fault of the Ceph under test.
-  private boolean commandLineAccepted;
+  /// Whether a [UserError] is now the fault of the Ceph under test, and not of the command line.
+  /// With `--bisect`, such an error skips the commit instead of ending the bisection.
+  private boolean blamesCeph;
 
   @Override
   public Integer call() {
@@ -120,7 +122,7 @@ final class CephReproduceCommand extends Subcommand {
       int status = super.call();
       return bisect ? bisectStatus() : status;
     } catch (UserError e) {
-      if (!bisect || !commandLineAccepted) {
+      if (!bisect || !blamesCeph) {
         throw e;
       }
       note(OneLine.of(String.valueOf(e.getMessage())));
@@ -140,9 +142,9 @@ final class CephReproduceCommand extends Subcommand {
     var findings = Findings.of(ModelOptions.spec());
     var plans = plans(findings);
     // An incomplete --ceph-root is the result of a failed build, not of a bad command line.
-    commandLineAccepted = isGiven("--ceph-root");
+    blamesCeph = isGiven("--ceph-root");
     var lab = new Lab(new ClusterSetup(ceph.root(), mds, settings, remedy), Programs.onPath());
-    commandLineAccepted = true;
+    blamesCeph = true;
     if (mds != null && !(Files.isRegularFile(mds) && Files.isExecutable(mds))) {
       throw new UserError("--mds: %s is not an executable file".formatted(mds));
     }
@@ -173,15 +175,17 @@ final class CephReproduceCommand extends Subcommand {
   }
 
   private List<Plan> plans(Findings findings) {
-    if (all != names.isEmpty()) {
+    boolean hasNames = !names.isEmpty();
+    if ((all && hasNames) || (!all && !hasNames)) {
       throw new UserError("either name findings, such as alone-in-doubt, or use --all");
-    } else if (all) {
+    }
+    if (all) {
       return findings.bugs().stream().flatMap(it -> Plans.allOf(it.name()).stream()).toList();
     }
     return names.stream()
         .map(name -> Plans.of(name).isPresent() ? name : findings.named(name, this::note).name())
         .distinct()
-        .map(name -> Plans.of(name).orElseThrow(() -> new UserError(noPlan(name))))
+        .map(name -> Plans.of(name).orElseThrow(() -> new UserError(noPlanMessage(name))))
         .toList();
   }
 
@@ -191,11 +195,11 @@ final class CephReproduceCommand extends Subcommand {
     if (json) {
       missing.forEach(name -> print(Reproduction.withoutPlan(name).toString()));
     } else {
-      missing.forEach(name -> printWrapped(noPlan(name)));
+      missing.forEach(name -> printWrapped(noPlanMessage(name)));
     }
   }
 
-  private static String noPlan(String finding) {
+  private static String noPlanMessage(String finding) {
     return "%1$s has no plan for real Ceph. %2$sTo see it in the model, run tern findings %1$s"
         .formatted(finding, Plans.whyNoPlan(finding).map(reason -> reason + " ").orElse(""));
   }
@@ -213,17 +217,17 @@ final class CephReproduceCommand extends Subcommand {
     }
 
     @Override
-    public synchronized void begin(Plan plan, boolean control) {
+    public synchronized void begin(Plan plan, boolean isControl) {
       if (!json && jobs == 1) {
-        (control ? List.of("Control: " + plan.control()) : plan.description())
-            .forEach(CephReproduceCommand.this::printWrapped);
+        var lines = isControl ? List.of("Control: " + plan.control()) : plan.description();
+        lines.forEach(CephReproduceCommand.this::printWrapped);
       }
     }
 
     @Override
-    public synchronized void step(Plan plan, boolean control, String step) {
+    public synchronized void step(Plan plan, boolean isControl, String step) {
       if (!json) {
-        var run = plan.finding() + (control ? " (control)" : "");
+        var run = plan.finding() + (isControl ? " (control)" : "");
         print(Plain.of(jobs == 1 ? step : "%-36s%s".formatted(run, step)));
       }
     }

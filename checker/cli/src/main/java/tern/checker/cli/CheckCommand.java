@@ -4,45 +4,32 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tern.checker.binding.Installation;
-import tern.checker.binding.report.CaseVerdict;
-import tern.checker.binding.report.Deadline;
 import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.ClassCheck;
-import tern.checker.ceph.check.Case;
 import tern.checker.ceph.check.CaseList;
-import tern.checker.ceph.check.CaseReport;
 import tern.checker.ceph.check.CaseSuites;
-import tern.checker.ceph.check.Checker;
-import tern.checker.ceph.check.CounterexamplePage;
-import tern.checker.ceph.check.ReportJson;
-import tern.checker.ceph.check.ReportTable;
-import tern.checker.ceph.check.ReportText;
 import tern.checker.ceph.check.Shard;
 import tern.checker.ceph.check.TlcCache;
 import tern.checker.ceph.check.TlcUse;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
-import tern.checker.cli.html.Browser;
-import tern.checker.cli.html.PageHint;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
-import tern.harness.Plain;
+import tern.checker.engine.StateGraph;
 import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
-import tern.tla.support.Shell;
 import tern.tla.support.StatusLine;
 
-/// The command `tern check`, which model-checks the TLA+ spec and the Java kernel. It compares them
-/// with each other, and with the expected results in `manifest.json`.
+/// The command `tern check`, which model-checks a TLA+ spec and its Java version, and compares
+/// them. It hands models of Ceph to [CaseCheckRun], and a user's class to [ClassCheck].
 @Command(
     name = "check",
     description = {
@@ -206,11 +193,12 @@ final class CheckCommand extends BindingCommand {
     if (all && !kernelOnly) {
       TimeEstimate.of(ModelOptions.spec(), cases, CORES).ifPresent(err()::println);
     }
-    var reports = json ? checkAndPrintJson(cases, deadline) : checkAndPrintTable(cases, deadline);
+    var run = new CaseCheckRun(this, cases, deadline, tlc.jar(), tlcUse());
+    var reports = json ? run.checkAndPrintJson() : run.checkAndPrintTable(formats.paper(), models);
     if (junitXml != null) {
       OutputFile.write(junitXml, CaseSuites.xml(reports));
     }
-    return allHold(reports);
+    return CaseCheckRun.allHold(reports);
   }
 
   private boolean checkClass(ClassBinding binding) {
@@ -223,99 +211,33 @@ final class CheckCommand extends BindingCommand {
     var limits = time.limits(binding.limits());
     var explorer = new Explorer(CORES).catching().stopping(stop.earlyStop());
     var progress = new StatusLine();
-    var printer = new ViolationPrinter<>(this, binding, formats, progress, _ -> List.of());
+    var printer =
+        new ViolationPrinter<>(
+            this, binding, formats, progress, /* otherViolations= */ _ -> List.of());
+    Supplier<StateGraph<Object, Object>> search =
+        () -> {
+          try (progress) {
+            var system = Guard.of(binding.searched());
+            return explorer.explore(system, binding.questions(), limits, printer);
+          }
+        };
     var check =
-        new ClassCheck(
-            binding,
-            limits,
-            () -> {
-              try (progress) {
-                return explorer.explore(
-                    Guard.of(binding.searched()), binding.questions(), limits, printer);
-              }
-            },
-            kernelOnly ? null : tlc.jar(),
-            module.file,
-            module.options());
+        kernelOnly
+            ? ClassCheck.runWithoutTlc(binding, limits, search)
+            : ClassCheck.run(binding, limits, search, tlc.jar(), module.file, module.options());
     if (junitXml != null) {
       OutputFile.write(junitXml, check.junitXml());
     }
     return printer.finish(check);
   }
 
-  private List<CaseReport> checkAndPrintJson(List<Case> cases, Deadline deadline) {
-    return checkCases(cases, deadline, _ -> {}, report -> print(ReportJson.line(report)));
-  }
-
-  private List<CaseReport> checkAndPrintTable(List<Case> cases, Deadline deadline) {
-    var table = new ReportTable(cases);
-    var reports = checkCases(cases, deadline, report -> print(table.next(report)), _ -> {});
-    print(ReportText.of(reports, formats.paper(), detail()));
-    reports.stream()
-        .filter(report -> !report.violations().isEmpty())
-        .findFirst()
-        .ifPresentOrElse(this::suggestCounterexample, this::suggestLiveness);
-    return reports;
-  }
-
-  private void suggestCounterexample(CaseReport report) {
-    var model = report.work().words();
-    if (Browser.isTerminal()) {
-      CounterexamplePage.command(model, report.violations())
-          .ifPresent(it -> PageHint.print(it, out()));
-    } else {
-      CounterexamplePage.search(model, report.violations())
-          .map(PageHint::diagram)
-          .ifPresent(this::print);
-    }
-  }
-
-  private void suggestLiveness() {
-    var model = models.size() == 1 ? " " + Shell.quoted(models.getFirst()) : "";
-    var liveness = Installation.COMMAND + " liveness" + model;
-    print(Plain.of("To check that migrations and recoveries end: " + liveness));
-  }
-
-  /// Checks the cases in parallel, and passes on each report as [Checker#check] does.
-  private List<CaseReport> checkCases(
-      List<Case> cases,
-      Deadline deadline,
-      Consumer<CaseReport> whenReady,
-      Consumer<CaseReport> inOrder) {
-    var use = tlcUse();
-    List<CaseReport> reports;
-    try (var progress = new StatusLine()) {
-      var checker = new Checker(tlc.jar(), use, CORES, deadline, progress);
-      reports = checker.check(cases, whenReady, inOrder);
-    }
-    if (use instanceof TlcUse.Cached(var cache, _)) {
-      cache.problem().ifPresent(problem -> note(Plain.of(problem)));
-    }
-    return reports;
-  }
-
   private TlcUse tlcUse() {
     if (kernelOnly) {
       return new TlcUse.Never();
     }
-    var directory = System.getProperty(CACHE_PROPERTY, "");
-    return directory.isEmpty()
+    var directory = System.getProperty(CACHE_PROPERTY);
+    return directory == null || directory.isEmpty()
         ? new TlcUse.Uncached()
         : new TlcUse.Cached(new TlcCache(Path.of(directory, "tlc")), fresh);
-  }
-
-  /// Whether every case is as expected. Throws a [UserError] if only a lack of time is in the way.
-  private static boolean allHold(List<CaseReport> reports) {
-    var verdicts = reports.stream().map(CaseReport::verdict).toList();
-    if (verdicts.contains(CaseVerdict.DIFFERENT) || verdicts.contains(CaseVerdict.VIOLATED)) {
-      return false;
-    }
-    long unfinished = verdicts.stream().filter(CaseVerdict.UNFINISHED::equals).count();
-    if (unfinished > 0) {
-      throw new UserError(
-          "%s of %s cases ran out of time; raise the limit with --time, or name fewer models"
-              .formatted(unfinished, verdicts.size()));
-    }
-    return true;
   }
 }

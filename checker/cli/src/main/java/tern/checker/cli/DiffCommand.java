@@ -145,8 +145,8 @@ final class DiffCommand extends BindingCommand {
 
   private <S, E> StateGraph<S, E> graph(Binding<S, ?, E> binding) {
     var limits = binding.limits();
-    var left = isGiven("--time") ? deadline.left() : limits.time();
-    return binding.comparableGraph(new Limits(limits.states(), left, limits.heap()));
+    var timeLeft = isGiven("--time") ? deadline.left() : limits.time();
+    return binding.comparableGraph(new Limits(limits.states(), timeLeft, limits.heap()));
   }
 
   private void refuseTraceFormats() {

@@ -111,13 +111,13 @@ final class ExplainCommand extends ProtocolCommand {
     }
     return switch (new TraceOpener(this, models, model).open(file)) {
       case OpenTrace.Foreign(var view) -> explainForeign(view);
-      case OpenTrace.WithoutModel(var trace) -> namingFile(() -> explainWithoutModel(trace));
-      case OpenTrace.Bound bound -> namingFile(() -> explain(bound));
+      case OpenTrace.WithoutModel(var trace) -> withFileInErrors(() -> explainWithoutModel(trace));
+      case OpenTrace.Bound bound -> withFileInErrors(() -> explain(bound));
     };
   }
 
   /// Runs `explanation`, and makes sure that an error in the trace's format names the file.
-  private boolean namingFile(BooleanSupplier explanation) {
+  private boolean withFileInErrors(BooleanSupplier explanation) {
     try {
       return explanation.getAsBoolean();
     } catch (TraceFormatException e) {
@@ -137,7 +137,7 @@ final class ExplainCommand extends ProtocolCommand {
   }
 
   private boolean explainWithoutModel(Trace trace) {
-    formats.print(withoutModel(trace), out());
+    formats.print(viewWithoutModel(trace), out());
     return true;
   }
 
@@ -150,16 +150,12 @@ final class ExplainCommand extends ProtocolCommand {
       binding.requireFitsPage(trace);
     }
     var outcome = opened.replay(this::note);
-    if (outcome instanceof TraceReplay.Divergence cut && cut.correction() != null) {
-      explainOlder(opened, cut);
-      return false;
-    }
-    if (outcome instanceof TraceReplay.Divergence(_, int line, int step, var what, _, _)) {
-      var problem =
-          "%s:%s: step %s is not allowed in %s: %s (see tern replay for details)"
-              .formatted(trace.file(), line, step, binding.name(), what);
-      var view = needsModel() ? Optional.<TraceView>empty() : binding.viewRejected(trace, problem);
-      formats.print(view.orElseThrow(() -> new UserError(problem)), out());
+    if (outcome instanceof TraceReplay.Divergence divergence) {
+      if (divergence.correction() != null) {
+        explainCutShort(opened, divergence);
+        return false;
+      }
+      explainRejected(opened, divergence);
     } else if (reduce || fewestFaults || waiting.wanted() || !without.isEmpty()) {
       analyse(binding, outcome.behaviour().withoutStuttering());
     } else {
@@ -168,23 +164,40 @@ final class ExplainCommand extends ProtocolCommand {
     return true;
   }
 
+  /// Shows a trace with a step that the model does not allow, from the states that it records.
+  /// Throws a [UserError] if that is not possible.
+  private void explainRejected(OpenTrace.Bound opened, TraceReplay.Divergence divergence) {
+    var trace = opened.trace();
+    var binding = opened.binding();
+    var problem =
+        "%s:%s: step %s is not allowed in %s: %s (see tern replay for details)"
+            .formatted(
+                trace.file(),
+                divergence.line(),
+                divergence.step(),
+                binding.name(),
+                divergence.what());
+    var view = needsModel() ? Optional.<TraceView>empty() : binding.viewRejected(trace, problem);
+    formats.print(view.orElseThrow(() -> new UserError(problem)), out());
+  }
+
   /// Shows an older trace, of which the model allows only the beginning. That has no violation to
   /// reduce or to search for, so of the analyses only `--waiting` applies.
-  private void explainOlder(OpenTrace.Bound opened, TraceReplay.Divergence cut) {
+  private void explainCutShort(OpenTrace.Bound opened, TraceReplay.Divergence divergence) {
     var binding = opened.binding();
     if (waiting.wanted() || !formats.printsDiagram()) {
-      opened.correctionNote(cut).ifPresent(this::note);
+      opened.correctionNote(divergence).ifPresent(this::note);
     }
     ignore("--reduce", CUT_SHORT);
     ignore("--fewest-faults", CUT_SHORT);
     if (waiting.wanted()) {
-      waiting.print(binding, cut.behaviour().withoutStuttering(), formats, json, out());
+      waiting.print(binding, divergence.behaviour().withoutStuttering(), formats, json, out());
     } else {
-      formats.print(binding.explainReplay(opened.trace(), cut), out());
+      formats.print(binding.explainReplay(opened.trace(), divergence), out());
     }
   }
 
-  private CephTrace withoutModel(Trace trace) {
+  private CephTrace viewWithoutModel(Trace trace) {
     TraceFile.requireRanks(trace);
     if (formats.isPage() && !reduce) {
       CephTrace.requirePageLength(trace);
@@ -194,11 +207,12 @@ final class ExplainCommand extends ProtocolCommand {
     }
     var behaviour = ValuePath.of(trace);
     var ending = TraceConclusions.of(behaviour, TraceEnding.unknown(behaviour));
+    var legend = Legend.of(trace.head(), /* purpose= */ "", behaviour);
     return new CephTrace(
-        new ExplainedTrace(
-            trace.head(), null, behaviour, Legend.of(trace.head(), "", behaviour), ending));
+        new ExplainedTrace(trace.head(), /* config= */ null, behaviour, legend, ending));
   }
 
+  /// Whether an option asks for more than the states that a trace records.
   private boolean needsModel() {
     return !formats.format().isForAnyModel() || reduce || fewestFaults || waiting.wanted();
   }

@@ -64,7 +64,7 @@ final class ExploreCommand extends ProtocolCommand {
       description =
           "A model name that 'tern models' lists, a .cfg file, an example such as paxos, a TLA+ spec FILE.tla, or "
               + "your own protocol as FILE.java or as a class name. Optional with --resume.")
-  private String name = "";
+  private String name = ""; // empty if only --resume names the model
 
   @Topic(Heading.OUTPUT)
   @NotOnSpark
@@ -94,12 +94,13 @@ final class ExploreCommand extends ProtocolCommand {
   private boolean requireComplete;
 
   @Mixin private SymmetryOption symmetry = new SymmetryOption();
-  @Mixin private ExploreLimits limits = new ExploreLimits();
+  @Mixin private ExploreLimits limitOptions = new ExploreLimits();
   @Mixin private CheckpointOptions checkpointOptions = new CheckpointOptions();
   @Mixin private SparkExploreOptions spark = new SparkExploreOptions();
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private FormatOptions formats = new FormatOptions();
 
+  /// Whether the search runs on Spark, which [#run] decides first.
   private boolean onSpark;
 
   @Override
@@ -109,33 +110,34 @@ final class ExploreCommand extends ProtocolCommand {
       refuseIf(OptionFilters.notOnSpark(), "%s cannot be combined with --spark");
     }
     Units.within("--threads", threads, 1, MAX_THREADS);
-    var _ = limits.earlyStop(); // validate before any file is written
+    var _ = limitOptions.earlyStop(); // validate before any file is written
     formats.check(json);
     OutputFile.checkAny(dot);
     if (dot != null && symmetry.wanted) {
       throw new UserError("--dot draws every state, so it cannot be combined with --symmetry");
     }
-    var saved = checkpointOptions.check(name);
+    var resumeFile = checkpointOptions.check(name);
     if (isClass(name)) {
       return explore(symmetry.applyTo(load(name, models.set.over(Map.of()))));
     }
-    if (saved.isEmpty()) {
+    if (resumeFile.isEmpty()) {
       return explore(bind(models, name));
     }
     refuseClassOptions();
-    var _ = limits.limits(Limits.NONE); // validate before renaming an old checkpoint
-    return explore(checkpointOptions.resume(models, name, saved.get()));
+    var _ = limitOptions.limits(Limits.NONE); // validate before renaming an old checkpoint
+    return explore(checkpointOptions.resume(models, name, resumeFile.get()));
   }
 
+  /// Writes `--dot`, prepares the checkpoint, and then [searches][#search].
   private <S, N, E> boolean explore(Binding<S, N, E> binding) {
-    var effectiveLimits = limits.limits(onSpark ? Limits.NONE : binding.limits());
+    var limits = limitOptions.limits(onSpark ? Limits.NONE : binding.limits());
     if (dot != null) {
       OutputFile.write(dot, binding.dot().orElseThrow(() -> tooLargeToDraw(binding)));
     }
     checkpointOptions.begin(binding, err());
     printExpectedSize(binding);
-    try (var check = binding.beginCheck(effectiveLimits)) {
-      return search(binding, check, effectiveLimits);
+    try (var check = binding.beginCheck(limits)) {
+      return search(binding, check, limits);
     }
   }
 
@@ -159,22 +161,24 @@ final class ExploreCommand extends ProtocolCommand {
     }
   }
 
+  /// Runs the search, prints its result, and returns whether no property is violated.
   private <S, N, E> boolean search(
-      Binding<S, N, E> binding, RunningCheck<S, E> check, Limits effectiveLimits) {
+      Binding<S, N, E> binding, RunningCheck<S, E> check, Limits limits) {
     long begin = System.nanoTime();
     var progress = new StatusLine();
     var printer = new ViolationPrinter<>(this, binding, formats, progress, check::newViolations);
     var graph =
         onSpark
-            ? spark.explore(binding, effectiveLimits, this::note)
-            : graph(binding, effectiveLimits, progress, printer);
+            ? spark.explore(binding, limits, this::note)
+            : exploreLocally(binding, limits, progress, printer);
     var result = check.finish(graph, (System.nanoTime() - begin) / 1e9);
     boolean holds = printer.finish(result);
     var stop = graph.stopped();
     if (!json) {
+      boolean skipsLiveness = onSpark || !binding.evaluatesLiveness();
       if (stop.isPresent()) {
-        printStop(binding, stop.get(), effectiveLimits, holds);
-      } else if ((onSpark || !binding.evaluatesLiveness()) && (holds || formats.printsDiagram())) {
+        printStop(binding, stop.get(), limits, holds);
+      } else if (skipsLiveness && (holds || formats.printsDiagram())) {
         print(conclusion(result));
       }
     }
@@ -183,16 +187,16 @@ final class ExploreCommand extends ProtocolCommand {
       throw new UserError(
           Text.format(
               "--require-complete: the search was stopped by %s after %,d states",
-              limits.limitName(stop.get(), effectiveLimits), graph.extent().size()));
+              limitOptions.limitName(stop.get(), limits), graph.extent().size()));
     }
     return holds;
   }
 
   /// Prints which limit has stopped the search, and how to continue.
-  private void printStop(Binding<?, ?, ?> binding, Stop why, Limits reached, boolean holds) {
-    var hint = onSpark ? spark.continuationHint() : continuationHint(binding, why, reached);
+  private void printStop(Binding<?, ?, ?> binding, Stop why, Limits limits, boolean holds) {
+    var hint = onSpark ? spark.continuationHint() : continuationHint(binding, why, limits);
     var report = formats.printsDiagram() ? out() : err();
-    report.println("%nStopped by %s. %s".formatted(limits.limitName(why, reached), hint));
+    report.println("%nStopped by %s. %s".formatted(limitOptions.limitName(why, limits), hint));
     report.println(
         "The search is INCOMPLETE and found %s. Liveness was not checked."
             .formatted(holds ? "no violation so far" : "a violation"));
@@ -210,38 +214,38 @@ final class ExploreCommand extends ProtocolCommand {
     return Stream.concat(Stream.of(verdict), diagram.stream()).toList();
   }
 
-  private <S, N, E> StateGraph<S, E> graph(
-      Binding<S, N, E> binding, Limits effectiveLimits, StatusLine progress, ExploreProgress line) {
+  private <S, N, E> StateGraph<S, E> exploreLocally(
+      Binding<S, N, E> binding, Limits limits, StatusLine progress, ExploreProgress listener) {
     try (progress) {
-      var explorer = new Explorer(threads).catching().stopping(limits.earlyStop());
+      var explorer = new Explorer(threads).catching().stopping(limitOptions.earlyStop());
       return checkpointOptions.isSaving()
           ? checkpointOptions.explore(
               explorer,
               binding.checkpointing().orElseThrow(),
               binding.questions(),
-              effectiveLimits,
-              line,
+              limits,
+              listener,
               warning -> {
                 progress.clear();
                 note(warning);
               })
           : explorer.explore(
-              Guard.of(binding.searched()), binding.questions(), effectiveLimits, line);
+              Guard.of(binding.searched()), binding.questions(), limits, listener);
     } catch (OutOfMemoryError e) {
       throw new UserError(
-          "out of memory. " + continuationHint(binding, Stop.MEMORY, effectiveLimits), e);
+          "out of memory. " + continuationHint(binding, Stop.MEMORY, limits), e);
     }
   }
 
   /// Returns a sentence on how to continue after a limit was reached.
-  private String continuationHint(Binding<?, ?, ?> binding, Stop why, Limits reached) {
-    if (ExploreLimits.isFinal(why, reached)) {
+  private String continuationHint(Binding<?, ?, ?> binding, Stop why, Limits limits) {
+    if (ExploreLimits.isFinal(why, limits)) {
       return "Lower a bound with --set, or use tern fuzz.";
     }
-    var further = " " + limits.raisedOption(why, reached);
+    var raisedLimit = " " + limitOptions.raisedOption(why, limits);
     return checkpointOptions
         .resumeHint()
-        .map(command -> why == Stop.MEMORY ? command + further : command)
-        .orElse("To explore further: tern explore " + binding.arguments() + further);
+        .map(command -> why == Stop.MEMORY ? command + raisedLimit : command)
+        .orElse("To explore further: tern explore " + binding.arguments() + raisedLimit);
   }
 }

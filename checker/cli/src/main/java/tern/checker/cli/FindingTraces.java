@@ -73,7 +73,7 @@ final class FindingTraces {
     if (finding.shortest()) {
       files.put(
           ReplayedFinding.trace(directory(), finding),
-          NdjsonTrace.write(finding.head(), trace, false));
+          NdjsonTrace.write(finding.head(), trace, /* withStates= */ false));
     }
     OutputFile.write(files);
     return replayed;

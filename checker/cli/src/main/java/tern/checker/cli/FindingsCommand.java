@@ -84,12 +84,16 @@ final class FindingsCommand extends Subcommand {
     var findings = Findings.of(ModelOptions.spec());
     if (write) {
       regenerate(name == null ? findings.all() : List.of(findings.named(name, this::note)));
-    } else if (name != null) {
-      lookUp(findings, name);
-    } else {
-      return checkRepairs(findings, list(findings));
+      return true;
     }
-    return true;
+    if (name != null) {
+      lookUp(findings, name);
+      return true;
+    }
+    if (!json) {
+      printList(findings);
+    }
+    return checkRepairs(findings, replayAll(findings));
   }
 
   private void checkOptions() {
@@ -100,7 +104,7 @@ final class FindingsCommand extends Subcommand {
       }
     }
     boolean showsOne = name != null && !write;
-    formats.check(json && showsOne);
+    formats.check(/* json= */ json && showsOne);
     if (!showsOne) {
       formats.checkTable("name a finding, without --write");
     }
@@ -139,7 +143,7 @@ final class FindingsCommand extends Subcommand {
       formats.print(_ -> BugReport.of(findings, bug), out());
     } else {
       formats.checkTable("name a finding that has a trace");
-      print(json ? List.of(Advice.json(bug, true).toString()) : Advice.text(bug));
+      print(json ? List.of(Advice.json(bug, /* isMatch= */ true).toString()) : Advice.text(bug));
     }
   }
 
@@ -151,7 +155,7 @@ final class FindingsCommand extends Subcommand {
       formats.checkTable("name a finding");
       print(
           json
-              ? candidates.stream().map(it -> Advice.json(it, false).toString()).toList()
+              ? candidates.stream().map(it -> Advice.json(it, /* isMatch= */ false).toString()).toList()
               : Advice.candidates(candidates));
     } else if (text.matches("[\\w-]*")) {
       showFinding(findings, text);
@@ -161,30 +165,31 @@ final class FindingsCommand extends Subcommand {
     }
   }
 
-  /// Lists all findings, and returns their replayed traces.
-  private List<ReplayedFinding> list(Findings findings) {
-    if (!json) {
-      print(FindingsList.of(findings));
-      print(
-          List.of(
-              "",
-              "To see one finding: %s findings NAME".formatted(Installation.COMMAND),
-              "Replaying each trace and checking that each repair is necessary; this takes a minute or more."));
-    }
-    var witnesses =
+  private void printList(Findings findings) {
+    print(FindingsList.of(findings));
+    print(
+        List.of(
+            "",
+            "To see one finding: %s findings NAME".formatted(Installation.COMMAND),
+            "Replaying each trace and checking that each repair is necessary; this takes a minute or more."));
+  }
+
+  /// Replays the trace of each finding. With `--json`, also prints each result.
+  private List<ReplayedFinding> replayAll(Findings findings) {
+    var replayed =
         StatusLine.during(
             "replaying the traces", () -> ReplayedFinding.all(ModelOptions.spec(), findings));
     if (json) {
-      print(witnesses.stream().map(FindingsText::json).toList());
+      print(replayed.stream().map(FindingsText::json).toList());
     }
-    return witnesses;
+    return replayed;
   }
 
   /// Returns whether each repair is necessary, and reports those that are not.
-  private boolean checkRepairs(Findings findings, List<ReplayedFinding> witnesses) {
+  private boolean checkRepairs(Findings findings, List<ReplayedFinding> replayed) {
     var unconfirmed =
         findings.needs().stream()
-            .filter(need -> witnesses.stream().noneMatch(it -> it.shows(need, ModelOptions.spec())))
+            .filter(need -> replayed.stream().noneMatch(it -> it.shows(need, ModelOptions.spec())))
             .filter(need -> !FindingTraces.isConfirmedBySearch(need))
             .toList();
     for (var need : unconfirmed) {
@@ -193,7 +198,7 @@ final class FindingsCommand extends Subcommand {
               .formatted(need.repair(), need.property(), need.steps(), need.model()));
     }
     if (!json) {
-      print("%s findings, %s repairs".formatted(witnesses.size(), Repair.values().length));
+      print("%s findings, %s repairs".formatted(replayed.size(), Repair.values().length));
     }
     return unconfirmed.isEmpty();
   }

@@ -20,6 +20,8 @@ import tern.tla.support.OutputFile;
 
 /// The options `--format`, `--output` and `--width` of the commands that print a trace.
 final class FormatOptions {
+  private static final int NO_TERMINAL = 0;
+
   @Topic(Heading.OUTPUT)
   @Option(
       names = "--format",
@@ -52,7 +54,7 @@ final class FormatOptions {
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec command;
 
-  private boolean hinted;
+  private boolean hasPrintedTrace;
   private boolean widthNoted;
 
   TraceFormat format() {
@@ -143,7 +145,7 @@ final class FormatOptions {
       out.print(text.apply(paper()));
       out.flush();
     } else {
-      OutputFile.write(output, text.apply(plain()));
+      OutputFile.write(output, text.apply(filePaper()));
     }
   }
 
@@ -159,10 +161,10 @@ final class FormatOptions {
       case SHIVIZ -> print(_ -> trace.shiviz().orElseThrow(), out);
       case TLA -> module().write(trace);
     }
-    if (printsDiagram() && trace.violates() && command != null && !hinted) {
+    if (printsDiagram() && trace.violates() && command != null && !hasPrintedTrace) {
       PageHint.printRerun(command);
     }
-    hinted = true; // the page shows only the first trace of a command
+    hasPrintedTrace = true; // the page shows only the first trace of a command
   }
 
   /// Returns the TLA+ module file that `--output` names; throws a [UserError] if that option is
@@ -177,13 +179,13 @@ final class FormatOptions {
   /// Returns the width and colour support of standard output. If that is a terminal, the launcher
   /// `checker/tern` passes its width in the system property `tern.paper`.
   Paper paper() {
-    int terminal = Integer.getInteger("tern.paper", 0);
-    int columns = terminal == 0 ? Paper.PLAIN.width() : terminal;
-    boolean colour = terminal > 0 && System.getenv("NO_COLOR") == null;
+    int terminalWidth = Integer.getInteger("tern.paper", NO_TERMINAL);
+    int columns = terminalWidth == NO_TERMINAL ? Paper.PLAIN.width() : terminalWidth;
+    boolean colour = terminalWidth > 0 && System.getenv("NO_COLOR") == null;
     return new Paper(width == null ? columns : width, colour);
   }
 
-  private Paper plain() {
-    return new Paper(width == null ? Paper.PLAIN.width() : width, false);
+  private Paper filePaper() {
+    return new Paper(width == null ? Paper.PLAIN.width() : width, /* colour= */ false);
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,6 +52,9 @@ import tern.tla.trace.TraceHeader;
     })
 final class FuzzCommand extends ProtocolCommand {
   private static final int MAX_SCALE = 1_000_000;
+
+  /// Matches trailing arguments that form a predicate, because no model's name looks like them.
+  private static final Pattern PREDICATE = Pattern.compile(".*[ =<>].*");
 
   /// The options that may accompany `--swarm`.
   private static final List<String> WITH_SWARM =
@@ -172,12 +176,15 @@ final class FuzzCommand extends ProtocolCommand {
       allowOnly("--findings", List.of("--events", "--scheduler", "--json"));
       return benchmark();
     }
-    if (swarm) {
-      return !fuzzSwarm();
-    }
+    boolean found = swarm ? fuzzSwarm() : fuzzClusterOrModels();
+    return !found;
+  }
+
+  /// Fuzzes the cluster of `--ranks`, or else the named models. Returns whether anything was found.
+  private boolean fuzzClusterOrModels() {
     OutputFile.checkAny(log);
     try {
-      return !cluster.size().map(this::fuzzCluster).orElseGet(this::fuzzModels);
+      return cluster.size().map(this::fuzzCluster).orElseGet(this::fuzzModels);
     } catch (UncheckedIOException e) { // thrown when the corpus cannot be read or written
       throw new UserError(
           e.getMessage() + ": " + TextFiles.reason(Objects.requireNonNull(e.getCause())), e);
@@ -192,7 +199,7 @@ final class FuzzCommand extends ProtocolCommand {
   /// else all of them. Each bug is searched for with several random seeds. Returns true if, for
   /// every bug, most of these searches found it.
   private boolean benchmark() {
-    var strategy = options.plan(1, CampaignSettings.DEFAULT_STEPS).strategy();
+    var strategy = options.settings(/* models= */ 1, CampaignSettings.DEFAULT_STEPS).strategy();
     var known = Findings.of(ModelOptions.spec());
     var named = words.stream().map(name -> known.named(name, this::note)).toList();
     if (!json) {
@@ -241,7 +248,7 @@ final class FuzzCommand extends ProtocolCommand {
   /// Fuzzes the named models, or replays a file. Returns whether anything was found.
   private boolean fuzzModels() {
     if (replay != null) {
-      return replay(replay);
+      return replaySteps(replay);
     }
     var names = modelNames();
     requireSingleClass(names);
@@ -252,14 +259,15 @@ final class FuzzCommand extends ProtocolCommand {
       throw new UserError(
           "--log cannot be combined with --network, because the spec has no steps for network faults");
     }
-    var plan = options.plan(names.size(), CampaignSettings.DEFAULT_STEPS);
-    var predicate = String.join(" ", words.subList(names.size(), words.size()));
+    var settings = options.settings(names.size(), CampaignSettings.DEFAULT_STEPS);
+    var predicate = wordsFrom(names.size());
     // Prepare all models first, so that bad input is reported before any fuzzing starts.
     var runs = new ArrayDeque<Supplier<FuzzRun>>();
     for (var name : new LinkedHashSet<>(names)) {
-      var task = new FuzzTask(scaled(bind(models, name)), predicate, options.faults(), scale);
+      var binding = scaled(bind(models, name));
+      var task = new FuzzTask(binding, predicate, options.faults(), /* maxFaults= */ scale);
       var target = task.newTarget();
-      runs.add(() -> new FuzzRun(task, target, plan, this));
+      runs.add(() -> new FuzzRun(task, target, settings, this));
     }
     if (options.wantsPage() && !options.faults().isEmpty() && !isClass(names.getFirst())) {
       throw new UserError(
@@ -296,7 +304,8 @@ final class FuzzCommand extends ProtocolCommand {
   }
 
   /// Replays a list of steps with the settings in its header, which the command line overrides.
-  private boolean replay(Path file) {
+  /// Returns whether they lead to a violation, or to the predicate that was searched for.
+  private boolean replaySteps(Path file) {
     allowOnly("--replay", WITH_REPLAY);
     var saved = StepsFile.read(file);
     if (words.isEmpty() && !saved.hasHeader()) {
@@ -313,15 +322,14 @@ final class FuzzCommand extends ProtocolCommand {
     var task =
         new FuzzTask(
             saved.hasHeader() ? binding : scaled(binding), // a header has the scaled budgets
-            words.size() > 1 ? String.join(" ", words.subList(1, words.size())) : saved.predicate(),
+            words.size() > 1 ? wordsFrom(1) : saved.predicate(),
             options.faults().isEmpty() ? saved.network() : options.faults(),
-            Math.max(scale, saved.faults()));
+            /* maxFaults= */ Math.max(scale, saved.faults()));
     return new FuzzReplay(file, saved, task, this).run();
   }
 
   /// Returns the model names among the command-line arguments. The names may be followed by a
-  /// predicate on states, which is left out. The trailing arguments count as a predicate if, joined
-  /// together, they contain a space, `=`, `<` or `>`.
+  /// [predicate][#PREDICATE] on states, which is left out.
   private List<String> modelNames() {
     if (words.isEmpty()) {
       throw new UserError(
@@ -331,8 +339,11 @@ final class FuzzCommand extends ProtocolCommand {
     while (end > 1 && !ModelFile.isThere(ModelOptions.directory(), words.get(end - 1))) {
       end--;
     }
-    return String.join(" ", words.subList(end, words.size())).matches(".*[ =<>].*")
-        ? words.subList(0, end)
-        : words;
+    return PREDICATE.matcher(wordsFrom(end)).matches() ? words.subList(0, end) : words;
+  }
+
+  /// Joins the command-line arguments from index `first` on.
+  private String wordsFrom(int first) {
+    return String.join(" ", words.subList(first, words.size()));
   }
 }

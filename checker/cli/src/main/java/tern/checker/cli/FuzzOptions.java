@@ -140,11 +140,11 @@ final class FuzzOptions {
 
   private @Nullable ViolationFiles files;
 
-  /// Returns the fuzzing plan for one model.
+  /// Returns the settings of the campaign on one model.
   ///
   /// @param models the number of models that share the time limit
   /// @param defaultSteps the default for `--steps`
-  CampaignSettings plan(int models, int defaultSteps) {
+  CampaignSettings settings(int models, int defaultSteps) {
     seed = seed == null ? CampaignSettings.drawSeed() : seed;
     var defaultTime = events == null ? DEFAULT_TIME : Limits.NONE.time();
     var totalTime = Objects.requireNonNullElse(time, defaultTime);
@@ -161,11 +161,11 @@ final class FuzzOptions {
     }
   }
 
-  /// Returns `plan` with a thread for each of a cluster's cores, unless `--threads` is given.
-  CampaignSettings spread(CampaignSettings plan, int cores) {
+  /// Returns `settings` with a thread for each of a cluster's cores, unless `--threads` is given.
+  CampaignSettings spread(CampaignSettings settings, int cores) {
     int tasks = threads == null ? Math.min(cores, CampaignSettings.MAX_THREADS) : threads;
     return new CampaignSettings(
-        plan.seed(), plan.events(), plan.time(), tasks, plan.steps(), plan.strategy());
+        settings.seed(), settings.events(), settings.time(), tasks, settings.steps(), settings.strategy());
   }
 
   long events(long otherwise) {

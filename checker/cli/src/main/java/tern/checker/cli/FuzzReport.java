@@ -50,15 +50,15 @@ final class FuzzReport {
   /// Prints the heading and starts the clock.
   ///
   /// @param events returns the number of steps taken so far
-  FuzzReport(Binding<?, ?, ?> binding, CampaignSettings plan, Output output, LongSupplier events) {
-    this(String.valueOf(binding.head().model()), binding, plan, output, events);
+  FuzzReport(Binding<?, ?, ?> binding, CampaignSettings settings, Output output, LongSupplier events) {
+    this(String.valueOf(binding.head().model()), binding, settings, output, events);
   }
 
   /// Begins a report that gives the model another name.
   FuzzReport(
       String model,
       Binding<?, ?, ?> binding,
-      CampaignSettings plan,
+      CampaignSettings settings,
       Output output,
       LongSupplier events) {
     this.model = model;
@@ -66,10 +66,10 @@ final class FuzzReport {
     this.events = events;
     var title = binding.protocol().isEmpty() ? model : model + " (" + binding.protocol() + ")";
     (output.json ? output.err : output.out)
-        .println(Plain.of("Fuzzing %s, --random-seed %s".formatted(title, plan.seed())));
+        .println(Plain.of("Fuzzing %s, --random-seed %s".formatted(title, settings.seed())));
     binding.identify(json).put("model", model);
     binding.head().set().forEach(json.putObject("set")::put);
-    json.put("randomSeed", plan.seed()).put("threads", plan.threads());
+    json.put("randomSeed", settings.seed()).put("threads", settings.threads());
   }
 
   /// Shows the number of steps per second and `status` in the terminal's progress line.
@@ -102,7 +102,7 @@ final class FuzzReport {
   /// can be slow, and the run may be killed meanwhile.
   ///
   /// @param words the words from which the file's name is made
-  void keep(String property, String words, TraceText trace) {
+  void keepUnshrunk(String property, String words, TraceText trace) {
     output.files.ifPresent(files -> files.keep(model + " " + property, words, trace));
   }
 

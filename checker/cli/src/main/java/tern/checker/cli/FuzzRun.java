@@ -39,7 +39,7 @@ final class FuzzRun {
   private final FuzzTarget target;
   private final FuzzCommand command;
   private final FuzzOptions options;
-  private final CampaignSettings plan;
+  private final CampaignSettings settings;
   private final Campaign campaign;
   private final Triage triage;
   private final FuzzReport report;
@@ -47,7 +47,7 @@ final class FuzzRun {
   private final BooleanSupplier outOfTime;
 
   /// Whether the campaign runs in this process, rather than on Spark.
-  private final boolean local;
+  private final boolean isLocal;
 
   /// The reported violations, which the handler of an interrupt also reads.
   private final Map<ShrunkViolation, TraceView> traces =
@@ -61,7 +61,7 @@ final class FuzzRun {
   /// Sets up the campaign, prints the report's heading and starts the clock.
   ///
   /// @param target the task's [target][FuzzTask#newTarget]
-  FuzzRun(FuzzTask task, FuzzTarget target, CampaignSettings settings, FuzzCommand command) {
+  FuzzRun(FuzzTask task, FuzzTarget target, CampaignSettings requested, FuzzCommand command) {
     this.task = task;
     this.target = target;
     this.command = command;
@@ -69,14 +69,14 @@ final class FuzzRun {
     var corpus =
         options.corpus(task.binding().name(), target.corpusKeys()).map(CorpusDirectory::ofSettings);
     var workers = command.spark.wanted() ? command.spark.workers(task) : null;
-    this.local = workers == null;
-    this.plan = workers == null ? settings : options.spread(settings, workers.count());
-    var subject = new Watchdog(plan.time()).call(target::subject);
-    this.campaign = new Campaign(subject, plan, corpus.orElse(null), workers);
+    this.isLocal = workers == null;
+    this.settings = workers == null ? requested : options.spread(requested, workers.count());
+    var subject = new Watchdog(settings.time()).call(target::subject);
+    this.campaign = new Campaign(subject, settings, corpus.orElse(null), workers);
     this.triage = target.triage();
-    this.report = new FuzzReport(task.binding(), plan, command.output(), campaign::events);
+    this.report = new FuzzReport(task.binding(), settings, command.output(), campaign::events);
     this.derivedFiles = new DerivedFiles(target, options.output(), report::note);
-    this.outOfTime = plan.clock();
+    this.outOfTime = settings.clock();
   }
 
   /// Runs the fuzzer and prints its report. Returns whether it found a violation, or a state that
@@ -93,7 +93,7 @@ final class FuzzRun {
     }
     derivedFiles.writeQueuedPages();
     if (found && printsDiagrams() && target.hasPageForEveryTrace()) {
-      PageHint.printRerun(command.spec, "--random-seed", String.valueOf(plan.seed()));
+      PageHint.printRerun(command.spec, "--random-seed", String.valueOf(settings.seed()));
     }
     return found;
   }
@@ -109,13 +109,13 @@ final class FuzzRun {
 
   /// Runs the campaign to its end, and returns the warnings for the report.
   private List<String> runCampaign() {
-    Cleanup.onInterrupt(this::unpublished);
+    Cleanup.onInterrupt(this::unpublishedLines);
     try {
-      campaign.run(hits -> {
+      campaign.run(violations -> {
         showNewNotes();
-        examine(hits);
+        examine(violations);
         report.show(() -> traces.size() + " found, " + target.progress(campaign));
-        return isDone() || (local && target.isExhausted());
+        return isDone() || (isLocal && target.isExhausted());
       });
       return traces.isEmpty() ? target.warnings(campaign) : List.of();
     } catch (HangException e) {
@@ -124,7 +124,7 @@ final class FuzzRun {
       }
       return List.of(String.valueOf(e.getMessage()));
     } finally {
-      Cleanup.onInterrupt(() -> "");
+      Cleanup.onInterrupt(() -> ""); // an interrupt has nothing more to report
     }
   }
 
@@ -135,18 +135,18 @@ final class FuzzRun {
   }
 
   /// Saves the new violations of one round, and then shrinks and publishes them.
-  private void examine(List<RawViolation> hits) {
+  private void examine(List<RawViolation> violations) {
     var wanted =
-        hits.stream()
-            .filter(hit -> !target.reachesGoal(hit.name()) && isWanted(hit.name(), outOfTime))
+        violations.stream()
+            .filter(raw -> !target.reachesGoal(raw.name()) && isWanted(raw.name(), outOfTime))
             .toList();
     wanted.stream()
-        .filter(hit -> !isKnown(hit.name()))
+        .filter(raw -> !isReported(raw.name()))
         .limit(options.untilFirst() ? 1 : Long.MAX_VALUE)
         .forEach(this::keepUnshrunk);
-    for (var hit : wanted) {
-      if (!isDone() && isWanted(hit.name(), outOfTime)) {
-        campaign.examine(hit, triage).ifPresent(this::publish);
+    for (var raw : wanted) {
+      if (!isDone() && isWanted(raw.name(), outOfTime)) {
+        campaign.examine(raw, triage).ifPresent(this::publish);
       }
     }
   }
@@ -158,36 +158,39 @@ final class FuzzRun {
   /// @param name the violated property, or the predicate that was searched for
   private boolean isWanted(String name, BooleanSupplier ending) {
     return task.seeksViolations()
-        ? !ending.getAsBoolean() || !isKnown(name)
+        ? !ending.getAsBoolean() || !isReported(name)
         : name.equals(task.predicate());
   }
 
-  private boolean isKnown(String name) {
+  /// Whether a violation of this name has been reported already.
+  private boolean isReported(String name) {
     return List.copyOf(traces.keySet()).stream().anyMatch(it -> it.raw().name().equals(name));
   }
 
+  /// Whether the run needs only one result, and has it.
   private boolean isDone() {
     return (!task.seeksViolations() || options.untilFirst()) && !traces.isEmpty();
   }
 
   /// Returns a line for each violation that has been found, but not yet shrunk and printed.
-  private String unpublished() {
+  private String unpublishedLines() {
     var lines = new TreeMap<String, String>();
-    for (var hit : campaign.unfinished()) {
-      if (!target.reachesGoal(hit.name()) && isWanted(hit.name(), () -> true)) {
-        var line = "Found %s, not yet shrunk: %s".formatted(hit.name(), hit.schedule());
-        lines.putIfAbsent(hit.name(), "\n" + Plain.of(line));
+    for (var raw : campaign.unfinished()) {
+      if (!target.reachesGoal(raw.name()) && isWanted(raw.name(), /* ending= */ () -> true)) {
+        var line = "Found %s, not yet shrunk: %s".formatted(raw.name(), raw.schedule());
+        lines.putIfAbsent(raw.name(), "\n" + Plain.of(line));
       }
     }
     return String.join("", lines.values());
   }
 
-  private void keepUnshrunk(RawViolation hit) {
+  /// With `--output`, saves a violation before it is shrunk, in case the run is killed meanwhile.
+  private void keepUnshrunk(RawViolation raw) {
     var text =
         task.faults().isEmpty()
-            ? new TraceText(".ndjson", file -> target.log(hit.schedule(), file))
-            : stepsText(hit.schedule());
-    report.keep(hit.name(), fileNameWords(hit.name(), /* cause= */ ""), text);
+            ? new TraceText(".ndjson", file -> target.log(raw.schedule(), file))
+            : stepsText(raw.schedule());
+    report.keepUnshrunk(raw.name(), fileNameWords(raw.name(), /* cause= */ ""), text);
   }
 
   /// Prints or writes a violation as soon as it is found, so that a killed run loses none.

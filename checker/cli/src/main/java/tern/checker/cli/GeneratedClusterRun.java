@@ -27,10 +27,10 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
   ///
   /// @param log the file to which the steps of the longest random walk are written, or null
   boolean run(@Nullable Path log) {
-    var plan = command.options.plan(1, LargeFuzz.STEPS);
+    var settings = command.options.settings(/* models= */ 1, LargeFuzz.STEPS);
     var initial = Cluster.initial(ceph.model());
-    var fuzz = new LargeFuzz(ceph.model(), initial, plan, checkEvery);
-    var report = new FuzzReport(ceph, plan, command.output(), fuzz::events);
+    var fuzz = new LargeFuzz(ceph.model(), initial, settings, checkEvery);
+    var report = new FuzzReport(ceph, settings, command.output(), fuzz::events);
     var reported = new HashSet<String>();
     fuzz.run(() -> {
       publishNew(fuzz, initial, reported, report);
@@ -56,7 +56,7 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
             .limit(command.options.untilFirst() ? 1 : Long.MAX_VALUE)
             .filter(it -> reported.add(it.getKey()))
             .toList();
-    found.forEach(it -> report.keep(it.getKey(), fileNameWords(it.getKey()), text(it.getValue())));
+    found.forEach(it -> report.keepUnshrunk(it.getKey(), fileNameWords(it.getKey()), text(it.getValue())));
     found.forEach(it -> publish(it.getKey(), it.getValue(), initial, report));
   }
 

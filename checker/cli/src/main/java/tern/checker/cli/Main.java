@@ -167,16 +167,19 @@ public final class Main {
     System.setErr(TerminalEncoding.readable(System.err));
     System.setOut(
         printsData(args)
-            ? new PrintStream(output, false, UTF_8)
+            ? new PrintStream(output, /* autoFlush= */ false, UTF_8)
             : TerminalEncoding.readable(System.out));
     var tern = commandLine(args);
-    tern.setOut(new PrintWriter(System.out, true, UTF_8));
-    tern.setErr(new PrintWriter(System.err, true, UTF_8));
+    tern.setOut(new PrintWriter(System.out, /* autoFlush= */ true, UTF_8));
+    tern.setErr(new PrintWriter(System.err, /* autoFlush= */ true, UTF_8));
     int status = args.length == 0 && isInteractive() ? execute(tern, "help") : execute(tern, args);
     tern.getOut().flush();
     System.out.flush();
-    var lost = output.failure();
-    Cleanup.exit(lost == null ? status : fail(tern, "cannot write the output: " + lost));
+    var writeFailure = output.failure();
+    if (writeFailure != null) {
+      status = reportError(tern, "cannot write the output: " + writeFailure);
+    }
+    Cleanup.exit(status);
   }
 
   /// Whether both standard input and standard output are a terminal.
@@ -196,7 +199,7 @@ public final class Main {
   static CommandLine commandLine(String... args) {
     var main = new Main();
     var tern = new CommandLine(main);
-    var only = standaloneCommand(args);
+    var only = onlyNeededCommand(args);
     if (only.isPresent()) {
       tern.addSubcommand(only.get());
     } else {
@@ -207,14 +210,14 @@ public final class Main {
     Converters.register(tern);
     tern.setUsageHelpAutoWidth(true)
         .setCaseInsensitiveEnumValuesAllowed(true)
-        .setParameterExceptionHandler((e, _) -> fail(e.getCommandLine(), usageError(e)))
-        .setExecutionExceptionHandler((e, command, _) -> main.failure(command, e));
+        .setParameterExceptionHandler((e, _) -> reportError(e.getCommandLine(), usageError(e)))
+        .setExecutionExceptionHandler((e, command, _) -> main.reportException(command, e));
     HelpLayout.install(tern, /* all= */ false);
     return tern;
   }
 
   /// Returns the command that `args` begin with, unless it needs the parsers of the other commands.
-  private static Optional<Class<?>> standaloneCommand(String[] args) {
+  private static Optional<Class<?>> onlyNeededCommand(String[] args) {
     if (args.length == 0) {
       return Optional.empty();
     }
@@ -239,10 +242,10 @@ public final class Main {
               : Stream.concat(Stream.of(DEFAULT_COMMAND), Stream.of(args)).toArray(String[]::new);
       return FilesInUse.during(() -> tern.execute(words));
     } catch (OutOfMemoryError _) {
-      return fail(
+      return reportError(
           tern, "out of memory; enlarge the heap with TERN_OPTS=-Xmx..., or use a smaller model");
     } catch (Error e) {
-      return ((Main) tern.getCommand()).failure(tern, e);
+      return ((Main) tern.getCommand()).reportException(tern, e);
     }
   }
 
@@ -253,13 +256,14 @@ public final class Main {
                 arg -> STANDALONE_OPTIONS.contains(arg) || tern.getSubcommands().containsKey(arg));
   }
 
-  private int failure(CommandLine command, Throwable e) {
+  /// Prints the error line for an exception, and returns the exit code.
+  private int reportException(CommandLine command, Throwable e) {
     if (debug) {
       var trace = new StringWriter();
       e.printStackTrace(new PrintWriter(trace));
       command.getErr().print(Plain.of(trace.toString(), "\t\r\n"));
     }
-    return fail(
+    return reportError(
         command,
         switch (e) {
           case UserError _,
@@ -277,28 +281,36 @@ public final class Main {
 
   private static String usageError(ParameterException e) {
     var command = e.getCommandLine();
-    var message = e.getMessage();
-    if (e instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
-      message = unmatched(command, unmatched.getUnmatched().getFirst());
-    } else if (e instanceof UnmatchedArgumentException
-        && String.valueOf(message).contains("'--class-path")) {
-      message = "this command does not accept a class; " + BindingCommand.FOR_CLASSES;
-    } else if (e instanceof UnmatchedArgumentException
-        && String.valueOf(message).matches(".*'--spark['=].*")) {
-      message = "only explore and fuzz run on Spark; to divide a check, use tern check --shard K/N";
-    }
+    var message =
+        e instanceof UnmatchedArgumentException unmatched ? explain(unmatched) : e.getMessage();
     return message + " (see " + command.getCommandSpec().qualifiedName() + " --help)";
+  }
+
+  /// Returns the error message for an unknown argument or option, with advice on two options that
+  /// only some commands have. Picocli's own message quotes each unknown option.
+  private static String explain(UnmatchedArgumentException e) {
+    if (!e.isUnknownOption()) {
+      return unmatched(e.getCommandLine(), e.getUnmatched().getFirst());
+    }
+    var message = String.valueOf(e.getMessage());
+    if (message.contains("'--class-path")) {
+      return "this command does not accept a class; " + BindingCommand.FOR_CLASSES;
+    }
+    if (message.matches(".*'--spark['=].*")) {
+      return "only explore and fuzz run on Spark; to divide a check, use tern check --shard K/N";
+    }
+    return message;
   }
 
   /// Returns the error message for an argument or subcommand that `command` does not accept.
   static String unmatched(CommandLine command, String word) {
-
     return (command.getSubcommands().isEmpty() ? "unexpected argument: " : "no such command: ")
         + word
         + Suggestions.suggestion(word, command.getSubcommands().keySet());
   }
 
-  private static int fail(CommandLine command, String message) {
+  /// Prints an error line, unless the user has interrupted the command, and returns the exit code.
+  private static int reportError(CommandLine command, String message) {
     if (!Cleanup.interrupted()) {
       command.getErr().println(StatusLine.CLEAR + "tern: " + OneLine.of(message));
     }

@@ -49,6 +49,9 @@ public final class ModelOptions {
   /// The result of [StoredTrace#fit] that no other set of repairs can improve.
   private static final int WHOLE_TRACE_FITS = Integer.MAX_VALUE;
 
+  /// The result of [StoredTrace#fit] for a trace of which no step is allowed.
+  private static final int NOTHING_FITS = 0;
+
   @Topic(Heading.MODEL)
   @AppliesTo(ProtocolKind.CEPH_MODEL)
   @Option(
@@ -73,9 +76,11 @@ public final class ModelOptions {
 
   @Mixin SetOption set = new SetOption();
 
+  /// The command that has these options; null if they were created without a command line.
   @Spec(Target.MIXEE)
   private @Nullable CommandSpec command;
 
+  /// Whether the note on properties that only TLC can check is unwanted, or was printed already.
   private boolean suppressTlcNote;
 
   /// Returns the directory of the TLA+ spec.
@@ -98,7 +103,7 @@ public final class ModelOptions {
 
   /// Returns the model with the given name or file path, with only `set` applied.
   public static CephBinding with(String name, SortedMap<String, String> set) {
-    return new ModelOptions().configure(name, new TraceHeader(name, null, List.of(), set, null));
+    return new ModelOptions().configure(name, TraceHeader.ofModel(name, set));
   }
 
   /// Returns the model with the given name or file path, with the options applied.
@@ -109,10 +114,7 @@ public final class ModelOptions {
   /// Returns the model `name`, configured for replaying `trace`. The settings come from the trace's
   /// header, and the command-line options override them.
   CephBinding chooseForTrace(String name, Trace trace) {
-    boolean fromHeader =
-        name.equals(trace.head().model())
-            && (command == null
-                || !command.commandLine().getParseResult().hasMatchedOption("--model"));
+    boolean fromHeader = name.equals(trace.head().model()) && !isModelOptionGiven();
     var model = fromHeader ? resolve(name, Path.of(trace.file())) : name;
     boolean missing = fromHeader && !ModelFile.isThere(directory(), model);
     if (!missing) {
@@ -129,6 +131,10 @@ public final class ModelOptions {
     }
   }
 
+  private boolean isModelOptionGiven() {
+    return command != null && command.commandLine().getParseResult().hasMatchedOption("--model");
+  }
+
   /// Returns the name that selects the model that `file` refers to as `model`.
   String resolve(String model, Path file) {
     return ModelPath.resolve(model, file, text -> note(Plain.of(text)));
@@ -141,7 +147,7 @@ public final class ModelOptions {
   CephBinding chooseCompatible(String name, Trace trace) {
     var chosen = chooseForTrace(name, trace);
     HeaderValidation.requireNames(trace, chosen.model(), TraceEnding.properties());
-    if (protocol != null || protocol(trace.head()) != Protocol.SOUND) {
+    if (protocol != null || recordedProtocol(trace.head()) != Protocol.SOUND) {
       return chosen;
     }
     var best = withBestFittingRepairs(chosen, trace);
@@ -183,7 +189,7 @@ public final class ModelOptions {
     try {
       return StoredTrace.fit(chosen.replay(trace));
     } catch (TraceFormatException _) { // the command reports it, unless other repairs fit better
-      return 0;
+      return NOTHING_FITS;
     }
   }
 
@@ -206,7 +212,7 @@ public final class ModelOptions {
   private void note(String text) {
     var err =
         command == null
-            ? new PrintWriter(System.err, true, System.err.charset())
+            ? new PrintWriter(System.err, /* autoFlush= */ true, System.err.charset())
             : command.commandLine().getErr();
     err.println("tern: " + text);
     err.flush();
@@ -231,7 +237,29 @@ public final class ModelOptions {
 
   /// Reads the named model, and applies first the settings in `header` and then the options.
   private CephBinding configure(String name, TraceHeader header) {
-    if (ClassPath.isClassName(name, false) && !ModelFile.isThere(directory(), name)) {
+    refuseClassOrExample(name);
+    FilesInUse.reading(directory().resolve("manifest.json")); // read later for the expected results
+    var file = ModelFile.find(directory(), name);
+    var variant = protocol == null ? recordedProtocol(header) : protocol;
+    var changes = set.over(header.set());
+    var allRepairs = new TreeSet<>(header.repairs());
+    repairs.forEach(repair -> allRepairs.add(repair.toString()));
+    var assignments = changes.entrySet().stream().map(Object::toString).toList();
+    var config = file.changed(assignments, variant, allRepairs);
+    var head =
+        new TraceHeader(
+            escapeLeadingDash(name),
+            variant.toString(),
+            List.copyOf(allRepairs),
+            changes,
+            header.violates());
+    return new CephBinding(file, config, file.model(config), head);
+  }
+
+  /// Throws a [UserError] if `name` is no model, but is a class or resembles an example.
+  private static void refuseClassOrExample(String name) {
+    if (ClassPath.isClassName(name, /* mayLackPackage= */ false)
+        && !ModelFile.isThere(directory(), name)) {
       throw new UserError(
           name
               + " is a class, but this command accepts only models of Ceph's protocol; "
@@ -242,22 +270,6 @@ public final class ModelOptions {
       throw new UserError(
           "no model %s; did you mean the example %s?".formatted(name, example.get()));
     }
-    FilesInUse.reading(directory().resolve("manifest.json")); // read later for the expected results
-    var file = ModelFile.find(directory(), name);
-    var protocol = this.protocol == null ? protocol(header) : this.protocol;
-    var changes = set.over(header.set());
-    var allRepairs = new TreeSet<>(header.repairs());
-    repairs.forEach(repair -> allRepairs.add(repair.toString()));
-    var assignments = changes.entrySet().stream().map(Object::toString).toList();
-    var config = file.changed(assignments, protocol, allRepairs);
-    var head =
-        new TraceHeader(
-            escapeLeadingDash(name),
-            protocol.toString(),
-            List.copyOf(allRepairs),
-            changes,
-            header.violates());
-    return new CephBinding(file, config, file.model(config), head);
   }
 
   /// Generates a model of a cluster of the given size, and applies the command-line options to it.
@@ -280,10 +292,11 @@ public final class ModelOptions {
         template.config(),
         Model.of(size.shape(), template.model().kills(), bounds, template.model().repairs())
             .withReef(template.model().reef()),
-        new TraceHeader(size.toString(), head.protocol(), head.repairs(), head.set(), null));
+        new TraceHeader(
+            size.toString(), head.protocol(), head.repairs(), head.set(), /* violates= */ null));
   }
 
-  private static Protocol protocol(TraceHeader header) {
+  private static Protocol recordedProtocol(TraceHeader header) {
     return header.protocol() == null ? Protocol.SEED : Protocol.of(header.protocol());
   }
 }

@@ -1,12 +1,11 @@
 package tern.checker.cli;
 
-import static java.util.stream.Collectors.joining;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.OptionSpec;
@@ -15,7 +14,6 @@ import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 import tern.checker.conform.SpecEvaluator;
-import tern.tla.support.Shell;
 
 /// A command that also accepts a TLA+ spec, `FILE.tla`, wherever it accepts a class.
 abstract class ProtocolCommand extends BindingCommand {
@@ -85,14 +83,14 @@ abstract class ProtocolCommand extends BindingCommand {
     return ClassBinding.ofSpec(name, evaluator, constants, givenSpecOptions());
   }
 
-  /// Returns the options for the spec as the user gave them, each after a space.
-  private String givenSpecOptions() {
+  /// Returns the words of the options that the user gave for the spec.
+  private List<String> givenSpecOptions() {
     return spec.commandLine().getParseResult().matchedOptionsSet().stream()
         .filter(SPEC_OPTIONS)
         .flatMap(option ->
             option.originalStringValues().stream()
-                .map(value -> " " + option.longestName() + " " + Shell.quoted(value)))
-        .collect(joining());
+                .flatMap(value -> Stream.of(option.longestName(), value)))
+        .toList();
   }
 
   @Override

@@ -70,7 +70,7 @@ final class RunCommand extends Subcommand {
       description =
           "Make the processes follow the trace of NAME, a known bug that 'tern findings' "
               + "lists. The name 'all' runs every such trace (default: a random workload).")
-  private @Nullable String lead;
+  private @Nullable String findingToFollow;
 
   @Topic(Heading.MODEL)
   @Option(
@@ -122,12 +122,12 @@ final class RunCommand extends Subcommand {
   @Override
   boolean run() {
     try {
-      return lead == null ? runWorkload() : runFindings(lead);
+      return findingToFollow == null ? runWorkload() : runFindings(findingToFollow);
     } catch (IOException e) {
-      var home = directory == null ? System.getProperty("java.io.tmpdir") : directory.toString();
-      var where = e instanceof FileSystemException failed ? failed.getFile() : null;
+      var fallback = directory == null ? System.getProperty("java.io.tmpdir") : directory.toString();
+      var file = e instanceof FileSystemException failed ? failed.getFile() : null;
       throw new UserError(
-          "cannot write to %s: %s".formatted(where == null ? home : where, TextFiles.reason(e)), e);
+          "cannot write to %s: %s".formatted(file == null ? fallback : file, TextFiles.reason(e)), e);
     }
   }
 
@@ -136,22 +136,27 @@ final class RunCommand extends Subcommand {
     if (name != null) {
       throw new UserError("--lead uses the model of the finding; remove " + name);
     }
-    return new FindingsRun(repairs(Protocol.SEED), protocol == Protocol.REEF, json, this::print)
-        .run(FindingsRun.chosen(finding, this::note), home());
+    return new FindingsRun(enabledRepairs(Protocol.SEED), isReef(), json, this::print)
+        .run(FindingsRun.chosen(finding, this::note), runDirectory());
   }
 
-  private TreeSet<Repair> repairs(Protocol defaultProtocol) {
+  /// Returns all repairs for the protocol `sound`, and otherwise those of `--repair`.
+  private TreeSet<Repair> enabledRepairs(Protocol defaultProtocol) {
     return (protocol == null ? defaultProtocol : protocol) == Protocol.SOUND
         ? TreeSet.of(Repair.values())
         : TreeSet.ofAll(repairs);
   }
 
-  private RunSettings plan() {
+  private boolean isReef() {
+    return protocol == Protocol.REEF;
+  }
+
+  private RunSettings settings() {
     if (name == null) {
       if (trace != null) {
         throw new UserError("--trace requires a model, as in tern run back-recovers --trace FILE");
       }
-      return options.plan(options.shape(), repairs(Protocol.SOUND), protocol == Protocol.REEF);
+      return options.settings(options.shape(), enabledRepairs(Protocol.SOUND), isReef());
     }
     refuse(
         List.of("--ranks", "--clients", "--dirfrags", "--mkdir"),
@@ -162,16 +167,16 @@ final class RunCommand extends Subcommand {
           name
               + " uses kill points or delays imports, which tern run does not support; choose another model");
     }
-    return options.plan(
+    return options.settings(
         model.shape(),
-        repairs(Protocol.SOUND).addAll(model.repairs()),
-        protocol == Protocol.REEF || model.reef());
+        enabledRepairs(Protocol.SOUND).addAll(model.repairs()),
+        isReef() || model.reef());
   }
 
   private boolean runWorkload() throws IOException {
-    var plan = plan();
+    var settings = settings();
     OutputFile.checkAny(trace);
-    var home = home();
+    var runDirectory = runDirectory();
     var out = out();
     var view = new LiveView(json ? new PrintWriter(Writer.nullWriter()) : out);
     try (var server = page ? PageServer.live(view::json) : null;
@@ -180,14 +185,15 @@ final class RunCommand extends Subcommand {
         Browser.open(server.address().resolve("live.html"), json ? err() : out);
         view.awaitViewer();
       }
-      var jvm = WarmStart.of(Jvm.of(plan.setup().isSmall()), plan.kills() + plan.pauses());
-      var outcome = ClusterRun.run(plan, home, jvm, view::tell, view::show);
+      int restarts = settings.kills() + settings.pauses();
+      var jvm = WarmStart.of(Jvm.of(settings.setup().isSmall()), restarts);
+      var outcome = ClusterRun.run(settings, runDirectory, jvm, view::tell, view::show);
       view.end(outcome.lines());
       if (json) {
         out.println(outcome.json());
       }
       if (trace != null) {
-        OutputFile.write(trace, outcome.trace(ModelPath.stored(head(plan), trace)));
+        OutputFile.write(trace, outcome.trace(ModelPath.stored(traceHeader(settings), trace)));
       }
       if (outcome.inconclusive().isPresent()) {
         throw new UserError(outcome.inconclusive().get());
@@ -196,23 +202,26 @@ final class RunCommand extends Subcommand {
     }
   }
 
-  private TraceHeader head(RunSettings plan) {
-    var bounds =
+  /// Returns the header for `--trace`. A run ignores the model's budgets, so the header raises them
+  /// far enough for a replay.
+  private TraceHeader traceHeader(RunSettings settings) {
+    var budgets =
         TreeMap.ofEntries(
             Vector.of("Exports", "Pins", "Failures", "Standbys", "Stops", "Restarts", "Drains")
                 .map(it -> Tuple.of("Max" + it, "1000000")));
-    var named = protocol == null ? Protocol.SOUND : protocol;
+    var variant = protocol == null ? Protocol.SOUND : protocol;
     return new TraceHeader(
         name,
-        named.toString(),
-        named == Protocol.SOUND
+        variant.toString(),
+        variant == Protocol.SOUND
             ? List.of()
-            : plan.setup().repairs().map(Repair::toString).toJavaList(),
-        bounds.toJavaMap(),
-        null);
+            : settings.setup().repairs().map(Repair::toString).toJavaList(),
+        budgets.toJavaMap(),
+        /* violates= */ null);
   }
 
-  private Path home() throws IOException {
+  /// Creates the directory for the run's output: `--directory`, or else a temporary one.
+  private Path runDirectory() throws IOException {
     if (directory == null) {
       return Cleanup.temporaryDirectory();
     }

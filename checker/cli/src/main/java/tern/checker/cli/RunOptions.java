@@ -130,17 +130,17 @@ final class RunOptions {
         within("--clients", clients, 0, 8));
   }
 
-  RunSettings plan(Shape shape, TreeSet<Repair> repairs, boolean reef) {
+  RunSettings settings(Shape shape, TreeSet<Repair> repairs, boolean reef) {
     var setup =
         new Setup(
             shape,
-            TreeSet.empty(),
+            /* kills= */ TreeSet.empty(),
             repairs,
-            false,
+            /* led= */ false,
             within("--slow-disk", slowDisk, 0, 500),
             within("--port", port, 0, 65_500),
             io.vavr.control.Option.ofOptional(Optional.ofNullable(fault)),
-            false,
+            /* unmounts= */ false,
             reef);
     if (setup.names().distinct().size() < setup.names().size()
         || !setup.names().forAll(name -> name.matches("[\\w-]{1,64}"))) {

@@ -2,7 +2,6 @@ package tern.checker.cli;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import tern.checker.ceph.CephBinding;
@@ -38,7 +37,7 @@ final class SwarmRun {
   private final ModelOptions models;
   private final CephBinding base;
   private final FuzzOptions options;
-  private final CampaignSettings plan;
+  private final CampaignSettings settings;
   private final FuzzReport report;
   private final BooleanSupplier outOfTime;
   private final SwarmViolations found;
@@ -50,22 +49,23 @@ final class SwarmRun {
   SwarmRun(ModelOptions models, FuzzCommand command) {
     this.models = models;
     this.options = command.options;
-    this.plan = options.plan(1, CampaignSettings.DEFAULT_STEPS);
+    this.settings = options.settings(/* models= */ 1, CampaignSettings.DEFAULT_STEPS);
     this.base = models.choose(RandomModel.BASE, TraceHeader.UNKNOWN);
-    this.report = new FuzzReport("random models", base, plan, command.output(), this::events);
+    this.report = new FuzzReport("random models", base, settings, command.output(), this::events);
     this.found = new SwarmViolations(report);
-    this.outOfTime = plan.clock();
-    this.deepSeeds = new SplittableRandom(plan.seed());
+    this.outOfTime = settings.clock();
+    this.deepSeeds = new SplittableRandom(settings.seed());
     this.wideSeeds = deepSeeds.split();
   }
 
   /// Runs the fuzzer and prints its report. Returns whether a violation was found.
   boolean run() {
-    long deepLimit = plan.events() / (WIDE_PER_DEEP + 1);
+    long deepLimit = settings.events() / (WIDE_PER_DEEP + 1);
     while (deep.events < deepLimit && !isOver()) {
       fuzzDeep(Math.min(STEPS_OF_DEEP_MODEL, deepLimit - deep.events), deepLimit);
     }
-    fuzzWide(plan.events() - deep.events, plan.events() - deep.events);
+    long remaining = settings.events() - deep.events;
+    fuzzWide(/* goal= */ remaining, /* limit= */ remaining);
     report.stopClock();
     int count = deep.models + wide.models;
     var fields = FuzzReport.fields().put("models", count);
@@ -100,7 +100,7 @@ final class SwarmRun {
 
   private CephBinding bind(RandomModel drawn) {
     return models.choose(
-        RandomModel.BASE, new TraceHeader(null, null, List.of(), drawn.constants(), null));
+        RandomModel.BASE, TraceHeader.ofModel(RandomModel.BASE, drawn.constants()));
   }
 
   /// Fuzzes one deep model for `steps` steps. The wide half takes its turn between the rounds.
@@ -108,29 +108,30 @@ final class SwarmRun {
   /// @param deepLimit the steps that are reserved for the deep half of the whole run
   private void fuzzDeep(long steps, long deepLimit) {
     var ceph = bind(RandomModel.deep(deepSeeds.nextLong()));
-    var target = new ClusterTarget(ceph.model(), ClusterTarget.properties(ceph.model()), null);
-    var part =
+    var properties = ClusterTarget.properties(ceph.model());
+    var target = new ClusterTarget(ceph.model(), properties, /* census= */ null);
+    var deepSettings =
         new CampaignSettings(
             deepSeeds.nextLong(),
             steps,
-            plan.time(),
-            plan.threads(),
-            plan.steps(),
-            plan.strategy());
-    var campaign = new Campaign(target.subject(), part, null);
+            settings.time(),
+            settings.threads(),
+            settings.steps(),
+            settings.strategy());
+    var campaign = new Campaign(target.subject(), deepSettings, /* directory= */ null);
     var occurrences = new HashMap<String, Integer>();
     long before = deep.events;
-    campaign.run(hits -> {
-      for (var hit : hits) {
+    campaign.run(violations -> {
+      for (var raw : violations) {
         // Shrinking is slow, so only the 1st, 8th, 64th and so on of a property's violations are
         // examined.
-        int number = occurrences.merge(hit.name(), 1, Integer::sum);
+        int number = occurrences.merge(raw.name(), 1, Integer::sum);
         if (isPowerOfEight(number) && !isDone() && (number == 1 || !outOfTime.getAsBoolean())) {
-          found.examine(hit.name(), hit.schedule(), ceph, target);
+          found.examine(raw.name(), raw.schedule(), ceph, target);
         }
       }
       deep.events = before + campaign.events();
-      fuzzWide(WIDE_PER_DEEP * deep.events, plan.events() - deepLimit);
+      fuzzWide(WIDE_PER_DEEP * deep.events, settings.events() - deepLimit);
       return isOver();
     });
     deep.walks += campaign.walks();
@@ -146,7 +147,7 @@ final class SwarmRun {
   private void fuzzWide(long goal, long limit) {
     while (wide.events < Math.min(goal, limit) && !isOver()) {
       long left = limit - wide.events;
-      int count = (int) Math.min(plan.threads(), left);
+      int count = (int) Math.min(settings.threads(), left);
       var batch = new ArrayList<Searched>();
       for (int i = 0; i < count; i++) {
         var drawn = RandomModel.wide(wideSeeds.nextLong());
@@ -155,7 +156,7 @@ final class SwarmRun {
             new WideSearch(model, Cluster.initial(model), wideSeeds.nextLong(), left / count);
         batch.add(new Searched(drawn, search));
       }
-      batch.parallelStream().forEach(it -> it.search().walk(WALKS_OF_WIDE_MODEL, plan.steps()));
+      batch.parallelStream().forEach(it -> it.search().walk(WALKS_OF_WIDE_MODEL, settings.steps()));
       batch.forEach(this::tally);
       report.show(() -> found.count() + " found");
     }

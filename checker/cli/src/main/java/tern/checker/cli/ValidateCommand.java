@@ -138,13 +138,15 @@ final class ValidateCommand extends Subcommand {
 
   private boolean validate(String logName, InputStream in, TlcJar jar) {
     try {
-      return module == null ? onCeph(logName, in, jar) : onModule(module, logName, in, jar);
+      return module == null
+          ? validateAgainstCeph(logName, in, jar)
+          : validateAgainstModule(module, logName, in, jar);
     } catch (TlcException e) {
       throw new UserError("TLC: " + e.getMessage(), e);
     }
   }
 
-  private boolean onModule(Path root, String logName, InputStream in, TlcJar jar) {
+  private boolean validateAgainstModule(Path root, String logName, InputStream in, TlcJar jar) {
     allowOnly(
         "--spec", List.of("--config", "--library", "--exact", "--ignore-key", "--json", "--tlc"));
     try (var evaluator = SpecEvaluator.of(root, config, library, jar)) {
@@ -163,7 +165,7 @@ final class ValidateCommand extends Subcommand {
     }
   }
 
-  private boolean onCeph(String logName, InputStream in, TlcJar jar) {
+  private boolean validateAgainstCeph(String logName, InputStream in, TlcJar jar) {
     refuse(List.of("--config", "--library", "--exact"), "%s needs --spec FILE.tla");
     var log = TraceFile.log(logName, in, Set.copyOf(ignored));
     var header = log.header();
@@ -171,20 +173,26 @@ final class ValidateCommand extends Subcommand {
     if (name == null) {
       throw new UserError(header.place() + ": the log does not name its model; add --model MODEL");
     }
-    var size = ClusterSize.named(name);
+    var generatedSize = ClusterSize.named(name);
     var requestedMode = kernelOnly ? Mode.KERNEL : Mode.SPEC;
-    var mode = size.isPresent() ? Mode.GENERATED : requestedMode;
+    var mode = generatedSize.isPresent() ? Mode.GENERATED : requestedMode;
     var chosen =
-        size.map(it -> models.generate(it, header.head()))
+        generatedSize
+            .map(it -> models.generate(it, header.head()))
             .orElseGet(() -> models.chooseForTrace(name, header));
     var validator = new Validator(chosen.model(), log, mode);
-    var report = new LogReport(logName, validator, onKernel(validator, chosen), null);
+    var rejected = firstRejectedByKernel(validator, chosen);
     var warning =
-        report.mismatch().isEmpty() ? warning(log, chosen, validator) : Optional.<String>empty();
-    if (report.mismatch().isEmpty() && mode == Mode.SPEC) {
-      report = onSpec(logName, validator, chosen, jar);
-    }
-    var result = new Validation(name, chosen.protocol(), validator, report);
+        rejected.isEmpty() ? checkHeader(log, chosen, validator) : Optional.<String>empty();
+    var report =
+        rejected.isEmpty() && mode == Mode.SPEC
+            ? checkWithTlc(logName, validator, chosen, jar)
+            : new LogReport(logName, validator, rejected, /* tlc= */ null);
+    printValidation(new Validation(name, chosen.protocol(), validator, report), warning);
+    return report.mismatch().isEmpty();
+  }
+
+  private void printValidation(Validation result, Optional<String> warning) {
     if (json) {
       var object = result.json();
       warning.ifPresent(it -> object.putArray("warnings").add(it));
@@ -192,33 +200,34 @@ final class ValidateCommand extends Subcommand {
     } else {
       print(Stream.concat(result.lines().stream(), warning.stream()).map(Plain::of).toList());
     }
-    return report.mismatch().isEmpty();
   }
 
-  /// Returns a warning about a claim of the header that was not checked; throws if one is false.
-  private static Optional<String> warning(LogReader log, CephBinding chosen, Validator validator) {
+  /// Checks the claims of the header, and throws if one is false. Returns a warning about a claim
+  /// that cannot be checked.
+  private static Optional<String> checkHeader(
+      LogReader log, CephBinding chosen, Validator validator) {
     var head = log.header().head();
-    var violation =
+    var violationWarning =
         chosen.isDescribedBy(head)
             ? validator.checkHeader()
             : Optional.ofNullable(head.violates())
-                .map(it -> ReplayCommand.unchecked(it, "another model or protocol"));
-    return violation.isEmpty() && log.loops()
+                .map(it -> ReplayReport.uncheckedViolationWarning(it, "another model or protocol"));
+    return violationWarning.isEmpty() && log.loops()
         ? Optional.of("Warning: the log ends in a loop, which only tern replay checks")
-        : violation;
+        : violationWarning;
   }
 
-  private static Optional<RejectedLine> onKernel(Validator validator, CephBinding chosen) {
+  private static Optional<RejectedLine> firstRejectedByKernel(Validator validator, CephBinding chosen) {
     try (var progress = new StatusLine()) {
       return validator.run(
           steps -> progress.show(() -> Text.format("%s: %,d steps", chosen.protocol(), steps)));
     }
   }
 
-  private static LogReport onSpec(
+  private static LogReport checkWithTlc(
       String file, Validator validator, CephBinding chosen, TlcJar jar) {
     var config = chosen.config();
-    var root = RootModule.of(ModelOptions.spec(), null, config.definitions());
+    var root = RootModule.of(ModelOptions.spec(), /* beside= */ null, config.definitions());
     try (var service = SpecService.open(jar, root.with(config.text()), CORES)) {
       var warnings = service.warnings().stream().map(Object::toString).toList();
       var mismatch = SpecValidator.run(service, chosen.model(), validator.explanation());

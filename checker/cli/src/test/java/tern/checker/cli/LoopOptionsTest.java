@@ -32,9 +32,9 @@ final class LoopOptionsTest {
 
   @Test
   void replayDescribesTheLoop() {
-    assertEquals("", ReplayCommand.repeated(behaviour(OptionalInt.empty())));
-    assertEquals("; no further step follows", ReplayCommand.repeated(behaviour(OptionalInt.of(0))));
-    assertEquals("; step 1 repeats forever", ReplayCommand.repeated(behaviour(OptionalInt.of(1))));
+    assertEquals("", ReplayReport.loopClause(behaviour(OptionalInt.empty())));
+    assertEquals("; no further step follows", ReplayReport.loopClause(behaviour(OptionalInt.of(0))));
+    assertEquals("; step 1 repeats forever", ReplayReport.loopClause(behaviour(OptionalInt.of(1))));
   }
 
   @Test

@@ -1,15 +1,15 @@
 package tern.checker.binding.userclass;
 
+import static java.util.stream.Collectors.joining;
+
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
@@ -21,7 +21,6 @@ import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.RunningCheck;
 import tern.checker.binding.TraceView;
 import tern.checker.conform.ComparisonOptions;
-import tern.checker.conform.LeftOutParts;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
@@ -31,7 +30,6 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.diff.Change;
 import tern.checker.engine.usercode.Watchdog;
 import tern.checker.tlc.TlcJar;
-import tern.checker.value.SpecState;
 import tern.harness.Check;
 import tern.harness.Fault;
 import tern.harness.Paper;
@@ -39,7 +37,6 @@ import tern.harness.Promises;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
 import tern.harness.Walk;
-import tern.harness.page.TooLargeForPageException;
 import tern.tla.UserError;
 import tern.tla.support.Shell;
 import tern.tla.trace.Trace;
@@ -48,28 +45,30 @@ import tern.tla.trace.TraceReplay;
 import tern.tla.trace.ValuePath;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The [Binding] for a protocol that a user has written as a Java class, or as a TLA+ spec.
-///
-/// @param name the class name or the spec's file, as given on the command line
-/// @param set the values of the class's record components, from `--set`
-/// @param system the instance of the class; its type arguments are unknown, so they appear as
-///   `Object`
-/// @param symmetry whether the search for violations is reduced by symmetry
-/// @param purityWarnings the [warnings][Check#purityWarnings] about changes to the instance since
-///   it was loaded
-public record ClassBinding(
-    String name,
-    ClassPath classPath,
-    SortedMap<String, String> set,
-    NodeSystem<Object, Object, Object, Object> system,
-    boolean symmetry,
-    Supplier<List<String>> purityWarnings)
-    implements Binding<Object, Object, Object> {
+/// The [Binding] for a user's protocol. Its [ProtocolSource] is a Java class or a TLA+ spec; either
+/// runs as a [NodeSystem], whose type arguments are unknown and therefore appear as `Object`.
+public final class ClassBinding implements Binding<Object, Object, Object> {
+  private final String name;
+  private final ProtocolSource source;
+  private final SortedMap<String, String> set;
+  private final NodeSystem<Object, Object, Object, Object> system;
+  private final boolean symmetry;
 
-  public ClassBinding {
-    set = Collections.unmodifiableSortedMap(new TreeMap<>(set));
+  @SuppressWarnings("unchecked") // values are only passed between the system's own methods
+  private ClassBinding(
+      String name,
+      ProtocolSource source,
+      SortedMap<String, String> set,
+      NodeSystem<?, ?, ?, ?> system,
+      boolean symmetry) {
+    this.name = name;
+    this.source = source;
+    this.set = Collections.unmodifiableSortedMap(new TreeMap<>(set));
+    this.system = (NodeSystem<Object, Object, Object, Object>) system;
+    this.symmetry = symmetry;
   }
 
+  /// Loads a class without a time limit.
   public static ClassBinding load(String name, ClassPath classPath, SortedMap<String, String> set) {
     return load(name, classPath, set, Limits.NONE.time());
   }
@@ -89,56 +88,82 @@ public record ClassBinding(
             watchdog.call(() -> ProtocolFactory.create(name, type, set));
     watchdog.run(() -> Check.all(protocol, List.of())); // an actor system defines itself here
     var purityWarnings = Check.of(protocol).purityWarnings(); // throws if the protocol is not pure
-    return new ClassBinding(name, classPath, set, protocol, false, purityWarnings);
+    var source = new ProtocolSource.JavaClass(classPath, purityWarnings);
+    return new ClassBinding(name, source, set, protocol, /* symmetry= */ false);
   }
 
   /// Starts TLC on a spec, which the caller must close.
   ///
-  /// @param options the command-line options that have configured `spec`, each after a space
+  /// @param options the unquoted words of the command-line options that have configured `spec`
   public static ClassBinding ofSpec(
-      String name, SpecEvaluator spec, SortedMap<String, String> set, String options) {
-    return ofOwnSystem(name, set, new SpecMachine(spec, options));
+      String name, SpecEvaluator spec, SortedMap<String, String> set, List<String> options) {
+    var machine = new SpecMachine(spec);
+    var source = new ProtocolSource.Spec(machine, List.copyOf(options));
+    return new ClassBinding(name, source, set, machine, /* symmetry= */ false);
   }
 
-  /// Wraps a system that Tern has built itself, and that therefore needs no class path or checks.
-  @SuppressWarnings("unchecked") // values are only passed between the system's own methods
-  static ClassBinding ofOwnSystem(
-      String name, SortedMap<String, String> set, NodeSystem<?, ?, ?, ?> system) {
-    var untyped = (NodeSystem<Object, Object, Object, Object>) system;
-    return new ClassBinding(name, ClassPath.parse("."), set, untyped, false, List::of);
+  /// Wraps a system that Tern has built itself.
+  static ClassBinding ofGenerated(String name, NodeSystem<?, ?, ?, ?> system) {
+    var source = new ProtocolSource.Generated();
+    return new ClassBinding(name, source, new TreeMap<>(), system, /* symmetry= */ false);
   }
 
-  /// Returns a binding of the same class that runs as `wrapper`, such as an unreliable network
-  /// around [#system]. The result has no symmetry reduction.
-  @SuppressWarnings("unchecked") // a wrapper passes the class's values through unchanged
-  ClassBinding runningAs(NodeSystem<Object, ?, ?, ?> wrapper) {
-    var untyped = (NodeSystem<Object, Object, Object, Object>) wrapper;
-    return new ClassBinding(name, classPath, set, untyped, false, purityWarnings);
-  }
-
-  /// Returns the spec, if this is the binding of one.
-  Optional<SpecMachine> machine() {
-    return (Object) system instanceof SpecMachine it ? Optional.of(it) : Optional.empty();
-  }
-
-  /// Whether the protocol is a TLA+ spec, and not a Java class.
-  boolean isSpec() {
-    return machine().isPresent();
-  }
-
-  @Override
-  public List<String> leftOut() {
-    return machine().map(it -> new LeftOutParts(it.spec()).ofSearch()).orElse(List.of());
-  }
-
-  @Override
-  public List<String> constants() {
-    return isSpec() ? List.of() : ProtocolFactory.constants(system);
+  /// Returns a binding without symmetry reduction that runs as `network`: [#system] itself, or a
+  /// wrapper. A wrapped spec is no longer a [spec][#isSpec], as TLC does not know the added steps.
+  ClassBinding runningAs(NodeSystem<Object, ?, ?, ?> network) {
+    var wrapped = isSpec() && network != system ? new ProtocolSource.Generated() : source;
+    return new ClassBinding(name, wrapped, set, network, /* symmetry= */ false);
   }
 
   /// Returns this binding with symmetry reduction.
   public ClassBinding withSymmetry() {
-    return new ClassBinding(name, classPath, set, system, true, purityWarnings);
+    return new ClassBinding(name, source, set, system, /* symmetry= */ true);
+  }
+
+  /// Returns the class name or the spec's file, as given on the command line.
+  @Override
+  public String name() {
+    return name;
+  }
+
+  /// Returns the values from `--set`, for the class's record components or the spec's constants.
+  public SortedMap<String, String> set() {
+    return set;
+  }
+
+  @Override
+  public NodeSystem<Object, Object, Object, Object> system() {
+    return system;
+  }
+
+  /// Whether the search for violations is reduced by symmetry.
+  public boolean symmetry() {
+    return symmetry;
+  }
+
+  /// Returns the class path of a Java class, and otherwise the default class path.
+  public ClassPath classPath() {
+    return source instanceof ProtocolSource.JavaClass it ? it.classPath() : ClassPath.DEFAULT;
+  }
+
+  /// Returns the spec, if this is the binding of one.
+  Optional<SpecMachine> machine() {
+    return source instanceof ProtocolSource.Spec it ? Optional.of(it.machine()) : Optional.empty();
+  }
+
+  /// Whether the protocol is a TLA+ spec, and not a Java class.
+  boolean isSpec() {
+    return source instanceof ProtocolSource.Spec;
+  }
+
+  @Override
+  public List<String> leftOut() {
+    return source.leftOut();
+  }
+
+  @Override
+  public List<String> constants() {
+    return source.constants(system);
   }
 
   @Override
@@ -148,7 +173,7 @@ public record ClassBinding(
   }
 
   private Check<Object, Object> check() {
-    var check = Check.of(system).withPurityWarnings(purityWarnings);
+    var check = Check.of(system).withPurityWarnings(source.purityWarnings());
     return symmetry ? check.symmetry() : check;
   }
 
@@ -159,37 +184,9 @@ public record ClassBinding(
         : Optional.empty();
   }
 
-  /// Returns the class name without its package.
+  /// Returns the name of the class without its package, or the name of the spec's module.
   String simpleName() {
-    return machine().map(SpecMachine::moduleName).orElse(system.getClass().getSimpleName());
-  }
-
-  /// Returns the protocol's name on the browser page: the name as given, without its package.
-  public String heading() {
-    return isSpec() ? simpleName() : heading(name);
-  }
-
-  /// Returns the name of a class or file without its package, directory and extension.
-  public static String heading(String name) {
-    return name.replaceFirst("\\.(java|tla)$", "").replaceFirst(".*[.$/]", "");
-  }
-
-  /// Returns the values from `--set` as the browser page has them, one on each line.
-  public String settings() {
-    return String.join("\n", set.entrySet().stream().map(Object::toString).toList());
-  }
-
-  /// Says that the protocol does not fit the page, and names the values that `option` can change.
-  public String tooLarge(TooLargeForPageException cause, String option) {
-    var values = constants();
-    return "%s is too large for the page: %s; %s"
-        .formatted(
-            name,
-            cause.getMessage(),
-            values.isEmpty()
-                ? "make it smaller or bound it"
-                : "limit any counter or retry that has no bound, choose smaller values with %s (it has %s)"
-                    .formatted(option, String.join(", ", values)));
+    return source.simpleName(system);
   }
 
   /// Returns the initial state, or the first if there are several.
@@ -206,12 +203,12 @@ public record ClassBinding(
 
   @Override
   public String protocol() {
-    return "";
+    return ""; // only Ceph's protocol has variants
   }
 
   @Override
   public String implementation() {
-    return isSpec() ? "spec" : "protocol";
+    return source.noun();
   }
 
   @Override
@@ -221,13 +218,13 @@ public record ClassBinding(
 
   @Override
   public String arguments() {
-    var words = new StringBuilder(Shell.quoted(name));
-    machine().ifPresent(it -> words.append(it.options()));
-    if (!classPath.text().equals(".")) {
-      words.append(" --class-path ").append(Shell.quoted(classPath.text()));
+    var words = new ArrayList<>(List.of(name));
+    words.addAll(source.options());
+    set.forEach((key, value) -> words.addAll(List.of("--set", key + "=" + value)));
+    if (symmetry) {
+      words.add("--symmetry");
     }
-    set.forEach((key, value) -> words.append(" --set ").append(Shell.quoted(key + "=" + value)));
-    return words + (symmetry ? " --symmetry" : "");
+    return words.stream().map(Shell::quoted).collect(joining(" "));
   }
 
   @Override
@@ -244,26 +241,7 @@ public record ClassBinding(
 
   @Override
   public Predicate<Object> situation(String text) {
-    var spec = machine().orElse(null);
-    var variables = new HashSet<>(ClassSchemas.ofVariables(initial()).keySet());
-    var tests = new HashMap<String, Predicate<Object>>();
-    if (spec != null) {
-      for (var operator : spec.spec().parameterless()) {
-        variables.add(operator);
-        tests.put(operator, state -> Relations.truth(spec.value(operator, (SpecState) state)));
-      }
-    }
-    properties().stream()
-        .filter(ClassBinding::isAboutOneState)
-        .forEach(it -> tests.put(it.name(), it.test()));
-    var predicate = PredicateParser.parse(text, variables, tests);
-    return state -> predicate.test(new StateVariables(state, spec));
-  }
-
-  private static boolean isAboutOneState(Property<?> property) {
-    return property.kind() != Kind.LEADS_TO
-        && property.kind() != Kind.NO_DEADLOCK
-        && property.kind() != Kind.EVERY_STEP;
+    return ClassPredicates.parse(this, text);
   }
 
   /// Returns the verdicts on the class's properties, including liveness if the graph has every
@@ -273,24 +251,24 @@ public record ClassBinding(
       StateGraph<Object, Object> graph, Limits limits, double seconds) {
     var check = check().within(limits);
     return graph.isExcerpt() || symmetry
-        ? safety(check, graph)
+        ? safetyVerdicts(check, graph)
         : verdicts(properties(), check, graph);
   }
 
   @Override
   public RunningCheck<Object, Object> beginCheck(Limits limits) {
-    return isSpec()
-        ? new SpecCheck(this, machine().get(), limits)
+    return source instanceof ProtocolSource.Spec spec
+        ? new SpecCheck(this, spec.machine(), limits)
         : Binding.super.beginCheck(limits);
   }
 
   @Override
   public Optional<String> violationText(
       String violation, StateGraph<Object, Object> graph, Paper paper) {
-    return safety(check(), graph).violationText(violation, paper);
+    return safetyVerdicts(check(), graph).violationText(violation, paper);
   }
 
-  private PropertyVerdicts<Object, Object> safety(
+  private PropertyVerdicts<Object, Object> safetyVerdicts(
       Check<Object, Object> check, StateGraph<Object, Object> graph) {
     var safety = properties().stream().filter(it -> !it.kind().isLiveness()).toList();
     return verdicts(safety, check.withoutLiveness(), graph);
@@ -313,15 +291,13 @@ public record ClassBinding(
     }
     var graph =
         GoalSearch.requireComplete(name, GoalSearch.explore(name, system, List.of(), limits));
-    return verdicts(
-        wanted,
-        Check.of(system).onlyLiveness().withPurityWarnings(purityWarnings).within(limits),
-        graph);
+    var check = Check.of(system).onlyLiveness().withPurityWarnings(source.purityWarnings());
+    return verdicts(wanted, check.within(limits), graph);
   }
 
   @Override
-  public FuzzTarget fuzz(String situation, List<Fault> faults, int times) {
-    return new ClassFuzzTarget(this, situation, faults, times);
+  public FuzzTarget fuzz(String situation, List<Fault> faults, int maxFaults) {
+    return new ClassFuzzTarget(this, situation, faults, maxFaults);
   }
 
   @Override

@@ -26,8 +26,8 @@ import tern.harness.Plain;
 import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Implements `tern check` for a user's class: checks its properties, then compares it with its
-/// TLA+ spec if it has one.
+/// The result of `tern check` for a user's class: the verdicts on its properties, and the
+/// comparison with its TLA+ spec if it has one.
 public final class ClassCheck implements CommandResult {
   private final ClassBinding binding;
   private final PropertyVerdicts<Object, Object> explored;
@@ -41,16 +41,35 @@ public final class ClassCheck implements CommandResult {
 
   private record Skipped(String reason) implements Comparison {}
 
-  /// Checks the class's properties, and compares the class with its TLA+ spec if it has one.
+  private ClassCheck(
+      ClassBinding binding,
+      PropertyVerdicts<Object, Object> explored,
+      Comparison comparison,
+      long beginNanos) {
+    this.binding = binding;
+    this.explored = explored;
+    this.comparison = comparison;
+    this.seconds = (System.nanoTime() - beginNanos) / 1e9;
+  }
+
+  /// Runs the search and checks the class's properties, as `--kernel-only` asks.
   ///
   /// @param search explores the class within `limits`
-  /// @param tlc the jar of the TLC model checker, or null to skip the comparison with the spec
+  public static ClassCheck runWithoutTlc(
+      ClassBinding binding, Limits limits, Supplier<StateGraph<Object, Object>> search) {
+    return runWithoutComparison(binding, limits, search, "--kernel-only was given");
+  }
+
+  /// Runs the search, checks the class's properties, and compares the class with its TLA+ spec if
+  /// it has one.
+  ///
+  /// @param search explores the class within `limits`
   /// @param module the TLA+ file, or null to search the default locations
-  public ClassCheck(
+  public static ClassCheck run(
       ClassBinding binding,
       Limits limits,
       Supplier<StateGraph<Object, Object>> search,
-      @Nullable TlcJar tlc,
+      TlcJar tlc,
       @Nullable Path module,
       ComparisonOptions options) {
     long begin = System.nanoTime();
@@ -60,29 +79,37 @@ public final class ClassCheck implements CommandResult {
             || !options.equals(ComparisonOptions.DEFAULT)
             || binding.declaredModule().isPresent()
             || SpecFile.find(binding).isPresent();
-    if (binding.symmetry() && tlc != null && hasSpec) {
+    if (!hasSpec) {
+      return runWithoutComparison(binding, limits, search, SpecFile.missing(binding));
+    }
+    if (binding.symmetry()) {
       throw new UserError(
           "the comparison with a spec needs every state: remove --symmetry, or add --kernel-only");
     }
     // A missing file is reported here, before the search.
-    var conformance =
-        tlc != null && hasSpec ? new ClassConformance(binding, module, options) : null;
+    var conformance = new ClassConformance(binding, module, options);
     var graph = search.get();
-    this.binding = binding;
-    this.explored = binding.evaluate(graph, limits, 0);
-    if (tlc == null) {
-      this.comparison = new Skipped("--kernel-only was given");
-    } else if (conformance == null) {
-      this.comparison = new Skipped(SpecFile.missing(binding));
-    } else {
-      this.comparison = compare(graph, () -> conformance.run(tlc, deadline.left()));
-    }
-    this.seconds = (System.nanoTime() - begin) / 1e9;
+    var explored = binding.evaluate(graph, limits, /* seconds= */ 0);
+    var comparison = compare(graph, explored, () -> conformance.run(tlc, deadline.left()));
+    return new ClassCheck(binding, explored, comparison, begin);
+  }
+
+  private static ClassCheck runWithoutComparison(
+      ClassBinding binding,
+      Limits limits,
+      Supplier<StateGraph<Object, Object>> search,
+      String reason) {
+    long begin = System.nanoTime();
+    var explored = binding.evaluate(search.get(), limits, /* seconds= */ 0);
+    return new ClassCheck(binding, explored, new Skipped(reason), begin);
   }
 
   /// Runs the comparison if the class has been explored completely. An error in the comparison does
   /// not hide a violation that the search has found.
-  private Comparison compare(StateGraph<?, ?> graph, Supplier<ClassConformance.Compared> run) {
+  private static Comparison compare(
+      StateGraph<?, ?> graph,
+      PropertyVerdicts<Object, Object> explored,
+      Supplier<ClassConformance.Compared> run) {
     if (!graph.complete()) {
       return new Skipped("the exploration is incomplete");
     }

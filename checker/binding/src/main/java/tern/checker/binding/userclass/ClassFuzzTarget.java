@@ -48,7 +48,9 @@ final class ClassFuzzTarget implements FuzzTarget {
   private final boolean searchesPredicate;
 
   private final Fuzz<Object, ?> fuzz;
-  private final ClassTestSource test;
+  private final ClassTestSource testSource;
+
+  /// Null until [#subject()] is first called.
   private @Nullable Subject subject;
 
   /// Prepares a class.
@@ -63,7 +65,7 @@ final class ClassFuzzTarget implements FuzzTarget {
     this.binding = binding;
     this.withFaults = binding.runningAs(system);
     this.searchesPredicate = !situation.isEmpty();
-    this.test = new ClassTestSource(binding, faults, maxFaults);
+    this.testSource = new ClassTestSource(binding, faults, maxFaults);
     this.unreached =
         new LinkedHashSet<>(binding.propertiesOf(Kind.SOMETIMES).map(Property::name).toList());
     this.fuzz = Fuzz.of(system);
@@ -112,7 +114,7 @@ final class ClassFuzzTarget implements FuzzTarget {
         withFaults,
         path,
         new TraceEnd.Finite(),
-        !schedule.holds(),
+        /* violates= */ !schedule.holds(),
         schedule.ending().lines().toList());
   }
 
@@ -125,7 +127,7 @@ final class ClassFuzzTarget implements FuzzTarget {
   public Coverage coverage(Campaign campaign, boolean early) {
     var gaps =
         new Gaps(
-            bound(),
+            describeBound(),
             binding.machine().map(it -> new LeftOutParts(it.spec()).ofWalks()).orElse(List.of()),
             List.copyOf(unreached),
             binding.livenessProperties().map(Property::name).toList());
@@ -133,7 +135,7 @@ final class ClassFuzzTarget implements FuzzTarget {
   }
 
   /// Returns a description of the bound at which walks end, if the protocol has one.
-  private Optional<String> bound() {
+  private Optional<String> describeBound() {
     if (Bounded.of(binding.system()).isEmpty()) {
       return Optional.empty();
     }
@@ -180,7 +182,7 @@ final class ClassFuzzTarget implements FuzzTarget {
 
   @Override
   public boolean reachesGoal(String name) {
-    return fuzz.reachesGoal(name, unreached);
+    return fuzz.reachesGoal(name, unreached); // also removes a reached name from the set
   }
 
   @Override
@@ -196,11 +198,11 @@ final class ClassFuzzTarget implements FuzzTarget {
     if (binding.isSpec()) {
       throw new UserError("a test needs a Java class, not a TLA+ spec");
     }
-    test.require(directory);
+    testSource.require(directory);
   }
 
   @Override
   public void writeTest(java.nio.file.Path file, String name, List<String> schedule) {
-    OutputFile.write(file, test.text(file, name, schedule));
+    OutputFile.write(file, testSource.text(file, name, schedule));
   }
 }

@@ -13,8 +13,8 @@ import tern.harness.page.TooLargeForPageException;
 import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The data of the browser page for a user's class: its graph, and the address to open.
-final class ClassPage {
+/// The browser page for a user's class: its heading, its graph, and the address to open.
+public final class ClassPage {
   private ClassPage() {}
 
   static ObjectNode data(ClassBinding binding, PageStart start) {
@@ -28,8 +28,8 @@ final class ClassPage {
       if (goal != null) {
         start.requireTask(graph.shortestPath(start.steps(), goal.strip()).map(List::size));
       }
-      var json = graph.json(binding.name(), binding.settings());
-      return TraceView.pageData(binding.heading(), json).put("open", address);
+      var json = graph.json(binding.name(), settings(binding));
+      return TraceView.pageData(heading(binding), json).put("open", address);
     } catch (StepNotEnabledException e) {
       throw new UserError("--steps: " + e.getMessage(), e);
     } catch (TooLargeForPageException e) {
@@ -37,12 +37,40 @@ final class ClassPage {
     }
   }
 
+  /// Returns the protocol's name on the page: the name as given, without its package.
+  static String heading(ClassBinding binding) {
+    return binding.isSpec() ? binding.simpleName() : shortName(binding.name());
+  }
+
+  /// Returns the name of a class or file without its package, directory and extension.
+  public static String shortName(String name) {
+    return name.replaceFirst("\\.(java|tla)$", "").replaceFirst(".*[.$/]", "");
+  }
+
+  /// Returns the values from `--set` in the page's format, which has a line for each `NAME=VALUE`.
+  public static String settings(ClassBinding binding) {
+    return binding.set().entrySet().stream().map(Object::toString).collect(joining("\n"));
+  }
+
+  /// Says that the protocol does not fit the page, and names the values that `option` can change.
+  public static String tooLargeMessage(
+      ClassBinding binding, TooLargeForPageException cause, String option) {
+    var values = binding.constants();
+    var advice =
+        values.isEmpty()
+            ? "make it smaller or bound it"
+            : "limit any counter or retry that has no bound, choose smaller values with %s (it has %s)"
+                .formatted(option, String.join(", ", values));
+    return "%s is too large for the page: %s; %s"
+        .formatted(binding.name(), cause.getMessage(), advice);
+  }
+
   /// Returns the error for a protocol that does not fit the page, with ways to make it smaller.
   private static UserError tooLarge(ClassBinding binding, TooLargeForPageException cause) {
     var command = binding.isSpec() ? "explore" : "check";
     return new UserError(
         "%s, start later with --steps, show only a counterexample with tern %s %s --format html, or compute each step on demand with tern serve %3$s"
-            .formatted(binding.tooLarge(cause, "--set"), command, binding.arguments()),
+            .formatted(tooLargeMessage(binding, cause, "--set"), command, binding.arguments()),
         cause);
   }
 
@@ -50,7 +78,7 @@ final class ClassPage {
   static String address(ClassBinding binding, PageStart start) {
     return "#lesson=free"
         + parameter("model", List.of(binding.name()))
-        + parameter("set", binding.settings().lines().toList())
+        + parameter("set", settings(binding).lines().toList())
         + parameter("steps", start.steps())
         + parameter("goal", start.goal() == null ? List.of() : List.of(start.goal().strip()));
   }

@@ -22,9 +22,12 @@ public record ClassPath(String text, List<Path> entries, List<Path> resources) {
   private static final String IDENTIFIER =
       "\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*";
   private static final Pattern NAME = Pattern.compile(IDENTIFIER + "(?:\\." + IDENTIFIER + ")*");
-  private static final Pattern CLASS =
+  private static final Pattern QUALIFIED_CLASS =
       Pattern.compile("(?:" + IDENTIFIER + "\\.)+\\p{Lu}\\p{javaJavaIdentifierPart}*");
   private static final String ALL_JARS = "*";
+
+  /// The class path if the user gives none: the working directory.
+  static final ClassPath DEFAULT = parse(".");
 
   public ClassPath {
     entries = List.copyOf(entries);
@@ -47,6 +50,10 @@ public record ClassPath(String text, List<Path> entries, List<Path> resources) {
     return new ClassPath(text, entries);
   }
 
+  boolean isDefault() {
+    return text.equals(DEFAULT.text);
+  }
+
   private static List<Path> jars(Path directory) {
     try (var jars = Files.newDirectoryStream(directory, "*.{jar,JAR}")) {
       var found = new ArrayList<Path>();
@@ -61,12 +68,11 @@ public record ClassPath(String text, List<Path> entries, List<Path> resources) {
   /// rather than a model or another file. A directory is neither, so it does not hide a class of
   /// the same name.
   ///
-  /// @param expected true if the command expects a class at this position. A name without a package
-  ///   then counts as a class name too.
-  public static boolean isClassName(String word, boolean expected) {
+  /// @param mayLackPackage whether a name without a package counts as a class name too
+  public static boolean isClassName(String word, boolean mayLackPackage) {
     return Examples.NAMES.contains(word)
         || SourceFile.isNamedBy(word)
-        || ((expected ? NAME : CLASS).matcher(word).matches()
+        || ((mayLackPackage ? NAME : QUALIFIED_CLASS).matcher(word).matches()
             && (!Files.exists(Path.of(word)) || Files.isDirectory(Path.of(word))));
   }
 
@@ -75,7 +81,7 @@ public record ClassPath(String text, List<Path> entries, List<Path> resources) {
     var loader = Examples.loader(urls());
     for (var binary : binaryNames(Examples.className(SourceFile.className(name)))) {
       try {
-        return Class.forName(binary, true, loader);
+        return Class.forName(binary, /* initialize= */ true, loader);
       } catch (ClassNotFoundException _) {
         // Try again with the name of a nested class.
       } catch (UnsupportedClassVersionError e) {
@@ -121,7 +127,7 @@ public record ClassPath(String text, List<Path> entries, List<Path> resources) {
   }
 
   private String shown() {
-    return text.isEmpty() || text.equals(".") ? "the working directory" : text;
+    return text.isEmpty() || isDefault() ? "the working directory" : text;
   }
 
   private String hint() {

@@ -33,12 +33,14 @@ final class ClassReplayTarget implements ReplayTarget {
   private final Value initial;
   private final @Nullable SpecMachine spec;
   private Value current;
-  private int followed;
+  private int stepsFollowed;
   private boolean hasMerged;
+
+  /// The paths that fit the trace so far, all of which end in the TLA+ value `current`.
   private List<Candidate> candidates;
 
   /// The steps from the `candidates`; null until they are needed.
-  private @Nullable List<Candidate> successors;
+  private @Nullable List<Extension> cachedExtensions;
 
   /// The producer of a trace, which decides how exactly its steps must match.
   private enum Origin {
@@ -64,19 +66,31 @@ final class ClassReplayTarget implements ReplayTarget {
     }
   }
 
-  /// The last step of a path that fits the trace so far.
+  /// A path that fits the trace so far.
   ///
-  /// @param before the rest of the path; null in an initial state, where `step` has no event
-  /// @param number the number of the step in the trace
+  /// @param state the Java state in which the path ends
+  /// @param lastStep null if the path has only its initial state
   private record Candidate(
+      Walk<Object, Object, Object, Object> walk, Object state, @Nullable Extension lastStep) {
+    static Candidate initial(Walk<Object, Object, Object, Object> walk) {
+      return new Candidate(walk, walk.state(), /* lastStep= */ null);
+    }
+  }
+
+  /// A step that extends a candidate.
+  ///
+  /// @param walk the walk after the step
+  /// @param step the step in Java values
+  /// @param move the same step in TLA+ values
+  /// @param number the number of the step in the trace
+  private record Extension(
+      Candidate before,
       Walk<Object, Object, Object, Object> walk,
-      @Nullable Candidate before,
       Step<Object, Object> step,
       ValuePath.Move move,
       int number) {
-    static Candidate initial(Walk<Object, Object, Object, Object> walk, Value state) {
-      var noStep = new Step<Object, Object>("", walk.state());
-      return new Candidate(walk, null, noStep, new ValuePath.Move(null, state), 0);
+    Candidate after() {
+      return new Candidate(walk, step.next(), this);
     }
   }
 
@@ -105,7 +119,7 @@ final class ClassReplayTarget implements ReplayTarget {
     this.eventNames = eventNames;
     this.translation = translation;
     this.spec = binding.machine().orElse(null);
-    var values = starts.stream().map(walk -> translation.apply(walk.state(), 0)).toList();
+    var values = starts.stream().map(this::initialValue).toList();
     this.initial =
         values.stream()
             .filter(it -> begin != null && fits(begin, it))
@@ -114,9 +128,13 @@ final class ClassReplayTarget implements ReplayTarget {
     this.current = initial;
     this.candidates =
         starts.stream()
-            .filter(walk -> translation.apply(walk.state(), 0).equals(initial))
-            .map(walk -> Candidate.initial(walk, initial))
+            .filter(walk -> initialValue(walk).equals(initial))
+            .map(Candidate::initial)
             .toList();
+  }
+
+  private Value initialValue(Walk<Object, Object, Object, Object> start) {
+    return translation.apply(start.state(), 0);
   }
 
   @Override
@@ -126,16 +144,16 @@ final class ClassReplayTarget implements ReplayTarget {
 
   @Override
   public List<ValuePath.Move> moves(Value state) {
-    return moves(state, null);
+    return moves(state, /* call= */ null);
   }
 
   @Override
   public List<ValuePath.Move> moves(Value state, @Nullable NamedCall call) {
-    var named = named(call);
-    if (named.isEmpty()) {
+    var matching = matching(call);
+    if (matching.isEmpty()) {
       var _ = candidates.getFirst().walk.steps(); // an exception here is why the step is missing
     }
-    return named.stream().map(Candidate::move).distinct().toList();
+    return matching.stream().map(Extension::move).distinct().toList();
   }
 
   @Override
@@ -153,45 +171,58 @@ final class ClassReplayTarget implements ReplayTarget {
   @Override
   public boolean mayStutter(Value state, NamedCall call) {
     return origin.isModelChecker()
-        || named(call).stream().anyMatch(it -> it.move.next().equals(state));
+        || matching(call).stream().anyMatch(it -> it.move.next().equals(state));
   }
 
-  /// Returns the successors whose action equals `call`, or else those that match its parameters.
-  private List<Candidate> named(@Nullable NamedCall call) {
-    if (successors == null) {
-      successors = candidates.stream().flatMap(this::stepsFrom).toList();
+  /// Returns all steps from the candidates.
+  private List<Extension> extensions() {
+    if (cachedExtensions == null) {
+      cachedExtensions = candidates.stream().flatMap(this::stepsFrom).toList();
     }
+    return cachedExtensions;
+  }
+
+  /// Returns the steps whose action equals `call`, or else those that match its parameters. Returns
+  /// all steps if the trace names no action.
+  private List<Extension> matching(@Nullable NamedCall call) {
+    var all = extensions();
     if (call == null) {
-      return successors;
+      return all;
     }
-    var equal = successors.stream().filter(it -> call.equals(it.move.call())).toList();
-    var named =
-        equal.isEmpty() ? successors.stream().filter(it -> matches(call, it)).toList() : equal;
-    if (spec == null) {
-      return named;
-    }
-    // TLC and version 1.1 may name a step after another of the actions that it calls.
-    var from = (SpecState) candidates.getFirst().step.next();
-    var others =
+    var equal = all.stream().filter(it -> call.equals(it.move.call())).toList();
+    var found = equal.isEmpty() ? all.stream().filter(it -> matches(call, it)).toList() : equal;
+    return spec == null ? found : withOtherNames(spec, call, found);
+  }
+
+  /// Returns `found`, followed by one step to each further state that `call` reaches under another
+  /// name. TLC and Tern 1.1 may name a spec's step after another of the actions that it calls.
+  private List<Extension> withOtherNames(
+      SpecMachine machine, NamedCall call, List<Extension> found) {
+    var from = (SpecState) candidates.getFirst().state();
+    var missingStates =
         new HashSet<>(
             origin.isModelChecker()
-                ? spec.successorsByAnyName(from, call)
-                : spec.successorsByFormerName(from, call));
-    named.forEach(it -> others.remove(it.step.next()));
-    return Stream.concat(
-            named.stream(), successors.stream().filter(it -> others.remove(it.step.next())))
-        .toList();
+                ? machine.successorsByAnyName(from, call)
+                : machine.successorsByFormerName(from, call));
+    found.forEach(it -> missingStates.remove(it.step.next()));
+    var steps = new ArrayList<>(found);
+    for (var extension : extensions()) {
+      if (missingStates.remove(extension.step.next())) {
+        steps.add(extension);
+      }
+    }
+    return steps;
   }
 
   /// Whether a step matches `call`, in which a spec may write records with its own tuples and tags.
-  private boolean matches(NamedCall call, Candidate step) {
-    var own = Objects.requireNonNull(step.move.call());
+  private boolean matches(NamedCall call, Extension extension) {
+    var own = Objects.requireNonNull(extension.move.call());
     if (call.matches(own)) {
       return true;
     }
     if (origin == Origin.CLASS
         || !call.action().equals(own.action())
-        || !(step.step.event() instanceof Record event)) {
+        || !(extension.step.event() instanceof Record event)) {
       return false;
     }
     if (origin.isModelChecker() && !call.hasPositionalParameters()) {
@@ -205,31 +236,34 @@ final class ClassReplayTarget implements ReplayTarget {
         && ByName.inferringFromSample().apply(event, given).equals(given);
   }
 
-  private Stream<Candidate> stepsFrom(Candidate before) {
+  private Stream<Extension> stepsFrom(Candidate before) {
     return before.walk.successors().stream()
         .map(it ->
-            new Candidate(
-                it.walk(),
+            new Extension(
                 before,
+                it.walk(),
                 it.step(),
                 new ValuePath.Move(
                     ClassSteps.call(it.step().event(), eventNames),
-                    translation.apply(it.step().next(), followed + 1)),
-                followed + 1));
+                    translation.apply(it.step().next(), stepsFollowed + 1)),
+                stepsFollowed + 1));
   }
 
   @Override
   public void follow(@Nullable NamedCall call, Value next) {
-    var fitting = named(call).stream().filter(it -> it.move.next().equals(next)).toList();
+    var fitting = matching(call).stream().filter(it -> it.move.next().equals(next)).toList();
     hasMerged |= fitting.stream().map(it -> it.step.next()).distinct().count() > 1;
-    boolean mayStutter = next.equals(current) && (call == null || fitting.isEmpty());
+    // A step of the trace that changes nothing need not be a step of the class.
+    boolean keepsCandidates = next.equals(current) && (call == null || fitting.isEmpty());
     var distinct = new LinkedHashMap<Object, Candidate>();
-    Stream.concat(fitting.stream(), mayStutter ? candidates.stream() : Stream.of())
+    Stream.concat(
+            fitting.stream().map(Extension::after),
+            keepsCandidates ? candidates.stream() : Stream.of())
         .forEach(it -> distinct.putIfAbsent(it.walk.configuration(), it));
     candidates = distinct.values().stream().limit(Walk.MAX_ALTERNATIVES).toList();
-    successors = null;
+    cachedExtensions = null;
     current = next;
-    followed++;
+    stepsFollowed++;
   }
 
   /// Whether a step so far has fitted several Java states, which have the same TLA+ value.
@@ -249,14 +283,15 @@ final class ClassReplayTarget implements ReplayTarget {
   Path<Object, Object> pathAfter(int skipped, Predicate<Object> preferred) {
     var at =
         candidates.stream()
-            .filter(it -> preferred.test(it.step.next()))
+            .filter(it -> preferred.test(it.state()))
             .findFirst()
             .orElse(candidates.getFirst());
     var steps = new ArrayList<Step<Object, Object>>();
-    for (; at.before != null && at.number > skipped; at = at.before) {
-      steps.add(at.step);
+    while (at.lastStep != null && at.lastStep.number > skipped) {
+      steps.add(at.lastStep.step);
+      at = at.lastStep.before;
     }
-    return new Path<>(at.step.next(), steps.reversed());
+    return new Path<>(at.state(), steps.reversed());
   }
 
   /// Converts a behaviour of the class's [TranslatedGraph] to a path of its Java states and events.

@@ -31,7 +31,7 @@ record ClassTrace(
   /// Returns a trace that ends in a violation.
   static ClassTrace violating(
       ClassBinding binding, Path<Object, Object> path, TraceEnd end, List<String> conclusion) {
-    return new ClassTrace(binding, path, end, true, conclusion);
+    return new ClassTrace(binding, path, end, /* violates= */ true, conclusion);
   }
 
   private Walk<Object, Object, Object, Object> walk() {
@@ -74,12 +74,12 @@ record ClassTrace(
   @Override
   public ObjectNode page() {
     return TraceView.pageData(
-        binding.heading(),
+        ClassPage.heading(binding),
         PageTrace.json(
             binding.system(),
             binding.properties(),
             binding.name(),
-            binding.settings(),
+            ClassPage.settings(binding),
             path,
             end,
             conclusion.stream().filter(it -> !it.startsWith(REPLAY_HINT)).toList()));

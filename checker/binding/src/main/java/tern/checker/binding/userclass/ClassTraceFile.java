@@ -48,23 +48,23 @@ record ClassTraceFile(ClassBinding binding) {
   String ndjson(Path<Object, Object> path, TraceEnd end) {
     var behaviour = behaviour(path, end);
     var ambiguity = ambiguity(behaviour);
-    ambiguity.warn();
+    ambiguity.warnIfUnresolvable();
     var moves =
         behaviour.moves().stream().map(it -> new ValuePath.Move(escaped(it.call()), it.next()));
     return visible(
         NdjsonTrace.write(
             binding.head(),
             new ValuePath(behaviour.initial(), moves.toList(), behaviour.repeated()),
-            ambiguity.withoutStates()));
+            /* withStates= */ ambiguity.needsStates()));
   }
 
   /// The ways in which a trace file could fail to determine a path.
   ///
-  /// @param withoutStates whether the actions alone would not determine it
-  /// @param evenWithStates whether two outcomes of one of its steps have the same TLA+ value
-  private record Ambiguity(boolean withoutStates, boolean evenWithStates) {
-    void warn() {
-      if (evenWithStates) {
+  /// @param needsStates whether the actions alone would not determine it
+  /// @param hasIdenticalOutcomes whether two outcomes of a step have the same TLA+ value
+  private record Ambiguity(boolean needsStates, boolean hasIdenticalOutcomes) {
+    void warnIfUnresolvable() {
+      if (hasIdenticalOutcomes) {
         System.err.println(
             "Warning: two outcomes of a step look the same in a trace file, so it may replay the other one. Rename any record component called type, which the record's tag replaces.");
       }
@@ -90,7 +90,7 @@ record ClassTraceFile(ClassBinding binding) {
   /// Returns a path in Apalache's Informal Trace Format.
   String itf(Path<Object, Object> path, TraceEnd end) {
     var behaviour = behaviour(path, end);
-    ambiguity(behaviour).warn();
+    ambiguity(behaviour).warnIfUnresolvable();
     var variables =
         hasVariables(path)
             ? ClassSchemas.ofVariables(path.initial())
@@ -127,17 +127,23 @@ record ClassTraceFile(ClassBinding binding) {
                 it.group().chars().mapToObj("\\u%04x"::formatted).collect(joining())));
   }
 
+  /// Returns a call in the form in which a file stores it.
   private static @Nullable NamedCall escaped(@Nullable NamedCall call) {
-    return call == null
-            || Stream.concat(Stream.of(call.action()), call.parameters().keySet().stream())
-                .allMatch(IDENTIFIER.asMatchPredicate())
-        ? call
-        : NamedCall.of(
-            ESCAPED,
-            List.of(ACTION, PARAMS),
-            List.of(Value.of(call.action()), Value.record(call.parameters())));
+    if (call == null || hasOnlyIdentifiers(call)) {
+      return call;
+    }
+    return NamedCall.of(
+        ESCAPED,
+        List.of(ACTION, PARAMS),
+        List.of(Value.of(call.action()), Value.record(call.parameters())));
   }
 
+  private static boolean hasOnlyIdentifiers(NamedCall call) {
+    return Stream.concat(Stream.of(call.action()), call.parameters().keySet().stream())
+        .allMatch(IDENTIFIER.asMatchPredicate());
+  }
+
+  /// Reverses [#escaped].
   private static @Nullable NamedCall unescaped(@Nullable NamedCall call) {
     var stored = call == null ? null : call.parameters().get(PARAMS);
     if (call == null

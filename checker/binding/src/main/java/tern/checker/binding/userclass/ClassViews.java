@@ -36,7 +36,7 @@ record ClassViews(ClassBinding binding) {
       var ending = TraceConclusion.of(trace, divergence);
       conclusion = lines(ending.headline(), ending.lines());
     }
-    return new ClassTrace(binding, path, end, !conclusion.isEmpty(), conclusion);
+    return new ClassTrace(binding, path, end, /* violates= */ !conclusion.isEmpty(), conclusion);
   }
 
   /// Returns the view of a finite path, with a headline and notes under its diagram.
@@ -58,7 +58,7 @@ record ClassViews(ClassBinding binding) {
       }
     }
     var path = ClassReplayTarget.javaPathOf(binding, binding.behaviour(change.path()));
-    return new ClassTrace(binding, path, new TraceEnd.Finite(), false, lines);
+    return new ClassTrace(binding, path, new TraceEnd.Finite(), /* violates= */ false, lines);
   }
 
   /// Returns the view of a counterexample, which is infinite if it violates a liveness property.

@@ -9,7 +9,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.TraceView;
@@ -75,8 +74,8 @@ public final class ForeignTrace {
       from = step.next();
     }
     var recording = new Recording(name, path.initial(), stepsFrom);
-    var binding = ClassBinding.ofOwnSystem(name, new TreeMap<>(), recording);
-    return new ClassTrace(binding, path, end, !verdict.isEmpty(), verdict);
+    var binding = ClassBinding.ofGenerated(name, recording);
+    return new ClassTrace(binding, path, end, /* violates= */ !verdict.isEmpty(), verdict);
   }
 
   /// Returns the title of a step, with the names of its parameters if the trace records them.

@@ -3,6 +3,7 @@ package tern.checker.binding.userclass;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -27,12 +28,17 @@ import tern.tla.trace.ValueReader;
 /// `~`, `/\` and `\/` are synonyms for `not`, `and` and `or`.
 final class PredicateParser {
   private static final Pattern NAME = Pattern.compile("[\\p{L}_]\\w*");
-  private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+(E-?\\d{1,9})?)|-?\\d{10,}");
+
+  /// Matches a number that [ValueReader] cannot read: a decimal, or an integer that may exceed 32
+  /// bits.
+  private static final Pattern NON_TLA_NUMBER =
+      Pattern.compile("-?\\d+(?<fraction>\\.\\d+(E-?\\d{1,9})?)|-?\\d{10,}");
+
   private static final Set<String> BOOLEANS = Set.of("TRUE", "FALSE");
 
   private final String text;
   private final ValueReader values;
-  private final Set<String> variables;
+  private final Set<String> variableNames;
   private final Map<String, Predicate<Object>> properties;
   private int position;
 
@@ -40,33 +46,34 @@ final class PredicateParser {
   ///
   /// @param strings `BY_TEXT` if the term is a value that has been written with a string
   private record Operand(StateVariables.Term term, Strings strings) {
-    Value valueIn(StateVariables view) {
-      return term.of(view);
+    Value valueIn(StateVariables variables) {
+      return term.of(variables);
     }
 
     /// Returns the term `this[key]`.
     Operand at(Operand key) {
       return new Operand(
-          view -> new Relations(view, key.strings).at(valueIn(view), key.valueIn(view)),
+          variables ->
+              new Relations(variables, key.strings).at(valueIn(variables), key.valueIn(variables)),
           Strings.BY_VALUE);
     }
   }
 
   private PredicateParser(
-      String text, Set<String> variables, Map<String, Predicate<Object>> properties) {
+      String text, Set<String> variableNames, Map<String, Predicate<Object>> properties) {
     this.text = text;
     this.values = new ValueReader(text, 0);
-    this.variables = variables;
+    this.variableNames = variableNames;
     this.properties = properties;
   }
 
   /// Parses a predicate; throws a [UserError] if it is malformed.
   ///
-  /// @param variables the names of the state's variables
+  /// @param variableNames the names of the state's variables
   /// @param properties the protocol's properties, by name
   static Predicate<StateVariables> parse(
-      String text, Set<String> variables, Map<String, Predicate<Object>> properties) {
-    var parser = new PredicateParser(text, variables, properties);
+      String text, Set<String> variableNames, Map<String, Predicate<Object>> properties) {
+    var parser = new PredicateParser(text, variableNames, properties);
     var predicate = parser.disjunction();
     if (parser.skipWhitespace() < text.length()) {
       throw parser.expected("'and', 'or' or the end");
@@ -99,20 +106,28 @@ final class PredicateParser {
       expect(")");
       return predicate;
     }
+    return acceptProperty().orElseGet(this::comparison);
+  }
+
+  /// Reads `PROPERTY fails` or `PROPERTY holds`, if that follows. A property may share its name
+  /// with a variable, so the name alone does not decide.
+  private Optional<Predicate<StateVariables>> acceptProperty() {
     int start = skipWhitespace();
-    var name = name();
-    var property = properties.get(name);
+    var name = acceptName();
+    var property = name.map(properties::get).orElse(null);
     if (property != null) {
-      boolean fails = acceptWord("fails");
-      if (fails || acceptWord("holds")) {
-        return view -> property.test(view.state()) != fails;
+      if (acceptWord("fails")) {
+        return Optional.of(variables -> !property.test(variables.state()));
       }
-      if (!variables.contains(name)) {
+      if (acceptWord("holds")) {
+        return Optional.of(variables -> property.test(variables.state()));
+      }
+      if (!variableNames.contains(name.orElseThrow())) {
         throw expected("'fails' or 'holds'");
       }
     }
     position = start;
-    return comparison();
+    return Optional.empty();
   }
 
   private Predicate<StateVariables> comparison() {
@@ -121,30 +136,31 @@ final class PredicateParser {
       if (relation.symbols.stream().anyMatch(this::accept)) {
         var right = term();
         var strings = left.strings() == Strings.BY_TEXT ? Strings.BY_TEXT : right.strings();
-        return view ->
-            new Relations(view, strings).test(relation, left.valueIn(view), right.valueIn(view));
+        return variables ->
+            new Relations(variables, strings)
+                .test(relation, left.valueIn(variables), right.valueIn(variables));
       }
     }
-    return view -> Relations.truth(left.valueIn(view));
+    return variables -> Relations.truth(left.valueIn(variables));
   }
 
   private Operand term() {
     int start = skipWhitespace();
-    var name = name();
-    if (name.isEmpty() || BOOLEANS.contains(name)) {
+    var name = acceptName().orElse(null);
+    if (name == null || BOOLEANS.contains(name)) {
       position = start;
       var value = value();
       boolean quoted = text.substring(start, position).contains("\"");
       return new Operand(_ -> value, quoted ? Strings.BY_TEXT : Strings.BY_VALUE);
     }
     requireVariable(name);
-    var term = new Operand(view -> view.variable(name), Strings.BY_VALUE);
+    var term = new Operand(variables -> variables.variable(name), Strings.BY_VALUE);
     while (true) {
       if (accept("[")) {
         term = term.at(term());
         expect("]");
       } else if (accept(".")) {
-        var field = Value.of(name());
+        var field = Value.of(acceptName().orElse("")); // a missing name fails on evaluation
         term = term.at(new Operand(_ -> field, Strings.BY_TEXT));
       } else {
         return term;
@@ -153,23 +169,24 @@ final class PredicateParser {
   }
 
   private void requireVariable(String name) {
-    if (variables.isEmpty()) {
+    if (variableNames.isEmpty()) {
       throw new UserError(
           "no variable %s: the state is not a record, so a predicate can only be PROPERTY holds or PROPERTY fails"
               .formatted(OneLine.name(name)));
     }
+    // The name of an actor, such as client1, is that of its group with a number.
     var group = name.replaceFirst("\\d+$", "");
-    if (!variables.contains(name) && variables.contains(group)) {
+    if (!variableNames.contains(name) && variableNames.contains(group)) {
       throw new UserError(
           "no variable %1$s; write %2$s.%1$s for the state of that actor, or \"%1$s\" for its address"
               .formatted(OneLine.name(name), group));
     }
-    if (!variables.contains(name)) {
+    if (!variableNames.contains(name)) {
       throw new UserError(
           "no variable %s%s (for a string, write \"%s\")"
               .formatted(
                   OneLine.name(name),
-                  Suggestions.hint(name, variables, "the state record has"),
+                  Suggestions.hint(name, variableNames, "the state record has"),
                   name));
     }
   }
@@ -178,12 +195,12 @@ final class PredicateParser {
     if (skipWhitespace() == text.length()) {
       throw expected("a value");
     }
-    var number = NUMBER.matcher(text).region(position, text.length());
-    if (number.lookingAt()) { // a decimal, or an integer that may exceed 32 bits
+    var number = NON_TLA_NUMBER.matcher(text).region(position, text.length());
+    if (number.lookingAt()) {
       position = number.end();
       return ByName.total()
           .value(
-              number.group(1) == null
+              number.group("fraction") == null
                   ? new BigInteger(number.group())
                   : new BigDecimal(number.group()));
     }
@@ -194,10 +211,11 @@ final class PredicateParser {
       return value;
     } catch (ValueReader.BadText e) {
       position = e.position();
-      throw new UserError(at(String.valueOf(e.getMessage())), e);
+      throw new UserError(withPosition(String.valueOf(e.getMessage())), e);
     }
   }
 
+  /// Skips any whitespace, and returns the new position.
   private int skipWhitespace() {
     while (position < text.length() && Character.isWhitespace(text.charAt(position))) {
       position++;
@@ -205,14 +223,14 @@ final class PredicateParser {
     return position;
   }
 
-  /// Reads a name, or returns an empty string if none follows.
-  private String name() {
+  /// Reads a name, if one follows.
+  private Optional<String> acceptName() {
     var name = NAME.matcher(text).region(skipWhitespace(), text.length());
     if (!name.lookingAt()) {
-      return "";
+      return Optional.empty();
     }
     position = name.end();
-    return name.group();
+    return Optional.of(name.group());
   }
 
   private boolean accept(String token) {
@@ -225,7 +243,7 @@ final class PredicateParser {
 
   private boolean acceptWord(String word) {
     int start = skipWhitespace();
-    if (name().equals(word)) {
+    if (acceptName().equals(Optional.of(word))) {
       return true;
     }
     position = start;
@@ -239,12 +257,12 @@ final class PredicateParser {
   }
 
   private UserError expected(String what) {
-    int at = skipWhitespace();
-    var rest = OneLine.name(text.substring(at));
-    return new UserError(at("expected " + what + ", found " + (rest.isEmpty() ? "the end" : rest)));
+    var rest = OneLine.name(text.substring(skipWhitespace()));
+    var found = rest.isEmpty() ? "the end" : rest;
+    return new UserError(withPosition("expected " + what + ", found " + found));
   }
 
-  private String at(String problem) {
+  private String withPosition(String problem) {
     return "in the predicate, character %s: %s".formatted(position + 1, problem);
   }
 }

@@ -22,8 +22,8 @@ import tern.tla.trace.Fields;
 /// Evaluates TLA+ operators on values. An operand of the wrong type is an error, as in TLC. A
 /// number that TLA+ does not have, such as 0.5, is a string that holds its text.
 ///
-/// @param view the state in which the operands have been evaluated
-record Relations(StateVariables view, Strings strings) {
+/// @param variables the state in which the operands have been evaluated
+record Relations(StateVariables variables, Strings strings) {
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?(E[-+]?\\d{1,9})?");
   private static final Pattern INFINITE = Pattern.compile("-?Infinity|NaN");
   private static final Value NULL = ByName.total().value(null);
@@ -68,58 +68,61 @@ record Relations(StateVariables view, Strings strings) {
     };
   }
 
+  /// Whether two values are equivalent; throws a [UserError] if they cannot be compared.
   private boolean isEqual(Value left, Value right) {
-    requireComparable(left, right);
-    return isSame(left, right);
+    if (!isComparable(left, right)) {
+      throw incomparable(left, right);
+    }
+    return isEquivalent(left, right);
   }
 
   private boolean isIn(Value element, Value set) {
     if (!(set instanceof SetOf elements)) {
       throw new UserError(set + " is not a set");
     }
-    if (!parts(set).isEmpty() && parts(set).stream().noneMatch(it -> isComparable(element, it))) {
-      requireComparable(element, parts(set).getFirst());
+    var members = parts(set);
+    if (!members.isEmpty() && members.stream().noneMatch(it -> isComparable(element, it))) {
+      throw incomparable(element, members.getFirst());
     }
-    return elements.elements().stream().anyMatch(it -> isSame(element, it));
+    return elements.elements().stream().anyMatch(it -> isEquivalent(element, it));
   }
 
   /// Whether two values are equal, apart from the ways in which their numbers are written.
-  private boolean isSame(Value left, Value right) {
+  private boolean isEquivalent(Value left, Value right) {
     if (left.equals(right)) {
       return true;
     }
     if (left instanceof Str(var first) && right instanceof Str(var second)) {
       if (strings == Strings.BY_TEXT) {
-        view.requireCase(first, second);
-        view.requireCase(second, first);
+        // A string that differs only in case is probably a typing error.
+        variables.requireCase(first, second);
+        variables.requireCase(second, first);
         return false;
       }
-      if (view.hasString(first) && view.hasString(second)) {
-        return false;
+      if (variables.hasString(first) && variables.hasString(second)) {
+        return false; // both are real strings of the state, even if they look like numbers
       }
     }
     if (isNumber(left) && isNumber(right)) {
       return compare(left, right) == 0;
     }
     if (left instanceof SetOf && right instanceof SetOf) {
-      return isAmong(parts(left), parts(right)) && isAmong(parts(right), parts(left));
+      return isSubset(parts(left), parts(right)) && isSubset(parts(right), parts(left));
     }
     return Fields.isFunction(left)
         && Fields.isFunction(right)
         && parts(left).size() == parts(right).size()
         && Fields.mappings(left).entrySet().stream()
             .allMatch(it ->
-                get(right, it.getKey()).filter(value -> isSame(it.getValue(), value)).isPresent());
+                get(right, it.getKey()).filter(value -> isEquivalent(it.getValue(), value)).isPresent());
   }
 
-  private boolean isAmong(List<Value> some, List<Value> all) {
-    return some.stream().allMatch(one -> all.stream().anyMatch(it -> isSame(one, it)));
+  private boolean isSubset(List<Value> some, List<Value> all) {
+    return some.stream().allMatch(one -> all.stream().anyMatch(it -> isEquivalent(one, it)));
   }
 
-  private static void requireComparable(Value left, Value right) {
-    if (!isComparable(left, right)) {
-      throw new UserError("%s and %s cannot be compared".formatted(left, right));
-    }
+  private static UserError incomparable(Value left, Value right) {
+    return new UserError("%s and %s cannot be compared".formatted(left, right));
   }
 
   /// Whether one variable could have both values. Two collections need a pair of such parts.
@@ -127,7 +130,9 @@ record Relations(StateVariables view, Strings strings) {
     if (isAlternative(left, right) || isAlternative(right, left)) {
       return true;
     }
-    if (Fields.isFunction(left) ? !Fields.isFunction(right) : left.getClass() != right.getClass()) {
+    boolean sameKind =
+        Fields.isFunction(left) ? Fields.isFunction(right) : left.getClass() == right.getClass();
+    if (!sameKind) {
       return isNumber(left) && isNumber(right);
     }
     var others = parts(right);
@@ -157,14 +162,14 @@ record Relations(StateVariables view, Strings strings) {
     if (left instanceof Int(int first) && right instanceof Int(int second)) {
       return Integer.compare(first, second);
     }
-    var first = digits(left);
-    var second = digits(right);
+    var first = numberText(left);
+    var second = numberText(right);
     return INFINITE.matcher(first).matches() || INFINITE.matcher(second).matches()
         ? Double.compare(Double.parseDouble(first), Double.parseDouble(second))
         : new BigDecimal(first).compareTo(new BigDecimal(second));
   }
 
-  private static String digits(Value number) {
+  private static String numberText(Value number) {
     if (!isNumber(number)) {
       throw new UserError(number + " is not a number");
     }
@@ -197,7 +202,7 @@ record Relations(StateVariables view, Strings strings) {
     return Fields.get(function, key)
         .or(() ->
             Fields.mappings(function).entrySet().stream()
-                .filter(it -> isSame(it.getKey(), key))
+                .filter(it -> isEquivalent(it.getKey(), key))
                 .map(Map.Entry::getValue)
                 .findFirst());
   }

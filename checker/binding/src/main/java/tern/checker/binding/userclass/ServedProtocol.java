@@ -33,8 +33,8 @@ public final class ServedProtocol {
   private final ClassBinding binding;
   private final PageStart start;
   private final Duration time;
-  private final Semaphore stepping = new Semaphore(1, true);
-  private final Semaphore searching = new Semaphore(1, true);
+  private final Semaphore stepping = new Semaphore(1, /* fair= */ true);
+  private final Semaphore searching = new Semaphore(1, /* fair= */ true);
 
   /// The error of each request that has left a thread behind, so that no repetition leaves another.
   private final Map<Object, String> hangs = new ConcurrentHashMap<>();
@@ -61,7 +61,7 @@ public final class ServedProtocol {
         start.requireTask(result.found() ? Optional.of(result.way().size()) : Optional.empty());
       }
     }
-    return TraceView.pageData(binding.heading(), steps(List.of(), 0))
+    return TraceView.pageData(ClassPage.heading(binding), steps(List.of(), /* known= */ 0))
         .put("open", ClassPage.address(binding, new PageStart(titles, goal)))
         .put("served", true);
   }
@@ -74,7 +74,7 @@ public final class ServedProtocol {
           var graph = kept != null ? kept : watched(titles, this::graph);
           kept = null; // a call that fails leaves the graph unfinished
           var json =
-              watched(titles, () -> graph.part(binding.name(), binding.settings(), titles, known));
+              watched(titles, () -> graph.part(binding.name(), ClassPage.settings(binding), titles, known));
           kept = graph.size() <= MAX_KEPT_STATES ? graph : null;
           return json;
         });

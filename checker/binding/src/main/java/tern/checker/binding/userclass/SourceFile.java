@@ -90,6 +90,7 @@ public record SourceFile(Path path, String packageName) {
       options.addAll(List.of(PREVIEW, "--source", String.valueOf(Runtime.version().feature())));
     }
     var messages = new StringWriter();
+    // Each null selects javac's default, such as its locale and its handling of diagnostics.
     try (var files = new Sources(javac.getStandardFileManager(null, null, null))) {
       var task = javac.getTask(messages, files, null, options, null, List.of(unit()));
       task.setLocale(Locale.ROOT); // English, like Tern's own messages

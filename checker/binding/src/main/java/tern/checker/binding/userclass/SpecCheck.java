@@ -65,10 +65,12 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     if (graph.stopped().equals(Optional.of(Stop.VIOLATION))) {
       temporal.close();
     }
-    var answers = temporal.await(graph.complete() ? Long.MAX_VALUE : graph.size());
+    long maxStates = graph.complete() ? Long.MAX_VALUE : graph.size();
+    var answers = temporal.await(maxStates);
     var deadlock =
         machine
-            .firstDeadlock(graph)
+            .deadlocks()
+            .firstIn(graph)
             .map(it ->
                 binding.explainPath(
                     graph.path(it), deadlockLine(graph.path(it).length()), List.of()));
@@ -109,7 +111,13 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     }
     var merged =
         new Result<>(
-            result.graph(), checked.size(), violations, result.undecided(), "", warnings, 0);
+            result.graph(),
+            checked.size(),
+            violations,
+            result.undecided(),
+            /* fairness= */ "",
+            warnings,
+            /* symmetrySample= */ 0);
     return new PropertyVerdicts<>(
         binding,
         declared,

@@ -59,7 +59,7 @@ public final class Spelling {
     return Stream.concat(
             words.stream().filter(text::equalsIgnoreCase),
             cases.flatMap(it -> Suggestions.to(it, words).stream()))
-        .filter(it -> text.length() > 3 || it.regionMatches(true, 0, text, 0, 1));
+        .filter(it -> text.length() > 3 || it.regionMatches(/* ignoreCase= */ true, 0, text, 0, 1));
   }
 
   /// Adds an object, and every object, type and word that can be reached from it, to `known`.

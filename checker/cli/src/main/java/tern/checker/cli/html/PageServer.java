@@ -1,5 +1,10 @@
 package tern.checker.cli.html;
 
+import static java.net.HttpURLConnection.HTTP_BAD_METHOD;
+import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import static java.net.HttpURLConnection.HTTP_OK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
@@ -38,53 +43,62 @@ public final class PageServer implements AutoCloseable {
       Map.of("html", "text/html", "js", "text/javascript", "css", "text/css");
 
   /// Matches a script or style element, with its attributes and its text.
-  private static final Pattern INLINE = Pattern.compile("(?s)<(script|style)([^>]*)>(.*?)</\\1>");
+  private static final Pattern INLINE =
+      Pattern.compile("(?s)<(?<tag>script|style)(?<attributes>[^>]*)>(?<text>.*?)</\\k<tag>>");
 
   /// Matches the attributes of a script element whose text is never run in the page. The kernel's
   /// text is run on first use.
   private static final Pattern INERT = Pattern.compile("src=|application/json|id=\"worker\"");
 
+  private static final int ANY_PORT = 0;
+  private static final int DEFAULT_BACKLOG = 0;
+  private static final int NO_BODY = -1;
+
+  /// The method and path of a request.
+  private record Route(String method, String path) {}
+
+  /// The text of each file, by its path.
   private final Map<String, String> files;
 
-  /// The functions from the body of a request to its answer in JSON, by method and path.
-  private final Map<String, UnaryOperator<String>> services;
+  /// The functions from the body of a request to its answer in JSON.
+  private final Map<Route, UnaryOperator<String>> services;
 
   private final String policy;
   private final HttpServer server;
 
   private PageServer(
-      Map<String, String> files, Map<String, UnaryOperator<String>> services, HttpServer server) {
+      Map<String, String> files, Map<Route, UnaryOperator<String>> services, HttpServer server) {
     this.services = services;
     this.files = files;
     this.policy =
-        policy(files.getOrDefault(INDEX, ""), files.size() == 1)
+        filePolicy(files.getOrDefault(INDEX, ""), /* isSingleFile= */ files.size() == 1)
             + (services.isEmpty() ? "" : "; connect-src 'self'");
     this.server = server;
   }
 
-  /// Starts a server. Port 0 selects any free port.
+  /// Starts a server for Tern's own page, with its lessons. Port 0 selects any free port.
   public static PageServer start(int port) {
-    return start(port, site(), Map.of());
+    return listen(port, site(), Map.of());
   }
 
   /// Starts a server for a page that is a single file.
   public static PageServer start(int port, String page) {
-    return start(port, Map.of(INDEX, page), Map.of());
+    return listen(port, Map.of(INDEX, page), Map.of());
   }
 
   /// Starts a server for a page that fetches the steps of a protocol, and its searches.
   public static PageServer start(int port, String page, ServedProtocol protocol) {
-    return start(
+    return listen(
         port,
         Map.of(INDEX, page),
         Map.of(
-            "POST /steps",
-                service(it -> protocol.steps(steps(it), it.required("known").intValue())),
-            "POST /search",
-                service(it -> protocol.search(steps(it), it.required("goal").stringValue()))));
+            new Route("POST", "/steps"),
+                service(it -> protocol.steps(requestedSteps(it), it.required("known").intValue())),
+            new Route("POST", "/search"),
+                service(it -> protocol.search(requestedSteps(it), it.required("goal").stringValue()))));
   }
 
-  private static List<String> steps(JsonNode request) {
+  private static List<String> requestedSteps(JsonNode request) {
     return request.required("steps").asArray().valueStream().map(JsonNode::stringValue).toList();
   }
 
@@ -103,14 +117,14 @@ public final class PageServer implements AutoCloseable {
   /// Starts a server for the page on any free port. The server also answers each request for
   /// `/live.json` by calling `json`.
   public static PageServer live(Supplier<String> json) {
-    return start(0, site(), Map.of("GET /live.json", _ -> json.get()));
+    return listen(ANY_PORT, site(), Map.of(new Route("GET", "/live.json"), _ -> json.get()));
   }
 
-  private static PageServer start(
-      int port, Map<String, String> files, Map<String, UnaryOperator<String>> services) {
+  private static PageServer listen(
+      int port, Map<String, String> files, Map<Route, UnaryOperator<String>> services) {
     try {
-      var server =
-          HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port), 0);
+      var address = new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port);
+      var server = HttpServer.create(address, DEFAULT_BACKLOG);
       var page = new PageServer(files, services, server);
       server.createContext("/", page::answer);
       server.setExecutor(Thread::startVirtualThread);
@@ -135,21 +149,22 @@ public final class PageServer implements AutoCloseable {
 
   /// Returns the content security policy. A single file has its modules as `data:` URLs, and makes
   /// its worker from a blob.
-  private static String policy(String index, boolean single) {
+  private static String filePolicy(String index, boolean isSingleFile) {
     return "default-src 'none'; script-src "
-        + (single ? "data:" : "'self'")
+        + (isSingleFile ? "data:" : "'self'")
         + hashes(index, "script")
         + "; style-src"
-        + (single ? hashes(index, "style") + "; worker-src blob:" : " 'self'")
+        + (isSingleFile ? hashes(index, "style") + "; worker-src blob:" : " 'self'")
         + "; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
   }
 
+  /// Returns the policy's sources that allow the inline elements `tag`, to append to a directive.
   private static String hashes(String page, String tag) {
     return INLINE
         .matcher(page)
         .results()
-        .filter(it -> it.group(1).equals(tag) && !INERT.matcher(it.group(2)).find())
-        .map(it -> Sha256.create().digest(it.group(3).getBytes(UTF_8)))
+        .filter(it -> it.group("tag").equals(tag) && !INERT.matcher(it.group("attributes")).find())
+        .map(it -> Sha256.create().digest(it.group("text").getBytes(UTF_8)))
         .map(hash -> " 'sha256-" + Base64.getEncoder().encodeToString(hash) + "'")
         .collect(joining());
   }
@@ -164,27 +179,28 @@ public final class PageServer implements AutoCloseable {
       var path = exchange.getRequestURI().getRawPath();
       var name = path.equals("/") ? INDEX : path;
       var file = files.get(name);
-      var service = services.get(exchange.getRequestMethod().replace("HEAD", "GET") + " " + name);
+      var method = exchange.getRequestMethod().replace("HEAD", "GET");
+      var service = services.get(new Route(method, name));
       if (!isSameOrigin(exchange.getRequestHeaders())) {
         refuse(
             exchange,
-            403,
+            HTTP_FORBIDDEN,
             "This server accepts requests only from its own page, at localhost or 127.0.0.1");
       } else if (service != null) {
         var body = exchange.getRequestBody().readNBytes(MAX_REQUEST_BYTES + 1);
         if (body.length > MAX_REQUEST_BYTES) {
-          refuse(exchange, 413, "The run is too long for this server");
+          refuse(exchange, HTTP_ENTITY_TOO_LARGE, "The run is too long for this server");
         } else {
-          send(exchange, 200, "application/json", service.apply(new String(body, UTF_8)));
+          send(exchange, HTTP_OK, "application/json", service.apply(new String(body, UTF_8)));
         }
       } else if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
         exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-        refuse(exchange, 405, "This address accepts only GET and HEAD");
+        refuse(exchange, HTTP_BAD_METHOD, "This address accepts only GET and HEAD");
       } else if (file == null) {
-        refuse(exchange, 404, "File not found: the page is at /");
+        refuse(exchange, HTTP_NOT_FOUND, "File not found: the page is at /");
       } else {
         var extension = name.substring(name.lastIndexOf('.') + 1);
-        send(exchange, 200, TYPES.getOrDefault(extension, "text/plain"), file);
+        send(exchange, HTTP_OK, TYPES.getOrDefault(extension, "text/plain"), file);
       }
     }
   }
@@ -212,7 +228,7 @@ public final class PageServer implements AutoCloseable {
     headers.set("Cross-Origin-Resource-Policy", "same-origin");
     headers.set("Cache-Control", "no-cache");
     if (exchange.getRequestMethod().equals("HEAD")) {
-      exchange.sendResponseHeaders(status, -1);
+      exchange.sendResponseHeaders(status, NO_BODY);
     } else {
       var body = text.getBytes(UTF_8);
       exchange.sendResponseHeaders(status, body.length);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.binding.userclass.ClassPage;
 import tern.checker.binding.userclass.Spelling;
 import tern.checker.cli.lesson.UncheckedTask.Entry;
 import tern.harness.page.PageGraph;
@@ -18,7 +19,8 @@ record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, S
     implements TaskSolver {
   @Override
   public Task.Setup setup() {
-    return new Task.Setup(binding.name(), binding.settings(), "", "");
+    return new Task.Setup(
+        binding.name(), ClassPage.settings(binding), /* repairs= */ "", /* rules= */ "");
   }
 
   @Override
@@ -53,7 +55,7 @@ record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, S
 
   /// Returns the graph as JSON for the page.
   String json() {
-    return requireFitsPage(place, () -> graph.json(binding.name(), binding.settings()));
+    return requireFitsPage(place, () -> graph.json(binding.name(), ClassPage.settings(binding)));
   }
 
   /// Runs `work`, and reports a graph that is too large for the page as an error at `where`.
@@ -62,7 +64,7 @@ record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, S
       return work.get();
     } catch (TooLargeForPageException e) {
       throw new UserError(
-          "%s: %s, or start later with begin".formatted(where, binding.tooLarge(e, "set")), e);
+          "%s: %s, or start later with begin".formatted(where, ClassPage.tooLargeMessage(binding, e, "set")), e);
     }
   }
 }

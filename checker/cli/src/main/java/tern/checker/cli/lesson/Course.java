@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
 import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.binding.userclass.ClassPage;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.codec.ConstantLines;
 import tern.checker.ceph.codec.ModelCodec;
@@ -25,29 +27,35 @@ import tern.harness.page.TooLargeForPageException;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.util.RawValue;
 
 /// Checks lessons by search, and collects them with their protocols for the page.
 public final class Course {
-  private final @Nullable Binding<?, ?, ?> own;
+  private static final Consumer<String> IGNORE_NOTE = _ -> {};
+
+  private final @Nullable Binding<?, ?, ?> defaultProtocol;
   private final BiFunction<String, SortedMap<String, String>, Binding<?, ?, ?>> loader;
-  private final Map<String, Path> ids = new HashMap<>();
+  private final Map<String, Path> filesById = new HashMap<>();
   private final List<Lesson> lessons = new ArrayList<>();
-  private final Map<List<String>, ClassTaskSolver> classes = new LinkedHashMap<>();
+  private final Map<ClassKey, ClassTaskSolver> classes = new LinkedHashMap<>();
   private final Map<String, ModelFile> models = new LinkedHashMap<>();
+
+  /// A class with its settings, whose tasks share a solver.
+  private record ClassKey(String name, String settings) {}
 
   /// Creates an empty course.
   ///
-  /// @param own the protocol of the tasks that name none
+  /// @param defaultProtocol the protocol of the tasks that name none
   /// @param loader returns the class or model with a given name and settings
   public Course(
-      @Nullable Binding<?, ?, ?> own,
+      @Nullable Binding<?, ?, ?> defaultProtocol,
       BiFunction<String, SortedMap<String, String>, Binding<?, ?, ?>> loader) {
-    this.own = own;
+    this.defaultProtocol = defaultProtocol;
     this.loader = loader;
-    if (own instanceof CephBinding ceph) {
+    if (defaultProtocol instanceof CephBinding ceph) {
       models.put(ceph.name(), ceph.file());
     }
   }
@@ -55,7 +63,7 @@ public final class Course {
   /// Reads and checks a lesson, and adds it. Throws a [UserError] with `FILE:LINE:` if it is wrong.
   public Lesson add(Path path, String label) {
     var file = LessonFile.read(path);
-    var other = ids.putIfAbsent(file.id(), path);
+    var other = filesById.putIfAbsent(file.id(), path);
     if (other != null) {
       throw new UserError(
           "%s:1: %s has the same address, #lesson=%s; rename one of the files, or name it only once"
@@ -82,7 +90,7 @@ public final class Course {
   /// Returns the solver for the protocol that a task names, or else for the course's own.
   private TaskSolver solverFor(Path path, UncheckedTask task) {
     var model = task.get("model");
-    var inherited = model.value().isEmpty() ? own : null;
+    var inherited = model.value().isEmpty() ? defaultProtocol : null;
     if (inherited == null && model.value().isEmpty()) {
       throw new UserError(
           task.place()
@@ -90,7 +98,7 @@ public final class Course {
     }
     var name =
         inherited == null
-            ? ModelPath.resolve(model.value(), path, _ -> {})
+            ? ModelPath.resolve(model.value(), path, IGNORE_NOTE)
             : String.valueOf(inherited.head().model());
     var set =
         new LinkedHashMap<String, String>(inherited == null ? Map.of() : inherited.head().set());
@@ -125,8 +133,8 @@ public final class Course {
       var problem = String.valueOf(e.getMessage());
       try {
         var _ = loader.apply(name, new TreeMap<>());
-      } catch (UserError | InvalidProtocolException plain) {
-        if (problem.equals(plain.getMessage())) { // the settings are not the cause
+      } catch (UserError | InvalidProtocolException withoutSettings) {
+        if (problem.equals(withoutSettings.getMessage())) { // the settings are not the cause
           throw task.get("model").error(problem);
         }
       }
@@ -136,7 +144,7 @@ public final class Course {
 
   private ClassTaskSolver classSolver(ClassBinding binding, String place) {
     return classes.computeIfAbsent(
-        List.of(binding.name(), binding.settings()),
+        new ClassKey(binding.name(), ClassPage.settings(binding)),
         _ -> new ClassTaskSolver(binding, new PageGraph<>(binding.system()), place));
   }
 
@@ -149,32 +157,38 @@ public final class Course {
   /// course needs it.
   public String page() {
     var data = data();
-    var first =
-        own == null
+    var subject =
+        defaultProtocol == null
             ? lessons.getFirst().parts().values().iterator().next().setup().model()
-            : own.name();
-    data.put("title", models.containsKey(first) ? first : ClassBinding.heading(first));
-    if (models.isEmpty()) {
-      return PageFile.of(data);
-    }
+            : defaultProtocol.name();
+    data.put("title", models.containsKey(subject) ? subject : ClassPage.shortName(subject));
+    return models.isEmpty() ? PageFile.of(data) : pageWithKernel(data);
+  }
+
+  /// Returns Tern's own page, with `data` in place of its lessons and without its findings.
+  private String pageWithKernel(ObjectNode data) {
     var page = PageFile.lessons();
     var all = PageFile.dataOf(page);
-    var known = all.withArrayProperty("models");
-    models.forEach((name, file) -> {
-      known.removeIf(it ->
-          it.path("name").asString().equals(name)
-              && !it.path("config").asString().equals(constants(file)));
-      if (!known.findValuesAsString("name").contains(name)) {
-        known
-            .addObject()
-            .put("name", name)
-            .put("purpose", file.purpose())
-            .put("config", constants(file))
-            .putObject("repairs");
-      }
-    });
+    var listed = all.withArrayProperty("models");
+    models.forEach((name, file) -> putModel(listed, name, file));
     all.remove("findings");
     return PageHtml.with(page, "data", all.setAll(data).toString());
+  }
+
+  /// Adds a model to the page's list. Replaces an entry of the same name only if its constants
+  /// differ.
+  private static void putModel(ArrayNode listed, String name, ModelFile file) {
+    listed.removeIf(it ->
+        it.path("name").asString().equals(name)
+            && !it.path("config").asString().equals(constants(file)));
+    if (!listed.findValuesAsString("name").contains(name)) {
+      listed
+          .addObject()
+          .put("name", name)
+          .put("purpose", file.purpose())
+          .put("config", constants(file))
+          .putObject("repairs");
+    }
   }
 
   /// Returns the page's `lessons` and `graphs`. The graph of the course's own class is whole, for
@@ -182,11 +196,11 @@ public final class Course {
   public ObjectNode data() {
     var graphs = new LinkedHashMap<ClassTaskSolver, String>();
     classes.values().forEach(it -> graphs.put(it, it.json()));
-    if (own instanceof ClassBinding binding) {
-      var free = classSolver(binding, /* place= */ "");
+    if (defaultProtocol instanceof ClassBinding binding) {
+      var freePlay = classSolver(binding, /* place= */ "");
       try {
-        free.graph().addStart(List.of());
-        graphs.put(free, free.graph().json(binding.name(), binding.settings()));
+        freePlay.graph().addStart(List.of());
+        graphs.put(freePlay, freePlay.graph().json(binding.name(), ClassPage.settings(binding)));
       } catch (TooLargeForPageException _) {
         // The lessons work without free play.
       }
