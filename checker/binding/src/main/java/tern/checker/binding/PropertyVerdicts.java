@@ -57,10 +57,10 @@ public record PropertyVerdicts<S, E>(
     return result.violations().stream()
         .filter(it -> it.property().equals(property))
         .findFirst()
-        .map(it -> text(it, paper));
+        .map(it -> textOf(it, paper));
   }
 
-  private String text(Violation<S, E> violation, Paper paper) {
+  private String textOf(Violation<S, E> violation, Paper paper) {
     return (hasTrace(violation)
             ? view.apply(violation).diagram(paper, Detail.BRIEF)
             : violation.text())
@@ -74,7 +74,7 @@ public record PropertyVerdicts<S, E>(
 
   /// Returns the diagrams of the violations, apart from those that have been printed.
   public String violations(Paper paper, Set<String> printed) {
-    var violations = result.violations().stream().map(it -> text(it, paper));
+    var violations = result.violations().stream().map(it -> textOf(it, paper));
     return violations.filter(it -> !printed.contains(it)).collect(joining());
   }
 
@@ -82,14 +82,14 @@ public record PropertyVerdicts<S, E>(
   public String summary() {
     var others = Plain.of(String.join(", ", unchecked()));
     return result.summaryNaming(checked.stream().map(Property::name).toList())
-        + (result.holds() && !checked.isEmpty() ? constants() : "")
+        + (result.holds() && !checked.isEmpty() ? constantsClause() : "")
         + (others.isEmpty() ? "" : "; not checked: " + others)
         + (binding.leftOut().isEmpty() ? "" : "; left out: " + String.join(", ", binding.leftOut()))
         + "\n";
   }
 
   /// Returns the constants to which a pass applies, in brackets.
-  private String constants() {
+  private String constantsClause() {
     var constants = String.join(", ", binding.constants());
     return constants.isEmpty() ? "" : Plain.of(" (with " + constants + ")");
   }
@@ -115,7 +115,7 @@ public record PropertyVerdicts<S, E>(
     var cases = new LinkedHashMap<String, PropertyCase>();
     for (var it : checked) {
       var outcome = isDecided(it) ? Outcome.PASSED : Outcome.SKIPPED;
-      cases.put(it.name(), new PropertyCase(it.name(), outcome, ""));
+      cases.put(it.name(), new PropertyCase(it.name(), outcome, /* message= */ ""));
     }
     for (var it : result.violations()) {
       cases.put(it.property(), new PropertyCase(it.property(), Outcome.FAILURE, it.what()));

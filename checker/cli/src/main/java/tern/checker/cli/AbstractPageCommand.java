@@ -89,20 +89,26 @@ abstract class AbstractPageCommand extends ProtocolCommand {
     if (!lessons.isEmpty()) {
       return course().page();
     }
-    var foreign = name == null ? null : foreignTrace(Path.of(name));
-    if (name == null || foreign != null || name.endsWith(".json")) {
-      refuseAllBut(
-          List.of("--output", "--serve", "--port"),
-          "%1$s requires a model or a class, as in tern " + spec.name() + " MODEL %1$s ...");
-      if (foreign != null) {
-        return PageFile.of(foreign);
-      }
-      return name == null ? null : PageFile.of(SavedTrace.read(Path.of(name)));
+    if (name == null) {
+      refuseModelOptions();
+      return null;
+    }
+    var foreign = foreignTrace(Path.of(name));
+    if (foreign != null || name.endsWith(".json")) {
+      refuseModelOptions();
+      return foreign != null ? PageFile.of(foreign) : PageFile.of(SavedTrace.read(Path.of(name)));
     }
     var binding = bind(models, name);
     return PageFile.of(StatusLine.during("exploring " + name, () -> binding.page(start())));
   }
 
+  private void refuseModelOptions() {
+    refuseAllBut(
+        List.of("--output", "--serve", "--port"),
+        "%1$s requires a model or a class, as in tern " + spec.name() + " MODEL %1$s ...");
+  }
+
+  /// Returns the steps and the goal with which the page opens.
   PageStart start() {
     return new PageStart(
         Stream.of(steps.split(";", -1)).filter(it -> !it.isBlank()).toList(), goal);

@@ -30,6 +30,9 @@ import tern.tla.support.OutputFile;
 import tern.tla.support.Shell;
 
 /// The options of `tern explore` that save an exploration to a checkpoint file and resume it.
+///
+/// The command uses them in this order: [#check], [#resume] if there is a file to resume from,
+/// [#begin], and then [#explore] if [#isSaving].
 final class CheckpointOptions {
   @Topic(Heading.SAVED_STATE)
   @AppliesTo(ProtocolKind.CEPH_MODEL)
@@ -62,26 +65,29 @@ final class CheckpointOptions {
               + "The file records which model to explore. If another version of Tern wrote the "
               + "file, it is kept under a new name and the exploration starts again (default: start"
               + " from the initial state).")
-  private @Nullable Path resume;
+  private @Nullable Path resumeFile;
 
   /// The note that an outdated checkpoint was set aside; null if none was.
   private @Nullable String restartNote;
 
+  /// The open checkpoint file; null if nothing is saved. The handler of an interrupt reads it.
   private volatile @Nullable CheckpointFile file;
+
+  /// The writer of the checkpoints; null until the exploration starts.
   private volatile @Nullable Checkpoints<?, ?, ?> checkpoints;
 
   /// Validates the checkpoint options, and returns the file to resume from, if any.
   ///
   /// @param name the model on the command line; empty if there is none
   Optional<Path> check(String name) {
-    if (resume != null && checkpoint != null) {
+    if (resumeFile != null && checkpoint != null) {
       throw new UserError(
           "--resume keeps saving to the checkpoint that it reads; remove --checkpoint");
     }
-    if (interval != null && resume == null && checkpoint == null) {
+    if (interval != null && resumeFile == null && checkpoint == null) {
       throw new UserError("--checkpoint-interval requires --checkpoint or --resume");
     }
-    if (resume == null && name.isEmpty()) {
+    if (resumeFile == null && name.isEmpty()) {
       throw new UserError(
           "no model given; name a model (see tern models), or a checkpoint with --resume");
     }
@@ -92,7 +98,7 @@ final class CheckpointOptions {
       }
       FilesInUse.writing(checkpoint);
     }
-    return Optional.ofNullable(resume);
+    return Optional.ofNullable(resumeFile);
   }
 
   /// Opens a checkpoint, and returns its model.
@@ -134,7 +140,7 @@ final class CheckpointOptions {
       if (checkpoints != null) {
         checkpoints.saveNow();
       }
-      return resumeHint().map(command -> ". " + command).orElse("");
+      return endEarly().map(command -> ". " + command).orElse("");
     });
   }
 
@@ -156,9 +162,9 @@ final class CheckpointOptions {
     return explorer.explore(parts.system(), questions, limits, progress, saver);
   }
 
-  /// Returns a message that tells the user how to resume the exploration, or empty if nothing was
-  /// saved. As a side effect, deletes the checkpoint file if that file is empty.
-  Optional<String> resumeHint() {
+  /// Ends an exploration that was cut short. Deletes the checkpoint file if nothing was saved, and
+  /// otherwise returns a message that tells the user how to resume.
+  Optional<String> endEarly() {
     if (file != null && file.isEmpty()) {
       file.delete();
       return Optional.empty();
@@ -176,6 +182,6 @@ final class CheckpointOptions {
   }
 
   private Path path() {
-    return Objects.requireNonNull(resume != null ? resume : checkpoint);
+    return Objects.requireNonNull(resumeFile != null ? resumeFile : checkpoint);
   }
 }

@@ -237,14 +237,15 @@ final class ExploreCommand extends ProtocolCommand {
     }
   }
 
-  /// Returns a sentence on how to continue after a limit was reached.
+  /// Returns a sentence on how to continue after a limit was reached. If a higher limit can help,
+  /// also [ends][CheckpointOptions#endEarly] the saving of checkpoints.
   private String continuationHint(Binding<?, ?, ?> binding, Stop why, Limits limits) {
     if (ExploreLimits.isFinal(why, limits)) {
       return "Lower a bound with --set, or use tern fuzz.";
     }
     var raisedLimit = " " + limitOptions.raisedOption(why, limits);
     return checkpointOptions
-        .resumeHint()
+        .endEarly()
         .map(command -> why == Stop.MEMORY ? command + raisedLimit : command)
         .orElse("To explore further: tern explore " + binding.arguments() + raisedLimit);
   }

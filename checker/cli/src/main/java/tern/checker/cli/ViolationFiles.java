@@ -59,24 +59,24 @@ final class ViolationFiles {
   /// Writes a violation's trace and diagram in place of its [kept][#keep] trace, and returns the
   /// trace's file.
   ///
-  /// @param name the words from which the stem is made
-  Path write(String violation, String name, TraceText trace, String diagram) {
+  /// @param words the words from which the stem is made
+  Path write(String violation, String words, TraceText trace, String diagram) {
     var texts = new LinkedHashMap<String, String>();
     texts.put(".txt", diagram); // the suffix that every violation has
     texts.put(trace.suffix, text(trace));
-    var file = directory.resolve(writeUnderFreeStem(stem(name), texts) + trace.suffix);
+    var file = directory.resolve(writeUnderFreeStem(stem(words), texts) + trace.suffix);
     Optional.ofNullable(unshrunk.remove(violation)).ifPresent(Cleanup::delete);
     return file;
   }
 
   /// Writes a trace that has yet to be shrunk, unless the violation has one.
-  void keep(String violation, String name, TraceText trace) {
+  void keep(String violation, String words, TraceText trace) {
     try {
       unshrunk.computeIfAbsent(
           violation,
           _ -> {
             var texts = new LinkedHashMap<>(Map.of(trace.suffix, text(trace)));
-            var stem = writeUnderFreeStem(stem(name) + "-unshrunk", texts);
+            var stem = writeUnderFreeStem(stem(words) + "-unshrunk", texts);
             return directory.resolve(stem + trace.suffix);
           });
     } catch (UserError _) {
@@ -84,6 +84,7 @@ final class ViolationFiles {
     }
   }
 
+  /// Returns the text of a trace before its file has a name, which does not affect the text.
   private String text(TraceText trace) {
     return trace.text.apply(directory.resolve(trace.suffix));
   }
@@ -147,9 +148,9 @@ final class ViolationFiles {
     }
   }
 
-  /// Joins the letters and digits of `name` with hyphens, and cuts the result if it is too long.
-  private String stem(String name) {
-    var stem = UNSAFE.matcher(Normalizer.normalize(name, Normalizer.Form.NFC)).replaceAll("-");
+  /// Joins the letters and digits of `words` with hyphens, and cuts the result if it is too long.
+  private String stem(String words) {
+    var stem = UNSAFE.matcher(Normalizer.normalize(words, Normalizer.Form.NFC)).replaceAll("-");
     try {
       var _ = directory.resolve(stem);
     } catch (InvalidPathException _) { // the locale restricts file names

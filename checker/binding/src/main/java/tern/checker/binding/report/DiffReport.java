@@ -85,7 +85,7 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
         row("steps", before.steps(), after.steps(), before.allStepsAlone(), after.allStepsAlone()));
     lines.addAll(sizes.lines());
     lines.add("");
-    lines.addAll(actions());
+    lines.addAll(actionTable());
     lines.add("");
     if (diff.changes().isEmpty()) {
       lines.add("The initial states differ.");
@@ -104,10 +104,10 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
     return lines;
   }
 
-  private List<String> actions() {
+  private List<String> actionTable() {
     var table = new TextTable(1);
     table.add("steps by action", "only " + left, "only " + right);
-    for (var action : differing()) {
+    for (var action : actionsWithOwnSteps()) {
       table.add(
           "  " + action,
           number(diff.left().stepsAlone().getOrDefault(action, 0L)),
@@ -116,7 +116,8 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
     return table.lines();
   }
 
-  private TreeSet<String> differing() {
+  /// Returns the actions with a step that only one of the protocols has.
+  private TreeSet<String> actionsWithOwnSteps() {
     var actions = new TreeSet<>(diff.left().stepsAlone().keySet());
     actions.addAll(diff.right().stepsAlone().keySet());
     return actions;

@@ -78,7 +78,7 @@ record ProtocolFactory(String name, Class<?> type, Map<String, String> values) {
     var names = components.stream().map(RecordComponent::getName).toList();
     for (var given : values.keySet()) {
       if (!names.contains(given)) {
-        var hint = Suggestions.suggestionOr(given, names, validNames(components));
+        var hint = Suggestions.suggestionOr(given, names, validNamesClause(components));
         throw new UserError("%s has no component %s%s".formatted(name, OneLine.name(given), hint));
       }
     }
@@ -87,20 +87,20 @@ record ProtocolFactory(String name, Class<?> type, Map<String, String> values) {
       var defaults = construct(List.of(), List.of());
       var arguments =
           components.stream()
-              .map(it -> values.containsKey(it.getName()) ? value(it) : read(it, defaults));
+              .map(it -> values.containsKey(it.getName()) ? parseValue(it) : read(it, defaults));
       return values.isEmpty() ? defaults : construct(types, arguments.toList());
     }
     for (var component : components) {
       if (!values.containsKey(component.getName())) {
         throw new UserError(
-            "%s needs --set %s=...%s".formatted(name, component.getName(), validNames(components)));
+            "%s needs --set %s=...%s".formatted(name, component.getName(), validNamesClause(components)));
       }
     }
     if (components.isEmpty() && !type.isRecord()) {
       throw new UserError(
           name + " has no constructor without parameters: add one, or make it a record");
     }
-    return construct(types, components.stream().map(this::value).toList());
+    return construct(types, components.stream().map(this::parseValue).toList());
   }
 
   static boolean isInteger(Class<?> type) {
@@ -116,7 +116,7 @@ record ProtocolFactory(String name, Class<?> type, Map<String, String> values) {
         .anyMatch(constructor -> constructor.getParameterCount() == 0);
   }
 
-  private static String validNames(List<RecordComponent> components) {
+  private static String validNamesClause(List<RecordComponent> components) {
     return components.isEmpty()
         ? "; the class has no record components"
         : components.stream()
@@ -125,14 +125,15 @@ record ProtocolFactory(String name, Class<?> type, Map<String, String> values) {
             .collect(joining(", ", "; valid names: ", ""));
   }
 
-  private Object value(RecordComponent component) {
+  /// Parses the value that `--set` gives for a component.
+  private Object parseValue(RecordComponent component) {
     var text = String.valueOf(values.get(component.getName()));
     var wanted = component.getType();
     var boxed = boxed(wanted);
-    var number = INTEGERS.containsKey(boxed) ? INTEGERS.get(boxed) : DECIMALS.get(boxed);
-    if (number != null) {
+    var parser = INTEGERS.containsKey(boxed) ? INTEGERS.get(boxed) : DECIMALS.get(boxed);
+    if (parser != null) {
       try {
-        return number.apply(text);
+        return parser.apply(text);
       } catch (NumberFormatException _) {
         throw invalidValue(
             component, text, INTEGERS.containsKey(boxed) ? "an integer" : "a number");
@@ -144,9 +145,12 @@ record ProtocolFactory(String name, Class<?> type, Map<String, String> values) {
       }
       return Boolean.valueOf(text);
     }
-    if (wanted == String.class) {
-      return text;
-    }
+    return wanted == String.class ? text : enumConstant(component, text);
+  }
+
+  /// Returns the constant with the given name or text; throws unless the component is an enum.
+  private Object enumConstant(RecordComponent component, String text) {
+    var wanted = component.getType();
     var constants = wanted.getEnumConstants();
     if (constants == null) {
       throw new UserError(

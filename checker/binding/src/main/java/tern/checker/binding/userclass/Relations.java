@@ -114,7 +114,9 @@ record Relations(StateVariables variables, Strings strings) {
         && parts(left).size() == parts(right).size()
         && Fields.mappings(left).entrySet().stream()
             .allMatch(it ->
-                get(right, it.getKey()).filter(value -> isEquivalent(it.getValue(), value)).isPresent());
+                get(right, it.getKey())
+                    .filter(value -> isEquivalent(it.getValue(), value))
+                    .isPresent());
   }
 
   private boolean isSubset(List<Value> some, List<Value> all) {

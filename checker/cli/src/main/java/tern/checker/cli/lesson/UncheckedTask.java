@@ -22,7 +22,10 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
   private static final List<String> NAMES =
       List.of("model", "set", "begin", "goal", "answer", "steps", "rule", "repairs", "rules");
   private static final Pattern BULLET = Pattern.compile("\\s*[-*+•]\\s+(.*)");
-  private static final Pattern SETTING = Pattern.compile("([*_`]*)(\\p{L}+)(?:\\1\\s*:|:\\1)(.*)");
+
+  /// Matches `NAME: VALUE`. Markdown's emphasis may enclose the name, with or without the colon.
+  private static final Pattern SETTING =
+      Pattern.compile("([*_`]*)(?<name>\\p{L}+)(?:\\1\\s*:|:\\1)(?<value>.*)");
 
   /// A setting, with the `FILE:LINE` at which it stands.
   record Entry(String place, String name, String value) {
@@ -50,24 +53,25 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
     var entries = new ArrayList<Entry>();
     int i = from;
     for (; i < lines.length; i++) {
-      boolean adjacent = i > from && !lines[i - 1].isBlank();
+      boolean followsText = i > from && !lines[i - 1].isBlank();
       var place = file + ":" + (i + 1);
       var bullet = BULLET.matcher(lines[i]);
       if (bullet.matches()) {
         var setting = SETTING.matcher(bullet.group(1));
-        var name = setting.matches() ? setting.group(2).toLowerCase(Locale.ROOT) : "";
+        var name = setting.matches() ? setting.group("name").toLowerCase(Locale.ROOT) : "";
         if (!NAMES.contains(name)) {
-          if (!adjacent && !entries.isEmpty() && Suggestions.to(name, NAMES).isEmpty()) {
+          if (!followsText && !entries.isEmpty() && Suggestions.to(name, NAMES).isEmpty()) {
             break; // a list in the task's text
           }
           throw new UserError(place + ": " + unknown(name, bullet.group(1)));
         }
-        var entry = new Entry(place, name, setting.group(3).strip());
+        var entry = new Entry(place, name, setting.group("value").strip());
         if (!name.equals("begin") && entries.stream().anyMatch(it -> it.name().equals(name))) {
           throw entry.error("given twice in this section; keep one");
         }
         entries.add(entry);
-      } else if (adjacent && lines[i].matches("\\s+[^\\s>].*")) {
+      } else if (followsText && lines[i].matches("\\s+[^\\s>].*")) {
+        // An indented line continues the value of the last setting.
         var last = entries.removeLast();
         entries.add(
             new Entry(last.place(), last.name(), (last.value() + " " + lines[i].strip()).strip()));
@@ -79,7 +83,6 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
   }
 
   private static String unknown(String name, String item) {
-
     return (name.isEmpty() ? "expected NAME: VALUE, not " + Excerpt.of(item) : "no setting " + name)
         + Suggestions.suggestionOr(name, NAMES, "; the settings are " + String.join(", ", NAMES));
   }
@@ -118,15 +121,15 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
 
   /// Checks the task by search, and returns it in the page's form.
   ///
-  /// @param question whether the task is a prediction, whose goal may be unreachable
-  Task checked(TaskSolver solver, boolean question) {
+  /// @param isPrediction whether the task asks if the goal is reachable, so that it need not be
+  Task checked(TaskSolver solver, boolean isPrediction) {
     var answer = get("answer");
     var steps = get("steps");
     var claimed = answer.value().toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
-    if (entry("answer").isPresent() && !(question && claimed.matches("yes|no"))) {
-      throw answer.error(question ? "expected yes or no" : "belongs only in ## Predict");
+    if (entry("answer").isPresent() && !(isPrediction && claimed.matches("yes|no"))) {
+      throw answer.error(isPrediction ? "expected yes or no" : "belongs only in ## Predict");
     }
-    if (question && claimed.isEmpty() && steps.value().isEmpty()) {
+    if (isPrediction && claimed.isEmpty() && steps.value().isEmpty()) {
       throw new UserError(place + ": no answer; add - answer: yes or - answer: no");
     }
     var begin = solver.begin(this);
@@ -141,17 +144,17 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
       throw get("goal")
           .error("it holds before the first step; change the goal or the starting point");
     }
-    if (path.isEmpty() && !question) {
+    if (path.isEmpty() && !isPrediction) {
       throw get("goal")
           .error(fact + "; check its values, set and begin, or ask for it in ## Predict");
     }
-    if (claimed.equals(path.isEmpty() ? "yes" : "no")) {
+    var wrongAnswer = path.isEmpty() ? "yes" : "no";
+    if (claimed.equals(wrongAnswer)) {
       throw answer.error("%s is wrong: %s".formatted(claimed, fact));
     }
-    if (entry("steps").isPresent()
-        && !steps.value().equalsIgnoreCase(path.isEmpty() ? "never" : String.valueOf(length))) {
-      throw steps.error(
-          "expected %s, because %s".formatted(path.isEmpty() ? "never" : length, fact));
+    var expectedSteps = path.isEmpty() ? "never" : String.valueOf(length);
+    if (entry("steps").isPresent() && !steps.value().equalsIgnoreCase(expectedSteps)) {
+      throw steps.error("expected %s, because %s".formatted(expectedSteps, fact));
     }
     var rule = entry("rule").stream().flatMap(it -> MarkdownTree.blocks(it.value()).stream());
     var sentence = MarkdownTree.of(rule.flatMap(it -> MarkdownTree.children(it).stream()).toList());
