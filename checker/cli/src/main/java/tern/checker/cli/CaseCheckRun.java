@@ -28,11 +28,11 @@ import tern.tla.support.StatusLine;
 /// @param deadline the end of `--time`, which all cases share
 record CaseCheckRun(
     Subcommand command, List<Case> cases, Deadline deadline, TlcJar jar, TlcUse tlcUse) {
-  private static final Consumer<CaseReport> PRINT_NOTHING = _ -> {};
 
   /// Checks the cases, and prints a line of JSON for each, in the order of the cases.
   List<CaseReport> checkAndPrintJson() {
-    return check(PRINT_NOTHING, report -> command.print(ReportJson.line(report)));
+    return check(
+        /* whenReady= */ _ -> {}, /* inOrder= */ report -> command.print(ReportJson.line(report)));
   }
 
   /// Checks the cases, and prints a row for each as soon as it is ready. Then prints the summary,
@@ -41,7 +41,9 @@ record CaseCheckRun(
   /// @param models the models that the user has named
   List<CaseReport> checkAndPrintTable(Paper paper, List<String> models) {
     var table = new ReportTable(cases);
-    var reports = check(report -> command.print(table.next(report)), PRINT_NOTHING);
+    var reports =
+        check(
+            /* whenReady= */ report -> command.print(table.next(report)), /* inOrder= */ _ -> {});
     command.print(ReportText.of(reports, paper, command.detail()));
     reports.stream()
         .filter(report -> !report.violations().isEmpty())

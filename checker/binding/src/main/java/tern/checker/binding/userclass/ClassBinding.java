@@ -111,8 +111,9 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
   /// Returns a binding without symmetry reduction that runs as `network`: [#system] itself, or a
   /// wrapper. A wrapped spec is no longer a [spec][#isSpec], as TLC does not know the added steps.
   ClassBinding runningAs(NodeSystem<Object, ?, ?, ?> network) {
-    var wrapped = isSpec() && network != system ? new ProtocolSource.Generated() : source;
-    return new ClassBinding(name, wrapped, set, network, /* symmetry= */ false);
+    boolean wrapsSpec = isSpec() && !network.equals(system);
+    var newSource = wrapsSpec ? new ProtocolSource.Generated() : source;
+    return new ClassBinding(name, newSource, set, network, /* symmetry= */ false);
   }
 
   /// Returns this binding with symmetry reduction.

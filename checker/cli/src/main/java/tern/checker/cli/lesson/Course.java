@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
 import tern.checker.binding.userclass.ClassBinding;
@@ -34,8 +33,6 @@ import tools.jackson.databind.util.RawValue;
 
 /// Checks lessons by search, and collects them with their protocols for the page.
 public final class Course {
-  private static final Consumer<String> IGNORE_NOTE = _ -> {};
-
   private final @Nullable Binding<?, ?, ?> defaultProtocol;
   private final BiFunction<String, SortedMap<String, String>, Binding<?, ?, ?>> loader;
   private final Map<String, Path> filesById = new HashMap<>();
@@ -98,7 +95,7 @@ public final class Course {
     }
     var name =
         inherited == null
-            ? ModelPath.resolve(model.value(), path, IGNORE_NOTE)
+            ? ModelPath.resolve(model.value(), path, _ -> {} /* a lesson prints no notes */)
             : String.valueOf(inherited.head().model());
     var set =
         new LinkedHashMap<String, String>(inherited == null ? Map.of() : inherited.head().set());
