@@ -4,6 +4,7 @@ import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
@@ -31,9 +32,9 @@ final class ActorNodes<M> {
   /// The last result of [#of], which a search finds without a lock.
   private static volatile @Nullable Recent recent;
 
-  /// The last step whose handler has thrown on this thread. An exception cannot carry it, as the
-  /// JVM shares some exceptions.
-  static final ThreadLocal<@Nullable ActorEvent> THROWING = new ThreadLocal<>();
+  /// The last step whose handler has thrown on this thread, for [#failureOf]. An exception cannot
+  /// carry it, as the JVM shares some exceptions.
+  private static final ThreadLocal<@Nullable ActorEvent> THROWING_STEP = new ThreadLocal<>();
 
   /// The value of an actor's node while its `start` handler runs. No handler sees it.
   private static final ActorState NOT_STARTED = ActorState.of("");
@@ -43,10 +44,13 @@ final class ActorNodes<M> {
   private final ActorBudgets budgets = actors.budgets();
   private final HistoryVariables histories = actors.histories();
   private final List<Link> links;
-  private final List<InitialState<M>> starts;
+  private final List<InitialState<M>> initialStates;
 
   /// The [MutationFingerprint] of each actor's behaviour at the end of `define`.
   private final long[] fingerprints;
+
+  /// An exception of a protocol, with the step of an actor if that step's handler has thrown it.
+  record CallFailure(Throwable exception, Optional<ActorEvent> step) {}
 
   private record Recent(ActorSystem<?> system, ActorNodes<?> nodes) {}
 
@@ -72,9 +76,9 @@ final class ActorNodes<M> {
             .map(roster::behaviour)
             .mapToLong(MutationFingerprint::of)
             .toArray();
-    starts = runStartHandlers();
+    initialStates = runStartHandlers();
     Mistakes.require(
-        starts.equals(runStartHandlers()),
+        initialStates.equals(runStartHandlers()),
         "an actor's start() returns a different state or message on each call",
         "use records or enums for states and messages, and keep handlers pure");
   }
@@ -103,6 +107,17 @@ final class ActorNodes<M> {
         BUILT.remove(system);
         recent = null;
       }
+    }
+  }
+
+  /// Runs a call of a protocol, and returns its exception, if it throws one.
+  static Optional<CallFailure> failureOf(Runnable call) {
+    THROWING_STEP.remove(); // it may hold the step of an earlier exception
+    try {
+      call.run();
+      return Optional.empty();
+    } catch (Throwable e) {
+      return Optional.of(new CallFailure(e, Optional.ofNullable(THROWING_STEP.get())));
     }
   }
 
@@ -141,7 +156,7 @@ final class ActorNodes<M> {
   }
 
   List<List<ActorState>> starts() {
-    return starts.stream().map(this::withHistories).toList();
+    return initialStates.stream().map(this::withHistories).toList();
   }
 
   private List<ActorState> withHistories(InitialState<M> start) {
@@ -163,7 +178,7 @@ final class ActorNodes<M> {
   }
 
   List<Effect.Send<Envelope<M>>> inFlightAtStart(int start) {
-    return starts.get(start).effects.stream()
+    return initialStates.get(start).effects.stream()
         .filter(Effect.Send.class::isInstance)
         .map(it -> (Effect.Send<Envelope<M>>) it)
         .toList();
@@ -180,7 +195,8 @@ final class ActorNodes<M> {
 
   /// Returns the moves of a node that take no message.
   List<Move<ActorState, Envelope<M>, ActorEvent>> moves(int node, ActorState value) {
-    if (node >= roster.size() || value.status() == Status.CRASHED) {
+    boolean isHistoryVariable = node >= roster.size();
+    if (isHistoryVariable || value.status() == Status.CRASHED) {
       return List.of();
     }
     var moves = new Moves(roster.addressOf(node), value);
@@ -324,7 +340,7 @@ final class ActorNodes<M> {
       try {
         return HandlerContext.outcomes(actors, self(), before, handler);
       } catch (RuntimeException | Error e) {
-        THROWING.set(event);
+        THROWING_STEP.set(event);
         throw e;
       } finally {
         Watchdog.endStep();

@@ -24,11 +24,17 @@ record EnabledStep(
     Runnable effect) {
   private static final String NO_LABEL = "";
 
+  /// The value of `due` for a step that the calm phase never takes.
+  private static final @Nullable Duration NEVER = null;
+
+  /// The value of `budget` for a step that uses none.
+  private static final @Nullable Budget FREE = null;
+
   /// Returns the arrival of a message.
   static EnabledStep delivery(Packet<?> it, int earlier, Runnable effect) {
     var event = new SimulatedStep.Deliver(it.from().name(), it.to().name(), it.message());
     return new EnabledStep(
-        event, it.to(), it.from(), it.kind(), earlier, null, Kind.PLAIN, it.due(), effect);
+        event, it.to(), it.from(), it.kind(), earlier, FREE, Kind.PLAIN, it.due(), effect);
   }
 
   /// Returns a fault that strikes a message.
@@ -38,23 +44,35 @@ record EnabledStep(
         new SimulatedStep.NetworkFault(fault, it.from().name(), it.to().name(), it.message());
     var label = fault == Fault.RESET ? NO_LABEL : it.kind();
     return new EnabledStep(
-        event, it.to(), it.from(), label, earlier, budget, Kind.FAULT, null, effect);
+        event, it.to(), it.from(), label, earlier, budget, Kind.FAULT, NEVER, effect);
   }
 
   static EnabledStep timeout(SimulatedNode node, String timer, Duration due, Runnable effect) {
     var event = new SimulatedStep.Timeout(node.name(), timer);
-    return new EnabledStep(event, node, null, timer, 0, null, Kind.TIMER, due, effect);
+    return withoutMessage(event, node, timer, FREE, Kind.TIMER, due, effect);
   }
 
   static EnabledStep crash(SimulatedNode node, Budget budget, Runnable effect) {
     var event = new SimulatedStep.Crash(node.name());
-    return new EnabledStep(event, node, null, NO_LABEL, 0, budget, Kind.FAULT, null, effect);
+    return withoutMessage(event, node, NO_LABEL, budget, Kind.FAULT, NEVER, effect);
   }
 
   /// Returns the restart of a node, which the calm phase takes before any other step.
   static EnabledStep restart(SimulatedNode node, Runnable effect) {
     var event = new SimulatedStep.Restart(node.name());
-    return new EnabledStep(event, node, null, NO_LABEL, 0, null, Kind.TIMER, Duration.ZERO, effect);
+    return withoutMessage(event, node, NO_LABEL, FREE, Kind.TIMER, Duration.ZERO, effect);
+  }
+
+  private static EnabledStep withoutMessage(
+      SimulatedStep event,
+      SimulatedNode node,
+      String label,
+      @Nullable Budget budget,
+      Kind kind,
+      @Nullable Duration due,
+      Runnable effect) {
+    return new EnabledStep(
+        event, node, /* from= */ null, label, /* earlier= */ 0, budget, kind, due, effect);
   }
 
   /// Returns the first word of the step's name, or an empty string for a user's step.

@@ -105,7 +105,7 @@ public final class Fuzz<S, E> {
   /// @throws IllegalStateException if this fuzzer was not created by [#simulate]
   public Fuzz<S, E> afterCalm(String name, Predicate<S> test) {
     calm().addGoal(new Property<>(name, Kind.INEVITABLY, test));
-    requireDistinctFromGoals(properties);
+    requireDistinctNames(properties);
     return this;
   }
 
@@ -130,12 +130,13 @@ public final class Fuzz<S, E> {
   }
 
   /// Returns the properties of the calm phase.
-  private List<Property<S>> calmGoals() {
+  private List<Property<S>> calmProperties() {
     return system.calmPhase().map(CalmPhase::goals).orElse(List.of());
   }
 
-  private void requireDistinctFromGoals(List<Property<S>> others) {
-    var unused = PropertyLists.union(others, calmGoals());
+  /// Throws if a property of the calm phase has the name of another, or of one of `others`.
+  private void requireDistinctNames(List<Property<S>> others) {
+    var unused = PropertyLists.union(others, calmProperties());
   }
 
   /// Adds properties to check.
@@ -150,7 +151,7 @@ public final class Fuzz<S, E> {
   /// @throws IllegalArgumentException if two properties have the same name
   public Fuzz<S, E> check(List<Property<S>> more) {
     var all = PropertyLists.union(properties, more);
-    requireDistinctFromGoals(all);
+    requireDistinctNames(all);
     properties = all;
     return this;
   }
@@ -227,6 +228,7 @@ public final class Fuzz<S, E> {
     var subject = new Watchdog(plan.time()).call(this::subject);
     var campaign = new Campaign(subject, plan, corpus == null ? null : new CorpusDirectory(corpus));
     var unreached = new ArrayList<>(ofKind(Kind.SOMETIMES).map(Property::name).toList());
+    // The search shows each violation to reachesGoal, which removes the goals that are reached.
     var settings =
         new FuzzSearch.Settings<S, E>(
             seed, this::plainReplayer, name -> reachesGoal(name, unreached), untilFirst, progress);
@@ -268,7 +270,7 @@ public final class Fuzz<S, E> {
 
   private List<String> declarationWarnings() {
     var warnings = new ArrayList<>(system.declarationWarnings(properties));
-    if (PropertyLists.withoutLiveness(properties).isEmpty() && calmGoals().isEmpty()) {
+    if (PropertyLists.withoutLiveness(properties).isEmpty() && calmProperties().isEmpty()) {
       warnings.add("the fuzzer has no property to check, so it finds only exceptions and failures");
     }
     return warnings;
@@ -327,6 +329,7 @@ public final class Fuzz<S, E> {
   /// this fuzzer's `always` properties on each.
   public Sampler<S, E> sampler() {
     var reached = new HashSet<Predicate<S>>();
+    // Each goal becomes an invariant that always holds, and that notes when the goal is true.
     var noting =
         replayer(goal ->
             state -> {
@@ -353,7 +356,7 @@ public final class Fuzz<S, E> {
 
   /// Returns a replayer for which a `sometimes` property is violated only if it throws.
   private Replayer<S, E> plainReplayer() {
-    return replayer(goal -> goal.or(unused -> true));
+    return replayer(goal -> goal.or(unused -> true)); // runs the test, but ignores its result
   }
 
   /// Returns a replayer that checks the invariants, deadlock and steps, and for each `sometimes`

@@ -20,6 +20,11 @@ import tern.checker.engine.usercode.HangException;
 /// The search of one [Fuzz#run]: it runs a campaign, and shrinks and confirms each violation that
 /// the campaign finds.
 final class FuzzSearch<S, E> {
+  // The reasons why a violation is reported as it was seen, without a replay.
+  private static final String NO_MEMORY = "No memory was left to replay these steps.";
+  private static final String HANG =
+      "These steps were not replayed, as a call of the protocol has not returned.";
+
   private final Campaign campaign;
   private final Triage triage;
   private final Settings<S, E> settings;
@@ -58,33 +63,47 @@ final class FuzzSearch<S, E> {
   }
 
   private Findings<S, E> search() {
-    var whyNotReplayed = "No memory was left to replay these steps.";
     try {
-      campaign.run(hits -> {
-        hits.forEach(this::examine);
-        settings.progress().accept(campaign.events());
-        return isDone();
-      });
-      campaign
-          .watch(() ->
-              DeterminismCheck.warning(settings.replayers().get().subject, campaign.longest()))
-          .ifPresent(it -> notes.add(Warnings.line(it)));
+      runCampaign();
     } catch (OutOfMemoryError e) {
-      if (triage.found().isEmpty()) {
-        var when =
-            Text.format("after %,d events, random seed %d", campaign.events(), settings.seed());
-        e.addSuppressed(new Error(when));
-        throw e;
-      }
-      notes.add("The run ended early: " + e);
+      return afterOutOfMemory(e);
     } catch (HangException e) {
-      if (triage.found().isEmpty()) {
-        throw e;
-      }
-      notes.add(Warnings.line(String.valueOf(e.getMessage())));
-      whyNotReplayed = "These steps were not replayed, as a call of the protocol has not returned.";
+      return afterHang(e);
     }
-    return findings(whyNotReplayed);
+    return findings(NO_MEMORY); // a violation is left unconfirmed only if the campaign is broken
+  }
+
+  private void runCampaign() {
+    campaign.run(hits -> {
+      hits.forEach(this::examine);
+      settings.progress().accept(campaign.events());
+      return isDone();
+    });
+    campaign
+        .watch(
+            () -> DeterminismCheck.warning(settings.replayers().get().subject, campaign.longest()))
+        .ifPresent(it -> notes.add(Warnings.line(it)));
+  }
+
+  private Findings<S, E> afterOutOfMemory(OutOfMemoryError e) {
+    if (triage.found().isEmpty()) {
+      // The error must keep its type and cannot change its message, so the stack trace that a user
+      // sees gets the seed through a suppressed error. No code reads that error.
+      var when =
+          Text.format("after %,d events, random seed %d", campaign.events(), settings.seed());
+      e.addSuppressed(new Error(when));
+      throw e;
+    }
+    notes.add("The run ended early: " + e);
+    return findings(NO_MEMORY);
+  }
+
+  private Findings<S, E> afterHang(HangException e) {
+    if (triage.found().isEmpty()) {
+      throw e;
+    }
+    notes.add(Warnings.line(String.valueOf(e.getMessage())));
+    return findings(HANG);
   }
 
   private boolean isDone() {

@@ -10,7 +10,8 @@ import tern.harness.Happening.Fate;
 
 /// Draws the left part of a text sequence diagram: a vertical lifeline for each node, and arrows
 /// for messages. An instance draws one diagram from top to bottom: each row continues the lifelines
-/// and the messages that the rows before it have drawn.
+/// and the messages that the rows before it have drawn. For each step, a caller announces its
+/// messages with [#sent], then draws its [#row], and then its [#departures].
 ///
 /// A message leaves its sender in the step that sends it, runs down a track beside the sender's
 /// lifeline, and turns towards its receiver in the step that consumes it. So messages that cross in
@@ -58,7 +59,7 @@ public final class Lanes {
     }
   }
 
-  private final List<String> names;
+  private final List<String> nodeNames;
   private final int spacing;
 
   /// The current stroke of each node's lifeline.
@@ -121,8 +122,8 @@ public final class Lanes {
   /// @param label the length of the longest message name
   /// @param width the width of the whole diagram, including the text on the right
   public Lanes(List<String> names, int label, int width) {
-    this.names = List.copyOf(names);
-    this.spacing = spacing(names, label, width - MIN_TEXT_WIDTH);
+    this.nodeNames = List.copyOf(names);
+    this.spacing = chooseSpacing(names, label, width - MIN_TEXT_WIDTH);
     this.strokes = new char[names.size()];
     this.inFlight = new int[width()];
     Arrays.fill(strokes, Line.SOLID.stroke);
@@ -130,8 +131,8 @@ public final class Lanes {
 
   /// Returns the first spacing that fits into a width, out of those with room for both labels and
   /// names, for labels only, and for names only.
-  private static int spacing(List<String> names, int label, int width) {
-    int forLabels = label + ARROW_WIDTH;
+  private static int chooseSpacing(List<String> names, int labelLength, int width) {
+    int forLabels = labelLength + ARROW_WIDTH;
     int forNames = 1 + names.stream().mapToInt(String::length).max().orElse(0);
     return IntStream.of(Math.max(forLabels, forNames), forLabels, forNames)
         .filter(spacing -> spacing >= MIN_SPACING && drawnWidth(names.size(), spacing) <= width)
@@ -152,7 +153,7 @@ public final class Lanes {
   /// Returns the width of the left part of the diagram, which holds the lifelines. The text of each
   /// step begins at this column.
   public int width() {
-    return drawnWidth(names.size(), spacing) + 1; // a space before the text
+    return drawnWidth(nodeNames.size(), spacing) + 1; // a space before the text
   }
 
   private int columnOf(int node) {
@@ -162,13 +163,13 @@ public final class Lanes {
   /// Returns the header with the node names. It has several lines if the names would overlap.
   public String names() {
     var rows = new ArrayList<StringBuilder>();
-    for (int node = 0; node < names.size(); node++) {
+    for (int node = 0; node < nodeNames.size(); node++) {
       int column = columnOf(node);
       if (rows.stream().noneMatch(it -> it.length() < column)) {
         rows.add(new StringBuilder());
       }
       var row = rows.stream().filter(it -> it.length() < column).findFirst().orElseThrow();
-      row.append(" ".repeat(column - row.length())).append(Plain.of(names.get(node)));
+      row.append(" ".repeat(column - row.length())).append(Plain.of(nodeNames.get(node)));
     }
     return String.join("\n", rows).stripTrailing();
   }
@@ -234,7 +235,8 @@ public final class Lanes {
   String faultRow(int number, int node, int from, String message, Fate fate) {
     char[] row = row(number, node, from, message, Line.SOLID).toCharArray();
     row[columnOf(node)] = strokes[node];
-    row[columnOf(node) + Integer.signum(from - node)] = fate == Fate.LOST ? '×' : '+';
+    int arrowHead = columnOf(node) + Integer.signum(from - node); // on the side of the sender
+    row[arrowHead] = fate == Fate.LOST ? '×' : '+';
     return new String(row);
   }
 

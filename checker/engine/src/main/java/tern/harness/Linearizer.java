@@ -51,14 +51,18 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   private final List<int[]> open = new ArrayList<>();
 
   /// The bit of each operation in a set. Complete operations share a bit unless they overlap.
+  /// Incomplete operations are numbered apart, as no set has operations of both kinds.
   private final int[] bits;
 
+  /// The operations that never complete, in the order of their invocations.
   private final List<Integer> incomplete;
 
   /// The [key][Details#key] of each incomplete operation.
-  private final Map<Integer, Object> operations = new HashMap<>();
+  private final Map<Integer, Object> incompleteKeys = new HashMap<>();
 
+  /// The attempts so far by their position, or by its [key][Details#key] if the search is exact.
   private final Map<Object, List<Attempt<S>>> seen = new HashMap<>();
+
   private final ArrayDeque<Attempt<S>> stack = new ArrayDeque<>();
 
   /// Whether to keep states apart that are equal but [distinguishable][Details]. A linearization
@@ -72,7 +76,6 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   private int furthest;
 
   /// The results that the first unexplained completion can have.
-
   private final Set<@Nullable Object> results = new HashSet<>();
 
   /// The first states in which the model has given an operation's recorded result.
@@ -97,7 +100,11 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   private record Attempt<S extends @Nullable Object>(
       Position<S> at, BigInteger used, BigInteger optional) {
     boolean hasEveryChoiceOf(Attempt<S> other) {
-      return used.andNot(other.used).signum() == 0 && other.optional.andNot(optional).signum() == 0;
+      return isSubset(used, other.used) && isSubset(other.optional, optional);
+    }
+
+    private static boolean isSubset(BigInteger set, BigInteger superset) {
+      return set.andNot(superset).signum() == 0;
     }
   }
 
@@ -107,8 +114,9 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
     this.model = model;
     var all = IntStream.range(0, calls.size()).boxed().toList();
     this.incomplete = all.stream().filter(it -> !calls.get(it).isComplete()).toList();
-    incomplete.forEach(
-        it -> operations.put(it, Details.key(Optional.ofNullable(calls.get(it).operation()))));
+    for (int call : incomplete) {
+      incompleteKeys.put(call, Details.key(Optional.ofNullable(calls.get(call).operation())));
+    }
     this.completions =
         all.stream()
             .filter(it -> calls.get(it).isComplete())
@@ -126,7 +134,7 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
     var taken = new BitSet();
     int next = 0;
     for (Integer call : completions) {
-      for (; next < calls.size() && isInvokedBefore(next, call); next++) {
+      for (; next < calls.size() && isInvokedBeforeEndOf(next, call); next++) {
         if (calls.get(next).isComplete()) {
           running.add(next);
           bits[next] = taken.nextClearBit(0);
@@ -147,7 +155,7 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
       List<Call<O, R>> calls, Sequential<S, O, R> model, Runnable beforeCall) {
     var keys = new LinkedHashMap<Object, List<Call<O, R>>>();
     for (var call : calls) {
-      keys.computeIfAbsent(model.key(call.operation()), Linearizer::newKey).add(call);
+      keys.computeIfAbsent(model.key(call.operation()), Linearizer::listForNewKey).add(call);
     }
     var searches = new ArrayDeque<Linearizer<S, O, R>>();
     keys.values().forEach(it -> searches.add(new Linearizer<>(it, model, beforeCall)));
@@ -158,15 +166,23 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
         continue;
       }
       search.requireSameAnswers();
-      if (search.furthest < search.completions.size()) {
-        var call = search.calls.get(search.completions.get(search.furthest));
-        return Optional.of(new Failure<>(call, search.results));
+      var failure = search.failure();
+      if (failure.isPresent()) {
+        return failure;
       }
     }
     return Optional.empty();
   }
 
-  private static <T> List<T> newKey(Object key) {
+  /// Returns the first completion that the finished search has not explained, if any.
+  private Optional<Failure<O, R>> failure() {
+    return furthest < completions.size()
+        ? Optional.of(new Failure<>(calls.get(completions.get(furthest)), results))
+        : Optional.empty();
+  }
+
+  /// Returns an empty list for the operations on a key, after checking that keys can be compared.
+  private static <T> List<T> listForNewKey(Object key) {
     if (MutationFingerprint.hasIdentity(MutationFingerprint.of(key))) {
       throw new InvalidProtocolException(
           "the sequential model has a key that is compared by identity, of the type "
@@ -209,13 +225,14 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
         "the sequential model %s, for %s".formatted(mistake, operation), remedy);
   }
 
-  private boolean isInvokedBefore(int call, int completed) {
-    return calls.get(call).invoked() < calls.get(completed).completed();
+  private boolean isInvokedBeforeEndOf(int call, int other) {
+    return calls.get(call).invoked() < calls.get(other).completed();
   }
 
   private void begin() {
     seen.clear();
-    push(new Position<>(0, ZERO, model.initial()), ZERO, ZERO);
+    var start = new Position<>(/* passed= */ 0, /* early= */ ZERO, model.initial());
+    push(start, /* used= */ ZERO, /* optional= */ ZERO);
   }
 
   /// Continues the search for a while, and returns whether it has more to do.
@@ -305,10 +322,10 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   private void tryIncompleteBefore(int due, Attempt<S> from) {
     var tried = new HashSet<>();
     for (int call : incomplete) {
-      if (!isInvokedBefore(call, due)) {
+      if (!isInvokedBeforeEndOf(call, due)) {
         break;
       }
-      if (!from.used.testBit(bits[call]) && tried.add(operations.get(call))) {
+      if (!from.used.testBit(bits[call]) && tried.add(incompleteKeys.get(call))) {
         var state = apply(from.at.state, call).state();
         if (!isSame(from.at.state, state)) {
           var to = new Position<>(from.at.passed, from.at.early, state);

@@ -18,6 +18,9 @@ final class NodeFields {
   private final Map<String, String> fields = new LinkedHashMap<>();
   private final boolean alone;
 
+  /// An operation of a history, with the name of its field and the time at which it begins.
+  private record Invocation(String field, String operation, int begins) {}
+
   private NodeFields(boolean alone) {
     this.alone = alone;
   }
@@ -27,22 +30,22 @@ final class NodeFields {
   /// @param alone whether the value is the whole state, so that there is room for a field for each
   ///   entry of a map
   static Map<String, String> of(Object value, boolean alone, Optional<String> failure) {
-    var cards = new NodeFields(alone);
-    cards.add(value);
-    failure.ifPresent(it -> cards.put("", "failed: " + it));
-    return cards.fields;
+    var split = new NodeFields(alone);
+    split.addParts(value);
+    failure.ifPresent(it -> split.put(PageState.STATUS_FIELD, "failed: " + it));
+    return split.fields;
   }
 
-  private void add(Object value) {
+  private void addParts(Object value) {
     switch (value) {
-      case Unreliable.Host<?, ?> host -> add(host.node());
+      case Unreliable.Host<?, ?> host -> addParts(host.node());
       case ActorState actor -> {
-        add(actor.state());
+        addParts(actor.state());
         if (!actor.timers().isEmpty()) {
           put("timers", text(actor.timers()));
         }
         if (actor.status() != ActorState.Status.UP) {
-          put("", actor.status().name().toLowerCase(Locale.ROOT));
+          put(PageState.STATUS_FIELD, actor.status().name().toLowerCase(Locale.ROOT));
         }
       }
       case SelfDescribing state ->
@@ -54,20 +57,20 @@ final class NodeFields {
             fields.put("state", record.getClass().getSimpleName());
           }
         }
-        RecordType.components(record).forEach(this::add);
+        RecordType.components(record).forEach(this::addField);
       }
-      default -> add("state", value);
+      default -> addField("state", value);
     }
   }
 
-  private void add(String name, @Nullable Object value) {
+  private void addField(String name, @Nullable Object value) {
     if (alone && ForeignCollections.toJdk(value) instanceof Map<?, ?> map && !map.isEmpty()) {
       var shorterFirst = Comparator.comparingInt(String::length).thenComparing(it -> it);
       var entries = new TreeMap<String, String>(shorterFirst);
       map.forEach((key, it) -> entries.merge(text(key), labelled(it), (a, b) -> a + ", " + b));
       entries.forEach((key, it) -> put(name + "[" + key + "]", it));
     } else if (name.equals("state") && value instanceof Record wrapped && hasParts(wrapped)) {
-      add(wrapped); // a wrapper keeps an actor's own state in this component
+      addParts(wrapped); // a wrapper keeps an actor's own state in this component
     } else {
       put(name, text(value));
     }
@@ -76,7 +79,7 @@ final class NodeFields {
   /// Adds a field for each operation. An operation precedes those that begin after it has ended.
   private void addHistory(HistoryValue history) {
     var counts = new HashMap<Address, Integer>();
-    var open = new HashMap<Address, String[]>();
+    var open = new HashMap<Address, Invocation>();
     int time = 0;
     for (var round : history.rounds()) {
       int begins = ++time;
@@ -85,15 +88,15 @@ final class NodeFields {
           .forEach((actor, operations) -> {
             for (var operation : operations) {
               var name = actor + " #" + counts.merge(actor, 1, Integer::sum);
-              open.put(actor, new String[] {name, text(operation), " (time " + begins + "–"});
+              open.put(actor, new Invocation(name, text(operation), begins));
               put(name, text(operation) + " pending (since time " + begins + ")");
             }
           });
       open.forEach((actor, call) -> {
         var result = round.completed().get(actor);
         if (result != null) {
-          fields.put(
-              call[0], PageState.brief(call[1] + " → " + text(result) + call[2] + ends + ")"));
+          var times = " (time " + call.begins + "–" + ends + ")";
+          fields.put(call.field, PageState.brief(call.operation + " → " + text(result) + times));
         }
       });
     }
@@ -110,7 +113,7 @@ final class NodeFields {
   /// Returns the text of a value, with the names of the components if it is a plain record.
   private static String labelled(@Nullable Object value) {
     if (value instanceof Record record && ValueFormat.isPlain(record)) {
-      var parts = of(record, false, Optional.empty()).entrySet().stream();
+      var parts = of(record, /* alone= */ false, Optional.empty()).entrySet().stream();
       return String.join(", ", parts.map(it -> it.getKey() + ": " + it.getValue()).toList());
     }
     return text(value);

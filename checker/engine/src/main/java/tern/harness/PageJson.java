@@ -22,17 +22,30 @@ import tern.harness.PageState.Action;
 import tern.harness.PageState.InFlightMessage;
 
 /// Writes a graph in the form that the browser page reads: the types `Graph` and `Packed` of its
-/// `packed.d.ts`. A record becomes an object, without the components that are null or false.
+/// `packed.d.ts`. A record becomes an object, without the components that are null or false, so
+/// the components have the page's names: there, a `letter` is a message in flight.
 @Internal
 public final class PageJson {
-  private final Map<InFlightMessage, Integer> letters = new LinkedHashMap<>();
+  /// The number of the action that builds the initial state.
+  private static final int START_ACTION = 0;
+
+  // The page refers to messages, actions and facts by their numbers in these tables.
+  private final Map<InFlightMessage, Integer> messages = new LinkedHashMap<>();
   private final Map<Action, Integer> actions = new LinkedHashMap<>();
   private final Map<Facts, Integer> facts = new LinkedHashMap<>();
-  private final List<List<Integer>> states = new ArrayList<>();
+
+  private final List<State> states = new ArrayList<>();
   private final List<Node> nodes;
+
+  /// A state, with the number of its facts.
+  private record State(int facts, List<Step> steps) {}
+
+  /// A step, with the numbers of its action and of the state to which it leads.
+  private record Step(int action, int target) {}
 
   /// A node, or a card of values that belong to no node.
   ///
+  /// @param shared whether the card belongs to no node
   /// @param ordered whether the node receives each sender's messages in the order of sending
   public record Node(String name, boolean shared, boolean ordered) {}
 
@@ -54,6 +67,11 @@ public final class PageJson {
       return new Facts(List.of(), List.of(), violated, /* partial= */ true, /* cut= */ false);
     }
 
+    /// Returns the facts of a state with all its steps, and without goals.
+    static Facts ofState(List<Boolean> properties, List<String> violated, boolean cut) {
+      return new Facts(properties, List.of(), violated, /* partial= */ false, cut);
+    }
+
     /// Returns the facts of the state in which the page chooses one of several initial states.
     public static Facts beforeStart(List<Boolean> properties) {
       return new Facts(properties, List.of(), List.of(), /* partial= */ false, /* cut= */ false);
@@ -72,11 +90,11 @@ public final class PageJson {
   public record Claim(
       String name, String kind, @Nullable Lasso counterexample, @Nullable String verdict) {
     public static Claim undecided(Property<?> property) {
-      return of(property, null, null);
+      return of(property, /* lasso= */ null, /* verdict= */ null);
     }
 
     public static Claim holding(Property<?> property) {
-      return of(property, null, "holds");
+      return of(property, /* lasso= */ null, "holds");
     }
 
     public static Claim violated(Property<?> property, Lasso counterexample) {
@@ -102,10 +120,14 @@ public final class PageJson {
 
   /// The conclusion of a graph that is a single trace.
   ///
+  /// @param loop the number of steps at the end that repeat forever, or [#NO_LOOP]
   /// @param fails whether the last step is the one at which the trace fails
-  record Ending(String headline, List<String> lines, int loop, boolean fails) {}
+  record Ending(String headline, List<String> lines, int loop, boolean fails) {
+    static final int NO_LOOP = -1;
+  }
 
-  private record Row(
+  /// An [Action], with its messages as numbers.
+  private record ActionRow(
       String title,
       String label,
       int at,
@@ -119,7 +141,7 @@ public final class PageJson {
   private record Graph(
       List<Node> nodes,
       Collection<InFlightMessage> letters,
-      List<Row> actions,
+      List<ActionRow> actions,
       int start,
       List<Claim> properties,
       Collection<String> goals,
@@ -129,79 +151,99 @@ public final class PageJson {
 
   public PageJson(List<Node> nodes, PageState initial) {
     this.nodes = nodes;
-    number(actions, PageState.EMPTY.to(initial, PageState.Caption.ofStart("Start"), false));
+    var start = PageState.Caption.ofStart("Start");
+    actions.put(PageState.EMPTY.to(initial, start, /* consumes= */ false), START_ACTION);
   }
 
   /// Adds the next state. States are numbered from 0.
-  public void state(Facts about) {
-    states.add(new ArrayList<>(List.of(number(facts, about))));
+  public void addState(Facts about) {
+    states.add(new State(number(facts, about), new ArrayList<>()));
   }
 
-  /// Adds a step from the last state.
-  public void step(Action action, int target) {
-    states.getLast().addAll(List.of(number(actions, action), target - states.size() + 1));
+  /// Adds a step from the last state to the state with the number `target`.
+  public void addStep(Action action, int target) {
+    states.getLast().steps.add(new Step(number(actions, action), target));
   }
 
+  /// Returns the number of a value in a table, to which it is added if it is new.
   private static <T> int number(Map<T, Integer> table, T value) {
     return table.computeIfAbsent(value, unused -> table.size());
   }
 
-  /// Returns the JSON of the graph.
+  /// Returns the JSON of the graph. A state's row has its facts, and then for each step the action
+  /// and the distance from that state to the target.
   public String graph(List<Claim> properties, Collection<String> goals) {
-    return graph(properties, goals, states, null);
-  }
-
-  /// Returns the JSON of a large graph. It lists the targets by action, each as its distance from
-  /// the one before, which compresses better.
-  public String compactGraph(List<Claim> properties, Collection<String> goals) {
-    List<List<Integer>> targets =
-        Stream.<List<Integer>>generate(ArrayList::new).limit(actions.size()).toList();
-    int[] last = new int[actions.size()];
     var rows = new ArrayList<List<Integer>>();
-    for (var state : states) {
-      var row = new ArrayList<>(List.of(state.getFirst()));
-      for (int i = 1; i < state.size(); i += 2) {
-        int action = state.get(i);
-        int target = rows.size() + state.get(i + 1);
-        row.add(action);
-        targets.get(action).add(target - last[action]);
-        last[action] = target;
+    for (int source = 0; source < states.size(); source++) {
+      var state = states.get(source);
+      var row = new ArrayList<>(List.of(state.facts));
+      for (var step : state.steps) {
+        row.add(step.action);
+        row.add(step.target - source);
       }
       rows.add(row);
     }
-    return graph(properties, goals, rows, targets);
+    return graphOfRows(properties, goals, rows, /* targets= */ null);
   }
 
-  private String graph(
+  /// Returns the JSON of a large graph. A state's row has only its facts and its actions. The
+  /// targets are listed by action, each as its distance from the one before, which compresses
+  /// better.
+  public String compactGraph(List<Claim> properties, Collection<String> goals) {
+    List<List<Integer>> targets =
+        Stream.<List<Integer>>generate(ArrayList::new).limit(actions.size()).toList();
+    int[] lastTarget = new int[actions.size()];
+    var rows = new ArrayList<List<Integer>>();
+    for (var state : states) {
+      var row = new ArrayList<>(List.of(state.facts));
+      for (var step : state.steps) {
+        row.add(step.action);
+        targets.get(step.action).add(step.target - lastTarget[step.action]);
+        lastTarget[step.action] = step.target;
+      }
+      rows.add(row);
+    }
+    return graphOfRows(properties, goals, rows, targets);
+  }
+
+  private String graphOfRows(
       List<Claim> properties,
       Collection<String> goals,
-      List<List<Integer>> states,
+      List<List<Integer>> stateRows,
       @Nullable Collection<List<Integer>> targets) {
-    var rows = actions.keySet().stream().map(this::row).toList();
+    var actionRows = actions.keySet().stream().map(this::row).toList(); // numbers the messages
     return text(
         new Graph(
-            nodes, letters.keySet(), rows, 0, properties, goals, facts.keySet(), states, targets));
+            nodes,
+            messages.keySet(),
+            actionRows,
+            START_ACTION,
+            properties,
+            goals,
+            facts.keySet(),
+            stateRows,
+            targets));
   }
 
-  private Row row(Action action) {
+  private ActionRow row(Action action) {
     var it = action.caption();
-    return new Row(
+    return new ActionRow(
         it.title(),
         it.label(),
         it.at(),
         it.kind().name().toLowerCase(Locale.ROOT),
-        it.letter() == null ? null : number(letters, it.letter()),
+        it.message() == null ? null : number(messages, it.message()),
         it.fate() == Fate.DELIVERED ? null : it.fate().name().toLowerCase(Locale.ROOT),
         action.sets(),
-        action.removes().stream().map(letter -> number(letters, letter)).toList(),
-        action.adds().stream().map(letter -> number(letters, letter)).toList());
+        action.removes().stream().map(message -> number(messages, message)).toList(),
+        action.adds().stream().map(message -> number(messages, message)).toList());
   }
 
   /// Returns the JSON that holds a compressed graph with the name and settings of its protocol.
   ///
   /// @param whole whether the page can reach every state, in the graph or through a server
   public static String packGraph(String model, String set, boolean whole, String graph) {
-    return pack(model, set, null, whole, graph);
+    return pack(model, set, /* trace= */ null, whole, graph);
   }
 
   /// Like [#packGraph], for a graph that is a single trace.
@@ -222,6 +264,7 @@ public final class PageJson {
         .formatted(text(model), text(set), ending, whole, bytes.toString(UTF_8));
   }
 
+  /// Returns the JSON of a string, a number, a boolean, or a collection or record of these.
   public static String text(Object value) {
     var out = new StringBuilder();
     write(value, out);
@@ -232,20 +275,36 @@ public final class PageJson {
     if (value instanceof String text) {
       out.append(Plain.quoted(text));
     } else if (value instanceof Collection<?> elements) {
-      int begin = out.append('[').length();
-      elements.forEach(it -> write(it, out.length() > begin ? out.append(',') : out));
-      out.append(']');
+      writeArray(elements, out);
     } else if (value instanceof Record record) {
-      int begin = out.append('{').length();
-      RecordType.components(record)
-          .forEach((name, part) -> {
-            if (part != null && !part.equals(false)) {
-              write(part, out.append((out.length() > begin ? ",\"" : "\"") + name + "\":"));
-            }
-          });
-      out.append('}');
+      writeObject(record, out);
     } else {
       out.append(value);
     }
+  }
+
+  private static void writeArray(Collection<?> elements, StringBuilder out) {
+    out.append('[');
+    var separator = "";
+    for (var element : elements) {
+      out.append(separator);
+      write(element, out);
+      separator = ",";
+    }
+    out.append(']');
+  }
+
+  private static void writeObject(Record record, StringBuilder out) {
+    out.append('{');
+    var separator = "";
+    for (var component : RecordType.components(record).entrySet()) {
+      var value = component.getValue();
+      if (value != null && !value.equals(false)) {
+        out.append(separator).append('"').append(component.getKey()).append("\":");
+        write(value, out);
+        separator = ",";
+      }
+    }
+    out.append('}');
   }
 }

@@ -8,16 +8,19 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.harness.Happening.Fate;
 
-/// A state as the browser page shows it. The page stores only the differences between scenes.
+/// A state as the browser page shows it. The page stores only the differences between states.
 ///
-/// @param cards for each node, the text of each field; the field without a name is its status
-/// @param letters the messages in flight
+/// @param cards for each node, the text of each field, by the field's name
+/// @param inFlight the messages in flight
 @Internal
-public record PageState(List<Map<String, String>> cards, List<InFlightMessage> letters) {
+public record PageState(List<Map<String, String>> cards, List<InFlightMessage> inFlight) {
   public static final PageState EMPTY = new PageState(List.of(), List.of());
 
   /// The most characters of a value or a label. A longer text ends in an ellipsis.
   static final int MAX_LENGTH = 300;
+
+  /// The name of the field that holds a node's status, such as `crashed`. The page shows no name.
+  static final String STATUS_FIELD = "";
 
   /// A message between two nodes.
   public record InFlightMessage(int from, int to, String text) {}
@@ -35,19 +38,28 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> l
   /// The description of a step.
   ///
   /// @param at the node that takes the step, or [#NO_NODE]
-  /// @param letter the message that the step receives, loses or duplicates
+  /// @param message the message that the step receives, loses or duplicates
   public record Caption(
-      String title, String label, int at, Kind kind, @Nullable InFlightMessage letter, Fate fate) {
+      String title,
+      String label,
+      int at,
+      Kind kind,
+      @Nullable InFlightMessage message,
+      Fate fate) {
     public static final int NO_NODE = -1;
 
     /// Returns the caption of a step that sets up an initial state.
     public static Caption ofStart(String title) {
-      return of(title, NO_NODE, Kind.WORLD, null, Fate.DELIVERED);
+      return withoutMessage(title, NO_NODE, Kind.WORLD);
+    }
+
+    static Caption withoutMessage(String name, int at, Kind kind) {
+      return of(name, at, kind, /* message= */ null, Fate.DELIVERED);
     }
 
     public static Caption of(
-        String name, int at, Kind kind, @Nullable InFlightMessage letter, Fate fate) {
-      return new Caption(Plain.of(name).replace(';', ','), brief(name), at, kind, letter, fate);
+        String name, int at, Kind kind, @Nullable InFlightMessage message, Fate fate) {
+      return new Caption(StepTitle.escaped(name), brief(name), at, kind, message, fate);
     }
   }
 
@@ -60,9 +72,9 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> l
       List<InFlightMessage> removes,
       List<InFlightMessage> adds) {}
 
-  /// Returns the action that turns this scene into `next`.
+  /// Returns the action that turns this state into `next`.
   ///
-  /// @param consumes whether the caption's letter leaves the network, even if an equal one enters
+  /// @param consumes whether the caption's message leaves the network, even if an equal one enters
   public Action to(PageState next, Caption caption, boolean consumes) {
     var sets = new ArrayList<List<@Nullable Object>>();
     for (int node = 0; node < next.cards.size(); node++) {
@@ -80,11 +92,13 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> l
       }
     }
     var removes = new ArrayList<InFlightMessage>();
-    var adds = new ArrayList<>(next.letters);
-    for (var letter : letters) {
-      if ((consumes && letter.equals(caption.letter) && !removes.contains(letter))
-          || !adds.remove(letter)) {
-        removes.add(letter);
+    var adds = new ArrayList<>(next.inFlight);
+    for (var message : inFlight) {
+      boolean isConsumed =
+          consumes && message.equals(caption.message) && !removes.contains(message);
+      boolean stays = !isConsumed && adds.remove(message); // one that stays is not added again
+      if (!stays) {
+        removes.add(message);
       }
     }
     return new Action(caption, sets, removes, List.copyOf(adds));

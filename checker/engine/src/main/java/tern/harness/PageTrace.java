@@ -35,25 +35,25 @@ public final class PageTrace {
       List<String> conclusion) {
     var states = new PageStates<>(protocol, properties);
     var trail = PageTrail.of(states, path);
-    var scene = states.scene(trail.start());
-    var json = new PageJson(states.nodes(), scene);
+    var shown = states.describe(trail.start());
+    var json = new PageJson(states.cardHeaders(), shown);
     int number = 0;
-    for (var step : trail.steps()) {
-      var next = states.scene(step.exit().next());
-      json.state(step.before());
-      json.step(states.action(step.title(), step.exit(), scene, next), ++number);
-      scene = next;
+    for (var taken : trail.steps()) {
+      var next = states.describe(taken.step().next());
+      json.addState(taken.before());
+      json.addStep(states.action(taken.step(), shown, next), ++number);
+      shown = next;
     }
     var visit = states.visit(trail.end());
-    var last = visit.facts().with(List.of(), /* partial= */ !visit.exits().isEmpty());
+    var last = visit.facts().with(List.of(), /* partial= */ !visit.steps().isEmpty());
     Optional<Happening> throwing =
         last.violated().isEmpty() ? Optional.empty() : throwingStep(protocol, path, conclusion);
     if (throwing.isPresent()) {
-      json.state(last.withoutViolations()); // they belong to the step that follows
-      json.step(states.throwing(throwing.get(), trail.end()), ++number);
-      json.state(Facts.violating(last.violated()));
+      json.addState(last.withoutViolations()); // they belong to the step that follows
+      json.addStep(states.throwingAction(throwing.get(), trail.end()), ++number);
+      json.addState(Facts.violating(last.violated()));
     } else {
-      json.state(last);
+      json.addState(last);
     }
     var claims = states.properties().stream().map(Claim::undecided).toList();
     return packed(model, set, json.graph(claims, List.of()), end, conclusion);
@@ -66,8 +66,8 @@ public final class PageTrace {
     return walk.happenings().stream().skip(path.length()).findFirst();
   }
 
-  /// Returns a trace that was recorded as scenes, and whose properties are unknown.
-  static String jsonOfScenes(
+  /// Returns the trace of a simulation, which has no settings, and whose properties are unknown.
+  static String jsonOfSimulation(
       List<String> nodes,
       PageState initial,
       List<PageState.Action> steps,
@@ -85,12 +85,12 @@ public final class PageTrace {
             .filter(it -> it.startsWith(MARK))
             .map(it -> it.substring(MARK.length()));
     for (int i = 0; i < steps.size(); i++) {
-      json.state(Facts.UNKNOWN);
-      json.step(steps.get(i), i + 1);
+      json.addState(Facts.UNKNOWN);
+      json.addStep(steps.get(i), i + 1);
     }
-    json.state(Facts.violating(violated.toList()));
-    return packed(
-        "Simulation", "", json.graph(List.of(), List.of()), new TraceEnd.Finite(), conclusion);
+    json.addState(Facts.violating(violated.toList()));
+    var graph = json.graph(/* properties= */ List.of(), /* goals= */ List.of());
+    return packed("Simulation", /* set= */ "", graph, new TraceEnd.Finite(), conclusion);
   }
 
   private static String packed(
@@ -99,7 +99,8 @@ public final class PageTrace {
     lines.sort(Comparator.comparing(it -> !it.startsWith(MARK)));
     var headline = lines.isEmpty() ? "" : lines.removeFirst();
     boolean fails = headline.startsWith(MARK) && end instanceof TraceEnd.Finite;
-    var ending = new PageJson.Ending(headline, lines, end.repeated().orElse(-1), fails);
+    int loop = end.repeated().orElse(PageJson.Ending.NO_LOOP);
+    var ending = new PageJson.Ending(headline, lines, loop, fails);
     return PageJson.packTrace(model, set, ending, graph);
   }
 }

@@ -6,27 +6,29 @@ import java.util.List;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Path;
 import tern.harness.PageJson.Facts;
-import tern.harness.Walk.Exit;
-import tern.harness.Walk.Parts;
 
 /// A path of a protocol, with the titles that the browser page gives to its steps.
 @Internal
-public record PageTrail<N, M, E>(Parts<N, M> start, List<TitledStep<N, M, E>> steps) {
-  /// A step with its title, and with the facts of the state that it leaves.
-  public record TitledStep<N, M, E>(String title, Exit<N, M, E> exit, Facts before) {}
+public record PageTrail<N, M, E>(StateParts<N, M> start, List<TakenStep<N, M, E>> steps) {
+  /// A step, with the facts of the state that it leaves.
+  public record TakenStep<N, M, E>(PageStep<N, M, E> step, Facts before) {
+    public String title() {
+      return step.title().text();
+    }
+  }
 
   /// The beginning of a trail. Alternatives share their earlier steps.
   private sealed interface Prefix<N, M, E> {
-    Parts<N, M> end();
+    StateParts<N, M> end();
   }
 
-  private record Start<N, M, E>(Parts<N, M> end) implements Prefix<N, M, E> {}
+  private record Start<N, M, E>(StateParts<N, M> end) implements Prefix<N, M, E> {}
 
-  private record Extension<N, M, E>(Prefix<N, M, E> before, TitledStep<N, M, E> step)
+  private record Extension<N, M, E>(Prefix<N, M, E> before, TakenStep<N, M, E> last)
       implements Prefix<N, M, E> {
     @Override
-    public Parts<N, M> end() {
-      return step.exit.next();
+    public StateParts<N, M> end() {
+      return last.step.next();
     }
   }
 
@@ -39,33 +41,31 @@ public record PageTrail<N, M, E>(Parts<N, M> start, List<TitledStep<N, M, E>> st
             .<Prefix<N, M, E>>map(Start::new)
             .toList();
     for (var step : path.steps()) {
-      var next = new LinkedHashMap<Parts<N, M>, Prefix<N, M, E>>();
+      var next = new LinkedHashMap<StateParts<N, M>, Prefix<N, M, E>>();
       for (var prefix : prefixes) {
         var visit = states.visit(prefix.end());
-        var facts = visit.facts().with(List.of(), /* partial= */ visit.exits().size() > 1);
-        visit
-            .exits()
-            .forEach((title, exit) -> {
-              if (exit.move().event().equals(step.event())
-                  && states.state(exit.next()).equals(step.next())) {
-                next.putIfAbsent(
-                    exit.next(), new Extension<>(prefix, new TitledStep<>(title, exit, facts)));
-              }
-            });
+        var facts = visit.facts().with(List.of(), /* partial= */ visit.steps().size() > 1);
+        for (var candidate : visit.steps()) {
+          if (candidate.transition().move().event().equals(step.event())
+              && states.state(candidate.next()).equals(step.next())) {
+            next.putIfAbsent(
+                candidate.next(), new Extension<>(prefix, new TakenStep<>(candidate, facts)));
+          }
+        }
       }
       prefixes = next.values().stream().limit(Walk.MAX_ALTERNATIVES).toList();
     }
-    var steps = new ArrayList<TitledStep<N, M, E>>();
+    var steps = new ArrayList<TakenStep<N, M, E>>();
     var prefix = prefixes.getFirst();
     while (prefix instanceof Extension<N, M, E> it) {
-      steps.add(it.step);
+      steps.add(it.last);
       prefix = it.before;
     }
     return new PageTrail<>(prefix.end(), steps.reversed());
   }
 
   /// Returns the last state.
-  Parts<N, M> end() {
-    return steps.isEmpty() ? start : steps.getLast().exit.next();
+  StateParts<N, M> end() {
+    return steps.isEmpty() ? start : steps.getLast().step.next();
   }
 }

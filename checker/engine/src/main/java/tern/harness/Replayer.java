@@ -48,6 +48,13 @@ final class Replayer<S, E> {
       events = List.copyOf(events);
       states = List.copyOf(states);
     }
+
+    /// Returns a run without events or states, whose diagram lists the steps, and that saves no
+    /// trace.
+    static <S, E> Run<S, E> notReplayed(List<String> steps) {
+      return new Run<>(
+          steps.size(), List.of(), List.of(), () -> Schedule.numbered(steps), conclusion -> "");
+    }
   }
 
   Replayer(Subject subject, Function<List<String>, Run<S, E>> runner) {
@@ -103,8 +110,10 @@ final class Replayer<S, E> {
     }
     int taken = 0;
     try {
-      for (subject.reset(); taken < steps.size() && subject.violated().isEmpty(); taken++) {
+      subject.reset();
+      while (taken < steps.size() && subject.violated().isEmpty()) {
         subject.take(subject.require(steps, taken));
+        taken++;
       }
     } finally {
       subject.end();
@@ -185,7 +194,7 @@ final class Replayer<S, E> {
   static <S, E> Schedule<S, E> asSeen(List<String> steps, List<RawViolation> seen, String why) {
     return new Schedule<>(
         steps,
-        new Run<>(steps.size(), List.of(), List.of(), () -> Schedule.numbered(steps), unused -> ""),
+        Run.notReplayed(steps),
         seen.stream().map(RawViolation::name).toList(),
         seen.stream().map(it -> exceptionLine(it.exception())).collect(joining()) + why + "\n");
   }

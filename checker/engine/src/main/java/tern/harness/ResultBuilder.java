@@ -37,8 +37,13 @@ final class ResultBuilder<S, E> {
 
   private final List<Thrown> exceptions = new ArrayList<>();
 
-  /// The error for a call that has not returned during the test of the symmetry.
-  private @Nullable HangException symmetryHang;
+  /// The result of testing a symmetry on a sample of states.
+  ///
+  /// @param states the size of the sample, which is 0 if no test was completed
+  /// @param hang the error for a call that has not returned during the test
+  private record SymmetryTest(int states, Optional<HangException> hang) {
+    static final SymmetryTest NONE = new SymmetryTest(0, Optional.empty());
+  }
 
   /// The sources of the warnings that the graph does not give.
   ///
@@ -66,17 +71,18 @@ final class ResultBuilder<S, E> {
   Result<S, E> build(
       List<Property<S>> properties, FairSteps<E> fair, Watchdog watchdog, OtherWarnings others) {
     var checked = reduction == null ? properties : PropertyLists.withoutLiveness(properties);
-    int symmetrySample = reduction == null ? 0 : testSymmetry(reduction, watchdog);
+    var sample = reduction == null ? SymmetryTest.NONE : testSymmetry(reduction, watchdog);
     var liveness = new LivenessResults<>(checked, fair, graph, watchdog);
     warnings.addAll(liveness.warnings());
     addVerdicts(checked, liveness);
-    int verdicts = PropertyLists.liveness(checked).size() + graph.questions().size();
-    boolean reliesOnSample = symmetrySample > 0 && graph.complete() && violations.size() < verdicts;
+    int verdictCount = PropertyLists.liveness(checked).size() + graph.questions().size();
+    boolean reliesOnSample =
+        sample.states > 0 && graph.complete() && violations.size() < verdictCount;
     if (reliesOnSample && !graph.provesSymmetry()) {
       warnings.add(
           "the symmetry was tested on a sample, not proved; also check a small instance without it");
     }
-    reportInterruption(liveness);
+    reportInterruption(liveness, sample);
     warnings.addAll(Pitfalls.ofHistory(system, graph));
     warnings.addAll(Pitfalls.ofHiddenDeadlock(system, checked, graph));
     if (reduction != null) {
@@ -88,17 +94,17 @@ final class ResultBuilder<S, E> {
     Supplier<String> save = () -> traces.stream().map(it -> it.apply(checked)).collect(joining());
     return new Result<>(
         graph,
-        verdicts,
+        verdictCount,
         new Traced<>(violations, save),
         undecided,
         liveness.fairness().orElse(""),
         warnings,
-        symmetrySample);
+        sample.states);
   }
 
   /// Adds the fatal failures, the exceptions, and then the verdict of each property and question.
   private void addVerdicts(List<Property<S>> properties, LivenessResults<S, E> liveness) {
-    graph.failures().forEach((name, state) -> addFinite(name, name, real(graph.path(state))));
+    graph.failures().forEach(this::addFailure);
     graph.caught().forEach(this::addException);
     liveness.caught().forEach(this::addException);
     // The graph's questions begin with those of the properties that are not about liveness.
@@ -116,8 +122,8 @@ final class ResultBuilder<S, E> {
   }
 
   /// Reports a hang or a time limit: as a warning if there is a violation, or else by throwing.
-  private void reportInterruption(LivenessResults<S, E> liveness) {
-    var stop = liveness.interruption().or(graph::hang).or(() -> Optional.ofNullable(symmetryHang));
+  private void reportInterruption(LivenessResults<S, E> liveness, SymmetryTest sample) {
+    var stop = liveness.interruption().or(graph::hang).or(sample::hang);
     if (stop.isPresent() && violations.isEmpty()) {
       throw stop.get();
     }
@@ -132,13 +138,11 @@ final class ResultBuilder<S, E> {
     }
   }
 
-  /// Returns the number of states on which the symmetry was tested, which is 0 after a hang.
-  private int testSymmetry(SymmetryReduction<S, E> reduction, Watchdog watchdog) {
+  private SymmetryTest testSymmetry(SymmetryReduction<S, E> reduction, Watchdog watchdog) {
     try {
-      return watchdog.call(() -> reduction.testSymmetry(graph));
+      return new SymmetryTest(watchdog.call(() -> reduction.testSymmetry(graph)), Optional.empty());
     } catch (HangException e) {
-      symmetryHang = e;
-      return 0;
+      return new SymmetryTest(0, Optional.of(e));
     }
   }
 
@@ -162,6 +166,11 @@ final class ResultBuilder<S, E> {
     public int size() {
       return violations.size();
     }
+  }
+
+  /// Adds the violation for a fatal failure, whose name is also its description.
+  private void addFailure(String name, int state) {
+    addFinite(name, name, real(graph.path(state)));
   }
 
   /// Adds the violation for an exception. Its name includes the place in the code only if an
@@ -195,7 +204,8 @@ final class ResultBuilder<S, E> {
   private void addUnreachable(String name) {
     var scope = graph.outside() == 0 ? "complete" : "within the bound";
     long states = graph.extent().size() - graph.extent().outside();
-    var line = line(Text.format("%s is not reachable: %,d states, %s", name, states, scope));
+    var line =
+        markedLine(Text.format("%s is not reachable: %,d states, %s", name, states, scope));
     var emptyPath = real(new Path<>(graph.state(StateGraph.INITIAL), List.of()));
     violations.add(new Violation<>(name, line, emptyPath, List.of(), line + "\n"));
   }
@@ -260,9 +270,9 @@ final class ResultBuilder<S, E> {
       String name, String description, Path<S, E> path, List<Step<S, E>> cycle, TraceEnd end) {
     var whole = path.then(cycle);
     var diagram = Walk.along(system, whole).upToException(description).diagram(end, paper);
-    traces.add(shown -> TraceFiles.save(system, shown, whole, end, List.of(line(description))));
-    violations.add(
-        new Violation<>(name, line(description), path, cycle, diagram + line(description) + "\n"));
+    var line = markedLine(description);
+    traces.add(shown -> TraceFiles.save(system, shown, whole, end, List.of(line)));
+    violations.add(new Violation<>(name, line, path, cycle, diagram + line + "\n"));
   }
 
   /// Returns a path of the graph as a path of the protocol's real steps.
@@ -270,7 +280,7 @@ final class ResultBuilder<S, E> {
     return reduction == null ? path : reduction.realPath(path);
   }
 
-  private static String line(String description) {
+  private static String markedLine(String description) {
     return "✗ " + Plain.of(description);
   }
 }

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
-import tern.harness.Happening.Fate;
 
 /// Adapts a [Simulation] to the fuzzer's [Subject] interface.
 final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
@@ -38,7 +37,7 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
 
   @Override
   public void reset() {
-    begin(start, () -> {});
+    begin(start, /* prepare= */ () -> {});
     states().forEach(this::requireFresh);
   }
 
@@ -88,7 +87,7 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
                 name,
                 ValueFormat.ofAction(name),
                 key,
-                key,
+                /* strand= */ key,
                 ONLY_NODE,
                 Move.FREE,
                 /* owed= */ true));
@@ -122,17 +121,17 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
   }
 
   private static String page(List<String> steps, List<String> outlines, List<String> conclusion) {
-    var scenes =
+    var states =
         outlines.stream()
             .map(it -> new PageState(List.of(Map.of("outline", PageState.brief(it))), List.of()))
             .toList();
     var actions = new ArrayList<PageState.Action>();
     for (int i = 0; i < steps.size(); i++) {
       var caption =
-          PageState.Caption.of(
-              steps.get(i), ONLY_NODE, PageState.Kind.PROTOCOL, null, Fate.DELIVERED);
-      actions.add(scenes.get(i).to(scenes.get(i + 1), caption, /* consumes= */ false));
+          PageState.Caption.withoutMessage(steps.get(i), ONLY_NODE, PageState.Kind.PROTOCOL);
+      actions.add(states.get(i).to(states.get(i + 1), caption, /* consumes= */ false));
     }
-    return PageTrace.jsonOfScenes(List.of("Simulation"), scenes.getFirst(), actions, conclusion);
+    return PageTrace.jsonOfSimulation(
+        List.of("Simulation"), states.getFirst(), actions, conclusion);
   }
 }

@@ -1,62 +1,74 @@
 package tern.harness;
 
-import static java.util.Objects.requireNonNullElse;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tern.harness.Happening.Fate;
 import tern.harness.PageState.Caption;
 import tern.harness.PageState.InFlightMessage;
-import tern.harness.PageState.Kind;
-import tern.harness.SimulatorRecorder.Entry;
 
-/// Turns the steps of a [SimulatorRecorder] into a trace for the browser page.
+/// Turns the recorded steps of a [Simulator] into a trace for the browser page, by applying them to
+/// the fields of the nodes and to the messages in flight.
 final class SimulatorPage {
-  /// The fields that the page shows for a node that is down. Its only field has no name.
-  private static final Map<String, String> CRASHED = Map.of("", "crashed");
+  /// The fields that the page shows for a node that is down.
+  private static final Map<String, String> CRASHED = Map.of(PageState.STATUS_FIELD, "crashed");
+
+  private final List<String> nodeNames;
 
   /// The texts of each node's fields, by their names.
   private final List<Map<String, String>> fields = new ArrayList<>();
 
   private final List<InFlightMessage> inFlight = new ArrayList<>();
 
-  private SimulatorPage() {}
+  /// A recorded step.
+  ///
+  /// @param lost the messages that the step discards, apart from that of its caption
+  /// @param newViews the views that replace earlier ones, by the node's index
+  /// @param down the indexes of the nodes that are down after the step
+  record Step(
+      Caption caption,
+      List<InFlightMessage> sent,
+      List<InFlightMessage> lost,
+      Map<Integer, @Nullable Object> newViews,
+      Set<Integer> down) {}
 
-  /// Returns all steps as JSON.
-  static String json(SimulatorRecorder recorder, List<SimulatedNode> nodes, List<String> ending) {
-    var page = new SimulatorPage();
-    nodes.forEach(node -> page.fields.add(fieldsOf(recorder.initialViews.get(node.index))));
-    page.inFlight.addAll(recorder.start.sentMessages);
-    var first = page.state();
+  /// Creates a page in the initial state.
+  ///
+  /// @param views the initial view of each node, by its index
+  /// @param sent the messages that the nodes have sent while they were created
+  SimulatorPage(
+      List<SimulatedNode> nodes, Map<Integer, @Nullable Object> views, List<InFlightMessage> sent) {
+    this.nodeNames = nodes.stream().map(SimulatedNode::name).toList();
+    nodes.forEach(node -> fields.add(fieldsOf(views.get(node.index))));
+    inFlight.addAll(sent);
+  }
+
+  /// Applies steps, and returns them as the JSON of a trace with the given conclusion.
+  String json(List<Step> steps, List<String> conclusion) {
+    var first = state();
     var actions = new ArrayList<PageState.Action>();
-    recorder.entries.forEach(step -> actions.add(page.take(step)));
-    var lines = new ArrayList<>(ending);
-    recorder.conclusion.ifPresent(sentence -> lines.addAll(sentence.lines().toList()));
-    return PageTrace.jsonOfScenes(
-        nodes.stream().map(SimulatedNode::name).toList(), first, actions, lines);
+    steps.forEach(step -> actions.add(apply(step)));
+    return PageTrace.jsonOfSimulation(nodeNames, first, actions, conclusion);
   }
 
   /// Applies a step to the fields and the messages in flight, and returns its changes.
-  private PageState.Action take(Entry step) {
+  private PageState.Action apply(Step step) {
     var before = state();
-    var message =
-        step.received == null ? null : SimulatorRecorder.inFlight(step.received, step.node);
-    if (message != null && step.fate == Fate.DUPLICATED) {
-      inFlight.add(message);
-    } else {
+    var message = step.caption.message();
+    boolean consumes = step.caption.fate() != Fate.DUPLICATED;
+    if (message != null && consumes) {
       inFlight.remove(message);
+    } else if (message != null) {
+      inFlight.add(message);
     }
-    step.lostMessages.forEach(inFlight::remove);
-    inFlight.addAll(step.sentMessages);
+    step.lost.forEach(inFlight::remove);
+    inFlight.addAll(step.sent);
     step.down.forEach(node -> fields.set(node, CRASHED));
-    step.views.forEach((node, view) -> fields.set(node, fieldsOf(view)));
-    int at = step.kind == null ? Caption.NO_NODE : step.node;
-    var caption =
-        Caption.of(step.name, at, requireNonNullElse(step.kind, Kind.WORLD), message, step.fate);
-    return before.to(state(), caption, step.fate != Fate.DUPLICATED);
+    step.newViews.forEach((node, view) -> fields.set(node, fieldsOf(view)));
+    return before.to(state(), step.caption, consumes);
   }
 
   private PageState state() {

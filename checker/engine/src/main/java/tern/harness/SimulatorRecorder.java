@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
 import tern.harness.Happening.Fate;
+import tern.harness.PageState.Caption;
 import tern.harness.PageState.InFlightMessage;
 import tern.harness.PageState.Kind;
 
@@ -24,66 +25,94 @@ final class SimulatorRecorder {
   /// The node on whose lifeline a diagram shows a step that belongs to no node.
   private static final int FIRST_NODE = 0;
 
-  final List<Entry> entries = new ArrayList<>();
+  private final List<Entry> entries = new ArrayList<>();
 
   /// The creation of the nodes, which may send messages.
-  final Entry start = new Entry("Start", FIRST_NODE);
+  private final Entry start = new Entry("Start", Optional.empty());
 
   /// The view of each node before the first step, by the node's index.
-  final Map<Integer, @Nullable Object> initialViews = new HashMap<>();
+  private final Map<Integer, @Nullable Object> initialViews = new HashMap<>();
 
   /// The sentence that follows the steps, if any.
-  Optional<String> conclusion = Optional.empty();
+  private Optional<String> conclusion = Optional.empty();
 
-  private final Map<SimulatedNode, @Nullable Object> views = new HashMap<>();
-  private final Set<SimulatedNode> down = new HashSet<>();
+  /// The view of each node after the last step in which it was up.
+  private final Map<SimulatedNode, @Nullable Object> latestViews = new HashMap<>();
+
+  private final Set<SimulatedNode> downNow = new HashSet<>();
   private Entry current = start;
 
   /// The number of steps to draw, if there are as many.
   private int maxDrawn = Integer.MAX_VALUE;
 
+  /// The node that takes a step, and the kind of that step on the page.
+  private record Mover(int node, Kind kind) {}
+
   /// A step, which is filled in while it runs.
-  static final class Entry {
+  private static final class Entry {
     final String name;
-    final int node;
-    final List<String> changes = new ArrayList<>();
-    final List<String> sent = new ArrayList<>();
+
+    /// The node that takes the step; empty for a step that concerns all nodes.
+    final Optional<Mover> mover;
+
+    final List<String> changeLines = new ArrayList<>();
+    final List<String> sentLines = new ArrayList<>();
     Happening.@Nullable Received received;
     Fate fate = Fate.DELIVERED;
-
-    /// The kind of the step on the page; null unless a node takes the step.
-    @Nullable Kind kind;
-
     final List<InFlightMessage> sentMessages = new ArrayList<>();
     final List<InFlightMessage> lostMessages = new ArrayList<>();
 
     /// The views that the step has changed, and those of restarted nodes, by the node's index.
-    final Map<Integer, @Nullable Object> views = new HashMap<>();
+    final Map<Integer, @Nullable Object> newViews = new HashMap<>();
 
     /// The indexes of the nodes that are down after the step.
-    final Set<Integer> down = new HashSet<>();
+    final Set<Integer> downAfter = new HashSet<>();
 
-    Entry(String name, int node) {
+    Entry(String name, Optional<Mover> mover) {
       this.name = name;
-      this.node = node;
+      this.mover = mover;
+    }
+
+    boolean isTakenBy(SimulatedNode node) {
+      return mover.filter(it -> it.node == node.index).isPresent();
+    }
+
+    /// Returns the node on whose lifeline a diagram shows the step.
+    int lifeline() {
+      return mover.map(Mover::node).orElse(FIRST_NODE);
+    }
+
+    Happening forDiagram() {
+      return new Happening(name, lifeline(), received, changeLines, sentLines, fate);
+    }
+
+    SimulatorPage.Step forPage() {
+      var caption =
+          Caption.of(
+              name,
+              mover.map(Mover::node).orElse(Caption.NO_NODE),
+              mover.map(Mover::kind).orElse(Kind.WORLD),
+              received == null ? null : inFlight(received, lifeline()),
+              fate);
+      return new SimulatorPage.Step(caption, sentMessages, lostMessages, newViews, downAfter);
     }
   }
 
   /// Records the initial views of the nodes.
   void recordInitialViews(List<SimulatedNode> nodes) {
-    nodes.forEach(node -> views.put(node, safely(node.view)));
-    nodes.forEach(node -> initialViews.put(node.index, views.get(node)));
+    nodes.forEach(node -> latestViews.put(node, safely(node.view)));
+    nodes.forEach(node -> initialViews.put(node.index, latestViews.get(node)));
   }
 
   /// Begins a step of one node.
   void begin(EnabledStep step) {
-    addEntry(step.name(), step.node().index);
-    current.kind =
+    var kind =
         switch (step.kind()) {
           case PLAIN -> Kind.PROTOCOL;
           case TIMER -> Kind.WORLD;
           case FAULT -> Kind.FAILURE;
         };
+    addEntry(step.name(), Optional.of(new Mover(step.node().index, kind)));
     var budget = step.budget();
     if (budget != null) {
       note("uses one of the %s (%s left)".formatted(budget, budget.left()));
@@ -92,22 +121,22 @@ final class SimulatorRecorder {
 
   /// Begins a step that concerns all nodes, such as a wait.
   void beginAtAllNodes(String name) {
-    addEntry(name, FIRST_NODE);
+    addEntry(name, Optional.empty());
   }
 
-  private void addEntry(String name, int node) {
-    current = new Entry(name, node);
+  private void addEntry(String name, Optional<Mover> mover) {
+    current = new Entry(name, mover);
     entries.add(current);
   }
 
   void note(String change) {
-    current.changes.add(change);
+    current.changeLines.add(change);
   }
 
   /// Records a message that the current step sends, and returns its description for [#received].
   Happening.Received sent(SimulatedNode from, SimulatedNode to, Supplier<String> message) {
     var text = String.valueOf(safely(message));
-    current.sent.add("sends " + text + " to " + to);
+    current.sentLines.add("sends " + text + " to " + to);
     current.sentMessages.add(new InFlightMessage(from.index, to.index, PageState.brief(text)));
     return new Happening.Received(from.index, text, entries.size());
   }
@@ -122,8 +151,8 @@ final class SimulatorRecorder {
     current.lostMessages.add(inFlight(message, to.index));
   }
 
-  static InFlightMessage inFlight(Happening.Received message, int to) {
-    return new InFlightMessage(message.from(), to, PageState.brief(message.message()));
+  private static InFlightMessage inFlight(Happening.Received received, int to) {
+    return new InFlightMessage(received.from(), to, PageState.brief(received.message()));
   }
 
   /// Records how the current step has changed the views. It may change those of other nodes too.
@@ -132,20 +161,21 @@ final class SimulatorRecorder {
       if (node.isUp()) {
         compareView(node);
       } else {
-        down.add(node);
-        current.down.add(node.index);
+        downNow.add(node);
+        current.downAfter.add(node.index);
       }
     }
   }
 
   private void compareView(SimulatedNode node) {
     var view = safely(node.view);
-    var changes = Differences.between(views.getOrDefault(node, view), view);
-    boolean isOwn = node.index == current.node && current.kind != null;
+    var changes = Differences.between(latestViews.getOrDefault(node, view), view);
+    boolean isOwn = current.isTakenBy(node);
     changes.forEach(it -> note(isOwn ? it : "at " + node + ", " + it));
-    views.put(node, view);
-    if (down.remove(node) || isOwn || !changes.isEmpty()) {
-      current.views.put(node.index, view);
+    latestViews.put(node, view);
+    boolean hasRestarted = downNow.remove(node);
+    if (hasRestarted || isOwn || !changes.isEmpty()) {
+      current.newViews.put(node.index, view);
     }
   }
 
@@ -169,13 +199,19 @@ final class SimulatorRecorder {
     conclusion = Optional.of(sentence);
   }
 
+  /// Returns all steps as JSON for the browser page.
+  ///
+  /// @param ending the lines that say how the trace ends
+  String pageJson(List<SimulatedNode> nodes, List<String> ending) {
+    var lines = new ArrayList<>(ending);
+    conclusion.ifPresent(sentence -> lines.addAll(sentence.lines().toList()));
+    var steps = entries.stream().map(Entry::forPage).toList();
+    return new SimulatorPage(nodes, initialViews, start.sentMessages).json(steps, lines);
+  }
+
   /// Draws the steps, with only the beginning of a long calm phase.
   String diagram(List<SimulatedNode> nodes) {
-    var happenings =
-        entries.stream()
-            .limit(maxDrawn)
-            .map(it -> new Happening(it.name, it.node, it.received, it.changes, it.sent, it.fate))
-            .toList();
+    var happenings = entries.stream().limit(maxDrawn).map(Entry::forDiagram).toList();
     var names = nodes.stream().map(SimulatedNode::name).toList();
     int more = entries.size() - happenings.size();
     var diagram = SequenceDiagram.of(names, node -> false, happenings, new TraceEnd.Finite());
@@ -197,9 +233,10 @@ final class SimulatorRecorder {
   private List<String> finalState(List<SimulatedNode> nodes) {
     var lines = new ArrayList<String>();
     for (var node : nodes) {
-      var view = views.get(node);
+      var view = latestViews.get(node);
       if (view != null && !view.equals(SimulatedNode.NO_VIEW)) {
-        lines.add(node.name() + ": " + (down.contains(node) ? "down" : ValueFormat.labelled(view)));
+        var text = downNow.contains(node) ? "down" : ValueFormat.labelled(view);
+        lines.add(node.name() + ": " + text);
       }
     }
     return lines.isEmpty() ? lines : StateLines.titled("Final state", lines);

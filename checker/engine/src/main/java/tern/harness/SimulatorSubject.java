@@ -13,12 +13,14 @@ import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 
 /// Adapts code that runs in a [Simulator] to the fuzzer's [Subject] interface. Three steps are not
-/// listed: the choice of a seed, a wait, and the calm phase. Each is offered on request, and the
-/// last one offered has the index after the listed steps.
+/// listed: the choice of a seed, a wait, and the calm phase. As these have too many variants to
+/// list, [#find] creates one on request. The last of them has the index after the listed steps.
 final class SimulatorSubject<S> extends MutableSubject<S> {
   private static final String CALM = "Calm";
   private static final Pattern SEED = Pattern.compile("Seed\\((0|[1-9]\\d{0,8})\\)");
   private static final Pattern WAIT = Pattern.compile("Wait\\(([1-9]\\d{0,11}) ms\\)");
+
+  /// The number of seeds from which a walk draws. [#SEED] matches each of them.
   private static final int SEEDS = 1_000_000_000;
 
   /// The seed of a walk that does not begin with a `Seed` step.
@@ -27,7 +29,10 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   /// The index with which a [Subject] says that it has no such step.
   private static final int NO_STEP = -1;
 
+  /// The value of `stepsPerWait` in a walk without waits.
   private static final int NEVER = 0;
+
+  /// The value of `stepsPerWait` until a wait is first possible in the walk.
   private static final int NOT_DRAWN = -1;
 
   /// The values of `stepsPerWait`, of which each walk draws one. Most walks never wait, because a
@@ -37,13 +42,13 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   };
 
   private final Function<Simulator, S> start;
-  private final CalmPhase<S> calm;
+  private final CalmPhase<S> calmPhase;
   private final Map<Identity, Choice> choices = new HashMap<>();
 
   /// The [strand][Choice#strand] that the deliveries of each channel share.
   private final Map<Channel, Integer> strands = new HashMap<>();
 
-  private Simulator simulator = new Simulator(FIRST_SEED, null, warnings);
+  private Simulator simulator = new Simulator(FIRST_SEED, /* recorder= */ null, warnings);
   private List<EnabledStep> enabled = List.of();
 
   /// The recorder of the current walk, or null unless it is a [replay][#run].
@@ -60,7 +65,8 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   /// The mean number of steps between two waits in this walk, or [#NEVER], or [#NOT_DRAWN].
   private int stepsPerWait;
 
-  private Unlisted offered = new Unlisted(CALM, new SimulatedStep.Calm());
+  /// The step that has the index after the listed ones.
+  private Unlisted requested = new Unlisted(CALM, new SimulatedStep.Calm());
 
   /// A step that is not listed, with its name.
   private record Unlisted(String name, SimulatedStep event) {}
@@ -80,11 +86,11 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   SimulatorSubject(
       Function<Simulator, S> start,
       List<Property<S>> invariants,
-      CalmPhase<S> calm,
+      CalmPhase<S> calmPhase,
       SimulationWarnings warnings) {
     super(invariants, warnings);
     this.start = start;
-    this.calm = calm;
+    this.calmPhase = calmPhase;
   }
 
   @Override
@@ -124,7 +130,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       return;
     }
     warnings.noteUnlistedStep();
-    switch (offered.event()) {
+    switch (requested.event()) {
       case SimulatedStep.Seed(int seed) -> takeSeed(seed);
       case SimulatedStep.Wait(Duration time) -> advance(() -> takeWait(time));
       default -> advance(this::takeCalm);
@@ -135,14 +141,14 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   private void takeSeed(int seed) {
     if (recorder != null) {
       recorder = new SimulatorRecorder();
-      recorder.beginAtAllNodes(offered.name());
+      recorder.beginAtAllNodes(requested.name());
     }
     beginWithSeed(seed);
   }
 
   private void takeWait(Duration time) {
     if (recorder != null) {
-      recorder.beginAtAllNodes(offered.name());
+      recorder.beginAtAllNodes(requested.name());
       recorder.note("the time passes at all nodes");
     }
     simulator.time.waitFor(time);
@@ -157,7 +163,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       recorder.beginAtAllNodes(CALM);
       recorder.highlight("faults end at all nodes, and fair steps follow in the order of time");
     }
-    calm.run(simulator, instance(), invariants, violated, () -> work++);
+    calmPhase.run(simulator, instance(), invariants, violated, () -> work++);
   }
 
   @Override
@@ -207,34 +213,41 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       return super.choice(step);
     }
     // No scheduler picks an unlisted step, so only its name and its action matter.
-    var action = ValueFormat.ofAction(offered.event());
-    return new Choice(offered.name(), action, 0, 0, 0, Move.FREE, /* owed= */ false);
+    var action = ValueFormat.ofAction(requested.event());
+    return new Choice(
+        requested.name(),
+        action,
+        /* key= */ 0,
+        /* strand= */ 0,
+        /* node= */ 0,
+        Move.FREE,
+        /* owed= */ false);
   }
 
   @Override
   public int find(String name) {
     if (name.equals(CALM)) {
-      return mayContinue() ? offer(name, new SimulatedStep.Calm()) : NO_STEP;
+      return mayContinue() ? request(name, new SimulatedStep.Calm()) : NO_STEP;
     }
     if (!hasTakenStep) {
       var seed = SEED.matcher(name);
       if (seed.matches()) {
-        return offer(name, new SimulatedStep.Seed(Integer.parseInt(seed.group(1))));
+        return request(name, new SimulatedStep.Seed(Integer.parseInt(seed.group(1))));
       }
     }
     var wait = WAIT.matcher(name);
     if (wait.matches() && mayContinue()) {
       long millis = Long.parseLong(wait.group(1));
       if (millis <= simulator.time.longestWaitMillis()) {
-        return offer(name, new SimulatedStep.Wait(Duration.ofMillis(millis)));
+        return request(name, new SimulatedStep.Wait(Duration.ofMillis(millis)));
       }
     }
     return super.find(name);
   }
 
-  /// Offers an unlisted step, and returns its index.
-  private int offer(String name, SimulatedStep step) {
-    offered = new Unlisted(name, step);
+  /// Gives an unlisted step the index after the listed ones, and returns that index.
+  private int request(String name, SimulatedStep step) {
+    requested = new Unlisted(name, step);
     return steps();
   }
 
@@ -270,7 +283,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   @Override
   public int calm() {
-    return calm.goals().isEmpty() ? NO_STEP : find(CALM);
+    return calmPhase.goals().isEmpty() ? NO_STEP : find(CALM);
   }
 
   private boolean mayContinue() {
@@ -299,7 +312,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   @Override
   public Subject fork() {
-    return new SimulatorSubject<>(start, invariants, calm, warnings);
+    return new SimulatorSubject<>(start, invariants, calmPhase, warnings);
   }
 
   /// Replays the named steps on a fresh simulation, and records them for a diagram.
@@ -310,7 +323,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       reset();
       for (int i = 0; i < steps.size(); i++) {
         int step = require(steps, i);
-        events.add(step < steps() ? enabled.get(step).event() : offered.event());
+        events.add(step < steps() ? enabled.get(step).event() : requested.event());
         take(step);
       }
       var recorded = recorder;
@@ -321,8 +334,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
           states(),
           () -> recorded.diagram(nodes),
           conclusion ->
-              TraceFiles.saveGraph(
-                  "Simulation", () -> SimulatorPage.json(recorded, nodes, conclusion)));
+              TraceFiles.saveGraph("Simulation", () -> recorded.pageJson(nodes, conclusion)));
     } finally {
       recorder = null;
     }

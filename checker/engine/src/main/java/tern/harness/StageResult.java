@@ -42,7 +42,7 @@ public final class StageResult<S, E> {
   }
 
   static <S, E> StageResult<S, E> of(Outcome outcome, Stage<S, E> end, String verdict) {
-    return new StageResult<>(outcome, end, verdict, null, null);
+    return new StageResult<>(outcome, end, verdict, /* violated= */ null, /* thrown= */ null);
   }
 
   static <S, E> StageResult<S, E> violated(

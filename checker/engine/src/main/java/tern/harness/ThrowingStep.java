@@ -44,13 +44,12 @@ final class ThrowingStep<N, M, E> {
   private Optional<Happening> bestMatch() {
     Optional<Happening> best = Optional.empty();
     for (var candidate : candidates()) {
-      ActorNodes.THROWING.remove(); // it may hold the step of an earlier exception
-      try {
-        candidate.call().run();
-      } catch (Throwable e) {
+      var failure = ActorNodes.failureOf(candidate.call());
+      if (failure.isPresent()) {
+        var e = failure.get().exception();
         CurrentViolations.requireViolation(e);
         if (namesClassOf(e) && (best.isEmpty() || namesLineOf(e))) {
-          best = Optional.of(describe(candidate, e));
+          best = Optional.of(describe(candidate, failure.get()));
         }
       }
     }
@@ -88,13 +87,12 @@ final class ThrowingStep<N, M, E> {
         .anyMatch(it -> conclusion.contains(it.getFileName() + ":" + it.getLineNumber()));
   }
 
-  private Happening describe(Candidate<M> candidate, Throwable e) {
-    var handlerStep = ActorNodes.THROWING.get();
+  private Happening describe(Candidate<M> candidate, ActorNodes.CallFailure failure) {
     return new Happening(
-        handlerStep == null ? candidate.event() : StableText.labelled(handlerStep),
+        failure.step().map(StableText::labelled).orElse(candidate.event()),
         candidate.node(),
         new TransitionDescriber<>(interpreter.system()).received(candidate.delivery()),
-        List.of(Thrown.ofProtocol(e).name()),
+        List.of(Thrown.ofProtocol(failure.exception()).name()),
         List.of());
   }
 }

@@ -50,7 +50,8 @@ public final class TraceFiles {
       List<String> conclusion) {
     var name = PageStates.name(protocol);
     return saveGraph(
-        name, () -> PageTrace.json(protocol, properties, name, "", path, end, conclusion));
+        name,
+        () -> PageTrace.json(protocol, properties, name, /* set= */ "", path, end, conclusion));
   }
 
   /// Writes a trace's JSON, and returns the lines for the test's message. A failure is only

@@ -32,8 +32,15 @@ public final class Unreliable<S, N, M, E>
         Promises<S>,
         Assumes<S>,
         Trusted {
+  /// The [#budgetName] of the budget of faults, which the browser page therefore leaves out.
+  private static final String UNNAMED = "";
+
+  /// The protocol as it was given, which may declare properties and fairness.
   private final NodeSystem<S, N, M, E> unguarded;
+
+  /// The same protocol behind its [Guard], through which its steps are listed.
   private final NodeSystem<S, N, M, E> protocol;
+
   private final List<Link> links;
   private final List<Fault> faults;
   private final int times;
@@ -211,6 +218,7 @@ public final class Unreliable<S, N, M, E>
     var moves = lifted(protocol.moves(node, host.node), host, /* overtakes= */ false);
     for (var held : host.held) {
       var rest = host.with(new Held<>(held.link, held.message, held.copies - 1, held.fault));
+      // A held message suffers no further loss or duplication, even if the protocol has its own.
       var deliveries =
           protocol.receive(held.link, host.node, held.message, /* place= */ 1).stream()
               .filter(it -> !it.effects().contains(new Effect.Lose<M>()))
@@ -227,6 +235,7 @@ public final class Unreliable<S, N, M, E>
     if (held.isPresent() && held.get().fault != Fault.REORDER) {
       return List.of(); // the copies of a duplicated message arrive first
     }
+    // A link may be an inbox, which counts as one channel from each sender.
     var inbox = links.get(link);
     var channel = new Link(inbox.sender(message), inbox.to(), inbox.skips(), inbox.kind());
     boolean overtakes = held.filter(it -> inbox.sender(it.message) == channel.from()).isPresent();
@@ -285,9 +294,10 @@ public final class Unreliable<S, N, M, E>
   private List<Effect<M>> resetEffects(int link, Link channel) {
     var effects = new ArrayList<Effect<M>>();
     for (int other = 0; other < links.size(); other++) {
+      boolean leadsBack = links.get(other).to() == channel.from() && !links.get(other).skips();
       if (other == link) {
         discarding(other, channel.from()).ifPresent(effects::add);
-      } else if (links.get(other).to() == channel.from() && !links.get(other).skips()) {
+      } else if (leadsBack) {
         discarding(other, channel.to()).ifPresent(effects::add);
       }
     }
@@ -338,9 +348,9 @@ public final class Unreliable<S, N, M, E>
   @Override
   public Host<N, M> told(int node, Host<N, M> host, Object note) {
     if (note instanceof Emptied(int link, int sender)) {
-      Predicate<Held<M>> stays =
+      Predicate<Held<M>> isOfOtherSender =
           it -> sender != Link.ANY && links.get(link).sender(it.message) != sender;
-      return host.heldOn(link).filter(stays).isPresent() ? host : host.without(link);
+      return host.heldOn(link).filter(isOfOtherSender).isPresent() ? host : host.without(link);
     }
     return new Host<>(protocol.told(node, host.node, note), host.held);
   }
@@ -387,7 +397,7 @@ public final class Unreliable<S, N, M, E>
 
   @Override
   public String budgetName(int budget) {
-    return budget < faultBudget() ? protocol.budgetName(budget) : "";
+    return budget < faultBudget() ? protocol.budgetName(budget) : UNNAMED;
   }
 
   @Override

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Channels;
 import tern.checker.engine.Guard;
 import tern.checker.engine.Internal;
-import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
@@ -25,9 +23,6 @@ import tern.harness.Interpreter.Transition;
 public final class Walk<S, N, M, E> {
   /// The maximum number of walks that are followed at once because they fit the same steps.
   @Internal public static final int MAX_ALTERNATIVES = 1_000;
-
-  /// The value of [Exit#link] for a step that takes no message.
-  private static final int NO_LINK = -1;
 
   private final NodeSystem<S, N, M, E> system;
   private final Interpreter<S, N, M, E> interpreter;
@@ -49,20 +44,9 @@ public final class Walk<S, N, M, E> {
   @Internal
   public record Successor<S, N, M, E>(Step<S, E> step, Walk<S, N, M, E> walk) {}
 
-  /// A state by its parts.
-  @Internal
-  public record Parts<N, M>(List<N> nodes, List<List<M>> links, List<Integer> budget) {}
-
-  /// A step of a node to the state `next`.
-  ///
-  /// @param link the channel from which the step takes `message`; negative if it takes none
-  @Internal
-  public record Exit<N, M, E>(
-      int node, int link, @Nullable M message, Move<N, M, E> move, Parts<N, M> next) {}
-
   /// Creates a walk in the initial state, or in the first one if there are several.
   public Walk(NodeSystem<S, N, M, E> system) {
-    this(system, Channels.starts(Guard.of(system)), 0);
+    this(system, Channels.starts(Guard.of(system)), /* start= */ 0);
   }
 
   private Walk(NodeSystem<S, N, M, E> system, List<Channels.Start<N, M>> starts, int start) {
@@ -108,7 +92,7 @@ public final class Walk<S, N, M, E> {
     for (var step : path.steps()) {
       var next = new LinkedHashMap<Object, Walk<S, N, M, E>>();
       walks.forEach(
-          walk -> walk.waysToTake(step).forEach(it -> next.putIfAbsent(it.configuration(), it)));
+          walk -> walk.copiesAfter(step).forEach(it -> next.putIfAbsent(it.configuration(), it)));
       if (next.isEmpty()) {
         throw walks.getFirst().notEnabled(step);
       }
@@ -144,9 +128,13 @@ public final class Walk<S, N, M, E> {
             : StateLines.of("Initial state", system, shownStart, text.shown());
     var title = last == null ? "Initial state" : "Final state";
     var ending = StateLines.of(title, system, current, text.shown());
-    Optional<String> history =
-        initial instanceof World ? ((World<?>) state()).historyFailure() : Optional.empty();
+    var history = historyFailure();
     return text.write(beginning, ending) + history.orElse("");
+  }
+
+  /// Returns the diagram of the actors' operations, if they are not linearizable.
+  private Optional<String> historyFailure() {
+    return initial instanceof World ? ((World<?>) state()).historyFailure() : Optional.empty();
   }
 
   /// Returns the steps taken so far, to be drawn in any format.
@@ -200,33 +188,6 @@ public final class Walk<S, N, M, E> {
     return successors(OnThrow.PROPAGATE).stream().map(Successor::step).toList();
   }
 
-  /// Returns the steps of any state of the protocol, by their parts. This walk does not change.
-  ///
-  /// @param cache the protocol's moves, which the caller keeps between calls
-  /// @param omitsThrowing whether to leave out the steps for which the protocol throws
-  @Internal
-  public List<Exit<N, M, E>> exits(
-      Parts<N, M> from, Map<Object, List<Move<N, M, E>>> cache, boolean omitsThrowing) {
-    var onThrow = omitsThrowing ? OnThrow.OMIT : OnThrow.PROPAGATE;
-    var caching = Interpreter.caching(system, cache);
-    var at = Snapshot.of(from.nodes(), from.links(), from.budget());
-    var exits = new ArrayList<Exit<N, M, E>>();
-    for (var it : caching.enabled(at, onThrow)) {
-      onThrow.result(() -> caching.next(at, it)).ifPresent(next -> exits.add(exit(it, next)));
-    }
-    return exits;
-  }
-
-  private Exit<N, M, E> exit(Transition<N, M, E> transition, Snapshot<N, M> next) {
-    var delivery = transition.delivery();
-    return new Exit<>(
-        transition.node(),
-        delivery == null ? NO_LINK : delivery.link(),
-        delivery == null ? null : delivery.sent().message(),
-        transition.move(),
-        new Parts<>(next.nodes(), next.messages(), next.budgets()));
-  }
-
   /// Returns the protocol with the current state as its only initial state.
   @Internal
   public NodeSystem<S, N, M, E> ahead() {
@@ -261,7 +222,7 @@ public final class Walk<S, N, M, E> {
   ///
   /// @throws IllegalStateException if the step is not enabled
   public void take(Step<S, E> step) {
-    var next = waysToTake(step).findFirst().orElseThrow(() -> notEnabled(step));
+    var next = copiesAfter(step).findFirst().orElseThrow(() -> notEnabled(step));
     current = next.current;
     last = next.last;
   }
@@ -271,8 +232,8 @@ public final class Walk<S, N, M, E> {
     return new IllegalStateException(ValueFormat.stored(step.event()) + " is not enabled " + place);
   }
 
-  /// Returns a copy of this walk for each way of taking `step`.
-  private Stream<Walk<S, N, M, E>> waysToTake(Step<S, E> step) {
+  /// Returns a copy of this walk for each transition that amounts to `step`.
+  private Stream<Walk<S, N, M, E>> copiesAfter(Step<S, E> step) {
     return inState(
         step.next(),
         interpreter.enabled(current, OnThrow.OMIT).stream()

@@ -28,6 +28,9 @@ public final class PageGraph<S, N, M, E> {
   /// The maximum number of characters of a graph's JSON, before compression.
   private static final int MAX_JSON_LENGTH = 20_000_000;
 
+  /// The maximum number of states that a search adds to a [#sample].
+  private static final int MAX_SAMPLE = TitledGraph.MAX_STATES / 10;
+
   private final TitledGraph<S, N, M, E> graph;
 
   /// The states that a starting point reaches. The page has all their steps.
@@ -112,10 +115,11 @@ public final class PageGraph<S, N, M, E> {
 
   /// Returns the states found so far, and then, lazily, those nearest to the initial states.
   public Stream<S> sample() {
-    var limits = new Limits(isWhole() ? 1 : TitledGraph.MAX_STATES / 10, SizeCheck.MAX_TIME);
+    int furtherStates = isWhole() ? 1 : MAX_SAMPLE; // a whole graph lacks none; 1 is the minimum
+    var limits = new Limits(furtherStates, SizeCheck.MAX_TIME);
     var system = graph.states().system();
     var nearest =
-        Stream.of(new Explorer(1).catching())
+        Stream.of(new Explorer(/* threads= */ 1).catching())
             .map(it -> it.explore(system, List.of(), limits, ExploreProgress.NONE))
             .flatMap(it -> IntStream.range(0, it.size()).mapToObj(it::state));
     return Stream.concat(graph.knownStates(), nearest);
@@ -143,8 +147,8 @@ public final class PageGraph<S, N, M, E> {
     var json = graph.newJson();
     for (var vertex : numbers.keySet()) {
       var edges = vertex.edges().stream().filter(this::isShown).toList();
-      json.state(vertex.facts(edges.size()));
-      edges.forEach(it -> json.step(it.action, requireNonNull(numbers.get(it.to))));
+      json.addState(vertex.pageFacts(edges.size()));
+      edges.forEach(it -> json.addStep(it.action, requireNonNull(numbers.get(it.to))));
     }
     var text = json.compactGraph(claims(), graph.goals().keySet());
     if (text.length() > MAX_JSON_LENGTH) {

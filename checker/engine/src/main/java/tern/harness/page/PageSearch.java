@@ -20,8 +20,8 @@ import tern.harness.Property.Kind;
 
 /// A search by the explorer for a goal of the browser page.
 ///
-/// @param way a shortest path to the goal, if the search has found one
-record PageSearch<S, E>(StateGraph<S, E> graph, Optional<Path<S, E>> way) {
+/// @param path a shortest path to the goal, if the search has found one
+record PageSearch<S, E>(StateGraph<S, E> graph, Optional<Path<S, E>> path) {
   /// Searches for one of the `goals`, `PROPERTY holds` or `PROPERTY fails`. An empty goal stands
   /// for any violation.
   static <S, N, E> PageSearch<S, E> of(
@@ -38,7 +38,7 @@ record PageSearch<S, E>(StateGraph<S, E> graph, Optional<Path<S, E>> way) {
     if (test != null) {
       var question = Question.<S, N>ofState(goal, Question.Kind.REACH, test);
       var graph = explorer.search(states.system(), question, limits, ExploreProgress.NONE);
-      return new PageSearch<>(graph, graph.witness(0));
+      return new PageSearch<>(graph, graph.witness(/* question= */ 0));
     }
     var wanted =
         states.properties().stream()
@@ -49,7 +49,7 @@ record PageSearch<S, E>(StateGraph<S, E> graph, Optional<Path<S, E>> way) {
     }
     var graph =
         explorer
-            .stopping(new EarlyStop(Integer.MAX_VALUE, 0))
+            .stopping(new EarlyStop(/* depth= */ Integer.MAX_VALUE, /* afterViolation= */ 0))
             .explore(states.system(), Check.questions(wanted), limits, ExploreProgress.NONE);
     var violations =
         IntStream.range(0, graph.questions().size())
@@ -60,7 +60,8 @@ record PageSearch<S, E>(StateGraph<S, E> graph, Optional<Path<S, E>> way) {
         Stream.concat(
             graph.failures().values().stream(),
             graph.caught().stream().map(StateGraph.Caught::state));
-    var ways = goal.isEmpty() ? Stream.concat(violations, failures.map(graph::path)) : violations;
-    return new PageSearch<>(graph, ways.min(Comparator.comparingInt(Path::length)));
+    var paths =
+        goal.isEmpty() ? Stream.concat(violations, failures.map(graph::path)) : violations;
+    return new PageSearch<>(graph, paths.min(Comparator.comparingInt(Path::length)));
   }
 }

@@ -72,10 +72,12 @@ public final class ServedGraph<S, N, M, E> {
     int unknown = numbers.size();
     var json = graph.newJson();
     for (var vertex : numbers.keySet()) {
-      json.state(vertex.facts(vertex.edges().size()));
-      vertex.edges().forEach(it -> json.step(it.action, numbers.getOrDefault(it.to, unknown)));
+      json.addState(vertex.pageFacts(vertex.edges().size()));
+      for (var edge : vertex.edges()) {
+        json.addStep(edge.action, numbers.getOrDefault(edge.to, unknown));
+      }
     }
-    json.state(Facts.UNKNOWN);
+    json.addState(Facts.UNKNOWN);
     var text = json.graph(claims.undecided(), graph.goals().keySet());
     return PageJson.packGraph(model, set, /* whole= */ true, text);
   }
@@ -96,7 +98,7 @@ public final class ServedGraph<S, N, M, E> {
     Watchdog.inOwnCode(); // the explorer has its own watchdog
     var search = PageSearch.of(ahead, graph.goals(), goal, limits);
     var explored = search.graph();
-    if (search.way().isEmpty() && explored.hang().isPresent()) {
+    if (search.path().isEmpty() && explored.hang().isPresent()) {
       throw explored.hang().get();
     }
     boolean isWhole = explored.complete() && goal.isEmpty() && start.equals(graph.root());
@@ -105,12 +107,12 @@ public final class ServedGraph<S, N, M, E> {
             ? claims.decidedBy(claims.livenessCheck().within(limits).evaluate(explored))
             : null;
     Watchdog.at(titles);
-    var way = search.way().map(it -> graph.titlesFrom(start, PageTrail.of(ahead, it)));
+    var found = search.path().map(it -> graph.titlesFrom(start, PageTrail.of(ahead, it)));
     return new Found(
-        way.isPresent(),
-        way.orElse(List.of()),
+        found.isPresent(),
+        found.orElse(List.of()),
         explored.expanded() - explored.outside(),
-        way.isPresent() || explored.complete(),
+        found.isPresent() || explored.complete(),
         explored.outside() > 0,
         verdicts);
   }

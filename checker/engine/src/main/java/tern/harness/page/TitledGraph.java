@@ -26,9 +26,11 @@ import tern.harness.PageState;
 import tern.harness.PageState.Action;
 import tern.harness.PageState.Caption;
 import tern.harness.PageStates;
+import tern.harness.PageStep;
 import tern.harness.PageTrail;
 import tern.harness.Property;
-import tern.harness.Walk.Parts;
+import tern.harness.StateParts;
+import tern.harness.StepTitle;
 
 /// A protocol's state graph as the browser page describes it, which grows as its steps are asked
 /// for. A step is named by its title, in which white space is ignored. Not thread-safe.
@@ -67,38 +69,42 @@ final class TitledGraph<S, N, M, E> {
   /// A state, whose steps and facts are computed when they are first needed.
   final class Vertex {
     /// The state; null for the root of a protocol that has several initial states.
-    private final @Nullable Parts<N, M> parts;
+    private final @Nullable StateParts<N, M> parts;
 
-    private final PageState scene;
+    private final PageState shown;
     private final List<Edge> edges = new ArrayList<>();
     private @Nullable Facts facts;
 
-    private Vertex(@Nullable Parts<N, M> parts) {
+    private Vertex(@Nullable StateParts<N, M> parts) {
       this.parts = parts;
-      this.scene = parts == null ? PageState.EMPTY : states.scene(parts);
+      this.shown = parts == null ? PageState.EMPTY : states.describe(parts);
+    }
+
+    /// Computes the steps and the facts, unless they are known, and returns the facts.
+    private Facts expand() {
+      if (facts == null) {
+        var visit = states.visit(requireNonNull(parts));
+        facts = visit.facts();
+        for (var step : visit.steps()) {
+          var to = vertex(step.next());
+          edges.add(new Edge(this, states.action(step, shown, to.shown), to));
+        }
+      }
+      return facts;
     }
 
     List<Edge> edges() {
-      if (facts == null && parts != null) {
-        var visit = states.visit(parts);
-        facts = visit.facts();
-        visit
-            .exits()
-            .forEach((title, exit) -> {
-              var to = vertex(exit.next());
-              edges.add(new Edge(this, states.action(title, exit, scene, to.scene), to));
-            });
-      }
+      expand();
       return edges;
     }
 
     /// Returns the facts with the truth of each goal.
     ///
     /// @param shownEdges the number of this vertex's steps that the page gets
-    Facts facts(int shownEdges) {
+    Facts pageFacts(int shownEdges) {
       boolean partial = shownEdges < edges().size();
       var truths = goals.values().stream().map(this::satisfies).toList();
-      return requireNonNull(facts).with(truths, partial);
+      return expand().with(truths, partial);
     }
 
     boolean satisfies(Predicate<S> goal) {
@@ -107,8 +113,7 @@ final class TitledGraph<S, N, M, E> {
 
     /// Whether this is a state of the protocol, and within its bound.
     boolean isWithinBound() {
-      edges();
-      return parts != null && !requireNonNull(facts).cut();
+      return parts != null && !expand().cut();
     }
   }
 
@@ -120,30 +125,34 @@ final class TitledGraph<S, N, M, E> {
   }
 
   /// Returns a vertex with a step to each initial state.
-  private Vertex choiceOf(List<Parts<N, M>> starts) {
-    var choice = new Vertex(null);
+  private Vertex choiceOf(List<StateParts<N, M>> starts) {
+    var choice = new Vertex(/* parts= */ null);
+    // Nothing is violated or reached yet, so only the safety properties are true.
     var truths =
         states.properties().stream()
             .map(Property::kind)
             .map(it -> it == Property.Kind.ALWAYS || it == Property.Kind.NO_DEADLOCK);
     choice.facts = Facts.beforeStart(truths.toList());
-    var sortKeys = new HashMap<Parts<N, M>, String>();
+    var sortKeys = new HashMap<StateParts<N, M>, String>();
     var sorted = new ArrayList<>(starts);
-    sorted.sort(comparing(it -> sortKeys.computeIfAbsent(it, states::order)));
+    sorted.sort(comparing(it -> sortKeys.computeIfAbsent(it, states::sortKey)));
     for (var start : sorted) {
       var to = vertex(start);
       var caption = Caption.ofStart("Start " + (choice.edges.size() + 1));
-      var action = choice.scene.to(to.scene, caption, /* consumes= */ false);
+      var action = choice.shown.to(to.shown, caption, /* consumes= */ false);
       choice.edges.add(new Edge(choice, action, to));
     }
     return choice;
   }
 
-  private Vertex vertex(Parts<N, M> parts) {
-    var key = IntBuffer.allocate(parts.nodes().size() + parts.links().size() + 1);
-    for (var list : List.of(parts.nodes(), parts.links(), List.of(parts.budget()))) {
-      list.forEach(it -> key.put(partNumbers.computeIfAbsent(it, unused -> partNumbers.size())));
-    }
+  /// Returns the vertex of a state, which is added if it is new. Its key is an `IntBuffer`, which
+  /// is as compact as an array but is compared by its contents.
+  private Vertex vertex(StateParts<N, M> parts) {
+    var values = new ArrayList<Object>(parts.nodes());
+    values.addAll(parts.links());
+    values.add(parts.budgets());
+    var key = IntBuffer.allocate(values.size());
+    values.forEach(it -> key.put(partNumbers.computeIfAbsent(it, unused -> partNumbers.size())));
     return vertices.computeIfAbsent(key.flip(), unused -> new Vertex(parts));
   }
 
@@ -178,9 +187,9 @@ final class TitledGraph<S, N, M, E> {
     return vertices.values().stream().map(it -> states.state(requireNonNull(it.parts)));
   }
 
-  /// Returns a writer of the page's JSON, whose first state has the scene of the root.
+  /// Returns a writer of the page's JSON, whose first state is the root.
   PageJson newJson() {
-    return new PageJson(states.nodes(), root.scene);
+    return new PageJson(states.cardHeaders(), root.shown);
   }
 
   /// Returns the protocol as it continues from `start`.
@@ -188,7 +197,7 @@ final class TitledGraph<S, N, M, E> {
     var parts = start.parts;
     return parts == null || start.equals(root)
         ? states.system()
-        : Guard.from(protocol, parts.nodes(), parts.links(), parts.budget());
+        : Guard.from(protocol, parts.nodes(), parts.links(), parts.budgets());
   }
 
   /// Returns the vertex at which a path from the root ends.
@@ -221,7 +230,7 @@ final class TitledGraph<S, N, M, E> {
   }
 
   private Optional<Edge> titled(Vertex from, String title) {
-    return from.edges().stream().filter(it -> areSameTitle(it.title(), title)).findFirst();
+    return from.edges().stream().filter(it -> StepTitle.areSame(it.title(), title)).findFirst();
   }
 
   /// Returns a step that has the effect of the one that had this title before it was [Renamed].
@@ -231,15 +240,11 @@ final class TitledGraph<S, N, M, E> {
       return Optional.empty();
     }
     return Renamed.former(protocol).stream()
-        .flatMap(it -> new PageStates<>(it, List.of()).visit(parts).exits().entrySet().stream())
-        .filter(it -> areSameTitle(it.getKey(), title))
-        .map(it -> it.getValue().next())
+        .flatMap(it -> new PageStates<>(it, List.of()).visit(parts).steps().stream())
+        .filter(it -> StepTitle.areSame(it.title().text(), title))
+        .map(PageStep::next)
         .flatMap(next -> from.edges().stream().filter(it -> next.equals(it.to.parts)))
         .findFirst();
-  }
-
-  private static boolean areSameTitle(String one, String other) {
-    return PageStates.withoutSpaces(one).equals(PageStates.withoutSpaces(other));
   }
 
   List<String> titlesOf(List<Edge> edges) {
@@ -247,7 +252,7 @@ final class TitledGraph<S, N, M, E> {
   }
 
   /// Returns the titles of a trail from `start`, after the choice of its initial state if `start`
-  /// offers one.
+  /// has one.
   List<String> titlesFrom(Vertex start, PageTrail<N, M, E> trail) {
     var titles = new ArrayList<String>();
     if (start.parts == null) {

@@ -24,7 +24,13 @@ public record AbdRegister(
     implements ActorSystem<AbdRegister.Message> {
 
   public AbdRegister() {
-    this(3, 1, 1, 2, false, false);
+    this(
+        /* replicas= */ 3,
+        /* writes= */ 1,
+        /* readers= */ 1,
+        /* reads= */ 2,
+        /* skipsWriteBack= */ false,
+        /* timestamps= */ false);
   }
 
   public record Pair(int timestamp, String value) {}
@@ -147,9 +153,9 @@ public record AbdRegister(
 
   @Override
   public void define(Actors<Message> system) {
-    system.add("writer", new Client(this, true));
+    system.add("writer", new Client(this, /* writer= */ true));
     system.addSymmetric("replica", replicas, new Replica(version(0)));
-    system.addSymmetric("reader", readers, new Client(this, false));
+    system.addSymmetric("reader", readers, new Client(this, /* writer= */ false));
     system.ordered().linearizable("Linearizable", new Register<>(valueOf(version(0))));
   }
 }

@@ -81,7 +81,7 @@ public record Paxos(int proposers, int acceptors, boolean skipsFirstPhase)
   record Acceptor() implements Actor<Ledger, Message> {
     @Override
     public Ledger start(Context<Message> me) {
-      return new Ledger(0, new Vote(0, 0));
+      return new Ledger(/* promised= */ 0, new Vote(/* ballot= */ 0, /* value= */ 0));
     }
 
     @Override

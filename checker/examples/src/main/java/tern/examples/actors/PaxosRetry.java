@@ -22,7 +22,7 @@ public record PaxosRetry(int retries, boolean skipsFirstPhase)
   private static final int MAJORITY = 2;
 
   public PaxosRetry() {
-    this(0, false);
+    this(/* retries= */ 0, /* skipsFirstPhase= */ false);
   }
 
   public record Vote(int ballot, String value) {}

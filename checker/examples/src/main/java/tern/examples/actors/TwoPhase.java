@@ -20,7 +20,7 @@ public record TwoPhase(int managers, int crashes, boolean commitsOnMajority)
     implements ActorSystem<TwoPhase.Message> {
 
   public TwoPhase() {
-    this(3, 0, false);
+    this(/* managers= */ 3, /* crashes= */ 0, /* commitsOnMajority= */ false);
   }
 
   public enum Phase {

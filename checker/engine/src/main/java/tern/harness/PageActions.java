@@ -1,0 +1,143 @@
+package tern.harness;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Effect;
+import tern.checker.engine.Link;
+import tern.checker.engine.Move;
+import tern.checker.engine.NodeSystem;
+import tern.harness.Happening.Fate;
+import tern.harness.Happening.Received;
+import tern.harness.Interpreter.Transition;
+import tern.harness.PageState.Action;
+import tern.harness.PageState.Caption;
+import tern.harness.PageState.InFlightMessage;
+import tern.harness.PageState.Kind;
+
+/// Describes the steps of a protocol as the [Action]s of the browser page.
+final class PageActions<N, M, E> {
+  private final NodeSystem<?, N, M, E> system;
+  private final PageCards<N, M> cards;
+
+  PageActions(NodeSystem<?, N, M, E> system, PageCards<N, M> cards) {
+    this.system = system;
+    this.cards = cards;
+  }
+
+  /// Returns the action of a step that leads from `before` to `after`.
+  Action of(PageStep<N, M, E> step, PageState before, PageState after) {
+    var transition = step.transition();
+    var event = unwrappedEvent(transition.move());
+    var message = takenMessage(transition);
+    var fate = fate(transition.move());
+    boolean isAtSharedCard = cards.headers().get(transition.node()).shared();
+    var caption =
+        new Caption(
+            step.title().text(),
+            label(event, message, step.title()),
+            isAtSharedCard ? Caption.NO_NODE : transition.node(),
+            kind(transition.move(), fate),
+            isNetworkFault(event, Fault.REORDER) ? null : message, // a delayed one stays in flight
+            fate);
+    return before.to(after, caption, consumesMessage(transition));
+  }
+
+  /// Returns the event of a move, without the wrapper that [Unreliable] gives a protocol's events.
+  private Object unwrappedEvent(Move<N, M, E> move) {
+    return move.event() instanceof Unreliable.OfProtocol<?> it ? it.event() : move.event();
+  }
+
+  private static boolean isNetworkFault(Object event, Fault fault) {
+    return event instanceof Unreliable.OfNetwork<?> it && it.fault() == fault;
+  }
+
+  /// Returns the message that a step receives, or that its fault strikes, if there is one.
+  private @Nullable InFlightMessage takenMessage(Transition<N, M, E> transition) {
+    var delivery = transition.delivery();
+    if (delivery != null) {
+      return cards.describeMessage(delivery.link(), delivery.sent().message());
+    }
+    // A message that an unreliable network has held back is no longer in a channel.
+    if (unwrappedEvent(transition.move()) instanceof ActorEvent.Receive it) {
+      var text = PageState.brief(NodeFields.text(it.message()));
+      return new InFlightMessage(it.from().node(), transition.node(), text);
+    }
+    return null;
+  }
+
+  private Fate fate(Move<N, M, E> move) {
+    if (move.effects().contains(new Effect.Lose<M>())) {
+      return Fate.LOST;
+    }
+    return duplicates(move) ? Fate.DUPLICATED : Fate.DELIVERED;
+  }
+
+  private boolean duplicates(Move<N, M, E> move) {
+    return isNetworkFault(unwrappedEvent(move), Fault.DUPLICATION)
+        || move.effects().contains(new Effect.Duplicate<M>());
+  }
+
+  private Kind kind(Move<N, M, E> move, Fate fate) {
+    var event = unwrappedEvent(move);
+    if (fate != Fate.DELIVERED
+        || event instanceof Unreliable.OfNetwork
+        || event instanceof ActorEvent.Crash) {
+      return Kind.FAILURE;
+    }
+    boolean isFair = move.owed();
+    return isFair && !(event instanceof ActorEvent.Timeout) ? Kind.PROTOCOL : Kind.WORLD;
+  }
+
+  /// Whether a step takes a message out of a channel. A set keeps its messages.
+  private boolean consumesMessage(Transition<N, M, E> transition) {
+    var delivery = transition.delivery();
+    return delivery != null
+        && !duplicates(transition.move())
+        && system.links().get(delivery.link()).kind() != Link.Kind.SET;
+  }
+
+  /// Returns the text on a step's button. The steps of an actor that have one name are numbered.
+  private static String label(Object event, @Nullable InFlightMessage message, StepTitle title) {
+    var messageText = message == null ? "" : message.text();
+    var label =
+        PageState.brief(
+            switch (event) {
+              case ActorEvent.Own it -> NodeFields.text(it.label());
+              case ActorEvent.Timeout it -> "Timeout " + it.timer();
+              case ActorEvent.Receive unused -> messageText;
+              case ActorEvent it -> (it.action() + " " + messageText).strip();
+              case Unreliable.OfNetwork<?> it -> it.fault().action() + " " + messageText;
+              case Record unused -> StableText.labelled(event);
+              default -> title.name();
+            });
+    boolean isNumbered = event instanceof ActorEvent && title.isRepeated();
+    return isNumbered ? label + " (" + title.occurrence() + ")" : label;
+  }
+
+  /// Returns the action of a step that throws in the state `from`, and so changes nothing.
+  Action ofThrowing(Happening step, StateParts<N, M> from) {
+    var received = step.received();
+    var message = received == null ? null : findInFlight(received, step.node(), from);
+    var title = StepTitle.escaped(step.event());
+    var label = message == null ? PageState.brief(title) : message.text();
+    var caption = new Caption(title, label, step.node(), Kind.THROWS, message, Fate.DELIVERED);
+    return new Action(caption, List.of(), List.of(), List.of());
+  }
+
+  /// Returns the message to `node` that a diagram describes as `received`, if it is in a channel.
+  private @Nullable InFlightMessage findInFlight(
+      Received received, int node, StateParts<N, M> state) {
+    for (int link = 0; link < state.links().size(); link++) {
+      var channel = system.links().get(link);
+      for (var message : state.links().get(link)) {
+        var text = StableText.labelled(PageCards.content(message));
+        if (channel.to() == node
+            && channel.sender(message) == received.from()
+            && text.equals(received.message())) {
+          return cards.describeMessage(link, message);
+        }
+      }
+    }
+    return null;
+  }
+}
