@@ -138,7 +138,7 @@ final class CalmPhase<S> {
           return;
         }
         beforeStep.run();
-        Watchdog.endStep();
+        Watchdog.endStep(); // each step of the phase counts as progress
         simulator.time.advanceTo(due(next.get()));
         simulator.take(next.get());
       }

@@ -63,7 +63,8 @@ record EnabledStep(
     return withoutMessage(event, node, NO_LABEL, FREE, Kind.TIMER, Duration.ZERO, effect);
   }
 
-  private static EnabledStep withoutMessage(
+  /// Returns a step that concerns no message.
+  static EnabledStep withoutMessage(
       SimulatedStep event,
       SimulatedNode node,
       String label,

@@ -22,7 +22,10 @@ final class HandlerContext<M> implements Actor.Context<M> {
   private final HandlerChoices choices;
 
   private Set<String> timers;
+
+  /// Whether the actor has [invoked][#invoke] an operation that has not ended.
   private boolean pending;
+
   private final List<Effect<Envelope<M>>> effects = new ArrayList<>();
   private int cost = Move.FREE;
   private End end = End.RETURNED;
@@ -48,7 +51,11 @@ final class HandlerContext<M> implements Actor.Context<M> {
     private static final long serialVersionUID = 1;
 
     Ended() {
-      super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+      super(
+          /* message= */ null,
+          /* cause= */ null,
+          /* enableSuppression= */ false,
+          /* writableStackTrace= */ false);
     }
   }
 

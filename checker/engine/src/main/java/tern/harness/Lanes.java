@@ -10,8 +10,8 @@ import tern.harness.Happening.Fate;
 
 /// Draws the left part of a text sequence diagram: a vertical lifeline for each node, and arrows
 /// for messages. An instance draws one diagram from top to bottom: each row continues the lifelines
-/// and the messages that the rows before it have drawn. For each step, a caller announces its
-/// messages with [#sent], then draws its [#row], and then its [#departures].
+/// and the messages that the rows before it have drawn. A caller announces the messages with
+/// [#sent], and then draws each step's [#row], followed by its [#departures].
 ///
 /// A message leaves its sender in the step that sends it, runs down a track beside the sender's
 /// lifeline, and turns towards its receiver in the step that consumes it. So messages that cross in

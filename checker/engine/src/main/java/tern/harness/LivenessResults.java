@@ -33,7 +33,10 @@ final class LivenessResults<S, E> {
   private final FairSteps<E> fair;
   private final StateGraph<S, E> graph;
   private final List<Property<S>> properties;
+
+  /// The properties whose premise or goal has thrown in some state.
   private final Set<Property<S>> throwing = new LinkedHashSet<>();
+
   private final List<String> warnings = new ArrayList<>();
   private List<TerminationResult<S, E>> results = List.of();
   private @Nullable RuntimeException interruption;
@@ -92,6 +95,8 @@ final class LivenessResults<S, E> {
     }
   }
 
+  /// Returns a result for each property. The engine checks by default that a goal is true again
+  /// and again, so a property of the kind `EVENTUALLY` needs only its name.
   private List<TerminationResult<S, E>> search(List<Property<S>> properties) {
     var names = properties.stream().map(Property::name).toList();
     var mustLast = new HashSet<String>();
@@ -100,8 +105,8 @@ final class LivenessResults<S, E> {
       if (it.kind() == Kind.EVENTUALLY_ALWAYS) {
         mustLast.add(it.name());
       } else if (it.kind() != Kind.EVENTUALLY) {
-        responses.add(
-            new Response<>(obligation(it), premise(it), it.kind() == Kind.INEVITABLY, goal(it)));
+        boolean atStart = it.kind() == Kind.INEVITABLY;
+        responses.add(new Response<>(obligation(it), premise(it), atStart, goal(it)));
       }
     }
     var problem =
@@ -158,7 +163,7 @@ final class LivenessResults<S, E> {
 
   private String eventsTo(S state) {
     var numbers = IntStream.range(0, graph.size()).filter(it -> graph.state(it).equals(state));
-    return graph.eventsTo(numbers.findFirst().orElse(0));
+    return graph.eventsTo(numbers.findFirst().orElse(StateGraph.INITIAL));
   }
 
   /// Returns the error with which the time limit has ended the check, if it has.

@@ -102,6 +102,8 @@ public final class SimulatedNetwork<M> {
     return (long) from.index << Integer.SIZE | to.index;
   }
 
+  /// Returns the default kind of a message. It is empty for a lambda, whose class has no stable
+  /// name.
   private static String kindOf(Object message) {
     return switch (message) {
       case Enum<?> constant -> constant.name();

@@ -81,7 +81,10 @@ public final class SimulatedNode implements Executor {
     private @Nullable Budget budget;
     private Kind kind = Kind.PLAIN;
     private boolean fair;
-    private boolean wasOffered;
+
+    /// Whether the warning about steps that are never taken knows of this one.
+    private boolean isKnownToWarnings;
+
     private Duration lastTaken = simulator.time.now();
 
     private Action(Object event, Runnable effect) {
@@ -123,8 +126,8 @@ public final class SimulatedNode implements Executor {
     private EnabledStep asStep() {
       var step = new SimulatedStep.Local(name, event);
       var due = fair ? lastTaken.plus(SimulatedTime.LATENCY) : null;
-      return new EnabledStep(
-          step, SimulatedNode.this, null, label, 0, budget, kind, due, this::take);
+      return EnabledStep.withoutMessage(
+          step, SimulatedNode.this, label, budget, kind, due, this::take);
     }
 
     private void take() {
@@ -218,8 +221,8 @@ public final class SimulatedNode implements Executor {
     }
     for (var action : actions) {
       // A budget of zero switches a step off on purpose, so no warning may name that step.
-      if (!action.wasOffered && action.isWithinBudget()) {
-        action.wasOffered = true;
+      if (!action.isKnownToWarnings && action.isWithinBudget()) {
+        action.isKnownToWarnings = true;
         simulator.warnings.noteOffered(action.label);
       }
       if (up && action.isWithinBudget() && action.guard.getAsBoolean()) {

@@ -52,8 +52,9 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
       @Nullable UnaryOperator<S> given,
       List<Property<S>> properties,
       List<Predicate<S>> bounds) {
+    boolean hasFunction = given != null || system instanceof Symmetric;
     this.ofActors =
-        given == null && !(system instanceof Symmetric) && system instanceof ActorSystem<?> actors
+        !hasFunction && system instanceof ActorSystem<?> actors
             ? new ActorSymmetry<>(actors)
             : null;
     for (var property : properties) {
@@ -65,8 +66,8 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
       }
     }
     this.system = system;
-    this.realSteps = realSteps(system);
-    this.representative = given != null ? given : declared();
+    this.realSteps = stepFunctionOf(system);
+    this.representative = given != null ? given : declaredRepresentative();
     this.realStarts = Walk.all(system).stream().map(Walk::state).toList();
     this.bounds = bounds;
     this.tests = new ArrayList<>(properties);
@@ -74,7 +75,8 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   }
 
   @SuppressWarnings({"unchecked", "rawtypes"}) // both interfaces fix the types of states and events
-  private static <S, E> Function<S, List<Step<S, E>>> realSteps(NodeSystem<S, ?, ?, E> system) {
+  private static <S, E> Function<S, List<Step<S, E>>> stepFunctionOf(
+      NodeSystem<S, ?, ?, E> system) {
     if (system instanceof StateMachine machine) {
       return state -> machine.steps(state);
     }
@@ -89,7 +91,7 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   }
 
   @SuppressWarnings({"unchecked", "rawtypes"}) // a protocol is symmetric in its own state type
-  private UnaryOperator<S> declared() {
+  private UnaryOperator<S> declaredRepresentative() {
     if (ofActors != null) {
       var symmetry = ofActors;
       return state -> (S) symmetry.representative((World) state);
@@ -148,7 +150,9 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
     S chosen = representativeOf(state);
     if (!Details.areSame(chosen, state)) {
       for (var it : tests) {
-        if (!outcome(() -> it.test().test(state)).equals(outcome(() -> it.test().test(chosen)))) {
+        var inState = outcome(() -> it.test().test(state));
+        var inChosen = outcome(() -> it.test().test(chosen));
+        if (!inState.equals(inChosen)) {
           throw broken(it.name() + " has different values", state, chosen);
         }
       }
@@ -175,12 +179,13 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   /// Returns the steps that the unreduced search takes from a state; none if the protocol throws.
   @SuppressWarnings("unchecked") // the list is the result of realSteps
   List<Step<S, E>> possibleRealSteps(S state) {
-    var steps =
-        outcome(() ->
-            Bounded.excludes(bounds, state) || failure(state).isPresent()
-                ? List.of()
-                : realSteps.apply(state));
-    return steps instanceof List<?> list ? (List<Step<S, E>>) list : List.of();
+    Object stepsOrException = outcome(() -> isEnd(state) ? List.of() : realSteps.apply(state));
+    return stepsOrException instanceof List<?> list ? (List<Step<S, E>>) list : List.of();
+  }
+
+  /// Whether a search goes no further than a state, as it is outside a bound or has a failure.
+  private boolean isEnd(S state) {
+    return Bounded.excludes(bounds, state) || failure(state).isPresent();
   }
 
   /// Returns the initial states of the unreduced protocol.
@@ -223,12 +228,16 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   private Optional<Step<S, E>> matchingStep(S from, Step<S, E> stored) {
     var action = action(stored.event());
     var next = representativeOfStored(stored.next());
+    Predicate<Step<S, E>> hasSameState = it -> Details.areSame(reduce(it.next()), next);
+    Predicate<Step<S, E>> hasSameAction = it -> action(it.event()).equals(action);
     return possibleRealSteps(from).stream()
         .filter(it -> reduce(it.next()).equals(next))
-        .min(
-            Comparator.<Step<S, E>, Boolean>comparing(
-                    it -> !Details.areSame(reduce(it.next()), next))
-                .thenComparing(it -> !action(it.event()).equals(action)));
+        .min(preferring(hasSameState).thenComparing(preferring(hasSameAction)));
+  }
+
+  /// Returns the order that puts the values that satisfy a test first.
+  private static <T> Comparator<T> preferring(Predicate<T> test) {
+    return Comparator.comparing(it -> !test.test(it));
   }
 
   /// Returns the representative of a state of the graph, which a collision of hashes may change.

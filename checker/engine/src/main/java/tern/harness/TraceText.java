@@ -19,7 +19,7 @@ public final class TraceText {
   private static final int MIN_TEXT_WIDTH = 30;
 
   /// The indentation of the continuation of a wrapped line.
-  private static final int HANG = 2;
+  private static final int HANGING_INDENT = 2;
 
   private final SequenceDiagram diagram;
   private final Paper paper;
@@ -34,7 +34,7 @@ public final class TraceText {
   private final Lanes lanes;
 
   /// The width of the text beside the lifelines.
-  private final int width;
+  private final int textWidth;
 
   private final StringBuilder out = new StringBuilder();
 
@@ -48,10 +48,11 @@ public final class TraceText {
     boolean crowded = compact && !Lanes.fit(diagram.shown().size(), paper.width() - MIN_TEXT_WIDTH);
     this.shown = crowded ? diagram.activeOr(node -> false) : diagram.shown();
     var names = shown.stream().map(diagram.names()::get).map(Plain::of).toList();
-    int label = diagram.steps().stream().mapToInt(it -> it.label().length()).max().orElse(0);
-    this.lanes = new Lanes(names, label, paper.width());
+    int longestLabel =
+        diagram.steps().stream().mapToInt(it -> it.label().length()).max().orElse(0);
+    this.lanes = new Lanes(names, longestLabel, paper.width());
     int rest = paper.width() - idle().length();
-    this.width = compact ? Math.max(MIN_TEXT_WIDTH, rest) : rest;
+    this.textWidth = compact ? Math.max(MIN_TEXT_WIDTH, rest) : rest;
   }
 
   /// Draws the steps of a diagram, with no text around them.
@@ -88,13 +89,14 @@ public final class TraceText {
 
   /// Announces all messages to the lanes, and prints the rows above the first step.
   private void printHeader(List<String> beginning) {
-    boolean sentBefore = false;
+    boolean hasInitialMessage = false;
     for (var step : diagram.steps()) {
       var it = step.happening();
       var received = it.received();
       if (received != null) {
         lanes.sent(received.sentIn(), lane(received.from()), lane(it.node()));
-        sentBefore |= received.sentIn() == Happening.AT_START && received.from() != it.node();
+        hasInitialMessage |=
+            received.sentIn() == Happening.AT_START && received.from() != it.node();
       }
     }
     diagram.inFlight().forEach(it -> lanes.sent(it.sentIn(), lane(it.from()), lane(it.to())));
@@ -102,7 +104,7 @@ public final class TraceText {
       out.append(lanes.names()).append('\n');
     }
     beginning.forEach(this::printRemark);
-    if (compact && sentBefore) {
+    if (compact && hasInitialMessage) {
       print(
           lanes.departures(Happening.AT_START), new Line("▶ in flight at the start", Ink.MESSAGE));
     }
@@ -110,7 +112,7 @@ public final class TraceText {
   }
 
   private void printRemark(String text) {
-    wrap(text, Ink.NORMAL, HANG).forEach(line -> print(idle(), line));
+    wrap(text, Ink.NORMAL).forEach(line -> print(idle(), line));
   }
 
   private void printForever(String sentence) {
@@ -147,17 +149,18 @@ public final class TraceText {
 
   private List<Line> lines(Step step) {
     var it = step.happening();
-    var lines = new ArrayList<>(wrap(it.event(), Ink.BOLD, HANG));
-    step.remarks()
-        .forEach(remark -> lines.addAll(wrap(remark.text(), remark.ink(), /* hang= */ 0)));
+    var lines = new ArrayList<>(wrap(it.event(), Ink.BOLD));
+    for (var remark : step.remarks()) {
+      lines.addAll(wrapWithIndent(remark.text(), remark.ink(), /* indent= */ 0));
+    }
     if (it.received() != null) {
-      lines.addAll(wrap(receipt(it, it.received()), Ink.MESSAGE, HANG));
+      lines.addAll(wrap(receipt(it, it.received()), Ink.MESSAGE));
     }
     for (var change : it.changes()) {
       boolean bad = !compact && change.startsWith("✗");
-      lines.addAll(bad ? wrap(change, Ink.BAD, HANG) : wrap("• " + change, Ink.NORMAL, HANG));
+      lines.addAll(bad ? wrap(change, Ink.BAD) : wrap("• " + change, Ink.NORMAL));
     }
-    it.sent().forEach(sent -> lines.addAll(wrap("▶ " + sent, Ink.MESSAGE, HANG)));
+    it.sent().forEach(sent -> lines.addAll(wrap("▶ " + sent, Ink.MESSAGE)));
     return lines;
   }
 
@@ -181,14 +184,19 @@ public final class TraceText {
     };
   }
 
-  private List<Line> wrap(String text, Ink ink, int hang) {
-    return Paper.wrap(text, width, hang).stream().map(line -> new Line(line, ink)).toList();
+  private List<Line> wrap(String text, Ink ink) {
+    return wrapWithIndent(text, ink, HANGING_INDENT);
+  }
+
+  private List<Line> wrapWithIndent(String text, Ink ink, int indent) {
+    return Paper.wrap(text, textWidth, indent).stream().map(line -> new Line(line, ink)).toList();
   }
 
   private int lane(int node) {
     return shown.indexOf(node);
   }
 
+  /// Returns the left part of a row in which no step is taken.
   private String idle() {
     return isList ? LIST_MARGIN : lanes.idle();
   }
