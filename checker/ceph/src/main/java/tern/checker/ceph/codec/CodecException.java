@@ -10,7 +10,7 @@ public final class CodecException extends RuntimeException {
   private final boolean foreign;
 
   CodecException(String problem) {
-    this("", problem, false);
+    this(/* path= */ "", problem, /* foreign= */ false);
   }
 
   private CodecException(String path, String problem, boolean foreign) {
@@ -23,7 +23,7 @@ public final class CodecException extends RuntimeException {
   /// Returns an exception for a name that has the right type, but is not one of the model's ranks,
   /// clients or dirfrags.
   static CodecException foreign(String problem) {
-    return new CodecException("", problem, true);
+    return new CodecException(/* path= */ "", problem, /* foreign= */ true);
   }
 
   /// Whether the error is that the value names a rank, client or dirfrag that the model does not

@@ -41,7 +41,7 @@ public final class ModelCodec {
   private static final String KILL_EXPORT_AT = "KillExportAt";
   private static final String KILL_IMPORT_AT = "KillImportAt";
   private static final String REPAIRS = "Repairs";
-  private static final Set<Value> NAMES =
+  private static final Set<Value> REPAIR_NAMES =
       Arrays.stream(Repair.values()).map(r -> Value.of(r.toString())).collect(toSet());
 
   /// The constants that a configuration may omit, with the default values that the spec defines.
@@ -69,20 +69,20 @@ public final class ModelCodec {
   /// @throws CodecException if a constant is unknown, invalid or missing
   public static Model decode(Map<String, Value> constants) {
     requireKnown(constants.keySet());
-    var rest = new TreeMap<>(DEFAULTS);
-    rest.putAll(constants);
-    var shape = shape(take(rest, SHAPE));
+    var all = new TreeMap<>(DEFAULTS);
+    all.putAll(constants);
+    var shape = shape(required(all, SHAPE));
     var kills =
-        kills(rest, KILL_EXPORT_AT, Role.EXPORTER)
-            .addAll(kills(rest, KILL_IMPORT_AT, Role.IMPORTER));
-    var repairs = take(rest, REPAIRS);
+        kills(all, KILL_EXPORT_AT, Role.EXPORTER)
+            .addAll(kills(all, KILL_IMPORT_AT, Role.IMPORTER));
+    var repairs = required(all, REPAIRS);
     var bounds = new TreeMap<String, Value>();
     for (var component : KernelReflection.parts(Budget.class).components()) {
       var name = boundName(component.name());
-      bounds.put(component.name(), requireCount(name, take(rest, name)));
+      bounds.put(component.name(), requireCount(name, required(all, name)));
     }
     return Model.of(shape, kills, budget(bounds), repairs(repairs))
-        .withReef(reef(take(rest, REEF)));
+        .withReef(reef(required(all, REEF)));
   }
 
   /// Returns a model's topology and its bounds above zero, as the values of `--set` options.
@@ -128,7 +128,7 @@ public final class ModelCodec {
   private static TreeSet<KillPoint> kills(
       SortedMap<String, Value> constants, String name, Role role) {
     try {
-      return KillPoint.at(role, Scalars.number(requireCount(name, take(constants, name))));
+      return KillPoint.at(role, Scalars.number(requireCount(name, required(constants, name))));
     } catch (IllegalArgumentException e) {
       throw new CodecException(String.valueOf(e.getMessage())).under(name);
     }
@@ -149,7 +149,7 @@ public final class ModelCodec {
 
   /// Whether every element of the set is the name of a repair.
   public static boolean areRepairs(SetOf names) {
-    return names.elements().stream().allMatch(NAMES::contains);
+    return names.elements().stream().allMatch(REPAIR_NAMES::contains);
   }
 
   /// Returns the error message for a value that is not a set of repair names.
@@ -159,8 +159,8 @@ public final class ModelCodec {
         + TreeSet.of(Repair.values()).mkString(", ");
   }
 
-  private static Value take(SortedMap<String, Value> constants, String name) {
-    var value = constants.remove(name);
+  private static Value required(SortedMap<String, Value> constants, String name) {
+    var value = constants.get(name);
     if (value == null) {
       throw new CodecException("the constant is missing").under(name);
     }

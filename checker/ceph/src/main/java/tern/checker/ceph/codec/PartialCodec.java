@@ -42,9 +42,9 @@ public final class PartialCodec {
 
   private final ModelIdentifiers names;
   private final Set<String> ignored;
-  private final Codec cluster;
-  private final Codec mdsMap;
-  private final Codec rank;
+  private final Codec clusterCodec;
+  private final Codec mdsMapCodec;
+  private final Codec rankCodec;
 
   /// The keys that a map has.
   private enum Keys {
@@ -54,13 +54,13 @@ public final class PartialCodec {
     PARTIAL
   }
 
-  /// The position of a value in a logged state.
+  /// The surroundings of a value in a logged state, which decide how a map in it is read.
   ///
   /// @param state the whole logged state
-  /// @param keys the keys that a map has at this position
-  private record Position(JsonNode state, Keys keys) {
-    Position with(Keys other) {
-      return other == keys ? this : new Position(state, other);
+  /// @param keys the keys that a map has here
+  private record Context(JsonNode state, Keys keys) {
+    Context with(Keys other) {
+      return other == keys ? this : new Context(state, other);
     }
 
     boolean isTotal() {
@@ -80,27 +80,28 @@ public final class PartialCodec {
     var codecs = KernelTypes.clustersAmong(names);
     this.names = names;
     this.ignored = ignored;
-    this.cluster = codecs.of(Cluster.class);
-    this.mdsMap = codecs.of(MdsMap.class);
-    this.rank = codecs.of(Rank.class);
+    this.clusterCodec = codecs.of(Cluster.class);
+    this.mdsMapCodec = codecs.of(MdsMap.class);
+    this.rankCodec = codecs.of(Rank.class);
   }
 
   /// Decodes a state. Returns [PartialState#ANY] if the JSON says nothing.
   ///
   /// @throws CodecException if the JSON has a name or a type that no state of the model has
   public PartialState decode(JsonNode json) {
-    return within("state", () -> decodePart(cluster, json, new Position(json, Keys.PARTIAL)));
+    var root = new Context(json, Keys.PARTIAL);
+    return within("state", () -> decodePart(clusterCodec, json, root));
   }
 
-  private PartialState decodePart(Codec codec, JsonNode json, Position at) {
+  private PartialState decodePart(Codec codec, JsonNode json, Context context) {
     if (json.isNull()) {
       return PartialState.ANY;
     }
     return switch (codec) {
-      case RecordCodec fields -> decodeRecord(fields, json, at);
-      case UnionCodec union -> decodeUnion(union, json, at);
-      case MapCodec map -> decodeMap(map, json, at);
-      case SequenceCodec sequence -> decodeSequence(sequence.elements(), json, at);
+      case RecordCodec fields -> decodeRecord(fields, json, context);
+      case UnionCodec union -> decodeUnion(union, json, context);
+      case MapCodec map -> decodeMap(map, json, context);
+      case SequenceCodec sequence -> decodeSequence(sequence.elements(), json, context);
       default -> decodeExact(codec, json);
     };
   }
@@ -112,7 +113,7 @@ public final class PartialCodec {
     return actual -> Diff.between(given, codec.encode(actual));
   }
 
-  private PartialState decodeRecord(RecordCodec codec, JsonNode json, Position at) {
+  private PartialState decodeRecord(RecordCodec codec, JsonNode json, Context context) {
     var parts = new ArrayList<PartialState>();
     for (var name : LoggedJson.keys(json)) {
       if (!codec.tag().isNone() && json.get(name).isNull()) {
@@ -120,8 +121,8 @@ public final class PartialCodec {
       }
       var field = codec.field(name);
       if (field != null) {
-        var keys = codec.equals(cluster) || codec.equals(mdsMap) ? Keys.TOTAL : Keys.PARTIAL;
-        var part = within(name, () -> decodePart(field.codec(), json.get(name), at.with(keys)));
+        var inner = context.with(keysOfMapsIn(codec));
+        var part = within(name, () -> decodePart(field.codec(), json.get(name), inner));
         if (!part.equals(PartialState.ANY)) {
           var accessor = field.component().accessor();
           parts.add(it -> under(name, part.differences(accessor.apply(requireNonNull(it)))));
@@ -135,27 +136,23 @@ public final class PartialCodec {
     return all(parts);
   }
 
+  /// Returns the keys of the maps that are fields of a record. Only the cluster and the MDS map
+  /// have total maps.
+  private Keys keysOfMapsIn(RecordCodec codec) {
+    return codec.equals(clusterCodec) || codec.equals(mdsMapCodec) ? Keys.TOTAL : Keys.PARTIAL;
+  }
+
   /// Decodes one of several kinds of record. If the log does not name the kind, it may be any kind
   /// that has the logged fields.
-  private PartialState decodeUnion(UnionCodec union, JsonNode json, Position at) {
+  private PartialState decodeUnion(UnionCodec union, JsonNode json, Context context) {
     var tag = union.tagField();
     var kinds = union.alternatives();
     var parts = new HashMap<RecordCodec, PartialState>();
     if (json.hasNonNull(tag)) {
       var kind = requireNonNull(kinds.get(requireTag(json, tag, kinds.keySet())));
-      parts.put(kind, decodeRecord(kind, json, at));
+      parts.put(kind, decodeRecord(kind, json, context));
     } else {
-      var given = new ArrayList<>(LoggedJson.keys(json));
-      var known = new TreeSet<>(List.of(tag));
-      kinds.values().forEach(kind -> known.addAll(kind.names()));
-      given.removeIf(name -> ignored.contains(name) && !known.contains(name));
-      for (var name : given) {
-        if (!known.contains(name)) {
-          throw unknown("field", name, known);
-        }
-      }
-      given.removeIf(name -> json.get(name).isNull() || ignored.contains(name));
-      parts.putAll(possibleKinds(kinds.values(), given, json, at));
+      parts.putAll(possibleKinds(kinds.values(), loggedFields(union, json), json, context));
     }
     if (parts.size() == kinds.size()
         && parts.values().stream().allMatch(PartialState.ANY::equals)) {
@@ -172,14 +169,33 @@ public final class PartialCodec {
     };
   }
 
+  /// Returns the fields to which the log gives a value, except the ignored ones.
+  ///
+  /// @throws CodecException if the log has a field that is neither ignored nor in any kind
+  private List<String> loggedFields(UnionCodec union, JsonNode json) {
+    var known = new TreeSet<>(List.of(union.tagField()));
+    union.alternatives().values().forEach(kind -> known.addAll(kind.names()));
+    var fields = new ArrayList<>(LoggedJson.keys(json));
+    for (var name : fields) {
+      if (!known.contains(name) && !ignored.contains(name)) {
+        throw unknown("field", name, known);
+      }
+    }
+    fields.removeIf(name -> json.get(name).isNull() || ignored.contains(name));
+    return fields;
+  }
+
+  /// Decodes a record as each kind that has all the `given` fields and accepts their values.
+  ///
+  /// @throws CodecException the error of the last kind that was tried, if no kind is possible
   private Map<RecordCodec, PartialState> possibleKinds(
-      Collection<RecordCodec> kinds, List<String> given, JsonNode json, Position at) {
+      Collection<RecordCodec> kinds, List<String> given, JsonNode json, Context context) {
     var parts = new HashMap<RecordCodec, PartialState>();
     var problem = new CodecException("no record here has all of " + String.join(", ", given));
     for (var kind : kinds) {
       try {
         if (kind.names().containsAll(given)) {
-          parts.put(kind, decodeRecord(kind, json, at));
+          parts.put(kind, decodeRecord(kind, json, context));
         }
       } catch (CodecException e) {
         problem = e;
@@ -199,16 +215,16 @@ public final class PartialCodec {
     return tag.asString();
   }
 
-  private PartialState decodeMap(MapCodec map, JsonNode json, Position at) {
-    var entries = json.isArray() ? positions(map, json, at) : LoggedJson.entries(json);
-    if (entries.isEmpty() && !at.isTotal()) {
+  private PartialState decodeMap(MapCodec map, JsonNode json, Context context) {
+    var entries = json.isArray() ? arrayEntries(map, json, context) : LoggedJson.entries(json);
+    if (entries.isEmpty() && !context.isTotal()) {
       return actual -> Diff.between(Value.tuple(), map.encode(actual));
     }
     var parts = new ArrayList<PartialState>();
     for (var entry : entries) {
       var key = decodeKey(map.keys(), entry.key());
-      var part = within(entry.step(), () -> decodePart(map.values(), entry.json(), at));
-      if (!at.isTotal() || !part.equals(PartialState.ANY)) {
+      var part = within(entry.step(), () -> decodePart(map.values(), entry.json(), context));
+      if (!context.isTotal() || !part.equals(PartialState.ANY)) {
         parts.add(actual -> compare(entry, part, map.values(), lookUp(actual, key)));
       }
     }
@@ -217,20 +233,21 @@ public final class PartialCodec {
 
   /// Returns the entries of a map that is written as an array. TLA+ and Tern write a map with the
   /// keys 1..n in this way; a state in their notation is recognised by its `#map` tags.
-  private List<Entry> positions(MapCodec map, JsonNode array, Position at) {
+  private List<Entry> arrayEntries(MapCodec map, JsonNode array, Context context) {
     if (!array.isEmpty() && map.keys().schema() != ValueSchema.Atom.NUMBER) {
       throw LoggedJson.expected("an object", array);
     }
-    if (!array.isEmpty() && !at.isTotal() && !at.hasMapTags()) {
+    if (!array.isEmpty() && !context.isTotal() && !context.hasMapTags()) {
       throw new CodecException(
           "an array does not show its keys; write an object, such as {\"1\": ...}");
     }
-    return LoggedJson.numbered(array, at.isTotal() ? 0 : 1);
+    int firstKey = context.isTotal() ? 0 : 1;
+    return LoggedJson.numbered(array, firstKey);
   }
 
   private Object decodeKey(Codec keys, Value written) {
     var key = keys.schema() == ValueSchema.Atom.NUMBER ? LoggedJson.number(written) : written;
-    if (keys.equals(rank)
+    if (keys.equals(rankCodec)
         && !(key instanceof Int r && r.number() >= 0 && r.number() < names.ranks())) {
       var ranks = IntStream.range(0, names.ranks()).mapToObj(String::valueOf);
       throw new CodecException(
@@ -246,7 +263,7 @@ public final class PartialCodec {
   }
 
   /// Decodes a sequence. An array gives all its elements, and an object only those that it names.
-  private PartialState decodeSequence(Codec elements, JsonNode logged, Position at) {
+  private PartialState decodeSequence(Codec elements, JsonNode logged, Context context) {
     var json = logged.has("#tup") ? logged.get("#tup") : logged;
     var entries = json.isArray() ? LoggedJson.numbered(json, 1) : LoggedJson.entries(json);
     var parts = new ArrayList<PartialState>();
@@ -258,17 +275,20 @@ public final class PartialCodec {
       if (json.isArray() && entry.json().isNull()) {
         throw LoggedJson.expected("an element", entry.json()).under(entry.step());
       }
-      var part =
-          within(entry.step(), () -> decodePart(elements, entry.json(), at.with(Keys.PARTIAL)));
+      var inner = context.with(Keys.PARTIAL);
+      var part = within(entry.step(), () -> decodePart(elements, entry.json(), inner));
       parts.add(actual -> compare(entry, part, elements, element(actual, position.number())));
     }
     if (json.isArray() || entries.isEmpty()) {
-      var end = new Entry(Value.of(entries.size() + 1), JsonNodeFactory.instance.nullNode());
-      parts.add(it -> compare(end, PartialState.ANY, elements, element(it, entries.size() + 1)));
+      // The log gives the whole sequence, so the element after its last must be absent.
+      int afterLast = entries.size() + 1;
+      var absent = new Entry(Value.of(afterLast), JsonNodeFactory.instance.nullNode());
+      parts.add(it -> compare(absent, PartialState.ANY, elements, element(it, afterLast)));
     }
     return all(parts);
   }
 
+  /// Returns the element at a position that counts from 1, or null if the sequence is shorter.
   private static @Nullable Object element(@Nullable Object sequence, int position) {
     var vector = (Vector<?>) requireNonNull(sequence);
     return position <= vector.size() ? vector.get(position - 1) : null;
@@ -289,6 +309,7 @@ public final class PartialCodec {
     return differences.isEmpty() ? differences : under(entry.step(), differences);
   }
 
+  /// Combines parts into one that reports the differences of them all.
   private static PartialState all(List<PartialState> parts) {
     if (parts.isEmpty()) {
       return PartialState.ANY;
@@ -301,20 +322,21 @@ public final class PartialCodec {
   }
 
   /// Prepends the enclosing field or key to the path of each difference.
-  private static List<Difference> under(String step, List<Difference> differences) {
+  private static List<Difference> under(String segment, List<Difference> differences) {
     var longer = new ArrayList<Difference>();
     for (var it : differences) {
       var dot = !it.path().isEmpty() && Character.isLetterOrDigit(it.path().charAt(0)) ? "." : "";
-      longer.add(new Difference(step + dot + it.path(), it.left(), it.right()));
+      longer.add(new Difference(segment + dot + it.path(), it.left(), it.right()));
     }
     return longer;
   }
 
-  private static PartialState within(String step, Supplier<PartialState> part) {
+  /// Decodes a part. Prepends the enclosing field or key to the path of any error.
+  private static PartialState within(String segment, Supplier<PartialState> part) {
     try {
       return part.get();
     } catch (CodecException e) {
-      throw e.under(step);
+      throw e.under(segment);
     }
   }
 

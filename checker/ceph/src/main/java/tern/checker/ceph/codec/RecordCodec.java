@@ -23,7 +23,7 @@ final class RecordCodec implements Codec {
   private final Function<@Nullable Object[], Object> constructor;
 
   /// The encoder of each field, sorted by field name as the fields of a TLA+ record are.
-  private final Map<Value, Function<Object, @Nullable Value>> sorted;
+  private final Map<Value, Function<Object, @Nullable Value>> sortedEncoders;
 
   /// The TLA+ record that was encoded last. The next record often has the same field names and can
   /// reuse them, which saves sorting the fields.
@@ -35,7 +35,7 @@ final class RecordCodec implements Codec {
   /// @param field the name of the extra field
   /// @param name the value of that field, which names the subtype
   record Tag(String field, String name) {
-    static final Tag NONE = new Tag("", "");
+    static final Tag NONE = new Tag(/* field= */ "", /* name= */ "");
 
     boolean isNone() {
       return field.isEmpty();
@@ -52,7 +52,7 @@ final class RecordCodec implements Codec {
       var name = new Str(tag.name());
       encoders.put(new Str(tag.field()), _ -> name);
     }
-    this.sorted = new LinkedHashMap<>(encoders);
+    this.sortedEncoders = new LinkedHashMap<>(encoders);
   }
 
   Tag tag() {
@@ -97,9 +97,9 @@ final class RecordCodec implements Codec {
 
   @Override
   public Value encode(@Nullable Object object) {
-    var names = new ArrayList<Value>(sorted.size());
-    var values = new ArrayList<Value>(sorted.size());
-    sorted.forEach((name, field) -> {
+    var names = new ArrayList<Value>(sortedEncoders.size());
+    var values = new ArrayList<Value>(sortedEncoders.size());
+    sortedEncoders.forEach((name, field) -> {
       var value = field.apply(requireNonNull(object));
       if (value != null) {
         names.add(name);
@@ -124,7 +124,21 @@ final class RecordCodec implements Codec {
     if (!(value instanceof Fn record)) {
       throw new CodecException("not a record: " + value);
     }
+    requireTagAndNoOtherFields(record);
     var arguments = new @Nullable Object[fields.size()];
+    for (int i = 0; i < arguments.length; i++) {
+      var field = fields.get(i);
+      arguments[i] =
+          field.decode(
+              field.isLeftOut(record)
+                  ? requireNonNull(field.defaultValue())
+                  : get(record, field.name()));
+    }
+    return construct(arguments);
+  }
+
+  /// Throws a [CodecException] if a record has the wrong tag, or more fields than this type.
+  private void requireTagAndNoOtherFields(Fn record) {
     int expected = 0;
     for (var field : fields) {
       expected += field.isLeftOut(record) ? 0 : 1;
@@ -140,15 +154,6 @@ final class RecordCodec implements Codec {
     if (record.size() > expected) {
       throw new CodecException("expected only the fields " + names() + ", found " + record.keys());
     }
-    for (int i = 0; i < arguments.length; i++) {
-      var field = fields.get(i);
-      arguments[i] =
-          field.decode(
-              field.isLeftOut(record)
-                  ? requireNonNull(field.defaultValue())
-                  : get(record, field.name()));
-    }
-    return construct(arguments);
   }
 
   @Override

@@ -4,21 +4,26 @@ import io.vavr.collection.Vector;
 
 /// The reason why an older trace fails: one correction of the model, or a list of candidates.
 ///
-/// @param correction the names of the corrections, separated by commas
+/// @param corrections the correction that causes the failure, or all candidates
 /// @param text the whole explanation
-public record Attribution(String correction, String text) {
+public record Attribution(Vector<Correction> corrections, String text) {
   /// Names one correction. `subject` is the failure, as the beginning of a sentence.
   Attribution(Correction cause, String subject) {
     this(
-        cause.toString(),
+        Vector.of(cause),
         subject + " by a later correction of the model, " + cause + ": " + cause.sentence());
   }
 
   /// Lists the corrections that a trace predates, without saying which of them causes its failure.
   static Attribution toAny(Vector<Correction> later, String failure) {
-    var names = later.mkString(", ");
     return new Attribution(
-        names, failure + "; the trace predates these corrections of the model: " + names);
+        later,
+        failure + "; the trace predates these corrections of the model: " + later.mkString(", "));
+  }
+
+  /// Returns the value of the field `correction` in JSON reports, which names all the corrections.
+  public String correction() {
+    return corrections.mkString(", ");
   }
 
   @Override

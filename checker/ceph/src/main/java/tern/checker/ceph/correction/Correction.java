@@ -20,11 +20,12 @@ import tern.kernel.recovery.SnapTable;
 /// A change to the model after a release, made because real Ceph behaves differently.
 ///
 /// The kernel does not keep the earlier behaviour. The corrections of revision 1 recognise the
-/// steps of an older trace that they forbid or change. A later correction overrides no method: Tern
-/// lists it whenever a trace that predates it fails.
+/// steps of an older trace that they forbid or change. They override [#forbids], [#changes],
+/// [#disablesIndirectly] or [#enablesFairStep]. A later correction overrides only [#concerns]: Tern
+/// lists it whenever a trace that predates it fails on a model that it concerns.
 public enum Correction {
   NEWEST_MAP(
-      1,
+      /* revision= */ 1,
       "The monitor grants a state only to a rank that has seen its newest map.",
       Footprint.changing("monitor.asked")) {
     @Override
@@ -54,7 +55,7 @@ public enum Correction {
   },
 
   ALWAYS_RECONNECT(
-      1,
+      /* revision= */ 1,
       "A recovering rank passes through the state reconnect even if it has no sessions.",
       Footprint.adding("resolveDone").andChanging("monitor.asked")) {
     @Override
@@ -70,9 +71,9 @@ public enum Correction {
     @Override
     boolean disablesIndirectly(Cluster state, Event event) {
       return switch (event) {
-        case Event.HandleCacheRejoin(_, var p) -> reconnects(state, p);
-        case Event.HandleOpenIno(_, var p) -> reconnects(state, p);
-        case Event.DropStale(_, var p) -> reconnects(state, p);
+        case Event.HandleCacheRejoin(_, var p) -> seesReconnectOrFailure(state, p);
+        case Event.HandleOpenIno(_, var p) -> seesReconnectOrFailure(state, p);
+        case Event.DropStale(_, var p) -> seesReconnectOrFailure(state, p);
         default ->
             mds(state, Rank.ROOT).recovery().recoverySet().isEmpty()
                 && Vector.of(mds(state, Rank.ROOT).map(), state.monitor().map())
@@ -80,7 +81,7 @@ public enum Correction {
       };
     }
 
-    private static boolean reconnects(Cluster state, Rank sender) {
+    private static boolean seesReconnectOrFailure(Cluster state, Rank sender) {
       return Vector.of(mds(state, sender).map(), state.monitor().map())
           .flatMap(map -> map.state().values())
           .exists(it -> it == State.RECONNECT || it == State.FAILED);
@@ -88,7 +89,7 @@ public enum Correction {
   },
 
   SNAPSHOT_TABLE(
-      1,
+      /* revision= */ 1,
       "A rank asks rank 0 for the snapshot table before it sends a survivor's resolve or leaves reconnect.",
       Footprint.adding("snapTable", "HandleTableQuery", "HandleTableQueryReply")
           .andChanging("net", "monitor.asked", ".recovery.resolvesPending")) {
@@ -98,8 +99,8 @@ public enum Correction {
         case Event.PublishWanted(var r) ->
             mds(state, r).state() == State.RECONNECT
                 && mds(state, r).sessionMap().reconnectGather().isEmpty()
-                && table(state, r).awaited();
-        case Event.HandleResolve(var r, var p) when table(state, p).resolves() -> !r.equals(p);
+                && snapTable(state, r).awaited();
+        case Event.HandleResolve(var r, var p) when snapTable(state, p).resolves() -> !r.equals(p);
         case Event.Delivery it -> overtakes(state, it, Message.MMDSTableQuery.class);
         default ->
             event instanceof Event.SendSnapUpdate
@@ -110,13 +111,13 @@ public enum Correction {
     @Override
     boolean changes(Model model, Cluster before, Event event, Cluster after) {
       return event instanceof Event.AtRank at
-          && table(after, at.r()).awaited()
-          && !table(after, at.r()).equals(table(before, at.r()));
+          && snapTable(after, at.r()).awaited()
+          && !snapTable(after, at.r()).equals(snapTable(before, at.r()));
     }
   },
 
   RECOVERED_ROOT(
-      1,
+      /* revision= */ 1,
       "A recovered rank that owns no subtree has no root dirfrag, and discovers it once it is active.",
       Footprint.changing(".cache[/]")) {
     @Override
@@ -129,7 +130,7 @@ public enum Correction {
   },
 
   RECONNECTED_CAP(
-      1,
+      /* revision= */ 1,
       "A recovering rank sends no import message for a cap that a client has reconnected.",
       Footprint.adding("ReissueCaps").andChanging("calls", ".sessionMap")) {
     @Override
@@ -150,7 +151,7 @@ public enum Correction {
   },
 
   PENDING_DISCOVERS(
-      1,
+      /* revision= */ 1,
       "A rank keeps each discover, and the inode at which it starts, until the reply arrives, and repeats it to a rank that can answer again.",
       Footprint.adding("discovers").andChanging("net")) {
     // The step trims an inode that only a discover pins.
@@ -178,7 +179,9 @@ public enum Correction {
     }
   },
 
-  SPLIT_LOCK(1, "A split waits for an answer from every rank that holds the directory's inode.") {
+  SPLIT_LOCK(
+      /* revision= */ 1,
+      "A split waits for an answer from every rank that holds the directory's inode.") {
     @Override
     boolean forbids(Model model, Cluster state, Event event) {
       return failsGuard("LocksWithout(", model, state, event);
@@ -186,16 +189,17 @@ public enum Correction {
   },
 
   UNKNOWN_SESSION(
-      1, "A session that its client does not know of goes stale, and the client is evicted.") {
+      /* revision= */ 1,
+      "A session that its client does not know of goes stale, and the client is evicted.") {
     @Override
-    boolean adds(Cluster state, Event event) {
+    boolean enablesFairStep(Cluster state, Event event) {
       return event instanceof Event.FindIdleSessions(_, var c)
           && !state.clients().get(c).get().gone();
     }
   },
 
   EMPTY_RESOLVE(
-      1,
+      /* revision= */ 1,
       "A resolve without other ranks ends only with the repair FinishEmptyResolve, which was a part of ForgetStopped.",
       Footprint.changing("monitor.asked")) {
     @Override
@@ -219,23 +223,26 @@ public enum Correction {
   },
 
   REJOIN_NONCES(
-      1, "A recovering rank raises the nonce of every replica when it answers the rejoins."),
+      /* revision= */ 1,
+      "A recovering rank raises the nonce of every replica when it answers the rejoins."),
 
   REJOIN_ENDS_ONCE(
-      1,
+      /* revision= */ 1,
       "A recovering rank aborts if its rejoin ends a second time.",
       Footprint.adding("rejoinEnded")),
 
-  LATE_SYNC(1, "A journal entry may complete before an exporter's earlier sync of the journal."),
+  LATE_SYNC(
+      /* revision= */ 1,
+      "A journal entry may complete before an exporter's earlier sync of the journal."),
 
   EARLY_TRIM(
-      1,
+      /* revision= */ 1,
       "A rank may trim its cache within the step that reverses an import or ends an export.",
       Footprint.adding(
           "HandleMdsMapAndTrim", "HandleResolveAndTrim", "HandleExportNotifyAckAndTrim")),
 
   FENCED_CLIENT(
-      2,
+      /* revision= */ 2,
       "A recovering rank that owns a subtree must evict a silent client. SpareForcedSessions applies only to other ranks, and closes the session.") {
     @Override
     boolean concerns(Model model) {
@@ -244,14 +251,17 @@ public enum Correction {
   },
 
   RESUMED_QUEUE(
-      2, "ResumeAfterCancel processes the export queue only when the cluster is not degraded.") {
+      /* revision= */ 2,
+      "ResumeAfterCancel processes the export queue only when the cluster is not degraded.") {
     @Override
     boolean concerns(Model model) {
       return model.bounds().failures() > 0 && model.repairs().contains(Repair.ResumeAfterCancel);
     }
   },
 
-  REEF_RECOVERY_SET(2, "Reef computes the recovery set when a rank enters resolve.") {
+  REEF_RECOVERY_SET(
+      /* revision= */ 2,
+      "Reef computes the recovery set when a rank enters resolve.") {
     @Override
     boolean concerns(Model model) {
       return model.bounds().failures() > 0 && model.reef();
@@ -259,7 +269,7 @@ public enum Correction {
   },
 
   SINGLE_FLUSH(
-      2,
+      /* revision= */ 2,
       "The flush before an export ends once, even if both named and anonymous clients have caps.") {
     @Override
     boolean concerns(Model model) {
@@ -268,18 +278,18 @@ public enum Correction {
   },
 
   NARROWER_INVARIANTS(
-      2,
+      /* revision= */ 2,
       "CapsInv, ClientCapsInv, QuietRecoveryInv, ReplicaMapInv, RestInv and StopEndsInv demand no more than Ceph promises.",
       Footprint.changing(
           "CapsInv", "QuietRecoveryInv", "ReplicaMapInv", "RestInv", "StopEndsInv")) {
     @Override
     boolean concerns(Model model) {
-      return false;
+      return false; // changes only properties, and no step
     }
   },
 
   RECORDED_EVICTION(
-      3,
+      /* revision= */ 3,
       "Every eviction of a live client violates EvictionInv. With SpareForcedSessions, a client without a session answers, and is not evicted.") {
     @Override
     boolean concerns(Model model) {
@@ -288,7 +298,7 @@ public enum Correction {
   },
 
   FORMER_HOLDERS(
-      3,
+      /* revision= */ 3,
       "With DropStoppedReplicas, an importer takes over a serving holder of a replica only if that is a bystander.") {
     @Override
     boolean concerns(Model model) {
@@ -299,7 +309,7 @@ public enum Correction {
   },
 
   SPLIT_REPLICA(
-      3,
+      /* revision= */ 3,
       "With KeepFrozenRoot, a resolve may split a frozen replica into parts of the same owner.") {
     @Override
     boolean concerns(Model model) {
@@ -307,7 +317,9 @@ public enum Correction {
     }
   },
 
-  LATE_NOTIFY_ACK(3, "IgnoreAckForMissingDir also applies to a bystander's ack.") {
+  LATE_NOTIFY_ACK(
+      /* revision= */ 3,
+      "IgnoreAckForMissingDir also applies to a bystander's ack.") {
     @Override
     boolean concerns(Model model) {
       return model.bounds().restarts() > 0
@@ -316,7 +328,7 @@ public enum Correction {
   },
 
   RESTARTED_PEER(
-      3,
+      /* revision= */ 3,
       "With ForgetStopped, no rank waits for the rejoin ack of a rank that has stopped and started again.") {
     @Override
     boolean concerns(Model model) {
@@ -325,7 +337,7 @@ public enum Correction {
   },
 
   CANCELLED_FLUSH(
-      3,
+      /* revision= */ 3,
       "With FlushUnconnected, a failure or a stop cancels an export that waits for a client to connect.") {
     @Override
     boolean concerns(Model model) {
@@ -336,21 +348,23 @@ public enum Correction {
   },
 
   REVERSED_LOOKUP(
-      3,
+      /* revision= */ 3,
       "The reversal of an import wakes the look-ups of dirfrags inside its subtree, when that unfreezes.") {
     // The look-up is a step of its own, or a part of a second migration.
     @Override
     boolean concerns(Model model) {
-      var b = model.bounds();
-      int unrequested = b.queued() + b.drains() + b.stops() + b.empties() + b.repins();
+      var bounds = model.bounds();
+      int otherExports =
+          bounds.queued() + bounds.drains() + bounds.stops() + bounds.empties() + bounds.repins();
       return model.shape().parent().size() > 2
           && canFail(model)
-          && (b.lookups() > 0 || b.exports() > 1 || unrequested > 0);
+          && (bounds.lookups() > 0 || bounds.exports() > 1 || otherExports > 0);
     }
   },
 
   DELAYED_DATA(
-      3, "ReleaseSessions also drops the data that mds_inject_migrator_session_race has delayed.") {
+      /* revision= */ 3,
+      "ReleaseSessions also drops the data that mds_inject_migrator_session_race has delayed.") {
     @Override
     boolean concerns(Model model) {
       return model.shape().settings().injectSessionRace()
@@ -359,12 +373,12 @@ public enum Correction {
   },
 
   EXEMPT_CAP(
-      3,
+      /* revision= */ 3,
       "CapsInv lets a client lose a cap with any session that a replica holder has ended.",
       Footprint.changing("CapsInv")) {
     @Override
     boolean concerns(Model model) {
-      return false;
+      return false; // changes only properties, and no step
     }
   };
 
@@ -407,9 +421,10 @@ public enum Correction {
     return footprint.additions();
   }
 
-  /// Whether a step that this correction changes can leave another value at `path` in the state.
-  boolean touches(String path) {
-    return footprint.changes().exists(path::contains);
+  /// Whether `text` names something that this correction changes. The text is either the path of a
+  /// value in the state, or the description of a failure, which may name a property.
+  boolean touches(String text) {
+    return footprint.changes().exists(text::contains);
   }
 
   /// Whether this correction can change any step of `model`.
@@ -435,7 +450,7 @@ public enum Correction {
 
   /// Whether this correction has enabled `event`, which must happen eventually. A trace that came
   /// to rest in `state` is then no longer at its end.
-  boolean adds(Cluster state, Event event) {
+  boolean enablesFairStep(Cluster state, Event event) {
     return false;
   }
 
@@ -449,7 +464,8 @@ public enum Correction {
     return model.bounds().failures() > 0 || !model.kills().isEmpty();
   }
 
-  /// Whether the first false conjunct of an event's guard begins with `guard`.
+  /// Whether the first false conjunct of an event's guard begins with `guard`. The kernel reports
+  /// a conjunct by its TLA+ text in the spec.
   private static boolean failsGuard(String guard, Model model, Cluster state, Event event) {
     return state.apply(model, event) instanceof Outcome.Disabled(var conjunct)
         && conjunct.startsWith(guard);
@@ -470,7 +486,7 @@ public enum Correction {
     return state.mds().get(r).get();
   }
 
-  private static SnapTable table(Cluster state, Rank r) {
+  private static SnapTable snapTable(Cluster state, Rank r) {
     return mds(state, r).recovery().snapTable();
   }
 }

@@ -29,7 +29,10 @@ public final class Corrections {
               .flatMap(it -> it.additions().map(name -> Tuple.of(name, it))));
 
   /// The last revision whose corrections recognise the steps that they affect.
-  private static final int RECOGNISED = 1;
+  private static final int LAST_RECOGNISING_REVISION = 1;
+
+  /// The revision of the model that has no correction.
+  private static final int FIRST_REVISION = 0;
 
   /// The largest value that is tried for a numeric parameter which a trace omits.
   private static final int MAX_NUMBER = 9;
@@ -42,13 +45,18 @@ public final class Corrections {
   /// The last step that each correction has changed, most recent first.
   private Vector<Change> changes = Vector.empty();
 
+  /// The state after the last step that has been followed.
   private Cluster last;
 
+  /// A step of the trace whose result a correction has changed.
   private record Change(Correction correction, int step) {
     Attribution causing(String failure) {
       return new Attribution(correction, failure + ", because step " + step + " is changed");
     }
   }
+
+  /// A correction that may be the reason for a failure, with the explanation to give if it is.
+  private record Cause(Correction correction, Attribution explanation) {}
 
   /// Begins to follow a trace that was written for the given revision of the model.
   public Corrections(Model model, int revision) {
@@ -59,7 +67,7 @@ public final class Corrections {
 
   /// Begins to follow a trace of unknown age, which may predate every correction.
   public static Corrections all(Model model) {
-    return new Corrections(model, 0);
+    return new Corrections(model, FIRST_REVISION);
   }
 
   /// Follows all steps of a behaviour, except for network faults, and returns this object.
@@ -80,10 +88,9 @@ public final class Corrections {
   /// that result, so that a later step fails.
   public void followStep(int number, Cluster before, Cluster.Step step) {
     last = step.next();
-    var newer = later.isEmpty() ? null : ADDED.get(EventCodec.name(step.event())).getOrNull();
-    if (newer != null) { // only a newer trace can have this action
-      later = later.filter(it -> it.revision() > newer.revision());
-      changes = changes.filter(it -> later.contains(it.correction));
+    if (!later.isEmpty()) {
+      // A trace with an action that a correction has added cannot predate that correction.
+      ADDED.get(EventCodec.name(step.event())).forEach(it -> forgetUpTo(it.revision()));
     }
     for (var correction : later) {
       if (correction.changes(model, before, step.event(), step.next())) {
@@ -95,6 +102,12 @@ public final class Corrections {
     }
   }
 
+  /// Ceases to consider the corrections of this revision and of all earlier ones.
+  private void forgetUpTo(int revision) {
+    later = later.filter(it -> it.revision() > revision);
+    changes = changes.filter(it -> later.contains(it.correction));
+  }
+
   /// Explains why the step with this title, such as `PublishWanted(r1)`, cannot follow the last
   /// step. Spaces in the title are ignored.
   public Optional<Attribution> explain(String title) {
@@ -104,7 +117,7 @@ public final class Corrections {
     return findDisabling(
             last,
             events(new NamedCall(action)).filter(it -> title(it).replace(" ", "").equals(wanted)))
-        .or(() -> listed(RECOGNISED, title + " is not enabled"));
+        .or(() -> listCandidates(title + " is not enabled"));
   }
 
   /// Explains why the kernel rejects a step of the trace.
@@ -124,24 +137,38 @@ public final class Corrections {
         }
       }
     }
+    return findDisabling(state, possibleEvents(call, differences.apply(state)))
+        .or(() -> listCandidates((call == null ? "the step" : call) + " is not allowed"));
+  }
+
+  /// Returns the events that a step of the trace may stand for. If `call` leaves several, selects
+  /// those that would change a part of the state which the step changes.
+  ///
+  /// @param effects the changes that the trace records for the step
+  private Vector<Event> possibleEvents(@Nullable NamedCall call, List<Difference> effects) {
     var calls =
         call == null
             ? Vector.ofAll(Actions.all()).map(it -> new NamedCall(it.name()))
             : Vector.of(call);
     var events = calls.flatMap(this::events);
-    var effects = Vector.ofAll(differences.apply(state)).map(Corrections::path);
-    boolean known = call != null && (events.size() == 1 || effects.isEmpty());
-    return findDisabling(
-            state,
-            events.filter(it -> known || effects.exists(path -> path.startsWith(changedPath(it)))))
-        .or(() -> listed(RECOGNISED, (call == null ? "the step" : call) + " is not allowed"));
+    if (call != null && (events.size() == 1 || effects.isEmpty())) {
+      return events;
+    }
+    var paths = Vector.ofAll(effects).map(Corrections::path);
+    return events.filter(it -> paths.exists(path -> path.startsWith(changedPath(it))));
   }
 
-  /// Lists all corrections that the trace predates, if one is newer than the revision `recognised`
-  /// and changes either this model's steps or a property that `failure` names.
-  Optional<Attribution> listed(int recognised, String failure) {
+  /// Lists all corrections that the trace predates, if one that cannot recognise its own steps
+  /// changes either this model's steps or a property that `failure` names.
+  private Optional<Attribution> listCandidates(String failure) {
+    return listed(LAST_RECOGNISING_REVISION, failure);
+  }
+
+  /// Lists all corrections that the trace predates, if one is newer than `revision` and changes
+  /// either this model's steps or a property that `failure` names.
+  Optional<Attribution> listed(int revision, String failure) {
     return later.exists(
-            it -> it.revision() > recognised && (it.concerns(model) || it.touches(failure)))
+            it -> it.revision() > revision && (it.concerns(model) || it.touches(failure)))
         ? Optional.of(Attribution.toAny(later, failure))
         : Optional.empty();
   }
@@ -162,18 +189,19 @@ public final class Corrections {
         .headOption()
         .map(it -> it.causing(failure))
         .toJavaOptional()
-        .or(() -> listed(RECOGNISED, failure));
+        .or(() -> listCandidates(failure));
   }
 
-  /// Explains why a trace whose steps are all possible does not come to rest in its last state.
+  /// Finds a correction that has enabled a weakly fair step in `state`, the last state of a trace
+  /// whose steps are all possible.
   ///
   /// @param failure the consequence, as the beginning of a sentence
-  Optional<Attribution> explainUnrest(Cluster state, String failure) {
+  Optional<Attribution> explainAddedStep(Cluster state, String failure) {
     var enabled = state.enabled(model);
     return later
         .flatMap(it ->
             enabled
-                .find(event -> it.adds(state, event))
+                .find(event -> it.enablesFairStep(state, event))
                 .map(event ->
                     new Attribution(it, failure + ", because " + title(event) + " is added")))
         .headOption()
@@ -185,16 +213,20 @@ public final class Corrections {
       Cluster before, Cluster.Step step, Vector<Difference> differences) {
     var title = title(step.event());
     var paths = differences.map(Corrections::path);
-    var causes =
+    var ofThisStep =
         later
             .filter(it -> it.changes(model, before, step.event(), step.next()))
-            .map(it -> Tuple.of(it, new Attribution(it, title + " is changed")))
-            .appendAll(
-                changes.map(
-                    it -> Tuple.of(it.correction, it.causing(title + " leads to another state"))));
-    return paths.forAll(path -> causes.exists(it -> it._1.touches(path)))
-        ? causes.find(it -> paths.exists(it._1::touches)).map(it -> it._2).toJavaOptional()
-        : Optional.empty();
+            .map(it -> new Cause(it, new Attribution(it, title + " is changed")));
+    var ofEarlierSteps =
+        changes.map(it -> new Cause(it.correction, it.causing(title + " leads to another state")));
+    var causes = ofThisStep.appendAll(ofEarlierSteps);
+    if (!paths.forAll(path -> causes.exists(it -> it.correction.touches(path)))) {
+      return Optional.empty();
+    }
+    return causes
+        .find(it -> paths.exists(it.correction::touches))
+        .map(Cause::explanation)
+        .toJavaOptional();
   }
 
   /// Finds a correction that disables one of `events`, directly or through an earlier step.
@@ -218,22 +250,25 @@ public final class Corrections {
   /// Returns the model's events that have the action and the given parameters of `call`.
   private Vector<Event> events(NamedCall call) {
     var names = ModelIdentifiers.of(model.shape());
-    var lists = Vector.of(Vector.<Value>empty());
+    var argumentLists = Vector.of(Vector.<Value>empty());
     for (var name : Actions.parameters(call.action())) {
       var given = call.parameters().get(name);
-      Vector<Value> values =
-          given != null
-              ? Vector.of(given)
-              : switch (name) {
-                case "r", "p" -> Vector.range(0, names.ranks()).map(Value::of);
-                case "d", "x" -> Vector.ofAll(names.dirs()).map(Value::of);
-                case "c" -> Vector.ofAll(names.clients()).map(Value::of);
-                default -> Vector.rangeClosed(1, MAX_NUMBER).map(Value::of);
-              };
-      lists = lists.flatMap(list -> values.map(list::append));
+      Vector<Value> values = given != null ? Vector.of(given) : possibleValues(name, names);
+      argumentLists = argumentLists.flatMap(list -> values.map(list::append));
     }
-    return lists.flatMap(
+    return argumentLists.flatMap(
         it -> Actions.event(Actions.call(call.action(), it.toJavaList())).stream().toList());
+  }
+
+  /// Returns the values that a parameter can take. In every action of the spec, `r` and `p` are
+  /// ranks, `d` and `x` are dirfrags, `c` is a client, and any other parameter is a number.
+  private static Vector<Value> possibleValues(String parameter, ModelIdentifiers names) {
+    return switch (parameter) {
+      case "r", "p" -> Vector.range(0, names.ranks()).map(Value::of);
+      case "d", "x" -> Vector.ofAll(names.dirs()).map(Value::of);
+      case "c" -> Vector.ofAll(names.clients()).map(Value::of);
+      default -> Vector.rangeClosed(1, MAX_NUMBER).map(Value::of);
+    };
   }
 
   /// Returns a part of the state that an event always changes. It identifies a step whose action

@@ -24,6 +24,9 @@ import tern.tla.trace.ValuePath;
 /// A user's trace, which may predate corrections of the model. The fields that those corrections
 /// have added to the state are not compared; everything else is.
 public final class StoredTrace {
+  /// The lowest result of [#fit].
+  public static final int NO_FIT = 0;
+
   private static final ClusterCodec CLUSTERS = new ClusterCodec();
 
   private final Trace trace;
@@ -62,7 +65,8 @@ public final class StoredTrace {
       return outcome;
     }
     var behaviour = failed.behaviour();
-    if (behaviour.moves().size() == failed.step()) {
+    boolean tookEveryStep = behaviour.moves().size() == failed.step();
+    if (tookEveryStep) { // only the return to the start of the trace's loop has failed
       return attributed(
           failed, correctionsAlong(behaviour).explainEnding("the loop does not close"));
     }
@@ -83,8 +87,9 @@ public final class StoredTrace {
     var failure = "the trace does not end in " + violated;
     var corrections = correctionsAlong(behaviour);
     boolean aborts = Vector.of(Assertion.values()).exists(it -> it.toString().equals(violated));
+    // An added step can remove a violation that needs a final state, but not a failed assertion.
     return corrections
-        .explainUnrest(CLUSTERS.decode(behaviour.last()), failure)
+        .explainAddedStep(CLUSTERS.decode(behaviour.last()), failure)
         .filter(_ -> !aborts)
         .or(() -> corrections.explainEnding(failure))
         .map(it ->
@@ -96,11 +101,11 @@ public final class StoredTrace {
   }
 
   /// Rates how well a model fits a trace: best if it allows every step, and otherwise by the step
-  /// at which a correction stops the trace. Any other failure rates 0.
+  /// at which a correction stops the trace. Any other failure rates [#NO_FIT].
   public static int fit(TraceReplay.Outcome outcome) {
     return switch (outcome) {
       case TraceReplay.Agreement _ -> Integer.MAX_VALUE;
-      case TraceReplay.Divergence failed -> failed.correction() == null ? 0 : failed.step();
+      case TraceReplay.Divergence failed -> failed.correction() == null ? NO_FIT : failed.step();
     };
   }
 

@@ -130,6 +130,8 @@ final class ActionInference {
     return !is.startsWith(was) && is.startsWith(was.remove(item));
   }
 
+  /// Returns the event of a client's step. A step that receives no message is identified by its
+  /// effect on the client or on the budget.
   private static Event atClient(
       Cluster before, Cluster after, Participant actor, DeliveryLog.Delivery delivery) {
     var c = actor.asClient();
@@ -137,10 +139,13 @@ final class ActionInference {
     var sent = delivery.sent();
     if (taken != null) {
       var r = taken.from().asRank();
-      boolean reset = sent.stream().anyMatch(it -> it.message() instanceof Accept);
+      if (actor.isHalted(before)) {
+        return new Event.DropCall(c, r);
+      }
+      if (sent.stream().anyMatch(it -> it.message() instanceof Accept)) {
+        return new Event.ResetSession(c, r);
+      }
       return switch (taken.message()) {
-        case Object _ when actor.isHalted(before) -> new Event.DropCall(c, r);
-        case Object _ when reset -> new Event.ResetSession(c, r);
         case OfCap _ -> new Event.ClientHandleCaps(c, r);
         case Reconnect _ -> new Event.ClientReconnect(c, r);
         default -> new Event.ClientHandleSession(c, r);

@@ -138,17 +138,17 @@ public final class Actions {
   /// Returns an empty string if the call lacks one of these parameters.
   private static String filled(String text, NamedCall call) {
     var filled = new StringBuilder();
-    int end = 0;
-    for (int open = text.indexOf('{'); open >= 0; open = text.indexOf('{', end)) {
-      filled.append(text, end, open);
-      end = text.indexOf('}', open) + 1;
-      var name = text.substring(open + 1, end - 1);
+    int copied = 0;
+    for (int open = text.indexOf('{'); open >= 0; open = text.indexOf('{', copied)) {
+      int close = text.indexOf('}', open);
+      var name = text.substring(open + 1, close);
       var value = call.parameters().get(name);
       if (value == null) {
         return "";
       }
-      filled.append(NamedCall.show(name, value));
+      filled.append(text, copied, open).append(NamedCall.show(name, value));
+      copied = close + 1;
     }
-    return filled.append(text.substring(end)).toString();
+    return filled.append(text.substring(copied)).toString();
   }
 }

@@ -61,21 +61,29 @@ public final class DeliveryLog {
     var sent = new ArrayList<InFlight>();
     for (var contents : contents(next, sender -> mayHaveChanged(sender, next)).entrySet()) {
       var channel = contents.getKey();
-      var known = queue(channel);
+      var removed = removeDeparted(queue(channel), contents.getValue());
       int receivable = taken == null ? maxReceived(channel, event, next) : 0;
-      while (!isPrefix(known, contents.getValue())) {
-        lost.add(known.removeFirst());
-        if (receivable > 0) {
-          taken = lost.getLast();
-          receivable--;
-        }
+      int received = Math.min(removed.size(), receivable);
+      if (received > 0) {
+        taken = removed.get(received - 1); // the earlier ones are skipped maps
       }
+      lost.addAll(removed);
       sent.addAll(append(channel, contents.getValue(), step));
     }
     lost.remove(taken);
     state = next;
     deliveries.add(new Delivery(step, event, taken, lost, sent));
     return deliveries.getLast();
+  }
+
+  /// Removes from the head of `known` the messages that have left the channel, and returns them.
+  /// `messages` is the channel's whole contents after the step.
+  private static List<InFlight> removeDeparted(List<InFlight> known, Vector<?> messages) {
+    var removed = new ArrayList<InFlight>();
+    while (!isPrefix(known, messages)) {
+      removed.add(known.removeFirst());
+    }
+    return removed;
   }
 
   /// Returns the largest number of messages that a step can have delivered from `channel`. If the
@@ -127,21 +135,20 @@ public final class DeliveryLog {
   /// includes only those from `senders`.
   private Map<Channel, Vector<?>> contents(Cluster next, Predicate<Rank> senders) {
     var contents = new TreeMap<Channel, Vector<?>>(ORDER);
-    for (var row : next.net()) {
-      if (senders.test(row._1)) {
-        row._2.forEach(
-            (to, it) -> contents.put(new Channel(Participant.of(row._1), Participant.of(to)), it));
-      }
+    for (var from : next.net().keysIterator().filter(senders)) {
+      var outgoing = next.net().get(from).get();
+      outgoing.forEach(
+          (to, it) -> contents.put(new Channel(Participant.of(from), Participant.of(to)), it));
     }
     next.maps()
         .forEach((to, maps) ->
             contents.put(new Channel(Participant.monitor(), Participant.of(to)), maps));
-    for (var lines : next.calls()) {
-      for (var line : lines._2) {
-        contents.put(new Channel(Participant.of(lines._1), Participant.of(line._1)), line._2.up());
-        contents.put(
-            new Channel(Participant.of(line._1), Participant.of(lines._1)), line._2.down());
-      }
+    for (var client : next.calls().keysIterator()) {
+      var connections = next.calls().get(client).get();
+      connections.forEach((rank, connection) -> {
+        contents.put(new Channel(Participant.of(client), Participant.of(rank)), connection.up());
+        contents.put(new Channel(Participant.of(rank), Participant.of(client)), connection.down());
+      });
     }
     return contents;
   }

@@ -12,7 +12,6 @@ final class DirfragChanges extends Changes<Dirfrag> {
   }
 
   List<String> describe(Dir dir) {
-
     var authority = Phrases.auth(before.dirAuth()) + " → " + Phrases.auth(after.dirAuth());
     sayIf(differs(Dirfrag::dirAuth), "authority of " + dir + ": " + authority);
     sayIf(differs(Dirfrag::auth), (after.auth() ? "sets" : "clears") + " its auth bit for " + dir);
@@ -26,9 +25,12 @@ final class DirfragChanges extends Changes<Dirfrag> {
     for (var rank : removed(it -> it.replicas().keySet())) {
       say("removes r" + rank + " from the replica map of " + dir);
     }
-    for (var it : added(Dirfrag::replicas).filter(it -> before.replicas().containsKey(it._1))) {
-      say("r" + it._1 + "'s replica of " + dir + " gets nonce " + it._2);
-    }
+    each(
+        Dirfrag::replicas,
+        (rank, was, is) ->
+            sayIf(
+                was != null && is != null,
+                "r" + rank + "'s replica of " + dir + " gets nonce " + is));
     for (var flag : List.of(Dirfrag.Flag.EXPORTBOUND, Dirfrag.Flag.IMPORTBOUND)) {
       sayIf(added(Dirfrag::state).contains(flag), dir + " is pinned as a bound of the subtree");
       sayIf(removed(Dirfrag::state).contains(flag), dir + " is no longer pinned as a bound");

@@ -26,7 +26,7 @@ public record InFlight(Participant from, Participant to, Object message, int sen
 
   /// Returns the contents of the message in a few words; may be empty.
   public String about() {
-    return label().about();
+    return label().details();
   }
 
   /// Returns the message in everyday words.

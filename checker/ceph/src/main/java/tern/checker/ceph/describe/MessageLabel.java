@@ -3,6 +3,7 @@ package tern.checker.ceph.describe;
 import io.vavr.collection.Traversable;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
+import java.util.Optional;
 import tern.kernel.Dir;
 import tern.kernel.MdsMap;
 import tern.kernel.Message;
@@ -11,42 +12,43 @@ import tern.kernel.session.Cap;
 
 /// The texts that describe a message to a user.
 ///
-/// No switch here has a `default`, so a new message does not compile until it has a label.
+/// No switch here has a `default`, so a new message does not compile until it has a label. The
+/// switches give the everyday words as a template, in which `@` stands for the path of the dirfrag.
 ///
 /// @param name the message's type and any export attempt number, such as `MExportDirPrep t1`
 /// @param dir the dirfrag that the message concerns, or [Dir#NONE]
-/// @param brief the contents, as the `--waiting` report prints them
-/// @param about the contents, as diagrams print them
+/// @param contents the contents in brief, as the `--waiting` report prints them; may be empty
+/// @param details the contents in full, as diagrams print them; may be empty
 /// @param says the message in everyday words
 /// @param refuses whether the message is a refusal or a cancellation
 public record MessageLabel(
-    String name, Dir dir, String brief, String about, String says, boolean refuses) {
+    String name, Dir dir, String contents, String details, String says, boolean refuses) {
   /// Returns the name and the contents, such as `MExportDirPrep t1 (/a)`.
   public String title() {
-    return titled(about);
+    return titled(details);
   }
 
   /// Returns the title for the `--waiting` report.
   public String briefTitle() {
-    return titled(brief);
+    return titled(contents);
   }
 
-  private String titled(String contents) {
-    return contents.isEmpty() ? name : name + " (" + contents + ")";
+  private String titled(String text) {
+    return text.isEmpty() ? name : name + " (" + text + ")";
   }
 
   /// Returns a copy with these contents, for both the `--waiting` report and diagrams.
-  private MessageLabel withContents(String contents) {
-    return new MessageLabel(name, dir, contents, contents, says, refuses);
+  private MessageLabel withContents(String text) {
+    return new MessageLabel(name, dir, text, text, says, refuses);
   }
 
   /// Returns a copy with longer contents for diagrams.
-  private MessageLabel withDetails(String contents) {
-    return new MessageLabel(name, dir, brief, contents, says, refuses);
+  private MessageLabel withDetails(String text) {
+    return new MessageLabel(name, dir, contents, text, says, refuses);
   }
 
   private MessageLabel asRefusal() {
-    return new MessageLabel(name, dir, brief, about, says, true);
+    return new MessageLabel(name, dir, contents, details, says, /* refuses= */ true);
   }
 
   /// Returns a copy whose contents are the answer yes or no. The answer no is a refusal.
@@ -115,26 +117,15 @@ public record MessageLabel(
       case Call.SessionClose m -> general(m, "Your session is closed");
       case Call.FlushMsg m -> numbered(m, m.seq(), "Confirm that you have all my messages");
       case Call.Reconnect m -> general(m, "I am back: reconnect");
-      case Call.CapExport m ->
-          cap(
-              m,
-              m.dir(),
-              m.capId(),
-              "I no longer issue your cap on @",
-              peer(m.peer(), " is now %s", " is gone"));
-      case Call.CapImport m ->
-          cap(
-              m,
-              m.dir(),
-              m.capId(),
-              "I now issue your cap on @",
-              peer(m.peer(), " was %s", ", as before") + (m.release() ? ", to be released" : ""));
+      case Call.CapExport m -> capExport(m);
+      case Call.CapImport m -> capImport(m);
       case Call.CapGrant m -> aboutDir(m, m.dir(), "Your cap on @ has other permissions");
       case Call.RequestOpen m -> general(m, "A session, please");
       case Call.RequestClose m -> numbered(m, m.seq(), "Close my session, please");
       case Call.FlushMsgAck m -> numbered(m, m.seq(), "I have all your messages");
       case Call.Accept m -> general(m, "I am connected again");
-      case Call.CapRelease m -> cap(m, m.dir(), m.capId(), "I give up my cap on @", "");
+      case Call.CapRelease m ->
+          aboutDir(m, m.dir(), "I give up my cap on @").withContents(cap(m.dir(), m.capId()));
       case Call.ClientReconnect m -> general(m, "These are my caps").withContents(keys(m.caps()));
       case Call.Silence m -> general(m, "(silence)");
     };
@@ -143,8 +134,8 @@ public record MessageLabel(
   /// Returns the texts for an MDS map. The everyday description lists the ranks that are not
   /// active.
   public static MessageLabel of(MdsMap map) {
-    var others = map.state().rejectValues(MdsMap.State.ACTIVE::equals).toVector();
-    var says = others.map(rank -> "r" + rank._1 + " " + plainly(rank._2));
+    var inactive = map.state().rejectValues(MdsMap.State.ACTIVE::equals).keySet().toVector();
+    var says = inactive.map(rank -> "r" + rank + " " + plainly(map.stateOf(rank)));
     return numbered(map, map.epoch(), Phrases.list(says, "All servers are at work"));
   }
 
@@ -165,25 +156,25 @@ public record MessageLabel(
   ///
   /// @param says the message in everyday words; each `@` in it is replaced with the path of `dir`
   private static MessageLabel aboutDir(Object message, Dir dir, String says) {
-    return named(name(message), dir, says.replace("@", dir.path()));
+    return named(typeName(message), dir, says.replace("@", dir.path()));
   }
 
   /// Returns the label of a message that concerns no dirfrag.
   private static MessageLabel general(Object message, String says) {
-    return named(name(message), Dir.NONE, says);
+    return named(typeName(message), Dir.NONE, says);
   }
 
   /// Returns the label of a message that belongs to the export attempt `tid`.
   private static MessageLabel ofAttempt(Message message, int tid, Dir dir, String says) {
-    return named(name(message) + " t" + tid, dir, says.replace("@", dir.path()));
+    return named(typeName(message) + " t" + tid, dir, says.replace("@", dir.path()));
   }
 
   private static MessageLabel numbered(Object message, int number, String says) {
-    return named(name(message) + " " + number, Dir.NONE, says);
+    return named(typeName(message) + " " + number, Dir.NONE, says);
   }
 
   private static MessageLabel named(String name, Dir dir, String says) {
-    return new MessageLabel(name, dir, dir.path(), dir.path(), says, false);
+    return new MessageLabel(name, dir, dir.path(), dir.path(), says, /* refuses= */ false);
   }
 
   private static MessageLabel notification(Message.MExportDirNotify m) {
@@ -194,9 +185,10 @@ public record MessageLabel(
             m.dir() + ": " + Phrases.auth(m.oldAuth()) + " → " + Phrases.auth(m.newAuth()));
   }
 
+  /// Returns the label of a discover or its reply. `want` is [Dir#NONE] if `base` itself is wanted.
   private static MessageLabel discovery(Message m, Dir base, Dir want, String says) {
     boolean ofBase = want.equals(Dir.NONE);
-    return named(name(m), base, says.replace("@", (ofBase ? base : want).path()))
+    return named(typeName(m), base, says.replace("@", (ofBase ? base : want).path()))
         .withContents(ofBase ? base.path() : "the inode of " + want + ", from " + base);
   }
 
@@ -215,7 +207,7 @@ public record MessageLabel(
   }
 
   private static MessageLabel requestPin(Message m, Dir dir, Dir want, String says) {
-    return named(name(m), dir, says.replace("@", want.path()))
+    return named(typeName(m), dir, says.replace("@", want.path()))
         .withContents(want.path())
         .withDetails(want + " for a request in " + dir);
   }
@@ -234,8 +226,9 @@ public record MessageLabel(
     var ambiguous = m.ambiguousImports().keySet();
     var claims =
         m.subtrees()
+            .keySet()
             .toVector()
-            .map(tree -> "all of " + tree._1 + listed(" but ", tree._2))
+            .map(root -> "all of " + root + listed(" but ", m.subtrees().get(root).get()))
             .append(listed("perhaps ", ambiguous))
             .reject(String::isEmpty);
     var says = "I own " + (claims.isEmpty() ? "nothing" : claims.mkString(" and "));
@@ -249,22 +242,32 @@ public record MessageLabel(
         .withDetails(m.dir() + ": " + (m.found() ? "mine" : other));
   }
 
-  private static MessageLabel cap(Call m, Dir dir, int capId, String says, String more) {
-    return aboutDir(m, dir, says).withContents(dir + ": cap " + capId + more);
+  private static MessageLabel capExport(Call.CapExport m) {
+    var successor = peerCap(m.peer()).map(it -> " is now " + it).orElse(" is gone");
+    return aboutDir(m, m.dir(), "I no longer issue your cap on @")
+        .withContents(cap(m.dir(), m.capId()) + successor);
   }
 
-  /// Describes `peer`, the capability (cap) at another rank that corresponds to a client's
-  /// migrating cap.
-  ///
-  /// @param format the text to return, with a placeholder for that cap's id and rank
-  /// @param none the text to return if there is no such cap
-  private static String peer(Cap.Peer peer, String format, String none) {
+  private static MessageLabel capImport(Call.CapImport m) {
+    var predecessor = peerCap(m.peer()).map(it -> " was " + it).orElse(", as before");
+    var release = m.release() ? ", to be released" : "";
+    return aboutDir(m, m.dir(), "I now issue your cap on @")
+        .withContents(cap(m.dir(), m.capId()) + predecessor + release);
+  }
+
+  private static String cap(Dir dir, int capId) {
+    return dir + ": cap " + capId;
+  }
+
+  /// Names the cap at another rank that corresponds to a client's migrating cap. Returns empty if
+  /// there is none, which a message expresses by the id 0.
+  private static Optional<String> peerCap(Cap.Peer peer) {
     return peer.capId() == 0
-        ? none
-        : format.formatted("cap " + peer.capId() + " of r" + peer.rank());
+        ? Optional.empty()
+        : Optional.of("cap " + peer.capId() + " of r" + peer.rank());
   }
 
-  private static String name(Object value) {
+  private static String typeName(Object value) {
     return value.getClass().getSimpleName();
   }
 

@@ -11,6 +11,7 @@ import tern.kernel.Dir;
 import tern.kernel.Late;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
+import tern.kernel.Rank;
 import tern.kernel.Waiter;
 import tern.kernel.cache.Dirfrag;
 import tern.kernel.cache.Pin;
@@ -39,6 +40,7 @@ public final class RankChanges extends Changes<Mds> {
     super(before, after);
   }
 
+  /// Describes all changes to a rank, one in each line.
   static List<String> between(Cluster before, Cluster after, Participant rank) {
     var changes = new RankChanges(rank.mds(before), rank.mds(after));
     if (changes.after.halted() && !changes.before.halted()) {
@@ -47,9 +49,7 @@ public final class RankChanges extends Changes<Mds> {
       changes.describeAll();
     }
     if (changes.lines.isEmpty() && !changes.before.equals(changes.after)) {
-      Diff.between(encode(before, rank), encode(after, rank)).stream()
-          .filter(it -> OMITTED.stream().noneMatch(it.path()::startsWith))
-          .forEach(it -> changes.say(it.toString()));
+      changes.describeFields(encode(before, rank), encode(after, rank));
     }
     changes.describeRequestToMonitor(before, after);
     return changes.lines;
@@ -66,6 +66,13 @@ public final class RankChanges extends Changes<Mds> {
     return changes.lines;
   }
 
+  /// Describes, field by field, a change that has no hand-written description.
+  private void describeFields(Value old, Value now) {
+    Diff.between(old, now).stream()
+        .filter(it -> OMITTED.stream().noneMatch(it.path()::startsWith))
+        .forEach(it -> say(it.toString()));
+  }
+
   private void describeOutline() {
     sayIf(differs(Mds::state), "enters the state " + after.state());
     lines.addAll(MigrationChanges.between(before, after));
@@ -80,16 +87,16 @@ public final class RankChanges extends Changes<Mds> {
   }
 
   private void describeRequestToMonitor(Cluster old, Cluster now) {
-    var asked = now.monitor().asked().get(after.rank());
-    for (var state : asked.filter(it -> !old.monitor().asked().get(after.rank()).contains(it))) {
+    var earlier = old.monitor().asked().get(after.rank());
+    var state = now.monitor().asked().get(after.rank()).getOrNull();
+    if (state != null && !earlier.contains(state)) {
       say(
           "asks the monitor "
               + (state == MdsMap.State.STOPPED ? "to mark it stopped" : "for the state " + state));
     }
   }
 
-  /// Returns a rank's state as a TLA+ value. Changes that have no hand-written description are
-  /// printed by comparing two such values field by field.
+  /// Returns a rank's state as a TLA+ value.
   private static Value encode(Cluster state, Participant rank) {
     return Fields.at(Fields.field(CLUSTERS.encode(state), "mds"), rank.asRank().number());
   }
@@ -105,16 +112,7 @@ public final class RankChanges extends Changes<Mds> {
   private void describeAll() {
     sayIf(differs(Mds::incarnation), "incarnation " + after.incarnation() + " starts");
     sayIf(differs(Mds::map), Phrases.map(after.map()));
-    after
-        .map()
-        .targets()
-        .forEach((r, targets) -> {
-          var old = before.map().targetsOf(r);
-          targets.diff(old).forEach(it -> say("r" + r + " may now export to r" + it));
-          if (!differs(Mds::incarnation)) {
-            old.diff(targets).forEach(it -> say("r" + r + " may no longer export to r" + it));
-          }
-        });
+    after.map().targets().forEach(this::describeTargets);
     lines.addAll(MigrationChanges.between(before, after));
     describeQueue(before.exportQueue(), after.exportQueue());
     describeAmbiguousImports();
@@ -132,6 +130,16 @@ public final class RankChanges extends Changes<Mds> {
     sayIf(differs(Mds::assertion), "✗ aborts on assertion " + after.assertion());
   }
 
+  /// Describes the changes to the export targets of rank `r` in this rank's map. The targets that
+  /// have lapsed while this rank was down are omitted.
+  private void describeTargets(Rank r, TreeSet<Rank> targets) {
+    var old = before.map().targetsOf(r);
+    targets.diff(old).forEach(it -> say("r" + r + " may now export to r" + it));
+    if (!differs(Mds::incarnation)) {
+      old.diff(targets).forEach(it -> say("r" + r + " may no longer export to r" + it));
+    }
+  }
+
   private void describeAmbiguousImports() {
     each(
         Mds::ambiguousImports,
@@ -145,11 +153,13 @@ public final class RankChanges extends Changes<Mds> {
   /// be derived from the rank's exports.
   private void describeQueue(ExportQueue old, ExportQueue now) {
     sayIf(old.maxSize() != now.maxSize(), "size limit for one export: " + now.maxSize());
-    for (var split : without(now.splits(), old.splits())) {
-      say(split._2.dir() + " is exported in parts; unfinished parts: " + split._2.pending());
-    }
-    for (var split : old.splits().rejectKeys(now.splits()::containsKey)) {
-      say("all parts of " + split._2.dir() + " have ended");
+    now.splits()
+        .filter((id, split) -> !old.splits().get(id).contains(split))
+        .values()
+        .forEach(
+            it -> say(it.dir() + " is exported in parts; unfinished parts: " + it.pending()));
+    for (var split : old.splits().rejectKeys(now.splits()::containsKey).values()) {
+      say("all parts of " + split.dir() + " have ended");
     }
     var entries = now.entries().map(it -> it.dir() + " to r" + it.dest());
     sayIf(!old.entries().equals(now.entries()), "export queue: " + Phrases.list(entries, "empty"));
@@ -198,7 +208,8 @@ public final class RankChanges extends Changes<Mds> {
     queued.forEach(context -> say("ready to run: " + CallbackLabels.title(context)));
   }
 
-  /// Describes the journal entries that the step has submitted, made durable or lost.
+  /// Describes the journal entries that the step has submitted, made durable or lost. An
+  /// [Entry.ExportGo] is not written: it stands for an exporter's wait for a flush of the journal.
   private void describeJournal() {
     boolean restarts = differs(Mds::incarnation);
     for (var entry : removed(Mds::journal)) {
@@ -218,13 +229,14 @@ public final class RankChanges extends Changes<Mds> {
 
   /// Describes any change in the subtrees that the rank would claim after replaying its journal.
   private void describeClaims() {
-    var now = added(Mds::durable);
-    sayJournalRecords(
-        now.filter(it -> it._2 == Replay.Standing.AMBIGUOUS).map(it -> it._1),
-        "an ambiguous import of");
+    sayJournalRecords(newClaims(Replay.Standing.AMBIGUOUS), "an ambiguous import of");
     sayJournalRecords(removed(mds -> mds.durable().keySet()), "no claim to");
-    sayJournalRecords(
-        now.filter(it -> it._2 == Replay.Standing.OWNED).map(it -> it._1), "authority for");
+    sayJournalRecords(newClaims(Replay.Standing.OWNED), "authority for");
+  }
+
+  /// Returns the subtrees to which the durable journal gives this standing now, but did not before.
+  private Vector<Dir> newClaims(Replay.Standing standing) {
+    return added(mds -> mds.durable().filterValues(standing::equals).keySet());
   }
 
   private void sayJournalRecords(Vector<Dir> dirs, String conclusion) {

@@ -100,7 +100,7 @@ public record RankView(
                 RankQueries.freeze(mds, dir),
                 it.authPins(),
                 RankQueries.works(mds, dir),
-                it.replicas().map(replica -> "r" + replica._1).toJavaList()));
+                it.replicas().keysIterator().map(rank -> "r" + rank).toJavaList()));
   }
 
   private static List<Migration> migrations(Vector<MigrationSide.Migration> all) {

@@ -5,7 +5,9 @@ import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import java.util.List;
 import java.util.function.Function;
+import tern.kernel.Dir;
 import tern.kernel.Mds;
+import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.recovery.Recovery;
 
@@ -28,20 +30,25 @@ final class RecoveryChanges extends Changes<Mds> {
     sayIf(old.snapTable().awaited() && !now.snapTable().awaited(), "has the snapshot table");
     sayIf(now.resolvesPending() && !old.resolvesPending(), "delays sending its resolves");
     sayIf(now.rejoinsPending() && !old.rejoinsPending(), "delays sending its rejoins");
-    for (var held : now.deferred()) {
-      int earlier = old.deferred().getOrElse(held._1, Vector.empty()).size();
-      held._2
-          .drop(earlier)
-          .forEach(
-              it -> say("holds back " + MessageLabel.of(it).briefTitle() + " for r" + held._1));
-    }
-    for (var other : now.otherAmbiguousImports()) {
-      var known = old.otherAmbiguousImports().getOrElse(other._1, TreeMap.empty());
-      for (var dir : other._2.keySet().reject(known::containsKey)) {
-        say("knows that r" + other._1 + " has an ambiguous import of " + dir);
-      }
-    }
+    now.deferred().forEach(this::describeDeferred);
+    now.otherAmbiguousImports().forEach(this::describeAmbiguousImports);
     return lines;
+  }
+
+  /// Describes the messages for rank `to` that the step has held back.
+  private void describeDeferred(Rank to, Vector<Message> held) {
+    int earlier = before.recovery().deferred().getOrElse(to, Vector.empty()).size();
+    for (var message : held.drop(earlier)) {
+      say("holds back " + MessageLabel.of(message).briefTitle() + " for r" + to);
+    }
+  }
+
+  /// Describes the ambiguous imports of another rank of which this rank has learnt in the step.
+  private void describeAmbiguousImports(Rank other, TreeMap<Dir, ?> imports) {
+    var known = before.recovery().otherAmbiguousImports().getOrElse(other, TreeMap.empty());
+    for (var dir : imports.keySet().reject(known::containsKey)) {
+      say("knows that r" + other + " has an ambiguous import of " + dir);
+    }
   }
 
   /// Describes a change in the set of ranks whose recovery messages this rank is waiting for. The

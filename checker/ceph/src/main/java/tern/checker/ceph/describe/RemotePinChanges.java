@@ -30,11 +30,14 @@ final class RemotePinChanges extends Changes<Mds> {
     added(grants).forEach(pin -> say("grants an auth pin on " + pin));
     removed(grants).forEach(pin -> say("drops an auth pin on " + pin));
     Function<Mds, Traversable<String>> answers =
-        mds ->
-            mds.remoteRequests()
-                .scatters()
-                .toVector()
-                .flatMap(it -> it._2.map(p -> "r" + p + " about the scatter lock of " + it._1));
+        mds -> {
+          var scatters = mds.remoteRequests().scatters();
+          return scatters
+              .keySet()
+              .toVector()
+              .flatMap(dir ->
+                  scatters.get(dir).get().map(p -> "r" + p + " about the scatter lock of " + dir));
+        };
     added(answers).forEach(it -> say("needs an answer from " + it));
     removed(answers).forEach(it -> say("has the answer of " + it));
     Function<Mds, Traversable<Integer>> aborted = mds -> mds.remoteRequests().aborted().keySet();

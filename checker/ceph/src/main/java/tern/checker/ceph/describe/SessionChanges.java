@@ -62,11 +62,11 @@ final class SessionChanges extends Changes<SessionMap> {
 
   /// Whether the step has changed the import marks of a session that still exists.
   boolean changesMarks() {
-    return after
-        .sessions()
-        .exists(now ->
-            now._2.importing()
-                != before.sessions().get(now._1).map(Session::importing).getOrElse(0));
+    return after.sessions().keySet().exists(it -> marks(after, it) != marks(before, it));
+  }
+
+  private static int marks(SessionMap map, Client client) {
+    return map.sessions().get(client).map(Session::importing).getOrElse(0);
   }
 
   private void describeSession(Client client, @Nullable Session was, @Nullable Session is) {

@@ -64,7 +64,16 @@ public record TraceDescription(
     var title = Objects.toString(behaviour.moves().get(step - 1).call(), StepDescriber.UNNAMED);
     var lines = changes.isEmpty() ? List.of(NOTHING) : changes;
     return new StepDescription(
-        step, title, "", "", "", SYSTEM, null, lines, List.of(), Status.LIVES);
+        step,
+        title,
+        /* label= */ "",
+        /* plainly= */ "",
+        /* reason= */ "",
+        SYSTEM,
+        /* arrival= */ null,
+        lines,
+        /* sent= */ List.of(),
+        Status.LIVES);
   }
 
   private static String text(@Nullable Value value) {

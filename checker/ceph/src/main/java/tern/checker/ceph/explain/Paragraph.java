@@ -35,8 +35,8 @@ abstract class Paragraph {
 
   /// Returns the last step that changed one detail of a rank's state, or 0 if no step did. The
   /// function `reading` extracts that detail.
-  final int since(Mds rank, Function<Mds, ?> reading) {
-    return trace.since(last, at(rank, reading));
+  final int since(Mds mds, Function<Mds, ?> reading) {
+    return trace.since(last, at(mds, reading));
   }
 
   /// Returns a phrase that says when a value last changed during the trace, such as `since step 3
@@ -53,8 +53,8 @@ abstract class Paragraph {
 
   /// Returns a function that finds this rank in a state of the cluster, and applies `reading` to
   /// the rank's state.
-  static <T> Function<Cluster, T> at(Mds rank, Function<Mds, T> reading) {
-    return state -> reading.apply(Participant.of(rank.rank()).mds(state));
+  static <T> Function<Cluster, T> at(Mds mds, Function<Mds, T> reading) {
+    return state -> reading.apply(Participant.of(mds.rank()).mds(state));
   }
 
   /// Returns a function that finds this client in a state of the cluster, and applies `reading` to

@@ -64,12 +64,14 @@ record RankHistory(TraceIndex trace, Participant rank, int step) {
   /// Describes each client session that is not open.
   List<String> sessions() {
     var facts = new ArrayList<String>();
-    for (var it : mds().sessionMap().sessions().mapValues(Session::state)) {
-      if (it._2 != Session.State.OPEN) {
-        int since = since(mds -> mds.sessionMap().sessions().get(it._1).map(Session::state));
+    var sessions = mds().sessionMap().sessions();
+    for (var client : sessions.keySet()) {
+      var state = sessions.get(client).get().state();
+      if (state != Session.State.OPEN) {
+        int since = since(mds -> mds.sessionMap().sessions().get(client).map(Session::state));
         facts.add(
             "has had %s's session in the state %s since %s"
-                .formatted(it._1, it._2, trace.cite(since)));
+                .formatted(client, state, trace.cite(since)));
       }
     }
     return facts;

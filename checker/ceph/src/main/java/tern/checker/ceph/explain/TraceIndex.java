@@ -159,25 +159,34 @@ record TraceIndex(
       return Optional.empty();
     }
     var entry = Enabled.completedBy(before(event, step), event).get();
-    // Syncs complete in order, and so do the other entries, so each of the two is a queue.
+    // Syncs of the journal complete in order, and so do the other entries, so each of the two kinds
+    // forms a queue.
     IntFunction<Vector<Entry>> queueBefore =
-        at ->
-            before(event, at)
-                .journal()
-                .filter(it -> (it instanceof Entry.ExportGo) == (entry instanceof Entry.ExportGo));
+        at -> before(event, at).journal().filter(it -> isSync(it) == isSync(entry));
     // Follow the entry back from the head of its queue, to the step that appended it.
     int position = 0;
     for (int earlier = step - 1; earlier > 0; earlier--) {
       var queue = queueBefore.apply(earlier);
-      var kept = queue;
-      while (!queueBefore.apply(earlier + 1).startsWith(kept)) {
-        kept = kept.tail();
-      }
+      var kept = remaining(queue, queueBefore.apply(earlier + 1));
       if (position >= kept.size()) {
         return Optional.of(new Written(EntryLabel.of(entry).title(), earlier));
       }
       position += queue.size() - kept.size(); // the entries that this step removed from the head
     }
     return Optional.empty();
+  }
+
+  private static boolean isSync(Entry entry) {
+    return entry instanceof Entry.ExportGo;
+  }
+
+  /// Returns the entries of a queue that are still in it after a step: the longest suffix of
+  /// `before` with which `after` begins.
+  private static Vector<Entry> remaining(Vector<Entry> before, Vector<Entry> after) {
+    var kept = before;
+    while (!after.startsWith(kept)) {
+      kept = kept.tail();
+    }
+    return kept;
   }
 }

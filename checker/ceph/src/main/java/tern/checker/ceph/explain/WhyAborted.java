@@ -34,16 +34,17 @@ final class WhyAborted extends Paragraph {
   /// The dirfrag that the last step concerns, or [Dir#NONE].
   private final Dir dir;
 
-  /// The history of the failing participant, up to the state before the trace's last step. It is
-  /// valid only if that participant is a rank.
-  private final RankHistory history;
-
   WhyAborted(TraceIndex trace) {
     super(trace);
     failing = trace.step(last).actor();
     trigger = trace.step(last).arrival();
     dir = failing.isClient() && trigger != null ? trigger.dir() : trace.subject(last);
-    history = new RankHistory(trace, failing, last - 1);
+  }
+
+  /// Returns the history of the failing participant, which must be a rank, up to the state before
+  /// the trace's last step.
+  private RankHistory history() {
+    return new RankHistory(trace, failing, last - 1);
   }
 
   List<String> explain(Assertion assertion) {
@@ -63,7 +64,7 @@ final class WhyAborted extends Paragraph {
       }
     } else {
       describeState();
-      if (sentIn.isEmpty() || !isRecovery(sentIn.getAsInt())) {
+      if (sentIn.isEmpty() || !sendsRecoveryMessage(sentIn.getAsInt())) {
         describeEarlierStep();
       }
       trace.completed(last).ifPresent(this::describeJournalEntry);
@@ -81,30 +82,33 @@ final class WhyAborted extends Paragraph {
   }
 
   private Vector<Dir> migrating() {
-    return MigrationSide.both(history.mds()).map(MigrationSide.Migration::dir).distinct().sorted();
+    var migrations = MigrationSide.both(history().mds());
+    return migrations.map(MigrationSide.Migration::dir).distinct().sorted();
   }
 
   /// Describes the failing rank's migrations, MDS map and client sessions as they were just before
   /// the trace's last step.
   private void describeState() {
-    var mds = history.mds();
+    var mds = history().mds();
     var facts = new ArrayList<String>();
     for (var about : dirs()) {
       for (var side : MigrationSide.values()) {
-        if (history.has(side, about) || (about.equals(dir) && absenceMatters(side))) {
-          facts.add(history.migration(side, about));
+        if (history().has(side, about) || (about.equals(dir) && absenceMatters(side))) {
+          facts.add(history().migration(side, about));
         }
       }
-      history.uncached(about).ifPresent(facts::add);
+      history().uncached(about).ifPresent(facts::add);
     }
     var own =
-        mds.state().isRecovering() ? Optional.of(history.ownState()) : history.viewOf(mds.rank());
+        mds.state().isRecovering()
+            ? Optional.of(history().ownState())
+            : history().viewOf(mds.rank());
     own.ifPresent(facts::add);
     for (var peer :
         MigrationSide.both(mds).map(MigrationSide.Migration::peer).distinct().sorted()) {
-      history.viewOf(peer).ifPresent(facts::add);
+      history().viewOf(peer).ifPresent(facts::add);
     }
-    facts.addAll(history.sessions());
+    facts.addAll(history().sessions());
     if (!facts.isEmpty()) {
       say("%s %s.", failing, Phrases.and(facts));
     }
@@ -114,8 +118,8 @@ final class WhyAborted extends Paragraph {
   /// importing, `dir`. `side` selects which of the two. It is mentioned if the rank had such a
   /// migration earlier. A missing import is also mentioned if the rank never exported `dir`.
   private boolean absenceMatters(MigrationSide side) {
-    return history.everHad(side, dir)
-        || (side == MigrationSide.IMPORT && !history.everHad(MigrationSide.EXPORT, dir));
+    return history().everHad(side, dir)
+        || (side == MigrationSide.IMPORT && !history().everHad(MigrationSide.EXPORT, dir));
   }
 
   /// Describes one earlier step of the rank that fails the assertion. If a message triggered the
@@ -123,19 +127,8 @@ final class WhyAborted extends Paragraph {
   /// and dirfrag. Otherwise it is the last step in which the rank sent a message about one of its
   /// current migrations.
   private void describeEarlierStep() {
-    var steps =
-        trigger != null
-            ? trace
-                .received(failing, trigger.from())
-                .keySet()
-                .remove(last)
-                .toVector()
-                .filter(step -> trace.subject(step).equals(dir))
-            : trace
-                .stepsOf(failing, last - 1)
-                .filter(step -> migrating().contains(trace.subject(step)))
-                .filter(trace::sendsMigrationMessage);
-    for (int step : steps.takeRight(1)) {
+    var steps = trigger != null ? earlierReceiptsFrom(trigger.from()) : earlierMigrationSends();
+    for (int step : steps.lastOption()) {
       var described = trace.step(step);
       var arrival = described.arrival();
       if (arrival == null) {
@@ -150,6 +143,26 @@ final class WhyAborted extends Paragraph {
     }
   }
 
+  /// Returns the steps before the last in which the failing rank received a message about [#dir]
+  /// from `sender`.
+  private Vector<Integer> earlierReceiptsFrom(Participant sender) {
+    return trace
+        .received(failing, sender)
+        .keySet()
+        .remove(last)
+        .toVector()
+        .filter(step -> trace.subject(step).equals(dir));
+  }
+
+  /// Returns the steps before the last in which the failing rank sent a message about one of its
+  /// current migrations.
+  private Vector<Integer> earlierMigrationSends() {
+    return trace
+        .stepsOf(failing, last - 1)
+        .filter(step -> migrating().contains(trace.subject(step)))
+        .filter(trace::sendsMigrationMessage);
+  }
+
   /// Describes the journal entry that becomes durable in the failing step. Also says which state
   /// the failing rank was in when it submitted the entry, if that state has changed since.
   private void describeJournalEntry(TraceIndex.Written entry) {
@@ -157,17 +170,17 @@ final class WhyAborted extends Paragraph {
         "The last step makes %s durable. %s had submitted that entry in %s.",
         entry.title(), failing, trace.citeWithMessage(entry.step()));
     var then = failing.mds(trace.state(entry.step())).state();
-    var now = history.mds();
+    var now = history().mds();
     if (then != now.state()) {
-      Predicate<Integer> asks =
+      Predicate<Integer> isRequested =
           step -> trace.state(step).monitor().asked().get(now.rank()).contains(now.state());
-      var asked =
+      var request =
           Vector.range(1, last)
-              .findLast(step -> asks.test(step) && !asks.test(step - 1))
+              .findLast(step -> isRequested.test(step) && !isRequested.test(step - 1))
               .map(step -> ", as it had requested in " + trace.cite(step));
       say(
           "It was %s at that time, but %s%s.",
-          Phrases.state(then), history.ownState(), asked.getOrElse(""));
+          Phrases.state(then), history().ownState(), request.getOrElse(""));
     }
   }
 
@@ -176,21 +189,22 @@ final class WhyAborted extends Paragraph {
   private void describeSender(int sentIn) {
     var described = trace.step(sentIn);
     var sender = described.actor();
-    var grounds =
+    var earlierSteps =
         trace
             .stepsOf(sender, sentIn - 1)
             .filter(step -> sender.isMonitor() || trace.subject(step).equals(dir))
             .takeRight(MAX_CITED);
-    var after = grounds.isEmpty() ? "" : ", after " + trace.cite(grounds);
-    var when = isRecovery(sentIn) ? trace.citeWithMessage(sentIn) : trace.cite(sentIn) + after;
+    var after = earlierSteps.isEmpty() ? "" : ", after " + trace.cite(earlierSteps);
+    var when =
+        sendsRecoveryMessage(sentIn) ? trace.citeWithMessage(sentIn) : trace.cite(sentIn) + after;
     say(
         "%s sent %s in %s: \"%s\"",
-        subject(sender), trigger == null ? "" : trigger.name(), when, described.reason());
-    if (isRecovery(sentIn) && !sender.isClient()) {
+        capitalised(sender), trigger == null ? "" : trigger.name(), when, described.reason());
+    if (sendsRecoveryMessage(sentIn) && !sender.isClient()) {
       var theirs = new RankHistory(trace, sender, sentIn);
       var facts = new ArrayList<>(List.of(theirs.ownState()));
       if (!sender.equals(failing) && !failing.isClient()) {
-        theirs.viewOf(history.mds().rank()).ifPresent(facts::add);
+        theirs.viewOf(history().mds().rank()).ifPresent(facts::add);
       }
       say(
           "The effects of that step at %s: %s. As of step %s, %s %s.",
@@ -198,13 +212,14 @@ final class WhyAborted extends Paragraph {
     }
   }
 
-  private static String subject(Participant sender) {
+  /// Returns the name of a participant as the first words of a sentence.
+  private static String capitalised(Participant sender) {
     return sender.isMonitor() ? "The monitor" : sender.toString();
   }
 
-  /// Whether the message that triggered the assertion looks like a recovery message: it concerns no
-  /// dirfrag, and is not an MDS map.
-  private boolean isRecovery(int sentIn) {
+  /// Whether the message that triggered the assertion, and was sent in step `sentIn`, looks like a
+  /// recovery message: it concerns no dirfrag, and is not an MDS map.
+  private boolean sendsRecoveryMessage(int sentIn) {
     return dir.equals(Dir.NONE) && !trace.step(sentIn).actor().isMonitor();
   }
 
@@ -216,24 +231,25 @@ final class WhyAborted extends Paragraph {
   /// @param known the failing participant's last step that causally precedes `sentIn`
   private void describeConcurrentSteps(int sentIn, int known) {
     var sender = trace.step(sentIn).actor();
-    var unknown =
+    var concurrent =
         trace
             .stepsOf(failing, last - 1)
-            .filter(step -> step > known && (!isRecovery(sentIn) || progresses(step)));
-    if (!sender.equals(failing) && !unknown.isEmpty()) {
+            .filter(step -> step > known)
+            .filter(step -> !sendsRecoveryMessage(sentIn) || changesMigrationsOrState(step));
+    if (!sender.equals(failing) && !concurrent.isEmpty()) {
       var many =
-          unknown.size() > MAX_CITED
-              ? "the last " + unknown.size() + " steps of " + failing + ", such as "
+          concurrent.size() > MAX_CITED
+              ? "the last " + concurrent.size() + " steps of " + failing + ", such as "
               : failing + "'s ";
       say(
           "%s could not have known of %s%s.",
-          subject(sender), many, trace.cite(unknown.takeRight(MAX_CITED)));
+          capitalised(sender), many, trace.cite(concurrent.takeRight(MAX_CITED)));
     }
   }
 
   /// Whether a step changed the failing rank's exports, imports or MDS state (such as `REJOIN`).
   /// Always true if the assertion fails at a client instead of a rank.
-  private boolean progresses(int step) {
+  private boolean changesMigrationsOrState(int step) {
     Function<Mds, Object> progress = mds -> List.of(mds.state(), mds.exports(), mds.imports());
     return failing.isClient()
         || trace.since(step, state -> progress.apply(failing.mds(state))) == step;

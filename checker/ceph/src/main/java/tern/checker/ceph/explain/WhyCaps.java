@@ -22,8 +22,12 @@ import tern.kernel.session.Session;
 final class WhyCaps extends Paragraph {
   /// A cap as recorded by either the rank that issued it or the client that holds it. [#NONE]
   /// stands for no cap.
+  ///
+  /// @param mseq the number of times that the cap has migrated
+  /// @param importing whether the rank is still importing the cap; false in a client's record
   private record CapRecord(int capId, int mseq, boolean importing) {
-    static final CapRecord NONE = new CapRecord(0, 0, false);
+    static final int NO_ID = 0;
+    static final CapRecord NONE = new CapRecord(NO_ID, /* mseq= */ 0, /* importing= */ false);
 
     boolean exists() {
       return !equals(NONE);
@@ -48,7 +52,8 @@ final class WhyCaps extends Paragraph {
     CapRecord atClient(Cluster state) {
       var caps = Participant.of(client).clientState(state).caps().get(dir);
       var cap = caps.flatMap(it -> it.get(rank.asRank()));
-      return cap.map(it -> new CapRecord(it.capId(), it.mseq(), false)).getOrElse(CapRecord.NONE);
+      return cap.map(it -> new CapRecord(it.capId(), it.mseq(), /* importing= */ false))
+          .getOrElse(CapRecord.NONE);
     }
 
     boolean agrees(Cluster state) {
@@ -85,14 +90,14 @@ final class WhyCaps extends Paragraph {
     var all = serving.map(mds -> new IssuedCap(Participant.of(mds.rank()), client, dir));
     var issued = all.filter(it -> it.atRank(end).exists());
     var onReplica = Vector.ofAll(model.shape().onReplica(dir)).map(Participant::of);
-    var owners = issued.map(IssuedCap::rank).removeAll(onReplica);
-    if (owners.size() > 1) {
+    var issuers = issued.map(IssuedCap::rank).removeAll(onReplica);
+    if (issuers.size() > 1) {
       say(
           "More than one rank has issued a cap on the file in %s to %s: %s.",
-          dir, client, Phrases.and(owners));
+          dir, client, Phrases.and(issuers));
     }
     var wrong =
-        all.filter(it -> !it.agrees(end) || (owners.size() > 1 && owners.contains(it.rank())));
+        all.filter(it -> !it.agrees(end) || (issuers.size() > 1 && issuers.contains(it.rank())));
     wrong.forEach(this::describeDisagreement);
     if (wrong.isEmpty()
         && issued.isEmpty()
@@ -124,10 +129,10 @@ final class WhyCaps extends Paragraph {
   /// record of the cap, if it ever had one. Also reports if the rank is the file's authority but
   /// has no session with the client.
   private void describeLoss(IssuedCap it) {
-    var rank = it.rank().mds(end);
-    Function<Mds, Boolean> session = mds -> mds.sessionMap().sessions().containsKey(it.client());
-    if (RankQueries.owns(rank, it.dir()) && !session.apply(rank)) {
-      int since = since(rank, session);
+    var mds = it.rank().mds(end);
+    Function<Mds, Boolean> session = then -> then.sessionMap().sessions().containsKey(it.client());
+    if (RankQueries.owns(mds, it.dir()) && !session.apply(mds)) {
+      int since = since(mds, session);
       say(
           since == 0
               ? "%s, the authority of %s, has never had a session with %s."
@@ -147,22 +152,30 @@ final class WhyCaps extends Paragraph {
 
   /// Describes the last change to one participant's record of a cap: the step that changed it, and
   /// the cap that the participant had before. The participant is a rank or a client.
+  ///
+  /// @param otherEnd the phrase that names the other end of the session: `for c1` or `from r0`
   private void describeLastChange(
-      Participant holder, Function<Cluster, CapRecord> cap, String whose) {
+      Participant holder, Function<Cluster, CapRecord> cap, String otherEnd) {
     Function<Cluster, Integer> id = state -> cap.apply(state).capId();
     int step = trace.since(last, id);
     boolean has = cap.apply(end).exists();
     if (step == 0) {
-      say("%s has %s %s.", holder, has ? "always had its cap" : "never had a cap", whose);
+      say("%s has %s %s.", holder, has ? "always had its cap" : "never had a cap", otherEnd);
       return;
     }
     int old = id.apply(trace.state(step - 1));
     var now = has ? "has had its cap" : "has had no cap";
     var begin = trace.citeWithMessage(trace.since(step - 1, id));
     var change =
-        old == 0
-            ? now + " " + whose
-            : "had cap %s %s since %s. It %s".formatted(old, whose, begin, now);
+        old == CapRecord.NO_ID
+            ? now + " " + otherEnd
+            : "had cap %s %s since %s. It %s".formatted(old, otherEnd, begin, now);
+    describeChange(holder, change, step);
+  }
+
+  /// Says that `holder` has undergone `change` in `step`, and why. If that step received a message,
+  /// the reason is that of the step which sent the message.
+  private void describeChange(Participant holder, String change, int step) {
     int origin = trace.message(step).map(InFlight::sentIn).filter(it -> it > 0).orElse(step);
     say(
         "%s %s since %s. The reason for step %s: \"%s\"",

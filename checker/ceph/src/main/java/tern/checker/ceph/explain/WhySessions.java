@@ -27,8 +27,8 @@ final class WhySessions extends Paragraph {
       case "EvictionInv" -> running.forEach(this::describeEvictions);
       case "BlacklistInv" -> running.forEach(this::describeBlacklisted);
       case "UnmountInv" ->
-          end.clients().keySet().forEach(c -> running.forEach(r -> describeUnmount(c, r)));
-      default -> {}
+          end.clients().keySet().forEach(c -> running.forEach(mds -> describeUnmount(c, mds)));
+      default -> {} // not about sessions
     }
     return sentences;
   }
@@ -36,15 +36,15 @@ final class WhySessions extends Paragraph {
   /// Describes each client session whose count of import marks is wrong. An import marks the
   /// sessions that it needs, to keep them open, so a session should have one mark for each such
   /// import in progress. If every session's count is right, checks the rank's total count instead.
-  private void describeMarks(Mds rank) {
+  private void describeMarks(Mds mds) {
     int earlierSentences = sentences.size();
-    for (var client : rank.sessionMap().sessions().keySet()) {
-      var marks = at(rank, mds -> actualMarks(mds, client));
-      var imports = at(rank, mds -> expectedMarks(mds, client));
+    for (var client : mds.sessionMap().sessions().keySet()) {
+      var marks = at(mds, then -> actualMarks(then, client));
+      var imports = at(mds, then -> expectedMarks(then, client));
       if (!marks.apply(end).equals(imports.apply(end))) {
         say(
             "At r%s, the session of %s has carried the marks of %s %s. But %s been in progress for that session %s.",
-            rank.rank(),
+            mds.rank(),
             client,
             importsText(marks.apply(end)),
             sinceChange(marks),
@@ -52,15 +52,15 @@ final class WhySessions extends Paragraph {
             sinceChange(imports));
       }
     }
-    int imports = expectedTotalMarks(rank);
-    if (sentences.size() == earlierSentences && rank.importing() != imports) {
+    int imports = expectedTotalMarks(mds);
+    if (sentences.size() == earlierSentences && mds.importing() != imports) {
       say(
           "r%s has counted the session marks of %s %s. But %s been in progress there %s.",
-          rank.rank(),
-          importsText(rank.importing()),
-          sinceChange(at(rank, Mds::importing)),
+          mds.rank(),
+          importsText(mds.importing()),
+          sinceChange(at(mds, Mds::importing)),
           importsHave(imports),
-          sinceChange(at(rank, WhySessions::expectedTotalMarks)));
+          sinceChange(at(mds, WhySessions::expectedTotalMarks)));
     }
   }
 
@@ -73,7 +73,8 @@ final class WhySessions extends Paragraph {
   /// the imports in the `ACKING` phase that use it.
   private static int expectedMarks(Mds mds, Client client) {
     return mds.imports()
-            .count(it -> it._2 instanceof Import.Acking a && a.sessions().containsKey(client))
+            .values()
+            .count(it -> it instanceof Import.Acking a && a.sessions().containsKey(client))
         + mds.journal()
             .count(entry ->
                 switch (entry) {
@@ -89,22 +90,23 @@ final class WhySessions extends Paragraph {
   /// those in the `ACKING` phase.
   private static int expectedTotalMarks(Mds mds) {
     return mds.journal().count(it -> it instanceof Entry.EImportStart)
-        + mds.imports().count(it -> it._2 instanceof Import.Acking);
+        + mds.imports().values().count(it -> it instanceof Import.Acking);
   }
 
   /// Describes each file whose count of import pins is wrong at a rank. An import pins a file while
   /// it transfers caps on that file, so a file should have one pin for each such import in
   /// progress.
-  private void describeFilePins(Mds rank) {
-    for (var pins : rank.sessionMap().importingCaps()) {
-      var imports = at(rank, mds -> expectedFilePins(mds, pins._1));
-      if (!pins._2.equals(imports.apply(end))) {
+  private void describeFilePins(Mds mds) {
+    for (var dir : mds.sessionMap().importingCaps().keySet()) {
+      int pins = mds.sessionMap().importingCaps().get(dir).get();
+      var imports = at(mds, then -> expectedFilePins(then, dir));
+      if (pins != imports.apply(end)) {
         say(
             "At r%s, the file in %s has carried the pins of %s %s. But %s been in progress for that file %s.",
-            rank.rank(),
-            pins._1,
-            importsText(pins._2),
-            sinceChange(at(rank, mds -> mds.sessionMap().importingCaps().get(pins._1))),
+            mds.rank(),
+            dir,
+            importsText(pins),
+            sinceChange(at(mds, then -> then.sessionMap().importingCaps().get(dir))),
             importsHave(imports.apply(end)),
             sinceChange(imports));
       }
@@ -113,7 +115,8 @@ final class WhySessions extends Paragraph {
 
   private static int expectedFilePins(Mds mds, Dir dir) {
     return mds.imports()
-            .count(it -> it._2 instanceof Import.Taken t && t.peerExports().containsKey(dir))
+            .values()
+            .count(it -> it instanceof Import.Taken t && t.peerExports().containsKey(dir))
         + mds.journal().count(it -> it instanceof Entry.ESessions e && e.dir().equals(dir));
   }
 
@@ -130,53 +133,53 @@ final class WhySessions extends Paragraph {
   }
 
   /// Describes the session of each evicted client, as the rank and as the client see it.
-  private void describeEvictions(Mds rank) {
-    for (var client : rank.sessionMap().evicted()) {
-      var session = at(client, it -> it.sessions().get(rank.rank()));
+  private void describeEvictions(Mds mds) {
+    for (var client : mds.sessionMap().evicted()) {
+      var session = at(client, it -> it.sessions().get(mds.rank()));
       var view =
           session
               .apply(end)
               .map(it -> "has seen the session as " + it + " " + sinceChange(session))
               .getOrElse(
                   "has had no session with r"
-                      + rank.rank()
+                      + mds.rank()
                       + " "
                       + sinceChange(session, "at any time"));
-      boolean has = rank.sessionMap().sessions().containsKey(client);
-      var since = sinceChange(at(rank, mds -> mds.sessionMap().sessions().containsKey(client)));
+      boolean has = mds.sessionMap().sessions().containsKey(client);
+      var since = sinceChange(at(mds, then -> then.sessionMap().sessions().containsKey(client)));
       say(
           "r%s has %s with %s %s; %s %s.",
-          rank.rank(), has ? "had a session" : "had no session", client, since, client, view);
+          mds.rank(), has ? "had a session" : "had no session", client, since, client, view);
     }
   }
 
   /// Describes each session that a rank still keeps for a blacklisted client. Omits the sessions
   /// that an import is keeping open.
-  private void describeBlacklisted(Mds rank) {
-    for (var client : rank.sessionMap().blacklist()) {
-      if (rank.sessionMap().sessions().containsKey(client) && actualMarks(rank, client) == 0) {
+  private void describeBlacklisted(Mds mds) {
+    for (var client : mds.sessionMap().blacklist()) {
+      if (mds.sessionMap().sessions().containsKey(client) && actualMarks(mds, client) == 0) {
         say(
             "r%s has known that %s is blacklisted %s. No import has marked its session %s, but the session still exists.",
-            rank.rank(),
+            mds.rank(),
             client,
-            sinceChange(at(rank, mds -> mds.sessionMap().blacklist().contains(client))),
-            sinceChange(at(rank, mds -> actualMarks(mds, client)), "at any time"));
+            sinceChange(at(mds, then -> then.sessionMap().blacklist().contains(client))),
+            sinceChange(at(mds, then -> actualMarks(then, client)), "at any time"));
       }
     }
   }
 
   /// Describes the session that an unmounting client still has with a rank, if any.
-  private void describeUnmount(Client client, Mds rank) {
+  private void describeUnmount(Client client, Mds mds) {
     var state = Participant.of(client).clientState(end);
-    int marks = actualMarks(rank, client);
-    if (state.unmounting() && state.sessions().containsKey(rank.rank())) {
+    int marks = actualMarks(mds, client);
+    if (state.unmounting() && state.sessions().containsKey(mds.rank())) {
       say(
           "%s has been unmounting %s, and still has a session with r%s. That session has carried the marks of %s %s. No request to close it is in flight.",
           client,
           sinceChange(at(client, ClientState::unmounting)),
-          rank.rank(),
+          mds.rank(),
           importsText(marks),
-          sinceChange(at(rank, mds -> actualMarks(mds, client))));
+          sinceChange(at(mds, then -> actualMarks(then, client))));
     }
   }
 }

@@ -1,11 +1,11 @@
 package tern.checker.ceph.explain;
 
-import io.vavr.Tuple;
 import io.vavr.collection.TreeSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.describe.InFlight;
 import tern.checker.ceph.describe.MigrationSide;
 import tern.checker.ceph.describe.Participant;
 import tern.checker.ceph.describe.Phrases;
@@ -31,16 +31,16 @@ final class WhyStuck extends Paragraph {
     var ranks = end.mds().values();
 
     say("No weakly fair action is enabled, but a %s.", unfinishedWork());
-    for (var rank : ranks.filter(mds -> Instance.of(mds) == Instance.RUNS)) {
-      describeRecovery(rank);
-      for (var pin : rank.remoteRequests().granted().toVector().sortBy(Grant::dir)) {
-        var since = trace.cite(since(rank, mds -> mds.remoteRequests().granted().contains(pin)));
+    for (var mds : ranks.filter(it -> Instance.of(it) == Instance.RUNS)) {
+      describeRecovery(mds);
+      for (var pin : mds.remoteRequests().granted().toVector().sortBy(Grant::dir)) {
+        var since = trace.cite(since(mds, then -> then.remoteRequests().granted().contains(pin)));
         say(
             "r%s has held an auth pin on %s since %s, for export t%s of r%s.",
-            rank.rank(), pin.dir(), since, pin.tid(), pin.rank());
+            mds.rank(), pin.dir(), since, pin.tid(), pin.rank());
       }
       for (var side : MigrationSide.values()) {
-        side.all(rank).forEach(migration -> describeMigration(rank, side, migration));
+        side.all(mds).forEach(migration -> describeMigration(mds, side, migration));
       }
     }
     return sentences;
@@ -92,11 +92,11 @@ final class WhyStuck extends Paragraph {
     }
   }
 
-  private void describeMigration(Mds rank, MigrationSide side, MigrationSide.Migration migration) {
+  private void describeMigration(Mds mds, MigrationSide side, MigrationSide.Migration migration) {
     var dir = migration.dir();
-    say("r%s %s.", rank.rank(), history(rank.rank()).migration(side, dir));
-    var export = export(rank, side, dir);
-    var locks = rank.locked().keySet().filter(lock -> blocks(lock, export, dir));
+    say("r%s %s.", mds.rank(), history(mds.rank()).migration(side, dir));
+    var export = export(mds, side, dir);
+    var locks = mds.locked().keySet().filter(lock -> blocks(lock, export, dir));
     if (!locks.isEmpty()) {
       // In a final state, only an unanswered cap revocation can still hold a lock.
       say(
@@ -104,13 +104,14 @@ final class WhyStuck extends Paragraph {
           Phrases.and(locks));
       return;
     }
-    var clients = flushing(rank, side, dir);
-    clients.forEach(client -> describeFlush(rank, dir, client));
-    for (var other : clients.isEmpty() ? awaited(rank, side, dir) : unacknowledged(export)) {
-      describeWaitFor(rank, side, migration, other);
+    var clients = unflushedClients(mds, side, dir);
+    clients.forEach(client -> describeFlush(mds, dir, client));
+    for (var other : clients.isEmpty() ? awaited(mds, side, dir) : unacknowledged(export)) {
+      describeWaitFor(mds, side, migration, other);
     }
   }
 
+  /// Returns the export of `dir`, or null if there is none or `side` selects the import.
   private static @Nullable Export export(Mds mds, MigrationSide side, Dir dir) {
     return side == MigrationSide.EXPORT ? mds.exports().get(dir).getOrNull() : null;
   }
@@ -120,15 +121,21 @@ final class WhyStuck extends Paragraph {
   /// @param lock the dirfrag whose inode is locked
   /// @param dir the root of the subtree that is being exported
   private static boolean blocks(Dir lock, @Nullable Export export, Dir dir) {
-    boolean below = lock.path().startsWith(dir + "/");
-    return export instanceof Export.Locking
-        ? below || (dir + "/").startsWith(lock + "/")
-        : below && export instanceof Export.Freezing;
+    if (export instanceof Export.Locking) {
+      return lock.equals(dir) || isBelow(lock, dir) || isBelow(dir, lock);
+    }
+    return export instanceof Export.Freezing && isBelow(lock, dir);
+  }
+
+  /// Whether `dir` is a proper descendant of `ancestor`. False if `ancestor` is the root directory.
+  private static boolean isBelow(Dir dir, Dir ancestor) {
+    return dir.path().startsWith(ancestor.path() + "/");
   }
 
   /// Returns the clients that have yet to acknowledge the session flush of the export of `dir`. The
   /// result is empty for an import.
-  private static TreeSet<Client> flushing(Mds mds, MigrationSide side, Dir dir) {
+  private static TreeSet<Client> unflushedClients(Mds mds, MigrationSide side, Dir dir) {
+    // Rank.NONE stands for the clients among those whose acknowledgement is missing.
     if (!(export(mds, side, dir) instanceof Export.Warned export
         && export.warningAckWaiting().contains(Rank.NONE))) {
       return TreeSet.empty();
@@ -140,26 +147,28 @@ final class WhyStuck extends Paragraph {
 
   /// Says how long the export of `dir` has waited for `client` to acknowledge a session flush. Also
   /// describes the exporter's last message to that client.
-  private void describeFlush(Mds rank, Dir dir, Client client) {
-    int since = since(rank, mds -> flushing(mds, MigrationSide.EXPORT, dir).contains(client));
+  private void describeFlush(Mds mds, Dir dir, Client client) {
+    int since =
+        since(mds, then -> unflushedClients(then, MigrationSide.EXPORT, dir).contains(client));
     say(
         "It has been waiting for %s to acknowledge a session flush since %s.",
         client, trace.cite(since));
-    var received = trace.received(Participant.of(client), Participant.of(rank.rank()));
+    var received = trace.received(Participant.of(client), Participant.of(mds.rank()));
     if (received.isEmpty()) {
-      say("%s has received nothing from r%s.", client, rank.rank());
+      say("%s has received nothing from r%s.", client, mds.rank());
       return;
     }
-    var step = trace.cite(received.last()._1);
-    var message = received.last()._2.name() + " (sent in step " + received.last()._2.sentIn() + ")";
-    switch (trace.event(received.last()._1)) {
+    int lastStep = received.keySet().last();
+    var step = trace.cite(lastStep);
+    var message = nameWithSendingStep(received.values().last());
+    switch (trace.event(lastStep)) {
       case Event.ResetSession _ ->
           say("The connection of %s broke in %s, and %s was lost.", client, step, message);
       case Event.DropCall _ -> say("%s was gone when %s arrived, in %s.", client, message, step);
       default ->
           say(
               "The last message that %s received from r%s was %s, in %s.",
-              client, rank.rank(), message, step);
+              client, mds.rank(), message, step);
     }
   }
 
@@ -180,7 +189,7 @@ final class WhyStuck extends Paragraph {
   }
 
   private void describeWaitFor(
-      Mds rank, MigrationSide side, MigrationSide.Migration migration, Rank other) {
+      Mds mds, MigrationSide side, MigrationSide.Migration migration, Rank other) {
     var dir = migration.dir();
     var theirs = history(other);
     boolean isPeer = migration.peer().equals(other);
@@ -188,9 +197,9 @@ final class WhyStuck extends Paragraph {
       say("It waits for r%s, which is also waiting.", other);
       return;
     }
-    int since = since(rank, mds -> awaited(mds, side, dir).contains(other));
+    int since = since(mds, then -> awaited(then, side, dir).contains(other));
     say("It has been waiting for r%s since %s.", other, trace.cite(since));
-    history(rank.rank()).viewOf(other).ifPresent(fact -> say("r%s %s.", rank.rank(), fact));
+    history(mds.rank()).viewOf(other).ifPresent(fact -> say("r%s %s.", mds.rank(), fact));
     var facts = new ArrayList<String>();
     if (isPeer) {
       facts.add(theirs.migration(side.other(), dir));
@@ -199,8 +208,8 @@ final class WhyStuck extends Paragraph {
     if (!facts.isEmpty()) {
       say("r%s %s.", other, Phrases.and(facts));
     }
-    describeMessages(Participant.of(rank.rank()), Participant.of(other), dir);
-    describeMessages(Participant.of(other), Participant.of(rank.rank()), dir);
+    describeMessages(Participant.of(mds.rank()), Participant.of(other), dir);
+    describeMessages(Participant.of(other), Participant.of(mds.rank()), dir);
   }
 
   /// Describes what became of the messages from participant `from` to participant `to` about the
@@ -208,20 +217,28 @@ final class WhyStuck extends Paragraph {
   /// last message that it received.
   private void describeMessages(Participant to, Participant from, Dir dir) {
     var received =
-        trace
-            .received(to, from)
-            .filterValues(it -> it.isOfMigration() && it.dir().equals(dir))
-            .map((step, it) ->
-                Tuple.of(step, it.name() + " (sent in step " + it.sentIn() + ") in step " + step));
-    var dropped = received.filterKeys(step -> trace.event(step) instanceof Event.DropStale);
+        trace.received(to, from).filterValues(it -> it.isOfMigration() && it.dir().equals(dir));
+    var dropped = new ArrayList<String>();
+    received
+        .filterKeys(step -> trace.event(step) instanceof Event.DropStale)
+        .forEach((step, message) -> dropped.add(receipt(step, message)));
     if (!dropped.isEmpty()) {
-      say("%s dropped messages from %s as stale: %s.", to, from, Phrases.and(dropped.values()));
+      say("%s dropped messages from %s as stale: %s.", to, from, Phrases.and(dropped));
     } else if (received.isEmpty()) {
       say("%s has received nothing from %s about %s.", to, from, dir);
     } else {
       say(
           "The last message that %s received from %s about %s was %s.",
-          to, from, dir, received.last()._2);
+          to, from, dir, receipt(received.keySet().last(), received.values().last()));
     }
+  }
+
+  /// Returns a phrase such as `MExportDirPrep t1 (sent in step 4) in step 6`.
+  private static String receipt(int step, InFlight message) {
+    return nameWithSendingStep(message) + " in step " + step;
+  }
+
+  private static String nameWithSendingStep(InFlight message) {
+    return message.name() + " (sent in step " + message.sentIn() + ")";
   }
 }

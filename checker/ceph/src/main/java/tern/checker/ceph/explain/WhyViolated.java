@@ -38,42 +38,43 @@ final class WhyViolated extends Paragraph {
 
   /// Describes a rank's export queue, if the queue is not empty although the rank has no export in
   /// progress.
-  private void describeQueue(Mds rank) {
-    var queued = rank.exportQueue().entries().map(it -> it.dir() + " to r" + it.dest());
-    if (!queued.isEmpty() && rank.exports().isEmpty()) {
+  private void describeQueue(Mds mds) {
+    var queued = mds.exportQueue().entries().map(it -> it.dir() + " to r" + it.dest());
+    if (!queued.isEmpty() && mds.exports().isEmpty()) {
       say(
           "The export queue of r%s has held %s %s, although r%s has had no export in progress %s.",
-          rank.rank(),
+          mds.rank(),
           Phrases.and(queued),
-          sinceChange(at(rank, mds -> mds.exportQueue().entries())),
-          rank.rank(),
-          sinceChange(at(rank, mds -> mds.exports().isEmpty()), "at any time"));
+          sinceChange(at(mds, then -> then.exportQueue().entries())),
+          mds.rank(),
+          sinceChange(at(mds, then -> then.exports().isEmpty()), "at any time"));
     }
   }
 
   /// Describes each stopped rank that a rank still lists as the holder of a replica.
-  private void describeStoppedReplicas(Mds rank) {
-    for (var q : rank.map().down()) {
-      var dirs = rank.cache().filterValues(it -> it.replicas().containsKey(q)).keySet();
+  private void describeStoppedReplicas(Mds mds) {
+    for (var q : mds.map().down()) {
+      var dirs = mds.cache().filterValues(it -> it.replicas().containsKey(q)).keySet();
       if (!dirs.isEmpty()) {
         say(
             "r%s has known that r%s has stopped %s, but still lists it in the replica map of %s.",
-            rank.rank(), q, downSince(rank, q), Phrases.and(dirs.toVector().map(Dir::toString)));
+            mds.rank(), q, downSince(mds, q), Phrases.and(dirs.toVector().map(Dir::toString)));
       }
     }
   }
 
   /// Describes each discover that a rank has sent to a stopped rank.
-  private void describeDiscovers(Mds rank) {
-    for (var asked : rank.discovers().filterKeys(q -> !rank.map().isUp(q))) {
+  private void describeDiscovers(Mds mds) {
+    for (var stopped : mds.discovers().keySet().reject(mds.map()::isUp)) {
+      var oldest = mds.discovers().get(stopped).get().head();
       say(
           "r%s has known that r%s has stopped %s, but still waits for its reply to a discover of %s.",
-          rank.rank(), asked._1, downSince(rank, asked._1), asked._2.head().base());
+          mds.rank(), stopped, downSince(mds, stopped), oldest.base());
     }
   }
 
-  private String downSince(Mds rank, Rank q) {
-    return sinceChange(at(rank, mds -> mds.map().isUp(q)));
+  private String downSince(Mds mds, Rank q) {
+    return sinceChange(at(mds, then -> then.map().isUp(q)));
   }
 
   /// Returns the dirfrags that a field of `Mds`, such as the cache, contains at any rank in any
@@ -93,18 +94,18 @@ final class WhyViolated extends Paragraph {
       return;
     }
     say("No rank is the authority of %s.", dir);
-    for (var rank : end.mds().values()) {
-      if (since(rank, owns) > 0) {
+    for (var mds : end.mds().values()) {
+      if (since(mds, owns) > 0) {
         say(
             "r%s has not been its authority since %s.",
-            rank.rank(), trace.citeWithMessage(since(rank, owns)));
+            mds.rank(), trace.citeWithMessage(since(mds, owns)));
       }
-      for (var dirfrag : rank.cache().get(dir).filter(it -> it.dirAuth().isAmbiguous())) {
+      for (var dirfrag : mds.cache().get(dir).filter(it -> it.dirAuth().isAmbiguous())) {
         say(
             "r%s has seen its authority as %s, which is ambiguous, %s.",
-            rank.rank(),
+            mds.rank(),
             Phrases.auth(dirfrag.dirAuth()),
-            sinceChange(at(rank, mds -> RankQueries.dirAuth(mds, dir))));
+            sinceChange(at(mds, then -> RankQueries.dirAuth(then, dir))));
       }
     }
   }
@@ -117,8 +118,8 @@ final class WhyViolated extends Paragraph {
       return;
     }
     say("No rank's durable journal claims %s.", dir);
-    for (var rank : end.mds().values()) {
-      int step = since(rank, mds -> mds.durable().get(dir));
+    for (var mds : end.mds().values()) {
+      int step = since(mds, then -> then.durable().get(dir));
       if (step > 0) {
         var entry =
             trace
@@ -128,7 +129,7 @@ final class WhyViolated extends Paragraph {
                         .formatted(it.title(), trace.citeWithMessage(it.step())));
         say(
             "The journal of r%s claimed it until %s.%s",
-            rank.rank(), trace.citeWithMessage(step), entry.orElse(""));
+            mds.rank(), trace.citeWithMessage(step), entry.orElse(""));
       }
     }
   }

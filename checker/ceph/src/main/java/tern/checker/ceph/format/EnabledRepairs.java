@@ -23,7 +23,7 @@ public record EnabledRepairs(EnumSet<Repair> repairs, boolean reef) {
   public static EnabledRepairs of(Iterable<Repair> repairs) {
     var set = EnumSet.noneOf(Repair.class);
     repairs.forEach(set::add);
-    return new EnabledRepairs(set, false);
+    return new EnabledRepairs(set, /* reef= */ false);
   }
 
   /// Returns the repairs of the fully repaired protocol (`sound`) in each earlier version of Tern,

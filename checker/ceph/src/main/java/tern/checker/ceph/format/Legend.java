@@ -33,18 +33,14 @@ public final class Legend {
         "Ranks r0, r1, ... are metadata servers. To migrate a subtree of directories, the exporter"
             + " freezes it, warns the bystanders (other ranks with a replica) and sends it to the"
             + " importer. Both journal the migration.");
-    var clients = states.head().clients();
-    if (!clients.isEmpty()) {
+    if (!states.head().clients().isEmpty()) {
       lines.add(
           "Clients c1, ... need a cap to use a file: a permission from the authority of the file's"
               + " directory. Caps migrate with the directory, and both ranks notify the client. "
-              + clients.map(it -> caps(it._1, it._2)).mkString(" "));
+              + capsOfClients(states.head()).mkString(" "));
     }
     var ranks = states.flatMap(state -> state.mds().values());
-    var exports =
-        ranks.flatMap(mds ->
-            mds.exports()
-                .map(it -> "r" + mds.rank() + " exports " + it._1 + " to r" + it._2.peer()));
+    var exports = ranks.flatMap(Legend::exports);
     lines.add(
         owners(states.head())
             + (exports.isEmpty()
@@ -63,23 +59,38 @@ public final class Legend {
   public static List<String> brief(TraceHeader head, ValuePath behaviour) {
     var start = KernelMachine.states(new ValuePath(behaviour.initial(), List.of()));
     return start.isEmpty()
-        ? of(head, "", behaviour)
+        ? of(head, /* purpose= */ "", behaviour)
         : List.of(
-            model(head, "").replaceFirst("\\.?$", ". ") + start(start.getFirst()),
+            model(head, /* purpose= */ "").replaceFirst("\\.?$", ". ") + start(start.getFirst()),
             "Add --verbose for a legend and an explanation of each step.");
   }
 
   /// Describes who owns each dirfrag, and who holds replicas and caps, at the start of a trace.
   public static String start(Cluster state) {
-    return state.clients().map(it -> caps(it._1, it._2)).prepend(owners(state)).mkString(" ");
+    return capsOfClients(state).prepend(owners(state)).mkString(" ");
+  }
+
+  private static List<String> exports(Mds mds) {
+    var exports = new ArrayList<String>();
+    mds.exports()
+        .forEach((dir, export) ->
+            exports.add("r" + mds.rank() + " exports " + dir + " to r" + export.peer()));
+    return exports;
+  }
+
+  /// Returns one sentence for each client, which lists its caps.
+  private static Vector<String> capsOfClients(Cluster state) {
+    var clients = state.clients();
+    return clients.keySet().toVector().map(client -> caps(client, clients.get(client).get()));
   }
 
   private static String caps(Client client, ClientState state) {
-    var caps =
-        state
-            .caps()
-            .toVector()
-            .flatMap(on -> on._2.map(it -> "a cap on the file in " + on._1 + " from r" + it._1));
+    var caps = new ArrayList<String>();
+    for (var dir : state.caps().keySet()) {
+      for (var issuer : state.caps().get(dir).get().keySet()) {
+        caps.add("a cap on the file in " + dir + " from r" + issuer);
+      }
+    }
     return client + " starts with " + (caps.isEmpty() ? "no cap" : Phrases.and(caps)) + ".";
   }
 

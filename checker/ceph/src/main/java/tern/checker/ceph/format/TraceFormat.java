@@ -45,7 +45,7 @@ public enum TraceFormat {
       case MERMAID -> Diagram.mermaid(TraceDescription.of(trace.behaviour()), trace.ending());
       case NDJSON ->
           NdjsonTrace.write(trace.head(), trace.behaviour(), trace.behaviour().moves().isEmpty());
-      case HTML -> NdjsonTrace.write(trace.head(), trace.behaviour(), true);
+      case HTML -> NdjsonTrace.write(trace.head(), trace.behaviour(), /* withStates= */ true);
       case ITF -> itf(trace);
       case SHIVIZ -> ShiViz.of(trace.behaviour());
       case TLA -> TraceModule.module(name, trace);

@@ -48,7 +48,7 @@ record TraceGoal(
   static TraceGoal of(ExplainedTrace trace) {
     TraceConclusion conclusion = trace.ending();
     if (conclusion.violated().isEmpty()) {
-      return end(trace.behaviour());
+      return reachesEnd(trace.behaviour());
     }
     String first = conclusion.violated().getFirst();
     boolean aborts = List.of(Assertion.values()).stream().anyMatch(a -> a.toString().equals(first));
@@ -79,7 +79,7 @@ record TraceGoal(
   }
 
   /// Returns the check with which TLC confirms that it can follow a trace to its end.
-  private static TraceGoal end(ValuePath behaviour) {
+  private static TraceGoal reachesEnd(ValuePath behaviour) {
     return new TraceGoal(
         "Reachability",
         Continuation.ENDS,
@@ -89,7 +89,7 @@ record TraceGoal(
         """
             .formatted(UNFINISHED, behaviour.moves().size()),
         List.of(UNFINISHED),
-        List.of(),
+        /* properties= */ List.of(),
         NO_OPTIONS,
         "TLC must report \"Invariant %s is violated\";\n%s".formatted(UNFINISHED, NOT_ALLOWED));
   }
@@ -98,8 +98,9 @@ record TraceGoal(
   /// property.
   private static TraceGoal lasso(ValuePath behaviour, String property, List<String> fair) {
     int steps = behaviour.moves().size();
-    String whole =
-        behaviour.stem() == steps
+    boolean stutters = behaviour.stem() == steps; // the loop is empty
+    String taken =
+        stutters
             ? "<>(traceStep = %s)".formatted(steps)
             : "[]<>(traceStep = %s) /\\ []<>(traceStep = %s)"
                 .formatted(behaviour.stem(), steps - 1);
@@ -116,13 +117,13 @@ record TraceGoal(
         TraceEnds == TraceTaken /\\ TraceFair => %s
         """
             .formatted(
-                behaviour.stem() == steps
+                stutters
                     ? "nothing more happens"
                     : "its last %s steps repeat forever".formatted(steps - behaviour.stem()),
-                whole,
+                taken,
                 fair.isEmpty() ? "TRUE" : String.join(" /\\ ", fair),
                 property),
-        List.of(),
+        /* invariants= */ List.of(),
         List.of("TraceEnds"),
         NO_OPTIONS,
         """

@@ -22,10 +22,10 @@ record FaultyNetwork(Set<Assumption> broken) {
   /// Returns the steps that are possible only because a network rule is switched off.
   List<PlayStep> moves(Model model, Cluster cluster) {
     var moves = new ArrayList<PlayStep>();
-    for (var row : cluster.net()) {
-      for (var channel : row._2) {
-        moves.addAll(faults(model, cluster, new Channel(row._1, channel._1, channel._2)));
-      }
+    for (var from : cluster.net().keysIterator()) {
+      var outgoing = cluster.net().get(from).get();
+      outgoing.forEach(
+          (to, messages) -> moves.addAll(faults(model, cluster, new Channel(from, to, messages))));
     }
     return moves;
   }

@@ -26,6 +26,18 @@ public final class HintSearch {
     public Result {
       path = List.copyOf(path);
     }
+
+    static Result reachedGoal(List<PlayStep> path, int states) {
+      return new Result(/* found= */ true, path, states, /* complete= */ false);
+    }
+
+    static Result reachedLimit(int states) {
+      return new Result(/* found= */ false, List.of(), states, /* complete= */ false);
+    }
+
+    static Result unreachable(int states) {
+      return new Result(/* found= */ false, List.of(), states, /* complete= */ true);
+    }
   }
 
   /// A callback for the progress of a search. It receives the number of states expanded so far
@@ -47,14 +59,14 @@ public final class HintSearch {
   public static Result find(
       PlayRules rules, Cluster start, Predicate<Cluster> goal, int limit, Progress progress) {
     var seen = new HashSet<>(List.of(start));
-    var states = new ArrayList<>(List.of(new Reached(start, null, null)));
+    var states = new ArrayList<>(List.of(new Reached(start, /* before= */ null, /* by= */ null)));
     for (int i = 0; i < states.size(); i++) {
       var cluster = states.get(i).cluster();
       if (goal.test(cluster)) {
-        return new Result(true, pathTo(states.get(i)), states.size(), false);
+        return Result.reachedGoal(pathTo(states.get(i)), states.size());
       }
       if (i >= limit) {
-        return new Result(false, List.of(), states.size(), false);
+        return Result.reachedLimit(states.size());
       }
       for (var move : rules.moves(cluster)) {
         if (seen.add(move.next())) {
@@ -65,7 +77,7 @@ public final class HintSearch {
         progress.update(i + 1, states.size());
       }
     }
-    return new Result(false, List.of(), states.size(), true);
+    return Result.unreachable(states.size());
   }
 
   private static List<PlayStep> pathTo(Reached end) {

@@ -27,13 +27,15 @@ record RuleViolations(Set<Assumption> broken) {
       if (broken.contains(Assumption.WARNING)
           && move.event() instanceof Event.HandleExportNotify event
           && isWarning(cluster.input(event))) {
-        moves.add(changed(move, Kind.IGNORED, rank(cluster, event.r())));
+        moves.add(changed(move, Kind.IGNORED, mdsOf(cluster, event.r())));
       }
       if (broken.contains(Assumption.JOURNAL)
           && move.event() instanceof Event.ImportLoggedStart(var r)) {
         moves.add(
             changed(
-                move, Kind.UNSAVED, rank(move.next(), r).withDurably(rank(cluster, r).durably())));
+                move,
+                Kind.UNSAVED,
+                mdsOf(move.next(), r).withDurably(mdsOf(cluster, r).durably())));
       }
     }
     if (broken.contains(Assumption.FREEZE)) {
@@ -55,17 +57,19 @@ record RuleViolations(Set<Assumption> broken) {
   /// protocol normally forbids. Returns empty if `dir` is not frozen, or if the pin is impossible
   /// for another reason.
   private static Optional<PlayStep> pinWhileFrozen(Model model, Cluster cluster, Mds mds, Dir dir) {
-    var frozen = mds.dirfrag(dir);
-    if (!frozen.frozen()) {
+    var dirfrag = mds.dirfrag(dir);
+    if (!dirfrag.frozen()) {
       return Optional.empty();
     }
     var event = new Event.AuthPin(mds.rank(), dir);
-    var unfrozen = with(cluster, mds.withDirfrag(dir, it -> it.withFreeze(Dir.NONE, false)));
+    var unfrozen =
+        with(cluster, mds.withDirfrag(dir, it -> it.withFreeze(Dir.NONE, /* complete= */ false)));
     if (!(unfrozen.apply(model, event) instanceof Cluster.Outcome.Happened(var next))) {
       return Optional.empty();
     }
     var pinned =
-        rank(next, mds.rank()).withDirfrag(dir, it -> it.withFreeze(frozen.freeze(), true));
+        mdsOf(next, mds.rank())
+            .withDirfrag(dir, it -> it.withFreeze(dirfrag.freeze(), /* complete= */ true));
     return Optional.of(
         new PlayStep(event, BrokenAssumption.of(Kind.FROZEN), cluster, with(next, pinned)));
   }
@@ -75,7 +79,7 @@ record RuleViolations(Set<Assumption> broken) {
         move.event(), BrokenAssumption.of(kind), move.from(), with(move.next(), after));
   }
 
-  private static Mds rank(Cluster cluster, Rank rank) {
+  private static Mds mdsOf(Cluster cluster, Rank rank) {
     return cluster.mds().get(rank).get();
   }
 

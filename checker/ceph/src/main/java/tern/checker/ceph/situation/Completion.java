@@ -7,7 +7,6 @@ import java.util.List;
 ///
 /// @param from the index in the text at which that word begins
 public record Completion(int from, List<String> words) {
-
   /// Returns the completions of the last word of `text`. A completion begins with that word, and is
   /// acceptable to the parser at that position.
   public static Completion of(String text, Vocabulary vocabulary) {
@@ -25,7 +24,7 @@ public record Completion(int from, List<String> words) {
     return new Completion(
         from,
         before.expectedAtEnd().stream()
-            .filter(word -> word.regionMatches(true, 0, begun, 0, begun.length()))
+            .filter(word -> word.regionMatches(/* ignoreCase= */ true, 0, begun, 0, begun.length()))
             .toList());
   }
 }

@@ -1,6 +1,5 @@
 package tern.checker.ceph.situation;
 
-import io.vavr.collection.Vector;
 import java.util.List;
 import java.util.function.Predicate;
 import tern.checker.ceph.describe.Participant;
@@ -18,9 +17,12 @@ record MessageClaim(SituationLexer lexer, SituationNames names) {
     if (senders.size() == 1 && senders.equals(receivers) && names.allRanks().size() > 1) {
       throw lexer.errorAt(to, "no rank sends a message to itself");
     }
-    var channels = Vector.ofAll(senders).crossProduct(receivers).toVector();
     return input ->
-        channels.exists(it -> type.inFlight(input.state(), it._1, it._2).exists(wanted));
+        senders.stream()
+            .anyMatch(sender ->
+                receivers.stream()
+                    .anyMatch(
+                        receiver -> type.inFlight(input.state(), sender, receiver).exists(wanted)));
   }
 
   private SituationMessage type() {

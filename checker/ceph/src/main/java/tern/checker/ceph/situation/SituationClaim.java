@@ -15,7 +15,13 @@ import tern.kernel.Mds;
 
 /// Parses one atomic condition, called a claim, of a state predicate ([Situation]). A predicate
 /// combines claims with `and`, `or` and `not`.
+///
+/// A claim begins with its subject: the word `message`, a directory, a property, a rank or a
+/// client. Each private method consumes the rest of one form of claim, and returns its test.
 final class SituationClaim {
+  private static final String ABORTED = "aborted";
+
+  /// The words that may follow a rank, in the order in which an error lists them.
   private static final List<String> VERBS =
       List.of(
           "exporting",
@@ -27,7 +33,7 @@ final class SituationClaim {
           "doubts",
           "works",
           "is",
-          "aborted");
+          ABORTED);
 
   /// A word that a predicate may use in place of the keyword `aborted`.
   private static final String DIED = "died";
@@ -44,8 +50,8 @@ final class SituationClaim {
 
   Predicate<PredicateInput> parse() {
     String first = lexer.peek().text();
-    names.offerRanks();
-    names.offerDirs();
+    names.addRankCompletions();
+    names.addDirCompletions();
     if (lexer.accept("message")) {
       return new MessageClaim(lexer, names).parse();
     }
@@ -76,14 +82,21 @@ final class SituationClaim {
         lexer.suggestion(vocabulary.properties()));
   }
 
+  /// Parses one of `verbs`. Reads [#DIED] as [#ABORTED].
+  private String verb(List<String> verbs) {
+    return lexer.accept(DIED) ? ABORTED : lexer.oneOf(verbs);
+  }
+
+  /// Parses `is gone` or `aborted ...` after a client.
   private Predicate<PredicateInput> ofClient(Participant client) {
-    if (lexer.accept(DIED) || lexer.oneOf(List.of("is", "aborted")).equals("aborted")) {
+    if (verb(List.of("is", ABORTED)).equals(ABORTED)) {
       return aborted(List.of(client));
     }
     lexer.expect("gone");
     return input -> client.isHalted(input.state());
   }
 
+  /// Parses `holds` or `fails` after the name of a property.
   private Predicate<PredicateInput> property(String name) {
     Predicate<PredicateInput> holds = input -> input.holds().test(name);
     return lexer.oneOf(List.of("fails", "holds"), name + " to be followed by").equals("fails")
@@ -95,12 +108,12 @@ final class SituationClaim {
   ///
   /// @param clients the clients to which the verb `aborted` also applies
   private Predicate<PredicateInput> ofRank(List<Participant> ranks, List<Participant> clients) {
-    String verb = lexer.accept(DIED) ? DIED : lexer.oneOf(VERBS);
+    String verb = verb(VERBS);
     return switch (verb) {
       case "not" -> migration(ranks, lexer.oneOf(List.of("exporting", "importing"))).negate();
       case "exporting", "importing" -> migration(ranks, verb);
       case "sees" -> sees(ranks);
-      case "aborted", DIED -> aborted(Stream.concat(ranks.stream(), clients.stream()).toList());
+      case ABORTED -> aborted(Stream.concat(ranks.stream(), clients.stream()).toList());
       case "is" -> {
         String state = lexer.oneOf(Vocabulary.RANK_STATES);
         yield any(ranks, mds -> RankQueries.state(mds).equals(state));
@@ -123,9 +136,10 @@ final class SituationClaim {
     return any(ranks, mds -> test.test(mds, dir));
   }
 
+  /// Parses `DIR [to|from RANK] [is PHASE]` after the verb `exporting` or `importing`.
   private Predicate<PredicateInput> migration(List<Participant> ranks, String verb) {
-    MigrationSide side = verb.equals("exporting") ? MigrationSide.EXPORT : MigrationSide.IMPORT;
-    boolean export = side == MigrationSide.EXPORT;
+    boolean export = verb.equals("exporting");
+    MigrationSide side = export ? MigrationSide.EXPORT : MigrationSide.IMPORT;
     Dir dir = names.dir();
     Optional<List<Participant>> peers =
         lexer.accept(export ? "to" : "from") ? Optional.of(names.ranks()) : Optional.empty();
@@ -143,6 +157,7 @@ final class SituationClaim {
                 .isPresent());
   }
 
+  /// Parses `DIR as AUTHORITY` after the verb `sees`.
   private Predicate<PredicateInput> sees(List<Participant> ranks) {
     Dir dir = names.dir();
     lexer.expect("as");
@@ -175,13 +190,14 @@ final class SituationClaim {
     return pair.append(')').toString();
   }
 
+  /// Parses the optional `on ASSERTION` or `of ASSERTION` after the verb `aborted`.
   private Predicate<PredicateInput> aborted(List<Participant> participants) {
     if (!lexer.accept("on") && !lexer.accept("of")) {
       return hasAborted(participants, _ -> true);
     }
     SituationLexer.Word name = lexer.peek();
     if (name.text().isEmpty()) {
-      lexer.offer(vocabulary.assertions());
+      lexer.addCompletions(vocabulary.assertions());
       throw lexer.expected("a name");
     }
     String assertion =
@@ -208,6 +224,7 @@ final class SituationClaim {
             });
   }
 
+  /// Parses `is frozen at RANK` or `is freezing at RANK` after a directory.
   private Predicate<PredicateInput> freeze(Dir dir) {
     lexer.expect("is");
     String freeze = lexer.oneOf(List.of("frozen", "freezing"));

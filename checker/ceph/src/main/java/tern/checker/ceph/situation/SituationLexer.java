@@ -82,13 +82,13 @@ final class SituationLexer {
 
   /// Returns the element of `texts` that equals the next word, without consuming the word.
   Optional<String> among(Collection<String> texts) {
-    offer(texts);
+    addCompletions(texts);
     return texts.stream().filter(next.text()::equalsIgnoreCase).findFirst();
   }
 
   /// Records the words in `texts` as suggestions for auto-completion. Does nothing unless the lexer
   /// has reached the end of its input.
-  void offer(Collection<String> texts) {
+  void addCompletions(Collection<String> texts) {
     if (next.text().isEmpty()) {
       expectedAtEnd.addAll(texts);
     }
@@ -111,7 +111,7 @@ final class SituationLexer {
 
   /// Consumes the next word if it equals `word`, and returns whether it did.
   boolean accept(String word) {
-    offer(List.of(word));
+    addCompletions(List.of(word));
     boolean is = next.text().equalsIgnoreCase(word);
     if (is) {
       take();

@@ -46,18 +46,18 @@ final class SituationNames {
 
   /// Suggests the names of the ranks, and `any`, for auto-completing the next word of the
   /// predicate.
-  void offerRanks() {
-    lexer.offer(ranks.stream().map(Participant::toString).toList());
-    lexer.offer(List.of(ANY));
+  void addRankCompletions() {
+    lexer.addCompletions(ranks.stream().map(Participant::toString).toList());
+    lexer.addCompletions(List.of(ANY));
   }
 
   /// Suggests the paths of the directories for auto-completing the next word of the predicate.
-  void offerDirs() {
-    lexer.offer(names.dirs());
+  void addDirCompletions() {
+    lexer.addCompletions(names.dirs());
   }
 
   Dir dir() {
-    offerDirs();
+    addDirCompletions();
     SituationLexer.Word word = lexer.peek();
     if (!word.text().startsWith("/")) {
       throw lexer.expected("a directory: " + String.join(", ", names.dirs()));
@@ -69,7 +69,7 @@ final class SituationNames {
   }
 
   boolean isRank() {
-    offerRanks();
+    addRankCompletions();
     String text = lexer.peek().text();
     return text.equalsIgnoreCase(ANY) || RANK.matcher(text).matches();
   }

@@ -28,6 +28,9 @@ import tern.kernel.recovery.Rejoins;
 ///
 /// @param history the steps that led to the state, as far as they are known
 record ClusterView(Model model, Cluster cluster, TracePrefix history) {
+  /// The explanation of a step that needs none. The report omits it.
+  static final String NO_FACT = "";
+
   /// Wraps a state of the cluster without any record of the steps that led to it.
   static ClusterView of(Model model, Cluster cluster) {
     return new ClusterView(model, cluster, TracePrefix.of(cluster));
@@ -61,9 +64,9 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
     return Instance.of(mds(r)) == Instance.RUNS;
   }
 
-  /// Whether the MDS map of rank `to` shows the current incarnation of rank `r`.
-  boolean isKnown(Rank r, Rank to) {
-    return mds(to).map().incarnationOf(r) == mds(r).incarnation();
+  /// Whether the MDS map of rank `observer` shows the current incarnation of rank `r`.
+  boolean isKnown(Rank r, Rank observer) {
+    return mds(observer).map().incarnationOf(r) == mds(r).incarnation();
   }
 
   /// Returns all ranks, in ascending order.
@@ -115,7 +118,7 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
   /// Finds the first of `events` that is enabled and weakly fair (it must eventually happen), and
   /// returns it as a [Blocker].
   ///
-  /// @param fact a clause for the report that explains why the step matters; may be empty
+  /// @param fact a clause for the report that explains why the step matters, or [#NO_FACT]
   Optional<Blocker> explainedStep(String fact, Iterable<? extends Event> events) {
     return Blocker.first(
         events,
@@ -128,7 +131,7 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
   /// Returns, as a [Blocker], the first of `events` that is enabled and must eventually happen.
   /// Unlike [#explainedStep], adds no explanation for the report.
   Optional<Blocker> step(Event... events) {
-    return explainedStep("", List.of(events));
+    return explainedStep(NO_FACT, List.of(events));
   }
 
   /// Returns the step that runs the first callback in a rank's queue, if there is one.
@@ -146,7 +149,7 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
 
   /// Returns the step in which a rank receives its next map, if a map is in flight to it.
   Optional<Blocker> nextMap(Rank r) {
-    return nextMap(r, "");
+    return nextMap(r, NO_FACT);
   }
 
   /// Like [#nextMap(Rank)], with a clause that explains why the map matters.
@@ -179,19 +182,21 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
     }
     var entry = journal.get(place);
     boolean due = Entry.due(journal).contains(entry);
-    var fact = due ? "" : EntryLabel.brief(entry) + " is behind other entries in the journal";
+    var fact = due ? NO_FACT : EntryLabel.brief(entry) + " is behind other entries in the journal";
     return explainedStep(fact, List.of(Enabled.complete(r, due ? entry : journal.head())))
         .or(() -> drainingCallback(r));
   }
 
   /// If a message that matches `wanted` is in flight on a channel, returns the next step toward its
   /// delivery as a [Blocker]. That step may deliver an earlier message, run a callback or deliver a
-  /// newer MDS map.
+  /// newer MDS map. If the sender holds such a message back until the receiver has recovered,
+  /// returns what that depends on.
   Optional<Blocker> inFlight(Rank from, Rank to, Predicate<Message> wanted) {
     var channel = channel(from, to);
     int place = channel.indexWhere(wanted);
     if (place < 0) {
-      return mds(from).recovery().deferred().get(to).exists(held -> held.exists(wanted))
+      boolean heldBack = mds(from).recovery().deferred().get(to).exists(it -> it.exists(wanted));
+      return heldBack
           ? outdatedMap(from, to).or(() -> new RecoveryWaits(this).blocker(to))
           : Optional.empty();
     }
@@ -202,7 +207,7 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
                 history.ofStep(from, to, place),
                 to);
     return explainedStep(
-            place == 0 ? "" : fact + ", behind other messages",
+            place == 0 ? NO_FACT : fact + ", behind other messages",
             Enabled.deliveries(to, from, channel.head()))
         .or(() -> drainingCallback(to))
         .or(() -> nextMap(to, fact + ", which needs a newer map first"))

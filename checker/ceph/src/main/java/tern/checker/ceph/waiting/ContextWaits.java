@@ -13,7 +13,7 @@ import tern.kernel.Rank;
 import tern.kernel.Waiter.On;
 
 /// Describes what a rank's contexts are waiting for. A context is a callback that a rank has queued
-/// to run, or has parked until a condition holds.
+/// to run, or has parked until a condition holds. *Context* is Ceph's word for it.
 record ContextWaits(ClusterView view) {
   /// The explanation that is printed for an operation that is stuck because no callback exists to
   /// resume it.
@@ -22,40 +22,40 @@ record ContextWaits(ClusterView view) {
   /// Returns the things that an activity's callbacks are waiting for. If the activity has no
   /// callback, returns one wait, which can never end.
   ///
-  /// @param mine selects the activity's callbacks among all callbacks at its rank
+  /// @param ofActivity selects the activity's callbacks among all callbacks at its rank
   /// @param what the description of the wait that can never end, phrased to follow the words "waits
   ///   for"
-  List<Wait> waits(Activity activity, Predicate<Context> mine, String what) {
-    return waitsOr(activity, mine, new Wait(activity, what, Optional::empty, NO_CONTEXT));
+  List<Wait> waits(Activity activity, Predicate<Context> ofActivity, String what) {
+    return waitsOr(activity, ofActivity, new Wait(activity, what, Optional::empty, NO_CONTEXT));
   }
 
-  /// Returns the things that an activity's callbacks are waiting for. The predicate `mine` selects
-  /// those callbacks. If it selects none, the result contains only the wait given as `otherwise`.
-  List<Wait> waitsOr(Activity activity, Predicate<Context> mine, Wait otherwise) {
-    var waits = ofCallbacks(activity, mine);
+  /// Returns the things that an activity's callbacks are waiting for. The predicate `ofActivity`
+  /// selects those callbacks. If it selects none, the result contains only the wait `otherwise`.
+  List<Wait> waitsOr(Activity activity, Predicate<Context> ofActivity, Wait otherwise) {
+    var waits = ofCallbacks(activity, ofActivity);
     return waits.isEmpty() ? List.of(otherwise) : waits;
   }
 
   /// Returns, as a [Blocker], the first thing that an activity's callbacks are waiting for. The
   /// result is empty if the activity has no callback.
   ///
-  /// @param mine selects the activity's callbacks among all callbacks at its rank
-  Optional<Blocker> blocker(Activity activity, Predicate<Context> mine) {
-    return Blocker.behind(ofCallbacks(activity, mine));
+  /// @param ofActivity selects the activity's callbacks among all callbacks at its rank
+  Optional<Blocker> blocker(Activity activity, Predicate<Context> ofActivity) {
+    return Blocker.behind(ofCallbacks(activity, ofActivity));
   }
 
-  private List<Wait> ofCallbacks(Activity activity, Predicate<Context> mine) {
+  private List<Wait> ofCallbacks(Activity activity, Predicate<Context> ofActivity) {
     var r = activity.at();
-    if (view.mds(r).contexts().exists(mine)) {
+    if (view.mds(r).contexts().exists(ofActivity)) {
       return List.of(
           new Wait(
               activity,
               "its context to run from the queue",
-              () -> view.nextCallback(r, ""),
+              () -> view.nextCallback(r, ClusterView.NO_FACT),
               NO_CONTEXT));
     }
     var waits = new ArrayList<Wait>();
-    for (var waiter : view.mds(r).waiting().filter(w -> mine.test(w.context()))) {
+    for (var waiter : view.mds(r).waiting().filter(w -> ofActivity.test(w.context()))) {
       for (var d : waiter.dirs()) {
         waits.addAll(
             waiter.on() == On.Frozen
@@ -148,7 +148,7 @@ record ContextWaits(ClusterView view) {
   /// Finds the message, migration or recovery that will settle the authority of `root` at rank `r`.
   /// Until then, `r` does not know which of two ranks is the authority.
   private Optional<Blocker> singleAuthority(Rank r, Dir root) {
-    var both =
+    var candidates =
         view.mds(r)
             .cache()
             .get(root)
@@ -164,7 +164,7 @@ record ContextWaits(ClusterView view) {
                 || (m instanceof Message.MMDSResolve claim && claim.subtrees().containsKey(root));
     return migration(r, root)
         .or(() -> Blocker.first(view.others(r), q -> view.inFlight(q, r, decides)))
-        .or(() -> Blocker.first(both, q -> migration(q, root)))
-        .or(() -> Blocker.first(both, new RecoveryWaits(view)::blocker));
+        .or(() -> Blocker.first(candidates, q -> migration(q, root)))
+        .or(() -> Blocker.first(candidates, new RecoveryWaits(view)::blocker));
   }
 }

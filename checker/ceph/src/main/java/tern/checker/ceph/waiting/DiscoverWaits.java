@@ -54,7 +54,11 @@ record DiscoverWaits(ClusterView view) {
   /// Returns the wait for the reply to a pending discover.
   Wait reply(Activity activity, Rank from, PendingDiscover pending) {
     var r = activity.at();
-    Predicate<Message.MDiscover> request = m -> m.stamped(0, 0, 0).equals(pending.message());
+    // The pending discover keeps its message without the stamp that the network adds.
+    Predicate<Message.MDiscover> request =
+        m ->
+            m.stamped(/* epoch= */ 0, /* sender= */ 0, /* receiver= */ 0)
+                .equals(pending.message());
     return new Wait(
         activity,
         "r" + from + "'s reply to a discover that starts at " + pending.base(),

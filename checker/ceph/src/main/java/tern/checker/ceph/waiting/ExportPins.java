@@ -91,8 +91,10 @@ record ExportPins(ClusterView view) {
   private Optional<Blocker> requester(Rank r, int tid) {
     var m = view.mds(r);
     return m.exports()
-        .find(e -> e._2.tid() == tid && e._2 instanceof Export.Requested)
-        .map(e -> ExportWaits.of(view, r, e._1).pending())
+        .filterValues(export -> export.tid() == tid && export instanceof Export.Requested)
+        .keySet()
+        .headOption()
+        .map(dir -> ExportWaits.of(view, r, dir).pending())
         .orElse(() -> m.remoteRequests().aborted().get(tid).map(it -> request(r, tid, it)))
         .toJavaOptional()
         .flatMap(PendingActivity::blocker);

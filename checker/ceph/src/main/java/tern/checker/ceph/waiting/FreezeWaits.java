@@ -21,13 +21,12 @@ record FreezeWaits(ClusterView view, Activity activity, Dir root) {
   /// Returns one wait for each holder of an auth pin in the subtree; never an empty list.
   List<Wait> waits() {
     var waits = new ArrayList<Wait>();
-    for (var dirfrag : view.mds(activity.at()).cache()) {
-      if (dirfrag._2.freeze().equals(root)) {
-        waits.addAll(pinsOfRequests(dirfrag._1));
-        waits.addAll(pinsOfExports(dirfrag._1));
-      }
+    var subtree = view.mds(activity.at()).cache().filterValues(it -> it.freeze().equals(root));
+    for (var d : subtree.keySet()) {
+      waits.addAll(pinsOfRequests(d));
+      waits.addAll(pinsOfExports(d));
     }
-    return waits.isEmpty() ? List.of(pin("", Optional::empty)) : waits;
+    return waits.isEmpty() ? List.of(pin(/* holder= */ "", Optional::empty)) : waits;
   }
 
   /// Returns a wait for each auth pin on `d` that is held by a client's request, by a lock, or by
@@ -75,15 +74,18 @@ record FreezeWaits(ClusterView view, Activity activity, Dir root) {
           ": r%s's request (t%s) holds an auth pin on %s".formatted(grant.rank(), grant.tid(), d);
       waits.add(pin(holder, () -> pins.grant(r, grant).blocker()));
     }
-    for (var old : m.remoteRequests().aborted().filterValues(it -> it.pins().contains(d))) {
+    var leftovers = m.remoteRequests().aborted().filterValues(it -> it.pins().contains(d));
+    for (var tid : leftovers.keySet()) {
+      var request = leftovers.get(tid).get();
       var holder =
           ": its leftover request for the export of %s (t%s) holds an auth pin on %s"
-              .formatted(old._2.dir(), old._1, d);
-      waits.add(pin(holder, () -> pins.request(r, old._1, old._2).blocker()));
+              .formatted(request.dir(), tid, d);
+      waits.add(pin(holder, () -> pins.request(r, tid, request).blocker()));
     }
-    for (var e : m.exports().remove(activity.dir())) {
-      if (e._2.pins().contains(d) || (e._1.equals(d) && pinsItsRoot(e._2))) {
-        var export = ExportWaits.of(view, r, e._1);
+    for (var exported : m.exports().keySet().remove(activity.dir())) {
+      var state = m.exports().get(exported).get();
+      if (state.pins().contains(d) || (exported.equals(d) && pinsItsRoot(state))) {
+        var export = ExportWaits.of(view, r, exported);
         var holder = ": its %s holds an auth pin on %s".formatted(export.activity().title(), d);
         waits.add(pin(holder, () -> export.pending().blocker()));
       }

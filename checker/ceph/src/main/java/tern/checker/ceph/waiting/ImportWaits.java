@@ -109,7 +109,7 @@ record ImportWaits(ClusterView view, Activity activity, MigrationWaits migration
     return new Wait(
         activity,
         "r%s's MMDSResolve, which settles the ambiguous import".formatted(activity.peer()),
-        () -> resolves.resolve(activity.at(), activity.peer()),
+        () -> resolves.resolveBlocker(activity.at(), activity.peer()),
         () ->
             resolves.whyNeverSent(activity.at(), activity.peer(), Message.MMDSResolve.class)
                 + view.history()

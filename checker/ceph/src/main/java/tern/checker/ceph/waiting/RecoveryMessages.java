@@ -13,12 +13,13 @@ import tern.kernel.Rank;
 import tern.kernel.journal.Entry;
 
 /// Describes a rank's waits for the three kinds of recovery message: `MMDSResolve`,
-/// `MMDSCacheRejoin` and `MMDSCacheRejoinAck`.
+/// `MMDSCacheRejoin` and `MMDSCacheRejoinAck`. Also describes the wait for the snapshot table, and
+/// the waits of a rank that holds back its own resolves or rejoins.
 record RecoveryMessages(ClusterView view) {
   /// Returns one [Wait] for each rank whose resolve message has not arrived.
   List<Wait> resolves(Activity activity) {
     var missing = view.mds(activity.at()).recovery().resolveGather();
-    return waits(activity, Message.MMDSResolve.class, missing, this::resolve);
+    return waits(activity, Message.MMDSResolve.class, missing, this::resolveBlocker);
   }
 
   /// Returns one [Wait] for each rank whose rejoin message has not arrived.
@@ -28,14 +29,14 @@ record RecoveryMessages(ClusterView view) {
         m.state() == State.REJOIN
             ? m.recovery().rejoinGather().remove(m.rank())
             : m.recovery().recoverySet();
-    return waits(activity, Message.MMDSCacheRejoin.class, missing, this::rejoin);
+    return waits(activity, Message.MMDSCacheRejoin.class, missing, this::rejoinBlocker);
   }
 
   /// Returns one [Wait] for each rank that has yet to ack a rejoin message from the activity's
   /// rank.
   List<Wait> acks(Activity activity) {
     var missing = missingAcks(view.mds(activity.at()));
-    return waits(activity, Message.MMDSCacheRejoinAck.class, missing, this::ack);
+    return waits(activity, Message.MMDSCacheRejoinAck.class, missing, this::ackBlocker);
   }
 
   /// Returns the ranks whose rejoin ack `m` waits for. A serving rank waits for its own only while
@@ -63,17 +64,18 @@ record RecoveryMessages(ClusterView view) {
   }
 
   /// Finds what has to happen before rank `at` receives the resolve message of rank `q`.
-  Optional<Blocker> resolve(Rank at, Rank q) {
+  Optional<Blocker> resolveBlocker(Rank at, Rank q) {
     boolean deferred = view.runs(q) && defersResolves(view.mds(q));
-    return message(
+    return messageBlocker(
         at,
         q,
         Message.MMDSResolve.class,
         () -> deferred ? deferredResolves(q).blocker() : recoveries().rankStillIn(State.REPLAY));
   }
 
-  private Optional<Blocker> rejoin(Rank at, Rank q) {
-    return message(
+  /// Finds what has to happen before rank `at` receives the rejoin message of rank `q`.
+  private Optional<Blocker> rejoinBlocker(Rank at, Rank q) {
+    return messageBlocker(
         at,
         q,
         Message.MMDSCacheRejoin.class,
@@ -86,29 +88,30 @@ record RecoveryMessages(ClusterView view) {
   /// Finds what has to happen before rank `at` receives the rejoin ack of rank `q`. A surviving
   /// rank acks a rejoin message on receipt, and a recovering rank acks when it has received all
   /// rejoin messages.
-  private Optional<Blocker> ack(Rank at, Rank q) {
+  private Optional<Blocker> ackBlocker(Rank at, Rank q) {
     var m = view.mds(q);
     boolean gathers = m.state().isRecovering() && !m.recovery().rejoinAckSent().contains(at);
-    return message(
+    return messageBlocker(
         at,
         q,
         Message.MMDSCacheRejoinAck.class,
         () ->
             view.inFlight(at, q, Message.MMDSCacheRejoin.class::isInstance)
                 .or(() -> view.journalWrite(q, Entry.ERejoinSessions.class::isInstance))
-                .or(() -> gathers ? Blocker.behind(recoveries().gathering(q)) : Optional.empty()));
+                .or(() ->
+                    gathers ? Blocker.behind(recoveries().beforeRejoinAcks(q)) : Optional.empty()));
   }
 
   /// Finds what has to happen before rank `at` receives a message of the given type from rank `q`.
   ///
-  /// @param sender finds the work that has to finish before `q` sends the message
-  private Optional<Blocker> message(
-      Rank at, Rank q, Class<? extends Message> type, Supplier<Optional<Blocker>> sender) {
+  /// @param beforeSending finds the work that has to finish before `q` sends the message
+  private Optional<Blocker> messageBlocker(
+      Rank at, Rank q, Class<? extends Message> type, Supplier<Optional<Blocker>> beforeSending) {
     if (view.mds(at).map().stateOf(q) == State.STOPPED) {
       return Optional.empty();
     }
     return view.inFlight(q, at, type::isInstance)
-        .or(sender)
+        .or(beforeSending)
         .or(() -> view.nextMap(q, "r%s has not received map %s".formatted(q, view.map().epoch())))
         .or(() -> recoveries().newsOfFailure(at, q));
   }

@@ -13,6 +13,9 @@ import tern.kernel.cluster.Instance;
 import tern.kernel.journal.Entry;
 
 /// Describes what a rank is waiting for after it has failed, or while it is recovering or starting.
+///
+/// Each [Wait] is built from a phrase for the awaited thing, a search for its [Blocker], and the
+/// reason that the report gives if that search finds none.
 record RecoveryWaits(ClusterView view) {
   /// Returns the recovery of rank `r` with everything that it waits for, or empty if no recovery is
   /// pending.
@@ -38,7 +41,7 @@ record RecoveryWaits(ClusterView view) {
 
   /// Returns the blocker that keeps rank `r` from learning that rank `q` has failed or stopped.
   Optional<Blocker> newsOfFailure(Rank r, Rank q) {
-    return isUnreported(q) ? blocker(q) : view.outdatedMap(r, q);
+    return hasUndetectedCrash(q) ? blocker(q) : view.outdatedMap(r, q);
   }
 
   /// Finds the first rank that is down or whose recovery is in one of `states`, and returns its
@@ -49,7 +52,7 @@ record RecoveryWaits(ClusterView view) {
         view.ranks(),
         q -> {
           var state = view.publishedState(q);
-          return List.of(states).contains(state) || state == State.FAILED || isUnreported(q)
+          return List.of(states).contains(state) || state == State.FAILED || hasUndetectedCrash(q)
               ? blocker(q)
               : Optional.empty();
         });
@@ -63,7 +66,7 @@ record RecoveryWaits(ClusterView view) {
   }
 
   /// Whether a rank has crashed and the monitor's map does not show that yet.
-  private boolean isUnreported(Rank r) {
+  private boolean hasUndetectedCrash(Rank r) {
     return view.instance(r) == Instance.HALTED && view.map().isUp(r);
   }
 
@@ -72,7 +75,7 @@ record RecoveryWaits(ClusterView view) {
   }
 
   /// Returns a [PendingActivity] in which `activity` waits only for `event` to happen.
-  private Optional<PendingActivity> step(
+  private Optional<PendingActivity> waitingForStep(
       Activity activity, String what, Event event, String reason) {
     return Optional.of(PendingActivity.of(activity, what, () -> view.step(event), reason));
   }
@@ -82,13 +85,13 @@ record RecoveryWaits(ClusterView view) {
     return switch (view.publishedState(r)) {
       case STOPPED -> Optional.empty();
       case FAILED ->
-          step(
+          waitingForStep(
               activity(r, "FAILED"),
               "a standby to take its place",
               new Event.PublishReplay(r),
               "the model's budget of standbys is used up");
       case STARTING, REPLAY, RESOLVE, RECONNECT, REJOIN, ACTIVE, STOPPING ->
-          step(
+          waitingForStep(
               activity(r, "HALTED"),
               "the monitor to detect the crash",
               new Event.PublishFailed(r),
@@ -99,7 +102,7 @@ record RecoveryWaits(ClusterView view) {
   /// Returns the recovery of a rank whose process runs, or empty if the rank is not recovering.
   private Optional<PendingActivity> running(Rank r) {
     if (view.publishedState(r) == State.FAILED) {
-      return step(
+      return waitingForStep(
           activity(r, "FAILED"),
           "its process to exit",
           new Event.Halt(r),
@@ -109,29 +112,33 @@ record RecoveryWaits(ClusterView view) {
     if (!state.isRecovering() && state != State.STARTING) {
       return Optional.empty();
     }
+    return Optional.of(towardsNextState(r, state));
+  }
+
+  /// Returns the recovery or start of a running rank, with all that keeps the rank in `state`.
+  private PendingActivity towardsNextState(Rank r, State state) {
     var activity = activity(r, state.name());
     if (awaitsMap(r)) {
-      return Optional.of(new PendingActivity(activity, List.of(ownMap(activity))));
+      return new PendingActivity(activity, List.of(ownMap(activity)));
     }
     var grant = view.step(new Event.PublishWanted(r), new Event.PublishStopped(r));
     if (grant.isPresent()) {
       var wanted = view.cluster().monitor().asked().get(r).get();
-      return Optional.of(
-          PendingActivity.of(
-              activity,
-              "the monitor to advance it to " + wanted,
-              () -> grant,
-              "the monitor never publishes that map"));
+      return PendingActivity.of(
+          activity,
+          "the monitor to advance it to " + wanted,
+          () -> grant,
+          "the monitor never publishes that map");
     }
     var waits = waitsIn(activity, state);
-    return Optional.of(
-        waits.isEmpty()
-            ? PendingActivity.of(
-                activity,
-                "its next state",
-                Optional::empty,
-                "the monitor has no request for a new state that it can grant")
-            : new PendingActivity(activity, waits));
+    if (waits.isEmpty()) {
+      return PendingActivity.of(
+          activity,
+          "its next state",
+          Optional::empty,
+          "the monitor has no request for a new state that it can grant");
+    }
+    return new PendingActivity(activity, waits);
   }
 
   /// Whether a rank's state cannot change before it takes a newer map: the monitor has given it
@@ -144,16 +151,17 @@ record RecoveryWaits(ClusterView view) {
 
   /// Returns a rank's wait for a newer MDS map, for a reason that [#awaitsMap] gives.
   Wait ownMap(Activity activity) {
-    var standing = view.publishedState(activity.at());
+    var published = view.publishedState(activity.at());
     return new Wait(
         activity,
-        standing == view.mds(activity.at()).state()
+        published == view.mds(activity.at()).state()
             ? "the newest map, without which the monitor ignores its request"
-            : "the map in which it is " + standing,
+            : "the map in which it is " + published,
         () -> view.nextMap(activity.at()),
         "no map is in flight to the rank");
   }
 
+  /// Returns what a rank in `state` waits for before it asks the monitor for its next state.
   private List<Wait> waitsIn(Activity activity, State state) {
     var messages = new RecoveryMessages(view);
     return switch (state) {
@@ -166,7 +174,7 @@ record RecoveryWaits(ClusterView view) {
         yield waits;
       }
       case REJOIN ->
-          Stream.concat(gathering(activity.at()).stream(), messages.acks(activity).stream())
+          Stream.concat(beforeRejoinAcks(activity.at()).stream(), messages.acks(activity).stream())
               .toList();
       case STARTING ->
           List.of(
@@ -201,7 +209,7 @@ record RecoveryWaits(ClusterView view) {
 
   /// Returns everything that recovering rank `r` must wait for before it acks the other ranks'
   /// rejoin messages.
-  List<Wait> gathering(Rank r) {
+  List<Wait> beforeRejoinAcks(Rank r) {
     var activity = activity(r, State.REJOIN.name());
     var m = view.mds(r);
     var messages = new RecoveryMessages(view);

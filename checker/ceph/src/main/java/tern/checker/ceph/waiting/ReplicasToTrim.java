@@ -19,8 +19,8 @@ import tern.kernel.importing.Import;
 record ReplicasToTrim(StopWaits stop) {
   /// Returns one wait for each dirfrag of which the rank has a replica.
   List<Wait> waits() {
-    var cache = stop.mds().cache();
-    return cache.toJavaStream().filter(it -> !it._2.auth()).map(it -> dirfrag(it._1)).toList();
+    var replicas = stop.mds().cache().filterValues(it -> !it.auth()).keySet();
+    return replicas.toJavaStream().map(this::dirfrag).toList();
   }
 
   private Wait dirfrag(Dir d) {
@@ -91,9 +91,9 @@ record ReplicasToTrim(StopWaits stop) {
           .forEach(
               x -> waits.add(new ContextWaits(view).condition(stop.activity(), waiter.on(), x)));
     }
-    for (var asked : m.discovers()) {
-      for (var pending : asked._2.filter(it -> it.base().equals(d))) {
-        waits.add(new DiscoverWaits(view).reply(stop.activity(), asked._1, pending));
+    for (var asked : m.discovers().keySet()) {
+      for (var pending : m.discovers().get(asked).get().filter(it -> it.base().equals(d))) {
+        waits.add(new DiscoverWaits(view).reply(stop.activity(), asked, pending));
       }
     }
     return waits;

@@ -34,7 +34,7 @@ final class Reporter {
 
   /// A cache of the activities that each rank had after each earlier step. The report searches
   /// these activities to find the step in which a wait began.
-  private final Map<Rank, Map<Integer, List<PendingActivity>>> earlier = new HashMap<>();
+  private final Map<Rank, Map<Integer, List<PendingActivity>>> earlierActivities = new HashMap<>();
 
   Reporter(Model model, TracePrefix history, WaitSearch search) {
     this.model = model;
@@ -78,10 +78,11 @@ final class Reporter {
         activity.peer().number(),
         activity.attempt(),
         activity.phase(),
-        beginOfActivity(activity.at(), it -> it.activity().equals(activity)),
+        startOfActivity(activity.at(), it -> it.activity().equals(activity)),
         pending.waits().stream().map(this::decide).toList());
   }
 
+  /// Searches for an end of a wait, and builds the wait's entry in the report.
   private OfWait decide(Wait wait) {
     var key = wait.key();
     var result = search.decide(view.cluster(), key);
@@ -91,13 +92,12 @@ final class Reporter {
       case ENDS -> {
         var next = nextStep(path);
         var others =
-            Vector.of(next)
-                .appendAll(search.endingSteps(view.cluster(), key))
-                .distinctBy(Event::getClass)
-                .tail();
+            Vector.ofAll(search.endingSteps(view.cluster(), key))
+                .filter(it -> it.getClass() != next.getClass())
+                .distinctBy(Event::getClass);
         yield new OfWait(
             wait.what(),
-            beginOfWait(key),
+            startOfWait(key),
             chain.lines(),
             endingBy(next),
             others.map(this::endingBy).asJava());
@@ -106,34 +106,34 @@ final class Reporter {
         var last = Chain.of(waitAfter(path, key));
         var ending =
             last.cycle().isEmpty()
-                ? result.aborted().map(Reporter::abort).orElse(never())
+                ? result.aborted().map(Reporter::abort).orElse(stuck())
                 : deadlock(last.cycle());
-        yield endless(wait, continuation(path), last.explanation(), ending);
+        yield withoutEnd(wait, continuation(path), last.explanation(), ending);
       }
-
       case LOOPS -> {
         var reason = "the cluster keeps taking steps forever, and no step ends this wait";
-        yield endless(wait, chain.lines(), List.of(reason), never());
+        yield withoutEnd(wait, chain.lines(), List.of(reason), stuck());
       }
       case UNDECIDED -> {
         var guess = chain.reason().map(it -> "possible cause: " + it).stream().toList();
         var text =
             "could not decide: the search reached its limit of " + search.limit() + " states";
-        yield endless(wait, chain.lines(), guess, Ending.withoutStep(Verdict.UNDECIDED, text));
+        yield withoutEnd(wait, chain.lines(), guess, Ending.withoutStep(Verdict.UNDECIDED, text));
       }
     };
   }
 
   /// Builds the report entry for a wait for which the search found no end. The entry's explanation
   /// consists of the lines in `first`, followed by those in `then`.
-  private OfWait endless(Wait wait, List<String> first, List<String> then, Ending ending) {
+  private OfWait withoutEnd(Wait wait, List<String> first, List<String> then, Ending ending) {
     var lines = Stream.concat(first.stream(), then.stream()).toList();
-    return new OfWait(wait.what(), beginOfWait(wait.key()), lines, ending, List.of());
+    return new OfWait(wait.what(), startOfWait(wait.key()), lines, ending, List.of());
   }
 
-  /// Returns the earliest step of a path on which the path's last step causally depends. Returns
-  /// the last step itself if it depends on no earlier step. If that step is still optional, as the
-  /// failure of a rank is before its kill point, returns the path's first step instead.
+  /// Chooses the step of a path that the report names as the next towards the end of a wait. This
+  /// is the earliest step on which the path's last step causally depends, or the last step itself.
+  /// If that step is not yet weakly fair, as the failure of a rank is not before its kill point,
+  /// the path's first step is chosen instead.
   private Event nextStep(Path<Cluster, Event> path) {
     var causality = Causality.of(path);
     int step = 1;
@@ -196,7 +196,7 @@ final class Reporter {
     };
   }
 
-  private static Ending never() {
+  private static Ending stuck() {
     return Ending.withoutStep(Verdict.STUCK, "stuck: the wait never ends");
   }
 
@@ -210,27 +210,23 @@ final class Reporter {
 
   private static Ending deadlock(List<Wait> cycle) {
     var activities = cycle.stream().map(Wait::activity).toList();
-    return new Ending(
-        Verdict.DEADLOCK,
-        "",
-        "",
-        "deadlock: "
-            + activities.stream().map(Activity::name).distinct().collect(Collectors.joining(" → "))
-            + " → "
-            + activities.getFirst().name(),
+    var names = activities.stream().map(Activity::name).distinct();
+    return Ending.deadlock(
+        "deadlock: %s → %s"
+            .formatted(names.collect(Collectors.joining(" → ")), activities.getFirst().name()),
         activities.stream().map(activity -> "r" + activity.at()).distinct().toList());
   }
 
-  private Since beginOfWait(Wait.Key key) {
-    return beginOfActivity(
+  private Since startOfWait(Wait.Key key) {
+    return startOfActivity(
         key.activity().at(),
         pending -> pending.waits().stream().anyMatch(w -> w.key().equals(key)));
   }
 
   /// Finds the step in which rank `r` began an activity that matches `wanted`. Only the latest
   /// uninterrupted period with such an activity counts.
-  private Since beginOfActivity(Rank r, Predicate<PendingActivity> wanted) {
-    var activities = earlier.computeIfAbsent(r, _ -> new HashMap<>());
+  private Since startOfActivity(Rank r, Predicate<PendingActivity> wanted) {
+    var activities = earlierActivities.computeIfAbsent(r, _ -> new HashMap<>());
     int since =
         history.since(step ->
             activities

@@ -15,9 +15,10 @@ record SubtreesToDrain(StopWaits stop) {
   List<Wait> waits() {
     var m = stop.mds();
     return m.cache()
+        .filter((d, dirfrag) -> dirfrag.auth() && !m.exports().containsKey(d))
+        .keySet()
         .toJavaStream()
-        .filter(it -> it._2.auth() && !m.exports().containsKey(it._1))
-        .map(it -> exported(it._1))
+        .map(this::exported)
         .toList();
   }
 

@@ -40,7 +40,7 @@ final class WaitSearch {
   /// The number of states that a search visits breadth first before it switches to depth first.
   /// Breadth first finds short paths. Depth first is better when many steps are enabled and the
   /// wait ends only after a long path.
-  private static final int BREADTH_FIRST = 300;
+  private static final int BREADTH_FIRST_STATES = 300;
 
   /// The verdict of a search.
   enum Answer {
@@ -90,7 +90,7 @@ final class WaitSearch {
       return view.cluster().isAlive();
     }
 
-    private Optional<Wait> find(Wait.Key key) {
+    private Optional<Wait> findWait(Wait.Key key) {
       return waits
           .computeIfAbsent(key.activity().at(), r -> PendingActivities.waits(view, r))
           .stream()
@@ -123,7 +123,7 @@ final class WaitSearch {
 
   /// A visited state in which the wait has not ended, with the steps that are left to try from that
   /// state.
-  private record Open(Visit visit, Chain chain, Iterator<Event> untried) {}
+  private record StillWaiting(Visit visit, Chain chain, Iterator<Event> untried) {}
 
   private final Model model;
   private final int limit;
@@ -143,9 +143,11 @@ final class WaitSearch {
     return limit;
   }
 
+  /// Returns the vertex of a state, and creates it if the state is new. For speed, the hash code
+  /// covers only a part of the state.
   private Vertex vertex(Cluster state) {
-    var unseen = state.maps().values().map(Vector::size);
-    int hash = List.of(state.net(), unseen, state.monitor(), state.calls()).hashCode();
+    var mapsInFlight = state.maps().values().map(Vector::size);
+    int hash = List.of(state.net(), mapsInFlight, state.monitor(), state.calls()).hashCode();
     for (var m : state.mds().values()) {
       hash = 31 * hash + hashes.computeIfAbsent(m, Mds::hashCode);
     }
@@ -155,7 +157,7 @@ final class WaitSearch {
   /// Decides whether the wait identified by `key` can end, starting from `state`. No assertion may
   /// have failed in that state.
   Result decide(Cluster state, Wait.Key key) {
-    return new Run(vertex(state), key).run();
+    return new Run(vertex(state), key).decide();
   }
 
   /// Returns each weakly fair step that would by itself end the wait identified by `key`.
@@ -166,7 +168,7 @@ final class WaitSearch {
         .filter(event ->
             start
                 .after(event)
-                .filter(next -> next.isAlive() && next.find(key).isEmpty())
+                .filter(next -> next.isAlive() && next.findWait(key).isEmpty())
                 .isPresent())
         .toList();
   }
@@ -175,22 +177,27 @@ final class WaitSearch {
   private final class Run {
     private final Visit start;
     private final Wait.Key key;
+
+    /// All states that this search has reached, including those with a failed assertion.
     private final Set<Vertex> seen = new HashSet<>();
-    private final List<Open> visited = new ArrayList<>();
-    private final Deque<Open> frontier = new ArrayDeque<>();
+
+    private final List<StillWaiting> stillWaiting = new ArrayList<>();
+
+    /// The elements of [#stillWaiting] that may have steps left to try.
+    private final Deque<StillWaiting> frontier = new ArrayDeque<>();
 
     private Run(Vertex start, Wait.Key key) {
       this.start = new Visit(start, Vector.empty());
       this.key = key;
     }
 
-    private Result run() {
-      var end = follow(start);
+    private Result decide() {
+      var end = followChain(start);
       while (end.isEmpty() && !frontier.isEmpty() && seen.size() < limit) {
-        boolean breadthFirst = seen.size() < BREADTH_FIRST;
-        var open = breadthFirst ? frontier.getFirst() : frontier.getLast();
-        if (open.untried().hasNext()) {
-          end = open.visit().after(open.untried().next()).flatMap(this::follow);
+        boolean breadthFirst = seen.size() < BREADTH_FIRST_STATES;
+        var waiting = breadthFirst ? frontier.getFirst() : frontier.getLast();
+        if (waiting.untried().hasNext()) {
+          end = waiting.visit().after(waiting.untried().next()).flatMap(this::followChain);
         } else if (breadthFirst) {
           frontier.removeFirst();
         } else {
@@ -200,26 +207,27 @@ final class WaitSearch {
       if (end.isPresent()) {
         return result(Answer.ENDS, end.get());
       }
-      return frontier.isEmpty() ? endless() : result(Answer.UNDECIDED, start);
+      return frontier.isEmpty() ? classifyEndless() : result(Answer.UNDECIDED, start);
     }
 
     /// Tries to end the wait greedily, starting from the state `first`. In each state, takes the
     /// step at the end of the wait's [Chain] of dependencies. Returns the state in which the wait
-    /// has ended, or empty if these steps do not end it.
-    private Optional<Visit> follow(Visit first) {
+    /// has ended, or empty if these steps do not end it. Adds each new state in which the wait
+    /// persists to [#stillWaiting] and to the frontier.
+    private Optional<Visit> followChain(Visit first) {
       var next = Optional.of(first);
       while (next.isPresent() && seen.size() < limit && seen.add(next.get().vertex())) {
         var visit = next.get();
         if (!visit.vertex().isAlive()) {
-
-          break;
+          break; // a failed assertion does not end a wait
         }
-        var chain = visit.vertex().find(key).map(Chain::of);
+        var chain = visit.vertex().findWait(key).map(Chain::of);
         if (chain.isEmpty()) {
           return next;
         }
-        visited.add(new Open(visit, chain.get(), visit.vertex().candidates().iterator()));
-        frontier.add(visited.getLast());
+        var waiting = new StillWaiting(visit, chain.get(), visit.vertex().candidates().iterator());
+        stillWaiting.add(waiting);
+        frontier.add(waiting);
         next = chain.get().pending().flatMap(pending -> visit.after(pending.event()));
       }
       return Optional.empty();
@@ -227,23 +235,23 @@ final class WaitSearch {
 
     /// Classifies a wait that cannot end as `STUCK`, `ABORTS` or `LOOPS`. The search must already
     /// have found that the wait persists in every reachable state.
-    private Result endless() {
+    private Result classifyEndless() {
       var atRest =
-          visited.stream().filter(open -> successors(open).findAny().isEmpty()).findFirst();
+          stillWaiting.stream().filter(it -> successors(it).findAny().isEmpty()).findFirst();
       if (atRest.isPresent()) {
         return result(Answer.STUCK, nearestLike(atRest.get()));
       }
-      for (var open : visited) {
-        if (successors(open).noneMatch(Vertex::isAlive)) {
-          var aborted = successors(open).findFirst().map(next -> next.view.cluster());
-          return new Result(Answer.ABORTS, path(nearestLike(open)), aborted);
+      for (var waiting : stillWaiting) {
+        if (successors(waiting).noneMatch(Vertex::isAlive)) {
+          var aborted = successors(waiting).findFirst().map(next -> next.view.cluster());
+          return new Result(Answer.ABORTS, path(nearestLike(waiting)), aborted);
         }
       }
       return result(Answer.LOOPS, start);
     }
 
-    private Stream<Vertex> successors(Open open) {
-      var vertex = open.visit().vertex();
+    private Stream<Vertex> successors(StillWaiting waiting) {
+      var vertex = waiting.visit().vertex();
       return vertex.candidates().stream()
           .map(vertex::after)
           .filter(Optional::isPresent)
@@ -255,12 +263,12 @@ final class WaitSearch {
     /// The true reason is certain to show only in a state in which the cluster can make no more
     /// progress; `last` is such a state. A shorter path is easier to read, so this method returns
     /// the visited state that is nearest to the start and gives the same explanation as `last`.
-    private Visit nearestLike(Open last) {
+    private Visit nearestLike(StillWaiting last) {
       var explanation = last.chain().explanation();
-      return visited.stream()
-          .filter(open -> open.chain().pending().equals(last.chain().pending()))
-          .filter(open -> open.chain().explanation().equals(explanation))
-          .map(Open::visit)
+      return stillWaiting.stream()
+          .filter(waiting -> waiting.chain().pending().equals(last.chain().pending()))
+          .filter(waiting -> waiting.chain().explanation().equals(explanation))
+          .map(StillWaiting::visit)
           .min(Comparator.comparingInt(visit -> visit.steps().size()))
           .orElseThrow();
     }

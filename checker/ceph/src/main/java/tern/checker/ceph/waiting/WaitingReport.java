@@ -74,7 +74,12 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
 
     /// Returns a verdict with its text, but without a next step or a deadlock cycle.
     static Ending withoutStep(Verdict verdict, String text) {
-      return new Ending(verdict, "", "", text, List.of());
+      return new Ending(verdict, /* kind= */ "", /* event= */ "", text, List.of());
+    }
+
+    /// Returns the verdict that the ranks of `cycle` wait for each other.
+    static Ending deadlock(String text, List<String> cycle) {
+      return new Ending(Verdict.DEADLOCK, /* kind= */ "", /* event= */ "", text, cycle);
     }
   }
 
