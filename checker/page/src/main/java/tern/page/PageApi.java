@@ -19,6 +19,10 @@ import tern.kernel.invariant.Invariants;
 
 /// The functions that the page's JavaScript can call. Each returns JSON; a failure returns
 /// `{"problem": ...}` with a one-sentence message.
+///
+/// The page has one current run, which [#begin] replaces. All functions but [#catalogue], [#know]
+/// and [#read] work on that run. The page's scripts call the functions by name, and pass only
+/// strings and numbers.
 public final class PageApi {
   private static @Nullable PageSession session;
 
@@ -53,22 +57,24 @@ public final class PageApi {
                     .toJavaList()));
   }
 
-  /// Starts a new run in the initial state.
+  /// Starts a new run in the initial state. [PlayRules#of] parses the first three arguments.
   ///
   /// @param config the constants of the model, one `NAME=VALUE` on each line
   /// @param repairs the enabled repairs: space-separated names, `all`, or `all -NAME ...`
-  /// @param rules the rules that are switched off, such as `order loss`
+  /// @param brokenRules the rules that are switched off, such as `order loss`
   /// @param remedies space-separated pairs `PROPERTY=REPAIR`, each naming the repair that removes a
   ///   violation
   @JSExport
-  public static String begin(String config, String repairs, String rules, String remedies) {
+  public static String begin(String config, String repairs, String brokenRules, String remedies) {
     return answer(() -> {
-      session = new PageSession(PlayRules.of(config, repairs, rules), pairs(remedies));
+      var rules = PlayRules.of(config, repairs, brokenRules);
+      session = new PageSession(rules, parseRemedies(remedies));
       return new JsonObject();
     });
   }
 
-  private static Map<String, String> pairs(String text) {
+  /// Parses the last argument of [#begin] into a map from property to repair.
+  private static Map<String, String> parseRemedies(String text) {
     var pairs = new HashMap<String, String>();
     for (var pair : text.split(" ", -1)) {
       int equals = pair.indexOf('=');
@@ -79,15 +85,20 @@ public final class PageApi {
     return pairs;
   }
 
-  /// Registers a model's constants under its name, so that its traces can be read.
+  /// Registers a model under its name, so that [#read] can replay traces on it.
+  ///
+  /// @param config the constants of the model, as for [#begin]
   @JSExport
   public static String know(String name, String config) {
-    OPENER.know(name, config);
+    OPENER.register(name, config);
     return "{}";
   }
 
-  /// Reads a trace in any of Tern's formats.
+  /// Parses a trace in any of Tern's formats, and returns its model, repairs and steps. Does not
+  /// change the current run: the page passes the result to [#begin] and [#take].
   ///
+  /// @param file the name of the trace's file, for error messages
+  /// @param text the contents of that file
   /// @param config the constants of the trace's model, or an empty string to look among the
   ///   registered models
   @JSExport
@@ -115,7 +126,8 @@ public final class PageApi {
     });
   }
 
-  /// Returns everything that the page shows for the state after `at` steps.
+  /// Returns everything that the page draws: all steps of the run and, for the state after `at`
+  /// steps, the ranks, the messages in flight, the enabled steps and any violation.
   @JSExport
   public static String look(int at) {
     return answer(() -> current().look(at));
@@ -131,7 +143,12 @@ public final class PageApi {
   /// guard that fails.
   @JSExport
   public static String whyNot(String rank, int at) {
-    return answer(() -> current().whyNot(Integer.parseInt(rank.substring(1)), at));
+    return answer(() -> current().whyNot(rankNumber(rank), at));
+  }
+
+  /// Returns the number in the name of a rank, such as 0 for `r0`.
+  private static int rankNumber(String name) {
+    return Integer.parseInt(name.substring("r".length()));
   }
 
   /// Returns the conditions that the ranks are waiting for after `at` steps.
@@ -173,18 +190,17 @@ public final class PageApi {
   @JSExport
   public static String search(String situation, int limit) {
     return answer(() -> {
-      long begin = System.currentTimeMillis();
+      long startMillis = System.currentTimeMillis();
       var run = current().run();
-      var setting = run.setting();
+      var rules = run.setting();
       var result =
-          HintSearch.find(
-              setting, run.last(), setting.situation(situation), limit, PageApi::progress);
+          HintSearch.find(rules, run.last(), rules.situation(situation), limit, PageApi::progress);
       return new JsonObject()
           .with("found", result.found())
           .with("way", result.path().stream().map(PlayStep::title).toList())
           .with("states", result.states())
           .with("complete", result.complete())
-          .with("ms", System.currentTimeMillis() - begin);
+          .with("ms", System.currentTimeMillis() - startMillis);
     });
   }
 
@@ -201,6 +217,7 @@ public final class PageApi {
     return session;
   }
 
+  /// Returns the result of `question` as JSON, or its failure as `{"problem": ...}`.
   private static String answer(Supplier<Object> question) {
     try {
       return Json.text(question.get());

@@ -32,32 +32,33 @@ final class PageSession {
   private final PlaySession run;
   private final RunDescription description;
   private final ModelIdentifiers names;
-  private final Map<String, String> repairs;
+  private final Map<String, String> remedies;
 
   /// Starts a session in the initial state.
   ///
-  /// @param repairs maps the name of an assertion or property to the repair that prevents its
+  /// @param remedies maps the name of an assertion or property to the repair that prevents its
   ///   violation
-  PageSession(PlayRules rules, Map<String, String> repairs) {
+  PageSession(PlayRules rules, Map<String, String> remedies) {
     this.model = rules.model();
     this.run = new PlaySession(rules);
     this.description = new RunDescription(run);
     this.names = ModelIdentifiers.of(model.shape());
-    this.repairs = Map.copyOf(repairs);
+    this.remedies = Map.copyOf(remedies);
   }
 
   PlaySession run() {
     return run;
   }
 
+  /// Takes the step with this title if it is enabled, and returns whether it was.
   boolean take(String title) {
     boolean taken = run.take(title);
     description.describeNewSteps();
     return taken;
   }
 
-  /// Says why a step cannot follow the run. An address does not record the model's revision, so the
-  /// reason may be any correction of the model.
+  /// Says why a step cannot follow the run. A link to the page omits the model's revision, so
+  /// the reason may be any correction of the model.
   String refusal(String title) {
     return Corrections.all(model)
         .follow(behaviour(run.moves().size()))
@@ -67,12 +68,12 @@ final class PageSession {
   }
 
   void back(int steps) {
-    run.back(steps);
     description.back(steps);
   }
 
   /// Returns everything that the page shows: all steps of the run, and the state after `at` of
-  /// them.
+  /// them. The page's scripts call the steps `scenes`, the messages in flight `letters`, and the
+  /// enabled steps `offers`.
   JsonObject look(int at) {
     var state = run.state(at);
     return new JsonObject()
@@ -83,7 +84,7 @@ final class PageSession {
         .with("clients", names.clients())
         .with("map", RankView.map(state))
         .with("letters", StateJson.messages(description.inFlight(at)))
-        .with("offers", description.offers(at))
+        .with("offers", description.choices(at))
         .with("ending", ending(at));
   }
 
@@ -95,7 +96,7 @@ final class PageSession {
     if (violations.isEmpty()) {
       return null;
     }
-    TraceConclusions.Repairs known = name -> Optional.ofNullable(repairs.get(name));
+    TraceConclusions.Repairs known = name -> Optional.ofNullable(remedies.get(name));
     var conclusion =
         keepsAllRules(at)
             ? TraceConclusions.of(model, behaviour(at), known, "")

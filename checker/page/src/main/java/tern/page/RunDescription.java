@@ -44,10 +44,11 @@ final class RunDescription {
     }
   }
 
-  /// Discards the descriptions of all steps after the first `steps`. The run must already have been
-  /// rewound.
+  /// Truncates the run and its description to the first `steps` steps.
   void back(int steps) {
+    run.back(steps);
     if (steps < descriptions.size()) {
+      // A describer cannot go back, so the remaining steps are described again.
       descriptions.clear();
       inFlight.clear();
       describer = new StepDescriber(run.state(0));
@@ -65,6 +66,7 @@ final class RunDescription {
     return inFlight.get(steps);
   }
 
+  /// Advances the describer by one step, and returns the step's description.
   private JsonObject describe(PlayStep move) {
     var at = Participant.at(move.event());
     var from = Participant.sender(move.event());
@@ -73,19 +75,20 @@ final class RunDescription {
         case OVERTAKES -> describer.overtake(from, at, move.brokenAssumption().place());
         case AGAIN -> describer.repeat(from, at);
         case LOST -> {
-          return lost(move, at, from);
+          return describeLoss(move, at, from);
         }
-        case NONE, FROZEN, IGNORED, UNSAVED -> {}
+        case NONE, FROZEN, IGNORED, UNSAVED -> {} // the channel works as usual
       }
     }
     var step = describer.follow(move.from(), move.call(), move.next());
     var described = toJson(step, move.brokenAssumption());
-    written(move).forEach(entry -> described.with("written", EntryLabel.of(entry).says()));
+    entryMadeDurable(move)
+        .forEach(entry -> described.with("written", EntryLabel.of(entry).says()));
     return described;
   }
 
   /// Returns the journal entry that a step makes durable, if any.
-  private static Option<Entry> written(PlayStep move) {
+  private static Option<Entry> entryMadeDurable(PlayStep move) {
     return switch (move.event()) {
       case Event.SurviveJournal it -> move.from().mds().get(it.r()).map(m -> m.journal().head());
       case Event.Completes it
@@ -113,7 +116,8 @@ final class RunDescription {
         .with("fate", described.fate().name());
   }
 
-  private JsonObject lost(PlayStep move, Participant at, Participant from) {
+  /// Advances the describer by a step that loses a message, and returns the step's description.
+  private JsonObject describeLoss(PlayStep move, Participant at, Participant from) {
     var message = describer.lose(from, at);
     return new JsonObject()
         .with("n", descriptions.size() + 1)
@@ -138,15 +142,17 @@ final class RunDescription {
   }
 
   /// Returns the moves that the user can choose after the given number of steps.
-  List<JsonObject> offers(int steps) {
-    var offers = new ArrayList<JsonObject>();
+  List<JsonObject> choices(int steps) {
+    var choices = new ArrayList<JsonObject>();
     for (var move : run.next(steps)) {
-      offers.add(offer(move, inFlight(steps)));
+      choices.add(choice(move, inFlight(steps)));
     }
-    return offers;
+    return choices;
   }
 
-  private static JsonObject offer(PlayStep move, List<InFlight> messages) {
+  /// Describes a move that the user can choose. The page draws messages as letters, and the field
+  /// `letter` identifies the one that the move receives.
+  private static JsonObject choice(PlayStep move, List<InFlight> messages) {
     var call = move.call();
     return new JsonObject()
         .with("title", move.title())
@@ -170,6 +176,7 @@ final class RunDescription {
     return new StepDescriber(move.from()).follow(move.from(), move.call(), move.next()).plainly();
   }
 
+  /// Returns the group in which the page lists a move. `world` is the group of the environment.
   private static String kind(PlayStep move) {
     if (move.brokenAssumption().kind() != BrokenAssumption.Kind.NONE
         || move.event() instanceof Event.Failing) {
@@ -182,12 +189,17 @@ final class RunDescription {
   private static @Nullable Integer receivedIndex(PlayStep move, List<InFlight> messages) {
     var to = Participant.at(move.event());
     var from = Participant.sender(move.event());
+    // The position of the message in its own channel, counted from 1.
     int place =
         move.event() instanceof Event.Seeing map ? map.k() : move.brokenAssumption().place();
+    int onChannel = 0;
     for (int i = 0; i < messages.size(); i++) {
       var message = messages.get(i);
-      if (message.from().equals(from) && message.to().equals(to) && --place == 0) {
-        return i;
+      if (message.from().equals(from) && message.to().equals(to)) {
+        onChannel++;
+        if (onChannel == place) {
+          return i;
+        }
       }
     }
     return null;

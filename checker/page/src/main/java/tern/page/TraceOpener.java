@@ -29,20 +29,22 @@ final class TraceOpener {
   private static final int MAX_STEPS = TraceFormat.MAX_PAGE_STEPS;
   private static final String REPAIRS = "Repairs";
 
+  /// The constants of each registered model, by its name.
   private final Map<String, String> models = new LinkedHashMap<>();
 
   /// The result of replaying a trace on one candidate model.
   private record Attempt(String name, String config, Model model, TraceReplay.Outcome outcome) {
 
     /// Returns the step at which the replay fails; larger than any step if it succeeds.
-    int reach() {
+    int failingStep() {
       return outcome instanceof TraceReplay.Divergence divergence
           ? divergence.step()
           : Integer.MAX_VALUE;
     }
 
     boolean isBetterThan(Attempt other) {
-      return reach() > other.reach() || (reach() == other.reach() && fit() > other.fit());
+      return failingStep() > other.failingStep()
+          || (failingStep() == other.failingStep() && fit() > other.fit());
     }
 
     /// Returns the rating of [StoredTrace#fit].
@@ -51,7 +53,8 @@ final class TraceOpener {
     }
   }
 
-  void know(String name, String config) {
+  /// Adds a model to those on which traces are replayed.
+  void register(String name, String config) {
     models.put(name, config);
   }
 
@@ -60,19 +63,21 @@ final class TraceOpener {
   /// @param config the constants of the trace's model, or an empty string to look among the
   ///   registered models
   JsonObject open(String file, String text, String config) {
-    var any = TraceReader.parse(file, text, new TraceSpec(Map.of(), _ -> true));
-    if (any.steps().size() > MAX_STEPS + (any.hasStates() ? 1 : 0)) {
+    var parsed = TraceReader.parse(file, text, new TraceSpec(Map.of(), _ -> true));
+    // A trace with states lists the initial state as a step.
+    int steps = parsed.steps().size() - (parsed.hasStates() ? 1 : 0);
+    if (steps > MAX_STEPS) {
       throw new TraceFormatException(
           file + " has more than " + MAX_STEPS + " steps: shorten it with tern explain --reduce");
     }
-    if (!isOfKernel(any)) {
-      return PlainTrace.ofAnyProtocol(any).toJson();
+    if (!isOfKernel(parsed)) {
+      return PlainTrace.ofAnyProtocol(parsed).toJson();
     }
     var trace = TraceFile.parse(file, text);
     var best =
         config.isEmpty()
             ? bestAttempt(trace)
-            : attempt(trace, String.valueOf(trace.head().model()), config, "");
+            : attempt(trace, String.valueOf(trace.head().model()), config, /* repairs= */ "");
     if (best == null && !trace.hasStates()) {
       throw new TraceFormatException(
           trace.place()
@@ -82,7 +87,7 @@ final class TraceOpener {
         best != null && best.outcome() instanceof TraceReplay.Divergence divergence
             ? TraceConclusion.of(trace, divergence)
             : null;
-    return best == null || (best.fit() == 0 && trace.hasStates())
+    return best == null || (best.fit() == StoredTrace.NO_FIT && trace.hasStates())
         ? PlainTrace.ofKernel(trace, problem == null ? null : problem.headline()).toJson()
         : runJson(best, problem);
   }
@@ -102,8 +107,8 @@ final class TraceOpener {
   private @Nullable Attempt bestAttempt(Trace trace) {
     var head = trace.head();
     var reef = "reef".equals(head.protocol()) ? "\nReef=TRUE" : "";
-    var changes = reef + head.set().entrySet().stream().map(it -> "\n" + it).collect(joining());
-    var named = "sound".equals(head.protocol()) ? "all" : String.join(" ", head.repairs());
+    var overrides = reef + head.set().entrySet().stream().map(it -> "\n" + it).collect(joining());
+    var namedRepairs = "sound".equals(head.protocol()) ? "all" : String.join(" ", head.repairs());
     Attempt best = null;
     for (var model : models.entrySet()) {
       boolean mayFit =
@@ -111,18 +116,19 @@ final class TraceOpener {
       if (!mayFit) {
         continue;
       }
-      for (var repairs : head.model() == null ? List.of(named, "all") : List.of(named)) {
-        var attempt = attempt(trace, model.getKey(), model.getValue() + changes, repairs);
+      var choices = head.model() == null ? List.of(namedRepairs, "all") : List.of(namedRepairs);
+      for (var repairs : choices) {
+        var attempt = attempt(trace, model.getKey(), model.getValue() + overrides, repairs);
         if (attempt.outcome() instanceof TraceReplay.Agreement) {
           return attempt;
         }
-        if (attempt.reach() == 0) {
+        if (attempt.failingStep() == 0) {
           break; // the initial state differs, which no repair changes
         }
         best = best == null || attempt.isBetterThan(best) ? attempt : best;
       }
     }
-    return best != null && named.equals("all") ? retryWithEarlierRepairs(trace, best) : best;
+    return best != null && namedRepairs.equals("all") ? retryWithEarlierRepairs(trace, best) : best;
   }
 
   /// Retries a failed replay, in case an earlier release of Tern wrote the trace. A trace names its
@@ -141,7 +147,7 @@ final class TraceOpener {
   }
 
   private static Attempt attempt(Trace trace, String name, String config, String repairs) {
-    var model = PlayRules.of(config, repairs, "").model();
+    var model = PlayRules.of(config, repairs, /* rules= */ "").model();
     var stored = new StoredTrace(trace, model);
     var outcome = stored.replay();
     if (outcome instanceof TraceReplay.Agreement(var behaviour)
