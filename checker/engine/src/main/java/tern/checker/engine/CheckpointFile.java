@@ -80,7 +80,7 @@ public final class CheckpointFile implements AutoCloseable {
       sync.forceName(path);
       return new CheckpointFile(path, channel, identity);
     } catch (IOException e) {
-      delete(path, channel);
+      closeAndDelete(path, channel);
       throw failed("write", path, e);
     }
   }
@@ -93,37 +93,37 @@ public final class CheckpointFile implements AutoCloseable {
     try {
       return atLastCommit(path, channel);
     } catch (IOException e) {
-      close(channel);
+      closeQuietly(channel);
       throw failed("read", path, e);
     } catch (CheckpointException e) {
-      close(channel);
+      closeQuietly(channel);
       throw e;
     }
   }
 
   /// Opens and locks a file.
   ///
-  /// @param what the verb for an error message, such as `write`
-  private static FileChannel openLocked(Path path, String what, OpenOption... options) {
+  /// @param verb the action in an error message, such as `write`
+  private static FileChannel openLocked(Path path, String verb, OpenOption... options) {
     if (Files.isDirectory(path)) {
-      throw new CheckpointException("cannot " + what + " " + path + ": it is a directory");
+      throw new CheckpointException("cannot " + verb + " " + path + ": it is a directory");
     }
     if (Files.exists(path) && !Files.isRegularFile(path)) {
-      throw new CheckpointException("cannot " + what + " " + path + ": it is not a regular file");
+      throw new CheckpointException("cannot " + verb + " " + path + ": it is not a regular file");
     }
     try {
       var channel = FileChannel.open(path, options);
-      if (!lock(channel)) {
-        close(channel);
+      if (!tryLock(channel)) {
+        closeQuietly(channel);
         throw new CheckpointException(path + " is in use by another run");
       }
       return channel;
     } catch (IOException e) {
-      throw failed(what, path, e);
+      throw failed(verb, path, e);
     }
   }
 
-  private static boolean lock(FileChannel channel) throws IOException {
+  private static boolean tryLock(FileChannel channel) throws IOException {
     try {
       return channel.tryLock() != null;
     } catch (OverlappingFileLockException ignored) {
@@ -134,7 +134,10 @@ public final class CheckpointFile implements AutoCloseable {
   /// Validates the header and the checksum, and returns the file as of its last commit.
   private static CheckpointFile atLastCommit(Path path, FileChannel channel) throws IOException {
     var head = ByteBuffer.allocate(DATA_OFFSET);
-    while (head.hasRemaining() && channel.read(head, head.position()) >= 0) {}
+    boolean atEndOfFile = false;
+    while (head.hasRemaining() && !atEndOfFile) {
+      atEndOfFile = channel.read(head, head.position()) < 0;
+    }
     head.flip();
     if (head.remaining() < SLOTS_OFFSET || head.getLong() != MAGIC) {
       throw new CheckpointException(path + " is not a Tern checkpoint");
@@ -214,7 +217,7 @@ public final class CheckpointFile implements AutoCloseable {
   /// Returns a stream of the data of all commits, oldest first.
   DataInputStream readCommits() throws IOException {
     var in = input(channel.position(DATA_OFFSET));
-    readIdentity(in);
+    var unused = readIdentity(in); // it precedes the first commit
     return in;
   }
 
@@ -229,7 +232,7 @@ public final class CheckpointFile implements AutoCloseable {
     if (checksum == null) {
       throw new IOException("the file was truncated during the run");
     }
-    sum = null;
+    sum = null; // if this commit fails, `checksum` includes bytes that were never committed
     channel.truncate(end).position(end);
     var out =
         new DataOutputStream(
@@ -242,10 +245,10 @@ public final class CheckpointFile implements AutoCloseable {
     content.write(out);
     out.flush();
     var slot = new CheckpointSlot(channel.position(), commits + 1, (int) checksum.getValue());
-    channel.force(false);
+    channel.force(/* metaData= */ false);
     long olderSlot = slot.number() % 2; // the commits use the two slots in turn
     channel.write(slot.toBytes(), SLOTS_OFFSET + olderSlot * CheckpointSlot.SIZE);
-    channel.force(false);
+    channel.force(/* metaData= */ false);
     commits = slot.number();
     end = slot.end();
     sum = checksum;
@@ -262,11 +265,11 @@ public final class CheckpointFile implements AutoCloseable {
 
   /// Closes and deletes the file. Call this when the file holds nothing worth resuming.
   public void delete() {
-    delete(path, channel);
+    closeAndDelete(path, channel);
   }
 
-  private static void delete(Path path, FileChannel channel) {
-    close(channel);
+  private static void closeAndDelete(Path path, FileChannel channel) {
+    closeQuietly(channel);
     try {
       Files.deleteIfExists(path);
     } catch (IOException ignored) {
@@ -276,10 +279,10 @@ public final class CheckpointFile implements AutoCloseable {
 
   @Override
   public void close() {
-    close(channel);
+    closeQuietly(channel);
   }
 
-  private static void close(FileChannel channel) {
+  private static void closeQuietly(FileChannel channel) {
     try {
       channel.close();
     } catch (IOException ignored) {
@@ -287,8 +290,8 @@ public final class CheckpointFile implements AutoCloseable {
     }
   }
 
-  private static CheckpointException failed(String what, Path path, IOException e) {
-    return new CheckpointException("cannot " + what + " " + path + ": " + reason(e), e);
+  private static CheckpointException failed(String verb, Path path, IOException e) {
+    return new CheckpointException("cannot " + verb + " " + path + ": " + reason(e), e);
   }
 
   /// Returns the reason for an I/O failure as a short phrase, for an error message.

@@ -27,19 +27,22 @@ public final class Checkpoints<N, M, E> {
   private final long intervalNanos;
   private final Consumer<String> warnings;
 
+  // The parts of the exploration that are saved. They are unknown until it begins.
   private List<AppendOnlyTable> tables = List.of();
   private @Nullable ExplorationTotals totals;
+
+  /// The summary of the last commit.
   private CheckpointSummary saved = CheckpointSummary.none(List.of());
 
   // The following fields are guarded by `this`.
 
   /// The numbers of background writes that have begun, and of writes that have ended.
-  private long begun;
+  private long writesBegun;
 
-  private long ended;
+  private long writesEnded;
 
-  /// The value that `ended` must reach before [#saveNow] returns.
-  private long wanted;
+  /// The value that `writesEnded` must reach before [#saveNow] returns.
+  private long writesWanted;
 
   /// Whether the exploration is running.
   private boolean running;
@@ -140,23 +143,25 @@ public final class Checkpoints<N, M, E> {
   void afterChunk() {
     CheckpointSummary snapshot;
     synchronized (this) {
-      boolean due = wanted > begun || System.nanoTime() - nextDueNanos >= 0;
-      if (!due || begun > ended || totals == null) {
+      boolean due = writesWanted > writesBegun || System.nanoTime() - nextDueNanos >= 0;
+      boolean isWriting = writesBegun > writesEnded;
+      if (!due || isWriting || totals == null) {
         return;
       }
       snapshot = CheckpointSummary.of(tables, totals);
-      begun++;
+      writesBegun++;
     }
     Thread.ofPlatform().daemon().name("checkpoint").start(() -> save(snapshot));
   }
 
-  /// Waits for a running write, saves a final checkpoint if `done`, and closes the file. `done` is
-  /// false if the exploration threw.
-  void end(boolean done) {
+  /// Waits for a running write, saves a final checkpoint, and closes the file.
+  ///
+  /// @param succeeded false if the exploration has thrown; nothing is saved then
+  void end(boolean succeeded) {
     synchronized (this) {
-      awaitEnd(begun);
+      awaitWrite(writesBegun);
     }
-    if (done && totals != null) {
+    if (succeeded && totals != null) {
       save(CheckpointSummary.of(tables, totals));
     }
     close();
@@ -182,7 +187,7 @@ public final class Checkpoints<N, M, E> {
       fail("out of memory");
     } finally {
       synchronized (this) {
-        ended++;
+        writesEnded++;
         nextDueNanos = System.nanoTime() + intervalNanos;
         notifyAll();
       }
@@ -210,14 +215,16 @@ public final class Checkpoints<N, M, E> {
   /// running.
   public synchronized void saveNow() {
     if (running) {
-      wanted = begun + 1;
-      awaitEnd(wanted);
+      writesWanted = writesBegun + 1;
+      awaitWrite(writesWanted);
     }
   }
 
-  private synchronized void awaitEnd(long number) {
+  /// Waits until the write with this number, counted from 1, has ended. Gives up if the exploration
+  /// ends before that write has begun.
+  private synchronized void awaitWrite(long number) {
     try {
-      while (ended < number && (running || begun >= number)) {
+      while (writesEnded < number && (running || writesBegun >= number)) {
         wait();
       }
     } catch (InterruptedException ignored) {

@@ -71,12 +71,16 @@ final class Chunk {
 
   /// Counts a step whose successor the worker has collected. `event` is the id of its event.
   void countStep(int event) {
-    countSkippedStep(event);
+    countEvent(event);
     collected++;
   }
 
   /// Counts a step whose successor the worker has skipped as already known; see [SleepSets].
   void countSkippedStep(int event) {
+    countEvent(event);
+  }
+
+  private void countEvent(int event) {
     if (event >= stepsByEvent.length) {
       stepsByEvent = Arrays.copyOf(stepsByEvent, Math.max(2 * stepsByEvent.length, event + 1));
     }

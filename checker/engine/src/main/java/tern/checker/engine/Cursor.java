@@ -3,8 +3,13 @@ package tern.checker.engine;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the states of a [StateGraph] and recomputes their steps. Call [#go] before any query about
-/// the current state. A cursor is not thread-safe, but each thread may have its own.
+/// Reads the states of a [StateGraph] and recomputes their steps. A state is read in two stages:
+///
+/// 1. [#go] moves to the state. [#state], [#isQuiet] and [#isSettled] then describe it.
+/// 2. [#forEachStep] computes its steps. [#failure] and [#isOutside] then describe it too. Until
+///    then, they still describe the state whose steps were last computed.
+///
+/// A cursor is not thread-safe, but each thread may have its own.
 ///
 /// @param <S> the global state
 /// @param <E> an event: an action with its parameters
@@ -13,7 +18,7 @@ public final class Cursor<S, E> {
   private final TransitionCache<S, ?, ?, E> cache;
   private final PropertyEvaluator<S, ?> evaluator;
   private final StateGraph<S, E> graph;
-  private int state;
+  private int stateNumber;
 
   /// A callback for the steps of a state.
   @FunctionalInterface
@@ -38,14 +43,14 @@ public final class Cursor<S, E> {
 
   /// Moves the cursor to the state with the given number.
   public void go(int state) {
-    this.state = state;
+    stateNumber = state;
     expander.load(graph.root(state));
   }
 
   /// Calls `visitor` with each step from the current state.
   public void forEachStep(StepVisitor visitor) {
     expander.forEachStep((event, fair, next, changed) ->
-        visitor.step(event, fair, graph.successor(state, expander.root(next, changed))));
+        visitor.step(event, fair, graph.successor(stateNumber, expander.root(next, changed))));
   }
 
   /// Whether the current state is quiescent: no node has work in progress and no message is in
@@ -74,24 +79,24 @@ public final class Cursor<S, E> {
     }
   }
 
-  /// Returns the name of the fatal failure in the current state, or null. Call [#forEachStep]
-  /// first, which detects it.
+  /// Returns the name of the fatal failure that the last [#forEachStep] has found, or null.
   public @Nullable String failure() {
     return expander.failure();
   }
 
-  /// Whether the current state is outside the [bound][Bounded]. Call [#forEachStep] first.
+  /// Whether the last [#forEachStep] has found its state to be outside the [bound][Bounded].
   public boolean isOutside() {
     return expander.isOutside();
   }
 
-  /// Returns the node that takes the step that a [StepVisitor] is visiting.
+  /// Returns the node that takes the step that a [StepVisitor] is visiting. Outside a call of
+  /// [StepVisitor#step] there is no such step, and the result has no meaning.
   public int node() {
     return expander.node();
   }
 
-  /// Whether some steps of the current state are unknown, because the protocol has thrown in it, or
-  /// because it is outside the bound. Call [#forEachStep] first.
+  /// Whether the last [#forEachStep] has left some steps unknown, because the protocol has thrown,
+  /// or because the state is outside the bound.
   @Internal
   public boolean lacksSteps() {
     return expander.isOutside() || !expander.thrown().isEmpty();

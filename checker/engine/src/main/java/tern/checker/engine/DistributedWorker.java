@@ -77,7 +77,7 @@ public final class DistributedWorker<S, N, M, E> {
   /// @param depth the state's breadth-first level, which is 1 for an initial state
   public void check(int[] state, int depth) {
     load(state);
-    var falses = worker.checkLoaded(depth == 1, this::countStep);
+    var falses = worker.checkLoaded(/* initial= */ depth == 1, this::countStep);
     states++;
     outside += expander.isOutside() ? 1 : 0;
     var group = groups.get(falses);

@@ -12,10 +12,10 @@ final class EnabledMoves {
   private final List<EnabledMove> steps = new ArrayList<>();
 
   /// The walker's violations, which receive the fatal failure and the exceptions of the protocol.
-  private final CurrentViolations violated;
+  private final CurrentViolations violations;
 
   /// While the steps of a state are listed, the number of steps so far with each name.
-  private int[] namesakes = new int[0];
+  private int[] stepsByName = new int[0];
 
   private boolean hasFairStep;
   private boolean failed;
@@ -25,8 +25,8 @@ final class EnabledMoves {
   /// A copy of the steps of a state within the bound in which nothing fails or throws.
   record Snapshot(List<EnabledMove> steps, boolean hasFairStep) {}
 
-  EnabledMoves(CurrentViolations violated) {
-    this.violated = violated;
+  EnabledMoves(CurrentViolations violations) {
+    this.violations = violations;
   }
 
   List<EnabledMove> steps() {
@@ -56,7 +56,7 @@ final class EnabledMoves {
 
   /// Returns a copy of the steps, or null if the state is outside the bound or has a violation.
   @Nullable Snapshot snapshot() {
-    boolean plain = !outside && violated.names().isEmpty();
+    boolean plain = !outside && violations.names().isEmpty();
     return plain ? new Snapshot(List.copyOf(steps), hasFairStep) : null;
   }
 
@@ -69,7 +69,7 @@ final class EnabledMoves {
   /// Removes all steps and violations.
   void clear() {
     steps.clear();
-    violated.clear();
+    violations.clear();
     hasFairStep = false;
     failed = false;
     outside = false;
@@ -88,17 +88,18 @@ final class EnabledMoves {
         listMoves(walkCache, cells);
       }
       if (failure != null) {
-        violated.add(failure);
+        violations.add(failure);
       }
     } catch (Throwable e) {
-      failure = violated.addOfProtocol(e);
+      failure = violations.addOfProtocol(e);
     }
-    steps.forEach(step -> namesakes[step.name()] = 0);
+    // The counts must be zero again for the next state.
+    steps.forEach(step -> stepsByName[step.name()] = 0);
     if (failure != null) {
-      Arrays.fill(namesakes, 0);
+      Arrays.fill(stepsByName, 0);
       steps.clear();
     }
-    failed = steps.isEmpty() && !violated.names().isEmpty();
+    failed = steps.isEmpty() && !violations.names().isEmpty();
   }
 
   /// Whether a state is outside the bound, as it is taken to be if the bound throws.
@@ -106,7 +107,7 @@ final class EnabledMoves {
     try {
       return cache.isOutside(cells);
     } catch (Throwable e) {
-      violated.addOfProtocol(e);
+      violations.addOfProtocol(e);
       return true;
     }
   }
@@ -114,26 +115,24 @@ final class EnabledMoves {
   /// Lists the nodes' own moves, and then the deliveries from each channel.
   private void listMoves(WalkCache<?, ?, ?, ?> walkCache, int[] cells) {
     var cache = walkCache.cache;
-    int nodes = cache.nodeCount();
-    int budgetPlace = cells.length - 1;
-    long affordable = cache.affordable(cells[budgetPlace]);
-    for (int node = 0; node < nodes; node++) {
+    long affordable = cache.affordable(cells[cache.budgetPlace()]);
+    for (int node = 0; node < cache.nodeCount(); node++) {
       var own = cache.moves(node, cells[node]);
       failure = own.failure();
       addAll(walkCache, own, Source.ofOwnMoves(node), affordable, cells);
       if (failure != null) {
-        violated.clear(); // a step that cannot be taken throws nothing
+        violations.clear(); // a step that cannot be taken throws nothing
         return;
       }
     }
     for (int link = 0; link < cache.links().size(); link++) {
-      if (!cache.isEmpty(cells[nodes + link])) {
+      if (!cache.isEmpty(cells[cache.linkPlace(link)])) {
         int node = cache.links().get(link).to();
-        var inbox = cache.inbox(link, cells[nodes + link]);
-        for (int i = 0; i < inbox.offers().length; i++) {
-          int offer = inbox.offers()[i];
-          var source = new Source(node, link, cache.sender(link, offer), inbox.rests()[i]);
-          addAll(walkCache, cache.receive(link, cells[node], offer), source, affordable, cells);
+        var inbox = cache.inbox(link, cells[cache.linkPlace(link)]);
+        for (int i = 0; i < inbox.deliverables().length; i++) {
+          int deliverable = inbox.deliverables()[i];
+          var source = new Source(node, link, cache.sender(link, deliverable), inbox.rests()[i]);
+          addAll(walkCache, cache.receive(link, cells[node], deliverable), source, affordable, cells);
         }
       }
     }
@@ -147,7 +146,7 @@ final class EnabledMoves {
       long affordable,
       int[] cells) {
     if (moves.thrown() != null) {
-      violated.add(moves.thrown());
+      violations.add(moves.thrown());
     }
     int first = steps.size();
     addAffordable(walkCache, moves.fair(), /* fair= */ true, source, affordable);
@@ -167,10 +166,11 @@ final class EnabledMoves {
       if (BudgetTable.canPay(cost, affordable)) {
         int event = packed[offset + PackedMoves.EVENT];
         int name = walkCache.name(event);
-        if (name >= namesakes.length) {
-          namesakes = Arrays.copyOf(namesakes, 2 * name + 1);
+        if (name >= stepsByName.length) {
+          stepsByName = Arrays.copyOf(stepsByName, 2 * name + 1);
         }
-        var choice = walkCache.choice(source, event, namesakes[name]++, cost, fair);
+        int namesakes = stepsByName[name]++;
+        var choice = walkCache.choice(source, event, namesakes, cost, fair);
         steps.add(
             new EnabledMove(
                 choice,
@@ -194,12 +194,12 @@ final class EnabledMoves {
       var step = steps.get(index);
       try {
         if (step.tellsAnyOf(cache.nodeCount())) {
-          var unused = step.next(cache, cells);
+          var unused = step.next(cache, cells); // calls NodeSystem.told
         }
         index++;
       } catch (Throwable e) {
-        violated.addOfProtocol(e);
-        namesakes[step.name()]--;
+        violations.addOfProtocol(e);
+        stepsByName[step.name()]--;
         steps.remove(index);
       }
     }

@@ -15,7 +15,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
   private final ThreadCache threadCache;
   private final VectorTree tree;
   private final VectorWriter writer;
-  private final int nodes;
+  private final int nodeCount;
   private final int budgetPlace;
   private final boolean hasInboxes;
 
@@ -51,7 +51,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
 
   // The step that is being visited. It is kept in fields, so that no step allocates an object.
   private final Trigger trigger;
-  private int rest; // the id of the messages that remain in the trigger's channel
+  private int remainingMessages; // the id of the trigger's channel once its message is taken
   private int[] packed = new int[0]; // holds the step's move, at `offset`
   private int offset;
 
@@ -80,14 +80,14 @@ final class Expander<S, N, M, E> implements StateView<S> {
     this.threadCache = new ThreadCache(cache);
     this.tree = cache.tree;
     this.writer = new VectorWriter(tree);
-    this.nodes = cache.nodeCount();
+    this.nodeCount = cache.nodeCount();
     this.budgetPlace = tree.places - 1;
     this.hasInboxes = cache.links().stream().anyMatch(Link::isInbox);
     this.cells = tree.unsetCells();
     this.next = new int[tree.cells()];
-    this.ownMoves = new PackedMoves[nodes];
-    this.ownValueIds = IntStream.generate(() -> Interner.ABSENT).limit(nodes).toArray();
-    this.incomingLinks = new int[nodes][];
+    this.ownMoves = new PackedMoves[nodeCount];
+    this.ownValueIds = IntStream.generate(() -> Interner.ABSENT).limit(nodeCount).toArray();
+    this.incomingLinks = new int[nodeCount][];
     this.sleep = new SleepTracker(cache, threadCache);
     this.trigger = new Trigger(cache);
     this.machine =
@@ -132,8 +132,8 @@ final class Expander<S, N, M, E> implements StateView<S> {
     if (hasInboxes || machine != null) {
       return;
     }
-    long aboveNodes = 0;
-    for (int node = 0; node < nodes; node++) {
+    long aboveNodes = 0; // the inner cells that depend on a node
+    for (int node = 0; node < nodeCount; node++) {
       aboveNodes |= tree.ancestors(node);
     }
     var unused = writer.write(cells, aboveNodes);
@@ -199,7 +199,11 @@ final class Expander<S, N, M, E> implements StateView<S> {
 
   @Override
   public boolean recover(String property, Throwable e) {
-    return cache.catches(e) && thrown.add(Thrown.of(property, e));
+    if (!cache.catches(e)) {
+      return false;
+    }
+    thrown.add(Thrown.of(property, e));
+    return true;
   }
 
   /// Whether the current state is outside the [bound][Bounded]. Valid after [#forEachStep].
@@ -244,8 +248,11 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return sleep.after(cells, trigger, packed, offset);
   }
 
-  /// Calls `visitor` with every step from the current state. Returns whether any is weakly fair. A
-  /// state outside the bound has no steps, and the answer is true, as it is not known to be stuck.
+  /// Calls `visitor` with every step from the current state, and establishes the state's
+  /// [#failure], [#thrown], [#isOutside] and [#isDeadEnd].
+  ///
+  /// @return whether a step may be weakly fair. This is also true outside the bound, where the
+  ///   steps are not computed, so that such a state does not count as stuck.
   boolean forEachStep(Visitor visitor) {
     failure = null;
     thrown.clear();
@@ -269,12 +276,14 @@ final class Expander<S, N, M, E> implements StateView<S> {
   }
 
   private boolean forEachNodeStep(Visitor visitor) {
-    for (int node = 0; node < nodes; node++) {
+    for (int node = 0; node < nodeCount; node++) {
       if (ownValueIds[node] != cells[node]) {
         ownMoves[node] = cache.moves(node, cells[node]);
         ownValueIds[node] = cells[node];
       }
-      failure = failure == null ? ownMoves[node].failure() : failure;
+      if (failure == null) {
+        failure = ownMoves[node].failure();
+      }
     }
     if (failure != null) {
       return false;
@@ -282,59 +291,56 @@ final class Expander<S, N, M, E> implements StateView<S> {
     affordable = cache.affordable(cells[budgetPlace]);
     sleep.begin(sleepSet);
     boolean anyFair = false;
-    for (int node = 0; node < nodes; node++) {
+    for (int node = 0; node < nodeCount; node++) {
       recordException(ownMoves[node]);
-      anyFair |= takeOwn(node, ownMoves[node].fair(), /* fair= */ true, visitor);
+      anyFair |= visitOwnMoves(node, ownMoves[node].fair(), /* fair= */ true, visitor);
       for (int link : incomingLinks[node]) {
-        anyFair |= receive(link, visitor);
+        anyFair |= visitReceipts(node, link, visitor);
       }
-      takeOwn(node, ownMoves[node].optional(), /* fair= */ false, visitor);
+      visitOwnMoves(node, ownMoves[node].optional(), /* fair= */ false, visitor);
     }
     return anyFair;
   }
 
-  /// Makes `node` the trigger, and [takes][#takeAll] moves that receive no message.
-  private boolean takeOwn(int node, int[] moves, boolean fair, Visitor visitor) {
-    trigger.node = node;
-    trigger.value = cells[node];
-    trigger.link = Trigger.NO_LINK;
-    return takeAll(moves, fair, visitor);
+  /// Makes `node` the trigger, and [visits][#visitAffordable] moves that receive no message.
+  private boolean visitOwnMoves(int node, int[] moves, boolean fair, Visitor visitor) {
+    trigger.setSpontaneous(node, cells[node]);
+    return visitAffordable(moves, fair, visitor);
   }
 
-  /// Visits the steps in which the trigger's node receives from one of its channels. Returns
-  /// whether any is weakly fair.
-  private boolean receive(int link, Visitor visitor) {
-    int content = cells[nodes + link];
+  /// Visits the steps in which `node` receives from one of its channels. Returns whether any is
+  /// weakly fair.
+  private boolean visitReceipts(int node, int link, Visitor visitor) {
+    int content = cells[cache.linkPlace(link)];
     if (cache.isEmpty(content)) {
       return false;
     }
     boolean anyFair = false;
-    var inbox = threadCache.inbox(link, trigger.value, content);
-    trigger.link = link;
-    for (int i = 0; i < inbox.offers().length; i++) {
-      trigger.offer = inbox.offers()[i];
-      rest = inbox.rests()[i];
-      var receipts = threadCache.receive(link, trigger.value, trigger.offer);
+    var inbox = threadCache.inbox(link, cells[node], content);
+    for (int i = 0; i < inbox.deliverables().length; i++) {
+      trigger.setReceipt(node, cells[node], link, inbox.deliverables()[i]);
+      remainingMessages = inbox.rests()[i];
+      var receipts = threadCache.receive(link, trigger.value, trigger.deliverable);
       recordException(receipts);
-      anyFair |= takeAll(receipts.fair(), /* fair= */ true, visitor);
-      takeAll(receipts.optional(), /* fair= */ false, visitor);
+      anyFair |= visitAffordable(receipts.fair(), /* fair= */ true, visitor);
+      visitAffordable(receipts.optional(), /* fair= */ false, visitor);
     }
     return anyFair;
   }
 
   /// Passes to `visitor` each move for which enough budget is left, and returns whether there was
   /// such a move. `moves` holds the moves in the encoding of `PackedMoves`.
-  private boolean takeAll(int[] moves, boolean fair, Visitor visitor) {
+  private boolean visitAffordable(int[] moves, boolean fair, Visitor visitor) {
     boolean anyAffordable = false;
     packed = moves;
     for (offset = 0; offset < moves.length; offset = PackedMoves.end(moves, offset)) {
       if (BudgetTable.canPay(moves[offset + PackedMoves.COST], affordable)) {
         if (sleep.skips(moves, offset)) {
-          skip(visitor);
+          visitSkipped(visitor);
         } else {
-          take(fair, visitor);
+          visitStep(fair, visitor);
         }
-        sleep.note(trigger, moves, offset);
+        sleep.markDone(trigger, moves, offset);
         anyAffordable = true;
       }
     }
@@ -342,14 +348,16 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return anyAffordable;
   }
 
-  private void skip(Visitor visitor) {
+  /// Passes the move at `offset` to `visitor` as a step whose successor is already known.
+  private void visitSkipped(Visitor visitor) {
     int node = trigger.node;
     next[node] = packed[offset + PackedMoves.NEXT];
     visitor.skippedStep(packed[offset + PackedMoves.EVENT], next);
     next[node] = cells[node];
   }
 
-  private void take(boolean fair, Visitor visitor) {
+  /// Applies the move at `offset` to `next`, passes the step to `visitor`, and resets `next`.
+  private void visitStep(boolean fair, Visitor visitor) {
     int node = trigger.node;
     long changed = tree.ancestors(node);
     int cost = packed[offset + PackedMoves.COST];
@@ -359,7 +367,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
     }
     next[node] = packed[offset + PackedMoves.NEXT];
     if (trigger.hasMessage()) {
-      next[trigger.place()] = rest;
+      next[trigger.place()] = remainingMessages;
       changed |= tree.ancestors(trigger.place());
     }
     int end = PackedMoves.end(packed, offset);

@@ -41,11 +41,11 @@ final class Exploration<S, N, M, E> {
   private final @Nullable Chunk[] expandedChunks;
   private int nextSequence;
   private int nextToMerge;
-  private int nextState; // the first state that no chunk has claimed; at most `known`
-  private int known; // the graph's size after the latest merge
-  private boolean merging; // one worker is merging, without the lock; only it may change the graph
-  private boolean over;
-  private @Nullable Throwable thrown;
+  private int nextState; // the first state that no chunk has claimed; at most `mergedSize`
+  private int mergedSize; // the graph's size after the latest merge
+  private boolean isMerging; // one worker merges, without the lock; only it may change the graph
+  private boolean isOver;
+  private @Nullable Throwable firstError;
 
   Exploration(
       TransitionCache<S, N, M, E> cache,
@@ -67,11 +67,12 @@ final class Exploration<S, N, M, E> {
     this.checkpoints = task.checkpoints();
     this.expandedChunks = new Chunk[CHUNKS_AHEAD * threads];
     this.nextState = graph.expanded();
-    this.known = graph.size();
+    this.mergedSize = graph.size();
   }
 
   void run() {
-    violations.scan(graph.totals().resultCounts, graph.failures(), List.of()); // from a checkpoint
+    // A graph that was restored from a checkpoint may already have violations.
+    violations.scan(graph.totals().resultCounts, graph.failures(), List.of());
     reportViolations();
     var early = reasonToStop();
     if (early != null) {
@@ -81,14 +82,14 @@ final class Exploration<S, N, M, E> {
     try {
       watchdog.runAll(Collections.nCopies(threads, this::work));
     } catch (HangException e) {
-      end(e);
-      giveUp(e);
+      abort(e);
+      stopAtHang(e);
       return;
-    } catch (IllegalStateException interrupted) {
-      end(interrupted);
+    } catch (IllegalStateException interrupted) { // the watchdog reports an interrupt in this way
+      abort(interrupted);
     }
-    if (thrown != null) {
-      rethrow(thrown);
+    if (firstError != null) {
+      rethrow(firstError);
     }
     cache.requireUnchanged();
   }
@@ -103,7 +104,7 @@ final class Exploration<S, N, M, E> {
   }
 
   /// Ends a search in which a call hangs, and throws unless the graph has a violation to show.
-  private void giveUp(HangException first) {
+  private void stopAtHang(HangException first) {
     var hang =
         Stream.concat(Stream.of(first), Stream.of(first.getSuppressed()))
             .map(HangException.class::cast)
@@ -111,10 +112,12 @@ final class Exploration<S, N, M, E> {
             .orElseThrow();
     var chunk = chunkOf(hang);
     // Naming the steps runs the user's code, which may need a lock that the hanging call holds.
-    graph.hang = hang.after("unknown"); // stands if the attempt hangs before it has the steps
+    graph.setHang(hang.after("unknown")); // stands if the attempt hangs before it has the steps
     boolean ended =
         Watchdog.attempt(() -> {
-          graph.hang = hang.after(graph.eventsTo(chunk.from + chunk.expanded()));
+          int hangingState = chunk.from + chunk.expanded();
+          graph.setHang(hang.after(graph.eventsTo(hangingState)));
+          // The states before it may have a violation, if all earlier chunks have been merged.
           if (chunk.sequence == nextToMerge) {
             var unused = merge(expandPrefix(chunk, chunk.expanded()));
           }
@@ -130,6 +133,7 @@ final class Exploration<S, N, M, E> {
     return (Chunk) hang.position;
   }
 
+  /// Runs one worker thread.
   private void work() {
     try {
       Watchdog.inOwnCode();
@@ -139,7 +143,7 @@ final class Exploration<S, N, M, E> {
         deliver(chunk);
       }
     } catch (InterruptedException | RuntimeException | Error e) {
-      end(e);
+      abort(e);
     }
   }
 
@@ -148,16 +152,17 @@ final class Exploration<S, N, M, E> {
   private @Nullable Chunk claim() throws InterruptedException {
     lock.lock();
     try {
-      while (!over) {
-        int available = known - nextState;
+      while (!isOver) {
+        int available = mergedSize - nextState;
         if (available > 0 && nextSequence - nextToMerge < expandedChunks.length) {
+          // Chunks are small while few states are available, so that every thread gets some.
           int count = Math.clamp(available / (2 * threads), 1, MAX_CHUNK_STATES);
           var chunk = new Chunk(nextSequence++, nextState, count);
           nextState += count;
           return chunk;
         }
         if (available == 0 && nextSequence == nextToMerge) {
-          over = true;
+          isOver = true;
           changed.signalAll();
         } else {
           changed.await();
@@ -175,20 +180,20 @@ final class Exploration<S, N, M, E> {
     lock.lock();
     try {
       expandedChunks[chunk.sequence % expandedChunks.length] = chunk;
-      for (var next = nextInOrder(); next != null && !merging && !over; next = nextInOrder()) {
-        merging = true;
+      for (var next = nextInOrder(); next != null && !isMerging && !isOver; next = nextInOrder()) {
+        isMerging = true;
         lock.unlock();
         boolean mustStop;
         try {
           mustStop = merge(next);
         } finally {
           lock.lock();
-          merging = false;
+          isMerging = false;
         }
         expandedChunks[nextToMerge % expandedChunks.length] = null;
         nextToMerge++;
-        known = graph.size();
-        over |= mustStop;
+        mergedSize = graph.size();
+        isOver |= mustStop;
         changed.signalAll();
       }
     } finally {
@@ -205,11 +210,12 @@ final class Exploration<S, N, M, E> {
   /// stop, because it has reached a limit or found the state that it searches for.
   private boolean merge(Chunk chunk) {
     violations.scan(chunk.resultCounts, chunk.failures, chunk.caught.values());
-    for (int state = 0; state < chunk.expanded(); state++) {
-      graph.addSteps(chunk, state);
+    for (int index = 0; index < chunk.expanded(); index++) {
+      graph.addSteps(chunk, index);
       var reason = reasonToStop();
       if (reason != null) {
-        addCounts(state + 1 == chunk.expanded() ? chunk : expandPrefix(chunk, state + 1));
+        int merged = index + 1;
+        addCounts(merged == chunk.expanded() ? chunk : expandPrefix(chunk, merged));
         graph.stop(reason);
         return true;
       }
@@ -229,12 +235,12 @@ final class Exploration<S, N, M, E> {
   }
 
   private void reportViolations() {
-    violations.report(graph.expanded(), this::report);
+    violations.report(graph.expanded(), this::reportViolation);
   }
 
   /// Reports a violation. If equal but distinguishable values have been [merged][MergedValues], the
   /// protocol may be unable to take its path. The search that keeps them apart then reports it.
-  private void report(String violation) {
+  private void reportViolation(String violation) {
     try {
       progress.found(violation, graph);
     } catch (RuntimeException e) {
@@ -248,9 +254,11 @@ final class Exploration<S, N, M, E> {
   /// time and memory, these reasons give the same graph in every run.
   private @Nullable Stop reasonToStop() {
     int expanded = graph.expanded();
-    if ((expanded >= earlyStop.afterViolation()
-            && (violations.anyBelow(expanded) || progress.knowsViolation()))
-        || (earlyStop.whenAllViolated() && violations.allBelow(expanded))) {
+    boolean endsAtViolation = expanded >= earlyStop.afterViolation();
+    if (endsAtViolation && (violations.anyBelow(expanded) || progress.knowsViolation())) {
+      return Stop.VIOLATION;
+    }
+    if (earlyStop.whenAllViolated() && violations.allBelow(expanded)) {
       return Stop.VIOLATION;
     }
     if (limitMonitor.isTooMany(graph.size())) {
@@ -265,15 +273,17 @@ final class Exploration<S, N, M, E> {
   /// @param states the number of states to expand
   private Chunk expandPrefix(Chunk chunk, int states) {
     var shorter = new Chunk(chunk.sequence, chunk.from, states);
-    new Worker<>(cache, evaluator).expand(shorter, graph.sleepSets(), until, () -> false);
+    new Worker<>(cache, evaluator)
+        .expand(shorter, graph.sleepSets(), until, /* isOverdue= */ () -> false);
     return shorter;
   }
 
-  private void end(Throwable why) {
+  /// Makes all workers stop, and keeps the first reason for [#run] to throw.
+  private void abort(Throwable why) {
     lock.lock();
     try {
-      thrown = thrown == null ? why : thrown;
-      over = true;
+      firstError = firstError == null ? why : firstError;
+      isOver = true;
       changed.signalAll();
     } finally {
       lock.unlock();

@@ -80,15 +80,16 @@ public final class Explorer {
     var limits = task.limits();
     var cache = new Watchdog(limits.time()).call(() -> compactCache(system, task));
     var graph = runOnce(cache, task);
-    if (graph.hang == null && cache.hasLostOrder()) {
+    if (graph.hang().isEmpty() && cache.hasLostOrder()) {
       cache = TransitionCache.byNode(system, onException);
       graph = runOnce(cache, task.again(limits));
     }
     var left =
         new Limits(
             limits.states(), limits.time().minusNanos(System.nanoTime() - begin), limits.heap());
-    graph.mergeCheck = checkMerges(cache, task.questions(), graph, left);
-    if (graph.mergeCheck.witness().isEmpty()) {
+    var mergeCheck = checkMerges(cache, task.questions(), graph, left);
+    graph.setMergeCheck(mergeCheck);
+    if (mergeCheck.witness().isEmpty()) {
       return graph;
     }
     var apart = runOnce(TransitionCache.apart(system, onException), task.again(left));
@@ -109,7 +110,7 @@ public final class Explorer {
       List<Question<S, N>> questions,
       StateGraph<S, E> graph,
       Limits limits) {
-    int expanded = graph.hang == null ? graph.expanded() : 0;
+    int expanded = graph.hang().isEmpty() ? graph.expanded() : 0;
     return new Watchdog(limits.time())
         .call(() -> new MergeCheck<>(cache, questions, graph, it -> it < expanded, limits));
   }

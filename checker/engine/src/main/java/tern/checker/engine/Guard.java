@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<S>, Trusted {
   private final NodeSystem<S, N, M, E> system;
-  private final String name;
+  private final String protocolName;
   private final List<Link> links;
   private final List<Integer> budget;
   private final List<Predicate<S>> bounds;
@@ -33,7 +33,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   private record LaterStart<N, M>(List<N> nodes, List<List<M>> links, List<Integer> budget) {}
 
   private Guard(NodeSystem<S, N, M, E> system, MoveRules.Sending sending) {
-    this(system, sending, List.of(), /* laterStart= */ null);
+    this(system, sending, /* moreBounds= */ List.of(), /* laterStart= */ null);
   }
 
   /// Tests the protocol's initial states, links and budget, and wraps it.
@@ -46,7 +46,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     this.laterStart = laterStart;
     this.allowed = null;
     this.symmetry = null;
-    this.name = name(system);
+    this.protocolName = name(system);
     int nodes = starts().getFirst().size();
     this.links = List.copyOf(withoutNulls(system.links(), "links()"));
     this.budget =
@@ -55,7 +55,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
             : List.copyOf(withoutNulls(system.purse(), "purse()"));
     var ownBounds = withoutNulls(Bounded.of(system), "bounds()");
     this.bounds = Stream.concat(ownBounds.stream(), moreBounds.stream()).toList();
-    this.rules = new MoveRules<>(name, nodes, links, budget.size(), sending);
+    this.rules = new MoveRules<>(protocolName, nodes, links, budget.size(), sending);
     links.forEach(rules::checkLink);
     if (budget.stream().anyMatch(counter -> counter < 0)) {
       throw mistake("has a negative budget in its purse " + budget, "use 0 to disable a move");
@@ -68,7 +68,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
       @Nullable Predicate<? super E> allowed,
       @Nullable NodeSymmetry<?> symmetry) {
     this.system = other.system;
-    this.name = other.name;
+    this.protocolName = other.protocolName;
     this.links = other.links;
     this.budget = other.budget;
     this.bounds = other.bounds;
@@ -101,12 +101,13 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   public static <S, N, M, E> NodeSystem<S, N, M, E> from(
       NodeSystem<S, N, M, E> system, List<N> nodes, List<List<M>> links, List<Integer> budget) {
     var start = new LaterStart<>(nodes, links, budget);
-    return new Guard<>(system, sendingOf(system), List.of(), start);
+    return new Guard<>(system, sendingOf(system), /* moreBounds= */ List.of(), start);
   }
 
   /// Returns `system` with a guard around it, and with only the moves whose events are `allowed`.
   public static <S, N, M, E> NodeSystem<S, N, M, E> only(
       NodeSystem<S, N, M, E> system, Predicate<? super E> allowed) {
+    // A guard that has a filter is wrapped in another, so that both filters apply.
     Guard<S, N, M, E> unfiltered =
         system instanceof Guard<S, N, M, E> it && it.allowed == null
             ? it
@@ -121,6 +122,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     return new Guard<>(bounded, /* allowed= */ null, symmetry);
   }
 
+  /// Returns the rule for a further guard. A trusted system needs no test of its senders.
   private static MoveRules.Sending sendingOf(NodeSystem<?, ?, ?, ?> system) {
     return system instanceof Trusted ? MoveRules.Sending.ANY_LINK : MoveRules.Sending.OWN_LINKS;
   }
@@ -199,8 +201,8 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
 
   @Override
   public List<Move<N, M, E>> moves(int node, N value) {
-    testSymmetry(node, value, null);
-    var moves = watched("moves()", () -> system.moves(node, value), value, null);
+    testSymmetry(node, value, /* input= */ null);
+    var moves = callWatched("moves()", () -> system.moves(node, value), value, /* message= */ null);
     moves.forEach(move -> rules.checkOwnMove(node, move));
     return filtered(moves);
   }
@@ -209,12 +211,15 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   public List<Move<N, M, E>> receive(int link, N value, M message, int place) {
     testSymmetry(links.get(link).to(), value, message);
     var moves =
-        watched("receive()", () -> system.receive(link, value, message, place), value, message);
+        callWatched("receive()", () -> system.receive(link, value, message, place), value, message);
     var received = new MoveRules.Received(link, message);
     moves.forEach(move -> rules.checkReceipt(move, received));
     return filtered(moves);
   }
 
+  /// Tests the symmetry, if there is one, at a call of the protocol.
+  ///
+  /// @param input the message or note that the call receives, or null
   private void testSymmetry(int node, N value, @Nullable Object input) {
     if (symmetry != null) {
       symmetry.test(node, value, input);
@@ -227,12 +232,12 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
 
   /// Makes a call that returns moves, and throws if it changes a value in place or returns a value
   /// that is compared by identity.
-  private List<Move<N, M, E>> watched(
+  private List<Move<N, M, E>> callWatched(
       String method, Supplier<List<Move<N, M, E>>> call, N value, @Nullable M message) {
-    var watch = new StepWatch(name);
+    var watch = new StepWatch(protocolName);
     var moves = withoutNulls(watch.run(call, value, message), method);
     if (watch.sawIdentity()) {
-      requireEqual(moves, new StepWatch(name).run(call, value, message));
+      requireEqual(moves, new StepWatch(protocolName).run(call, value, message));
     }
     return moves;
   }
@@ -251,7 +256,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   public N told(int node, N value, Object note) {
     testSymmetry(node, value, note);
     Supplier<N> call =
-        () -> new StepWatch(name).run(() -> system.told(node, value, note), value, note);
+        () -> new StepWatch(protocolName).run(() -> system.told(node, value, note), value, note);
     var next = notNull(call.get(), "told()");
     if (MutationFingerprint.hasIdentity(MutationFingerprint.of(next))) {
       requireEqual(next, call.get());
@@ -332,10 +337,10 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   }
 
   private InvalidProtocolException mistake(String what) {
-    return new InvalidProtocolException(name + " " + what);
+    return new InvalidProtocolException(protocolName + " " + what);
   }
 
   private InvalidProtocolException mistake(String what, String remedy) {
-    return new InvalidProtocolException(name + " " + what, remedy);
+    return new InvalidProtocolException(protocolName + " " + what, remedy);
   }
 }

@@ -6,17 +6,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 
 /// A global state whose nodes, channels and budget are decoded only when they are read. It records
 /// which places of the state vector have been read.
 final class LazyState<S> {
+  /// For each place of each state, whether it has been read.
   private final boolean[] read;
+
   private final List<S> states;
 
-  /// Creates `count` states, whose vectors follow each other in `vector`.
-  LazyState(TransitionCache<S, ?, ?, ?> cache, int[] vector, int count) {
-    int[] cells = Arrays.copyOf(vector, count * cache.tree.places);
+  /// Creates `count` states, whose vectors follow each other in `vectors`.
+  LazyState(TransitionCache<S, ?, ?, ?> cache, int[] vectors, int count) {
+    int[] cells = Arrays.copyOf(vectors, count * cache.tree.places);
     this.read = new boolean[cells.length];
     this.states = new ArrayList<>(count);
     for (int first = 0; first < cells.length; first += cache.tree.places) {
@@ -24,55 +27,72 @@ final class LazyState<S> {
     }
   }
 
+  /// Builds the state whose vector begins at the index `first` of `cells`.
   private <N, M> S decode(TransitionCache<S, N, M, ?> cache, int[] cells, int first) {
-    int nodes = cache.nodeCount();
-    int budgetPlace = cache.tree.places - 1;
     return cache.system.state(
-        new Parts<>(nodes, i -> cache.value(i, cells[markRead(first + i)])),
-        new Parts<>(
-            budgetPlace - nodes, i -> cache.cachedMessages(cells[markRead(first + nodes + i)])),
-        new Parts<>(
+        new LazyList<>(cache.nodeCount(), node -> cache.value(node, readId(cells, first + node))),
+        new LazyList<>(
+            cache.links().size(),
+            link -> cache.cachedMessages(readId(cells, first + cache.linkPlace(link)))),
+        new LazyList<>(
             cache.system.purse().size(),
-            i -> cache.budget(cells[markRead(first + budgetPlace)]).get(i)));
+            counter -> cache.budget(readId(cells, first + cache.budgetPlace())).get(counter)));
   }
 
   /// Whether a system's [NodeSystem#state] keeps the lists that it is given without reading them.
-  static boolean suits(TransitionCache<?, ?, ?, ?> cache) {
-    var invalid = new int[cache.tree.places];
-    Arrays.fill(invalid, Integer.MAX_VALUE);
+  /// Only then do the places that have been read show what a predicate depends on.
+  static <N, M> boolean isSupportedBy(NodeSystem<?, N, M, ?> system, int nodeCount, int linkCount) {
+    var wasRead = new AtomicBoolean();
     try {
-      return Arrays.equals(new LazyState<>(cache, invalid, 1).read, new boolean[invalid.length]);
-    } catch (Throwable e) { // no part of that vector can be read
+      var unused =
+          system.state(
+              unreadable(nodeCount, wasRead),
+              unreadable(linkCount, wasRead),
+              unreadable(system.purse().size(), wasRead));
+      return !wasRead.get(); // the system may have caught the exception of a list
+    } catch (Throwable e) {
+      // A list has been read, or the system has a defect, which the search then reports.
       return false;
     }
+  }
+
+  /// Returns a list that sets `wasRead` and throws when one of its elements is read.
+  private static <T> List<T> unreadable(int size, AtomicBoolean wasRead) {
+    return new LazyList<>(
+        size,
+        index -> {
+          wasRead.set(true);
+          throw new IllegalArgumentException("this list has no element to read");
+        });
   }
 
   S state(int index) {
     return states.get(index);
   }
 
-  /// Records that a place has been read, and returns it.
-  private int markRead(int place) {
+  /// Returns the id in a place, and records that the place has been read.
+  private int readId(int[] cells, int place) {
     read[place] = true;
-    return place;
+    return cells[place];
   }
 
   boolean hasRead(int place) {
     return read[place];
   }
 
-  private static final class Parts<T> extends AbstractList<T> implements RandomAccess {
+  /// A list that computes an element each time that it is read.
+  private static final class LazyList<T> extends AbstractList<T> implements RandomAccess {
     private final int size;
-    private final IntFunction<T> part;
+    private final IntFunction<T> element;
 
-    Parts(int size, IntFunction<T> part) {
+    LazyList(int size, IntFunction<T> element) {
       this.size = size;
-      this.part = part;
+      this.element = element;
     }
 
     @Override
     public T get(int index) {
-      return part.apply(Objects.checkIndex(index, size));
+      return element.apply(Objects.checkIndex(index, size));
     }
 
     @Override

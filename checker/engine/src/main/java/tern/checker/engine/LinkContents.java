@@ -22,10 +22,10 @@ final class LinkContents {
   private final Channels<Integer> channels;
 
   /// For each channel, the index of the first channel of the same kind. These share cache entries.
-  private final int[] kinds;
+  private final int[] firstOfKind;
 
   private final Interner<List<Integer>> contents = new Interner<>();
-  private final Interner<Edit> effects = new Interner<>();
+  private final Interner<Edit> edits = new Interner<>();
 
   /// The pairs of a sequence and an edit that have been applied, and the resulting sequence of
   /// each.
@@ -33,10 +33,10 @@ final class LinkContents {
 
   private final IntArray results = new IntArray();
 
-  /// The pairs of a message and its position; see [Inbox#offers].
-  private final PairTable offers = new PairTable();
+  /// The pairs of a message and its position; see [Inbox#deliverables].
+  private final PairTable deliverables = new PairTable();
 
-  /// For each channel, the messages that each sequence offers.
+  /// For each channel, the deliverable messages of each sequence.
   private final List<PagedArray<Inbox>> inboxes = new ArrayList<>();
 
   /// The id of the empty sequence.
@@ -45,23 +45,23 @@ final class LinkContents {
   /// The messages in a channel that its receiver can take next. Both arrays have one element for
   /// each such message.
   ///
-  /// @param offers for each message, an id that encodes the message and its position in the
+  /// @param deliverables for each message, an id that encodes the message and its position in the
   ///   channel; see [#message] and [#position]
   /// @param rests for each message, the id of the sequence that remains in the channel once that
   ///   message is taken
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
-  record Inbox(int[] offers, int[] rests) {
+  record Inbox(int[] deliverables, int[] rests) {
     private static final Inbox NONE = new Inbox(new int[0], new int[0]);
 
-    /// Returns the messages whose offers pass a test.
+    /// Returns the messages whose ids in `deliverables` pass a test.
     Inbox only(IntPredicate test) {
       var kept = NONE;
-      for (int i = 0; i < offers.length; i++) {
-        if (test.test(offers[i])) {
-          int size = kept.offers.length;
+      for (int i = 0; i < deliverables.length; i++) {
+        if (test.test(deliverables[i])) {
+          int size = kept.deliverables.length;
           kept =
-              new Inbox(Arrays.copyOf(kept.offers, size + 1), Arrays.copyOf(kept.rests, size + 1));
-          kept.offers[size] = offers[i];
+              new Inbox(Arrays.copyOf(kept.deliverables, size + 1), Arrays.copyOf(kept.rests, size + 1));
+          kept.deliverables[size] = deliverables[i];
           kept.rests[size] = rests[i];
         }
       }
@@ -78,19 +78,20 @@ final class LinkContents {
     EMPTY
   }
 
+  /// A change of a channel, as [#effect] numbers it.
   private record Edit(int link, Change change, int argument) {}
 
   /// Creates an empty table. `messages` returns the message that has a given id.
   LinkContents(List<Link> links, Function<Integer, ?> messages) {
     this.links = links;
     this.channels = new Channels<>(messages);
-    this.kinds = new int[links.size()];
+    this.firstOfKind = new int[links.size()];
     var first = new HashMap<Object, Integer>();
     for (var link : links) {
       int index = inboxes.size();
-      kinds[index] =
-          first.computeIfAbsent(List.of(link.isInbox(), link.skips(), link.kind()), it -> index);
-      inboxes.add(kinds[index] == index ? new PagedArray<>() : inboxes.get(kinds[index]));
+      var kind = List.of(link.isInbox(), link.skips(), link.kind());
+      firstOfKind[index] = first.computeIfAbsent(kind, unused -> index);
+      inboxes.add(firstOfKind[index] == index ? new PagedArray<>() : inboxes.get(firstOfKind[index]));
     }
   }
 
@@ -115,7 +116,7 @@ final class LinkContents {
   ///
   /// @param argument the id of a message, or for `DISCONNECT` the index of a node
   int effect(int link, Change change, int argument) {
-    return effects.intern(new Edit(kinds[link], change, argument));
+    return edits.intern(new Edit(firstOfKind[link], change, argument));
   }
 
   /// Applies a change from [#effect] to the sequence with the id `id`, and returns the new
@@ -123,7 +124,7 @@ final class LinkContents {
   int after(int id, int effect) {
     int pair = applied.intern(id, effect);
     if (results.getId(pair) == IntArray.NO_ID) {
-      results.setId(pair, SlowPath.call(() -> intern(changed(value(id), effects.value(effect)))));
+      results.setId(pair, SlowPath.call(() -> intern(changed(value(id), edits.value(effect)))));
     }
     return results.getId(pair);
   }
@@ -148,23 +149,23 @@ final class LinkContents {
   }
 
   private Inbox computeInbox(Link link, List<Integer> messages) {
-    int[] offered = channels.offered(link, messages);
-    var inbox = new Inbox(new int[offered.length], new int[offered.length]);
-    for (int i = 0; i < offered.length; i++) {
-      inbox.offers[i] = offers.intern(messages.get(offered[i]), Channels.place(link, offered[i]));
-      inbox.rests[i] = intern(channels.deliver(link, messages, offered[i]));
+    int[] positions = channels.offered(link, messages);
+    var inbox = new Inbox(new int[positions.length], new int[positions.length]);
+    for (int i = 0; i < positions.length; i++) {
+      inbox.deliverables[i] = deliverables.intern(messages.get(positions[i]), Channels.place(link, positions[i]));
+      inbox.rests[i] = intern(channels.deliver(link, messages, positions[i]));
     }
     return inbox;
   }
 
-  /// Returns the id of the message for an id from [Inbox#offers].
-  int message(int offer) {
-    return PairTable.first(offers.get(offer));
+  /// Returns the id of the message for an id from [Inbox#deliverables].
+  int message(int deliverable) {
+    return PairTable.first(deliverables.get(deliverable));
   }
 
-  /// Returns an offer's position in its channel, which is the `place` of [NodeSystem#receive].
-  int position(int offer) {
-    return PairTable.second(offers.get(offer));
+  /// Returns a deliverable's position in its channel: the `place` of [NodeSystem#receive].
+  int position(int deliverable) {
+    return PairTable.second(deliverables.get(deliverable));
   }
 
   int size() {
@@ -191,14 +192,14 @@ final class LinkContents {
     }
     return bytes.sum()
         + contents.bytes()
-        + effects.bytes()
+        + edits.bytes()
         + applied.bytes()
         + results.bytes()
-        + offers.bytes();
+        + deliverables.bytes();
   }
 
   private static long bytesOf(Inbox inbox) {
     return ObjectSizes.object(2 * ObjectSizes.REFERENCE)
-        + 2 * ObjectSizes.array(inbox.offers().length, Integer.BYTES);
+        + 2 * ObjectSizes.array(inbox.deliverables().length, Integer.BYTES);
   }
 }

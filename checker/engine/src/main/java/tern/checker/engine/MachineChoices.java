@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject.Choice;
@@ -107,6 +108,7 @@ final class MachineChoices<N, E> {
           new Option<>(move, choice(label, ONLY_OUTCOME, move.owed()), label, options.size()));
     }
     options.sort((a, b) -> a.label.name.compareTo(b.label.name));
+    // Each run of options with one name holds the outcomes of one event.
     int from = 0;
     for (int to = 1; to <= options.size(); to++) {
       if (to == options.size()
@@ -124,7 +126,7 @@ final class MachineChoices<N, E> {
     var contents = new HashMap<Option<N, E>, String>();
     outcomes.forEach(it -> contents.put(it, texts.contents(it.move.next())));
     outcomes.sort(
-        Comparator.<Option<N, E>, String>comparing(it -> contents.getOrDefault(it, ""))
+        Comparator.<Option<N, E>, String>comparing(it -> Objects.requireNonNull(contents.get(it)))
             .thenComparing(it -> texts.contents(it.move.event())));
     for (int i = 0; i < outcomes.size(); i++) {
       var option = outcomes.get(i);
@@ -152,7 +154,13 @@ final class MachineChoices<N, E> {
       var name = outcome == ONLY_OUTCOME ? label.name : StepOrder.outcome(label.name, outcome - 1);
       label.choices[slot] =
           new Choice(
-              name, label.action, nextKey, nextKey, StateMachines.ONLY_NODE, Move.FREE, fair);
+              name,
+              label.action,
+              /* key= */ nextKey,
+              /* strand= */ nextKey,
+              StateMachines.ONLY_NODE,
+              Move.FREE,
+              fair);
       nextKey++;
     }
     return label.choices[slot];
@@ -164,8 +172,10 @@ final class MachineChoices<N, E> {
     var counts = new HashMap<String, Integer>();
     for (var option : options.stream().sorted(Comparator.comparingInt(it -> it.listed)).toList()) {
       var name = texts.formerName(option.move.event());
-      names.put(option, StepOrder.numbered(name, counts.merge(name, 1, Integer::sum) - 1));
+      int namesakes = counts.getOrDefault(name, 0);
+      counts.put(name, namesakes + 1);
+      names.put(option, StepOrder.numbered(name, namesakes));
     }
-    return options.stream().map(it -> names.getOrDefault(it, "")).toList();
+    return options.stream().map(it -> Objects.requireNonNull(names.get(it))).toList();
   }
 }

@@ -27,18 +27,21 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   /// The snapshot of a walker that has yet to choose an initial state.
   private static final Object NOT_BEGUN = new Object();
 
+  /// The details of a value that cannot be read. They differ from those of any other value.
+  private static final Object NO_DETAILS = new Object();
+
   private final Shared<S, N, M, E> shared;
   private final MachineChoices<N, E> choices;
 
   /// The current state, or null until an initial state is chosen.
-  private @Nullable Position<N, E> at;
+  private @Nullable Position<N, E> current;
 
   /// A direct-mapped cache of visited states, which gives way when memory is short.
   private SoftReference<@Nullable Position<N, E>[]> recent = new SoftReference<>(null);
 
   /// The data that a walker shares with its forks.
   ///
-  /// @param starts the initial states, in the order in which the first step offers them
+  /// @param starts the initial states, in the order in which the first step lists them
   private record Shared<S, N, M, E>(
       NodeSystem<S, N, M, E> system,
       List<Predicate<S>> bounds,
@@ -48,10 +51,17 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       List<Start<N>> starts,
       ChangeWatch watch) {}
 
-  /// An initial state, with its position in the system's own list.
-  private record Start<N>(N value, long fingerprint, String contents, int listed) {}
+  /// An initial state.
+  ///
+  /// @param sortKey the text by which the initial states are sorted
+  /// @param listIndex the state's position in the system's own list
+  private record Start<N>(N value, long fingerprint, String sortKey, int listIndex) {}
 
   /// A snapshot of a walker. Snapshots are equal if their values are the same.
+  ///
+  /// @param fingerprint the value's [MutationFingerprint], which shows a later change in place
+  /// @param hash the value's [StructuralHash]
+  /// @param details the value's [Details], which tell equal but distinguishable values apart
   record Saved<N>(N value, long fingerprint, long hash, Object details) {
     static <N> Saved<N> of(N value) {
       return new Saved<>(
@@ -60,7 +70,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
 
     /// Returns a snapshot of a value whose `hashCode` or `equals` throws.
     static <N> Saved<N> ofUnreadable(N value) {
-      return new Saved<>(value, MutationFingerprint.CONSTANT, /* hash= */ 0, /* details= */ "");
+      return new Saved<>(value, MutationFingerprint.CONSTANT, /* hash= */ 0, NO_DETAILS);
     }
 
     @Override
@@ -80,10 +90,10 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   /// A visited state, with its steps and its violations.
   private static final class Position<N, E> {
     private final Saved<N> saved;
-    private final CurrentViolations violated = new CurrentViolations();
+    private final CurrentViolations violations = new CurrentViolations();
 
-    /// The result of `violated.names()`, which is asked for after every step.
-    private List<String> names = List.of();
+    /// The result of `violations.names()`, which is asked for after every step.
+    private List<String> violationNames = List.of();
 
     private List<Option<N, E>> enabled = List.of();
     private boolean failed;
@@ -118,10 +128,10 @@ public final class MachineWalker<S, N, M, E> implements Subject {
     var values = Details.distinct(guarded.starts().stream().map(List::getFirst));
     var starts = new ArrayList<Start<N>>();
     for (var value : values) {
-      var contents = values.size() > 1 ? texts.contents(value) : "";
-      starts.add(new Start<>(value, MutationFingerprint.of(value), contents, starts.size()));
+      var sortKey = values.size() > 1 ? texts.contents(value) : ""; // one state needs no sorting
+      starts.add(new Start<>(value, MutationFingerprint.of(value), sortKey, starts.size()));
     }
-    starts.sort(Comparator.comparing(Start::contents));
+    starts.sort(Comparator.comparing(Start::sortKey));
     var bounds = Bounded.of(guarded);
     return new MachineWalker<>(
         new Shared<>(guarded, bounds, questions, outline, texts, starts, new ChangeWatch()));
@@ -147,25 +157,26 @@ public final class MachineWalker<S, N, M, E> implements Subject {
 
   @Override
   public void reset() {
-    if (choices.tidy()) {
-      recent.clear();
+    boolean hasForgottenNames = choices.tidy();
+    if (hasForgottenNames) {
+      recent.clear(); // the visited states hold choices with the old keys
     }
-    at = null;
+    current = null;
     if (shared.starts.size() == 1) {
-      take(0);
+      take(0); // chooses the only initial state
     }
   }
 
   @Override
   public int steps() {
-    return at == null ? shared.starts.size() : at.enabled.size();
+    return current == null ? shared.starts.size() : current.enabled.size();
   }
 
   @Override
   public Choice choice(int step) {
-    return at == null
+    return current == null
         ? StepOrder.startChoice(StepOrder.sortedStart(step), step)
-        : at.enabled.get(step).choice;
+        : current.enabled.get(step).choice;
   }
 
   @Override
@@ -175,34 +186,34 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       return step;
     }
     var former =
-        at == null
-            ? shared.starts.stream().map(it -> StepOrder.listedStart(it.listed)).toList()
-            : choices.formerNames(at.enabled);
+        current == null
+            ? shared.starts.stream().map(it -> StepOrder.listedStart(it.listIndex)).toList()
+            : choices.formerNames(current.enabled);
     return former.indexOf(stored);
   }
 
   @Override
   public boolean stutters(int step) {
-    return at != null && at.enabled.get(step).leadsBackTo(at.saved.value);
+    return current != null && current.enabled.get(step).leadsBackTo(current.saved.value);
   }
 
   @Override
   public void take(int step) {
     N value;
-    if (at == null) {
+    if (current == null) {
       var start = shared.starts.get(step);
       value = start.value;
       ChangeWatch.requireUnchanged(STATE, value, start.fingerprint);
     } else {
-      value = at.enabled.get(step).move.next();
+      value = current.enabled.get(step).move.next();
     }
     try {
-      visit(at == null ? Saved.of(value) : at.after(step));
+      visit(current == null ? Saved.of(value) : current.after(step));
     } catch (Throwable e) { // from the state's hashCode or equals
       CurrentViolations.requireViolation(e);
-      at = new Position<>(Saved.ofUnreadable(value));
-      at.names = List.of(at.violated.addOfProtocol(e));
-      at.failed = true;
+      current = new Position<>(Saved.ofUnreadable(value));
+      current.violationNames = List.of(current.violations.addOfProtocol(e));
+      current.failed = true;
     }
   }
 
@@ -218,10 +229,10 @@ public final class MachineWalker<S, N, M, E> implements Subject {
     var known = table[slot];
     if (known != null && known.saved.equals(state)) {
       ChangeWatch.requireUnchanged(STATE, known.saved.value, known.saved.fingerprint);
-      at = known;
+      current = known;
     } else {
-      at = examine(state);
-      table[slot] = at;
+      current = examine(state);
+      table[slot] = current;
       shared.watch.add(STATE, state.value, state.fingerprint);
     }
   }
@@ -230,87 +241,88 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   private Position<N, E> examine(Saved<N> state) {
     var system = shared.system;
     var position = new Position<N, E>(state);
-    var violated = position.violated;
+    var violations = position.violations;
     boolean outside = false;
     try {
       var failure = system.failure(state.value);
-      failure.ifPresent(violated::add);
+      failure.ifPresent(violations::add);
       outside =
           !shared.bounds.isEmpty()
               && Bounded.excludes(shared.bounds, StateMachines.state(system, state.value));
       if (failure.isEmpty() && !outside) {
         position.enabled =
-            choices.sorted(StateMachines.moves(system, state.value, violated::recover));
+            choices.sorted(StateMachines.moves(system, state.value, violations::recover));
       }
     } catch (Throwable e) {
-      violated.addOfProtocol(e);
+      violations.addOfProtocol(e);
     }
-    position.failed = position.enabled.isEmpty() && !violated.names().isEmpty();
+    position.failed = position.enabled.isEmpty() && !violations.names().isEmpty();
     if (!shared.questions.isEmpty()) {
       boolean isDeadEnd = position.enabled.isEmpty() && !position.failed && !outside;
-      checkQuestions(state.value, isDeadEnd, violated);
+      checkQuestions(state.value, isDeadEnd, violations);
     }
-    position.names = violated.names();
+    position.violationNames = violations.names();
     return position;
   }
 
-  /// Adds the exceptions of the questions to `violated`, and then the questions that are false.
-  private void checkQuestions(N value, boolean isDeadEnd, CurrentViolations violated) {
+  /// Adds the exceptions of the questions to `violations`, and then the questions that are false.
+  private void checkQuestions(N value, boolean isDeadEnd, CurrentViolations violations) {
     var falses = new ArrayList<String>(0);
     try {
       var state = StateMachines.state(shared.system, value);
       long fingerprint = MutationFingerprint.of(state);
       for (var question : shared.questions) {
         try {
-          if ((isDeadEnd || question.scope() instanceof Question.OfState)
+          boolean applies = isDeadEnd || question.scope() instanceof Question.OfState;
+          if (applies
               && !PropertyGuard.test(
                   question.name(), question.ofWholeState(), state, fingerprint)) {
             falses.add(question.name());
           }
         } catch (Throwable e) {
-          violated.add(question.name(), e);
+          violations.add(question.name(), e);
         }
       }
     } catch (Throwable e) {
-      violated.addOfProtocol(e);
+      violations.addOfProtocol(e);
     }
-    falses.forEach(violated::add);
+    falses.forEach(violations::add);
   }
 
   @Override
   public List<String> violated() {
-    return at == null ? List.of() : at.names;
+    return current == null ? List.of() : current.violationNames;
   }
 
   @Override
   public @Nullable Throwable exception(String violation) {
-    return at == null ? null : at.violated.exception(violation);
+    return current == null ? null : current.violations.exception(violation);
   }
 
   @Override
   public boolean hasFailed() {
-    return at != null && at.failed;
+    return current != null && current.failed;
   }
 
   @Override
   public long outline() {
-    if (at != null && at.outline == NOT_COMPUTED) {
-      at.outline = HashMixer.mix(0, shared.outline.node().apply(at.saved.value).hashCode());
+    if (current != null && current.outline == NOT_COMPUTED) {
+      current.outline = HashMixer.mix(0, shared.outline.node().apply(current.saved.value).hashCode());
     }
-    return at == null ? 0 : at.outline;
+    return current == null ? 0 : current.outline;
   }
 
   /// Returns the same number as a [Walker], because corpora store it.
   @Override
   public long detail(int node) {
-    int detail = at == null ? 0 : shared.outline.detail().apply(at.saved.value).hashCode();
+    int detail = current == null ? 0 : shared.outline.detail().apply(current.saved.value).hashCode();
     int emptyBudget = List.of().hashCode();
     return HashMixer.mix(HashMixer.mix(node, detail), emptyBudget);
   }
 
   @Override
   public Object save() {
-    return at == null ? NOT_BEGUN : at.saved;
+    return current == null ? NOT_BEGUN : current.saved;
   }
 
   @Override
@@ -320,7 +332,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       ChangeWatch.requireUnchanged(STATE, saved.value, saved.fingerprint);
       visit((Saved<N>) saved);
     } else {
-      at = null;
+      current = null;
     }
     return true;
   }
@@ -331,26 +343,34 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   /// @throws IllegalArgumentException if a step is not enabled
   public Path<S, E> path(List<String> schedule) {
     reset();
-    int first = at == null ? 1 : 0;
-    if (at == null) {
-      var listed = IntStream.range(0, steps()).filter(it -> shared.starts.get(it).listed == 0);
-      take(schedule.isEmpty() ? listed.findFirst().orElseThrow() : require(schedule, 0));
+    int firstMove = current == null ? 1 : 0; // the first name may choose the initial state
+    if (current == null) {
+      take(schedule.isEmpty() ? firstListedStart() : require(schedule, 0));
     }
-    var initial = StateMachines.state(shared.system, Objects.requireNonNull(at).saved.value);
+    var initial = StateMachines.state(shared.system, Objects.requireNonNull(current).saved.value);
     var steps = new ArrayList<Step<S, E>>();
-    for (int i = first; i < schedule.size(); i++) {
+    boolean isUnbroken = true;
+    for (int i = firstMove; i < schedule.size(); i++) {
       int step = require(schedule, i);
-      var move = Objects.requireNonNull(at).enabled.get(step).move;
+      var move = Objects.requireNonNull(current).enabled.get(step).move;
       take(step);
       try {
-        boolean isUnbroken = steps.size() == i - first;
         if (isUnbroken) {
           steps.add(new Step<>(move.event(), StateMachines.state(shared.system, move.next())));
         }
       } catch (Throwable e) {
         CurrentViolations.requireViolation(e);
+        isUnbroken = false;
       }
     }
     return new Path<>(initial, steps);
+  }
+
+  /// Returns the step that chooses the initial state which the system lists first.
+  private int firstListedStart() {
+    return IntStream.range(0, shared.starts.size())
+        .filter(step -> shared.starts.get(step).listIndex == 0)
+        .findFirst()
+        .orElseThrow();
   }
 }

@@ -15,10 +15,10 @@ record MovePacker<N, M, E>(
     TransitionClasses classes) {
 
   /// The node that moves and the message that it receives, as in a [Trigger].
-  record Cause(int node, int link, int offer) {
+  record Cause(int node, int link, int deliverable) {
     /// Returns the cause of the moves that `node` takes without receiving a message.
     static Cause ofOwnMoves(int node) {
-      return new Cause(node, Trigger.NO_LINK, /* offer= */ 0);
+      return new Cause(node, Trigger.NO_LINK, /* deliverable= */ 0);
     }
   }
 
@@ -57,7 +57,7 @@ record MovePacker<N, M, E>(
   private int transitionClass(Cause cause, int event) {
     return cause.link == Trigger.NO_LINK
         ? classes.ofOwn(cause.node, event)
-        : classes.ofReceipt(cause.link, cause.offer);
+        : classes.ofReceipt(cause.link, cause.deliverable);
   }
 
   /// Whether an effect commutes with the local moves of all other nodes. Sending on a channel that
@@ -77,9 +77,9 @@ record MovePacker<N, M, E>(
       case Effect.Empty<M>(int link) -> addChange(link, Change.EMPTY, /* argument= */ 0, packed);
       case Effect.Tell<M>(int other, Object note) -> packed.add(other).add(ids.notes.intern(note));
       case Effect.Lose<M>() ->
-          addChange(cause.link, Change.LOSE, ids.contents.message(cause.offer), packed);
+          addChange(cause.link, Change.LOSE, ids.contents.message(cause.deliverable), packed);
       case Effect.Duplicate<M>() ->
-          addChange(cause.link, Change.DUPLICATE, ids.contents.message(cause.offer), packed);
+          addChange(cause.link, Change.DUPLICATE, ids.contents.message(cause.deliverable), packed);
       case Effect.Disconnect<M>(int link, int sender) ->
           addChange(link, Change.DISCONNECT, sender, packed);
     }

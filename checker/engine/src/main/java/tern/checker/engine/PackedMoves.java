@@ -13,7 +13,7 @@ import tern.checker.engine.store.PairTable;
 /// - whether it is local, meaning that it only changes its node, sends messages and uses budget;
 /// - its class in [TransitionClasses], and two bit sets that cache which classes it commutes with;
 /// - the length of its effects, then the effects. Each effect is an index into the state vector,
-///   and the id of a notification or of a channel's change.
+///   and the id of a note or of a channel's change.
 ///
 /// @param failure the name of the node's fatal failure, or null
 /// @param thrown what the protocol threw instead of returning its moves, or null
@@ -21,9 +21,10 @@ import tern.checker.engine.store.PairTable;
 /// @param optional the optional moves
 @SuppressWarnings("ArrayRecordComponent") // instances are never compared
 record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] fair, int[] optional) {
-  static final PackedMoves NONE = new PackedMoves(null, null, new int[0], new int[0]);
+  static final PackedMoves NONE =
+      new PackedMoves(/* failure= */ null, /* thrown= */ null, new int[0], new int[0]);
 
-  // The offsets of a move's fields. Each of the two bit sets takes two ints, the high half first.
+  // The offsets of a move's fields. Each of the two bit sets takes two ints.
   static final int COST = 0;
   static final int EVENT = 1;
   static final int NEXT = 2;
@@ -31,8 +32,12 @@ record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] fair
   static final int CLASS = 4;
   private static final int DECIDED = 5;
   private static final int COMMUTING = 7;
-  private static final int LENGTH = 9;
+  private static final int EFFECTS_LENGTH = 9;
   private static final int EFFECTS = 10;
+
+  // The offsets of the two ints of a bit set.
+  private static final int HIGH_HALF = 0;
+  private static final int LOW_HALF = 1;
 
   // The offsets of an effect's fields, and their number.
   static final int EFFECT_PLACE = 0;
@@ -70,10 +75,10 @@ record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] fair
 
     /// Records whether this move commutes with the moves of a class; see [TransitionClasses].
     void decide(int transitionClass, boolean commutes) {
-      int word = at + (transitionClass < Integer.SIZE ? 1 : 0);
+      int half = transitionClass < Integer.SIZE ? LOW_HALF : HIGH_HALF;
       int bit = 1 << transitionClass; // the shift wraps at 32 bits
-      packed[word + COMMUTING] |= commutes ? bit : 0;
-      packed[word + DECIDED] |= bit;
+      packed[at + COMMUTING + half] |= commutes ? bit : 0;
+      packed[at + DECIDED + half] |= bit;
     }
 
     /// Whether both moves have an effect on the same node or channel.
@@ -109,7 +114,7 @@ record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] fair
     head[NEXT] = next;
     head[LOCAL] = local ? 1 : 0;
     head[CLASS] = transitionClass;
-    head[LENGTH] = EFFECT_SIZE * move.effects().size();
+    head[EFFECTS_LENGTH] = EFFECT_SIZE * move.effects().size();
     return head;
   }
 
@@ -124,7 +129,7 @@ record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] fair
 
   /// Returns the offset at which a move's effects end and the next move begins.
   static int end(int[] packed, int offset) {
-    return effects(offset) + packed[offset + LENGTH];
+    return effects(offset) + packed[offset + EFFECTS_LENGTH];
   }
 
   // Any thread may write the commutation bits without locking. A write that another thread misses,
@@ -133,13 +138,17 @@ record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] fair
   /// Returns the transition classes for which it has been decided whether they commute with the
   /// move at `offset`, as a bit set; see [TransitionClasses].
   static long decided(int[] packed, int offset) {
-    return PairTable.pair(packed[offset + DECIDED], packed[offset + DECIDED + 1]);
+    return bitSetAt(packed, offset + DECIDED);
   }
 
   /// Returns a bit set of the [TransitionClasses] that are known to commute with the move at
   /// `offset`.
   static long commuting(int[] packed, int offset) {
-    return PairTable.pair(packed[offset + COMMUTING], packed[offset + COMMUTING + 1]);
+    return bitSetAt(packed, offset + COMMUTING);
+  }
+
+  private static long bitSetAt(int[] packed, int index) {
+    return PairTable.pair(packed[index + HIGH_HALF], packed[index + LOW_HALF]);
   }
 
   /// Returns the only move whose packed field at offset `field` equals `number`. Returns null if

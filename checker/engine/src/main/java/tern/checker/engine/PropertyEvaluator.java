@@ -17,10 +17,10 @@ import tern.checker.engine.store.PagedArray;
 final class PropertyEvaluator<S, N> {
   private final List<Question<S, N>> questions;
   private final TransitionCache<S, N, ?, ?> cache;
-  private final int nodes;
+  private final int nodeCount;
 
   /// For each node, the facts about each of its values.
-  private final List<PagedArray<NodeFacts>> facts = new ArrayList<>();
+  private final List<PagedArray<NodeFacts>> factsByNode = new ArrayList<>();
 
   /// The cached results of each question that reads views.
   private final List<ProjectionCache<N>> projections = new ArrayList<>();
@@ -70,21 +70,21 @@ final class PropertyEvaluator<S, N> {
     PropertyGuard.requireDistinct(questions.stream().map(Question::name).toList());
     this.questions = List.copyOf(questions);
     this.cache = cache;
-    this.nodes = cache.nodeCount();
+    this.nodeCount = cache.nodeCount();
     this.tests = questions.stream().map(Question::ofWholeState).toList();
     this.cachedTests =
         questions.stream()
             .map(it -> CachedPredicate.of(cache, it.name(), it.ofWholeState()))
             .toList();
-    for (int node = 0; node < nodes; node++) {
-      facts.add(new PagedArray<>());
+    for (int node = 0; node < nodeCount; node++) {
+      factsByNode.add(new PagedArray<>());
       stepViews.add(new IntArray());
     }
     for (int index = 0; index < questions.size(); index++) {
       addToGroup(questions.get(index), index);
     }
-    this.readsNodes =
-        ofState.cardinality() + atEnd.cardinality() + ofStatePairs.size() < questions.size();
+    int globalQuestions = ofState.cardinality() + atEnd.cardinality() + ofStatePairs.size();
+    this.readsNodes = globalQuestions < questions.size();
   }
 
   private void addToGroup(Question<S, N> question, int index) {
@@ -142,7 +142,7 @@ final class PropertyEvaluator<S, N> {
   }
 
   private boolean hasSameStepViews(int[] cells, int[] next) {
-    for (int node = 0; node < nodes; node++) {
+    for (int node = 0; node < nodeCount; node++) {
       if (cells[node] != next[node] && stepView(node, cells[node]) != stepView(node, next[node])) {
         return false;
       }
@@ -157,8 +157,8 @@ final class PropertyEvaluator<S, N> {
 
   private int computeStepView(int node, int valueId) {
     var views = facts(node, valueId).views();
-    var seen = ofSteps.stream().map(viewQuestion -> views[viewQuestion.projection]).toList();
-    int stepView = distinctStepViews.intern(seen);
+    var ofAllQuestions = ofSteps.stream().map(viewQuestion -> views[viewQuestion.projection]).toList();
+    int stepView = distinctStepViews.intern(ofAllQuestions);
     stepViews.get(node).setId(valueId, stepView);
     return stepView;
   }
@@ -196,21 +196,37 @@ final class PropertyEvaluator<S, N> {
     if (readsNodes) {
       falses.or(falsesOfNodes(at.cells(), at.nodesId()));
     }
-    for (int node = 0; someThrew && node < nodes; node++) {
+    if (someThrew) {
+      recoverFromNodes(at);
+    }
+    checkAtRest(at, hasFairStep, falses);
+  }
+
+  /// Passes to a state the exceptions that questions have thrown on the values of its nodes.
+  private void recoverFromNodes(StateView<S> at) {
+    for (int node = 0; node < nodeCount; node++) {
       facts(node, at.cells()[node])
           .thrown()
           .forEach(it -> at.recover(it.property(), it.exception()));
     }
+  }
+
+  /// Evaluates the questions that apply only if a state is quiescent, or has no weakly fair step.
+  private void checkAtRest(StateView<S> at, boolean hasFairStep, BitSet falses) {
     boolean asksAtRest = !atRest.isEmpty() || !ofNodeAtRest.isEmpty();
-    boolean stops = !hasFairStep && at.failure() == null && asksAtRest;
-    boolean quiet = (stops || !whenQuiet.isEmpty()) && isQuiet(at);
+    boolean mayStop = asksAtRest && !hasFairStep && at.failure() == null;
+    boolean needsQuiet = mayStop || !whenQuiet.isEmpty();
+    boolean quiet = needsQuiet && isQuiet(at);
     if (quiet) {
       checkViews(whenQuiet, at.cells(), falses);
     }
-    if (stops && !quiet && !isSettled(at)) {
+    boolean isStuck = mayStop && !quiet && !isSettled(at);
+    if (isStuck) {
       falses.or(atRest);
     }
-    if (!stops || !quiet) {
+    // These questions were evaluated with the other questions about nodes, but count only at rest.
+    boolean isAtRest = mayStop && quiet;
+    if (!isAtRest) {
       falses.andNot(ofNodeAtRest);
     }
   }
@@ -220,7 +236,7 @@ final class PropertyEvaluator<S, N> {
     if (!at.linksAreEmpty()) {
       return false;
     }
-    for (int node = 0; node < nodes; node++) {
+    for (int node = 0; node < nodeCount; node++) {
       if (!factsIn(at, node).quiet()) {
         return false;
       }
@@ -234,7 +250,7 @@ final class PropertyEvaluator<S, N> {
   boolean isSettled(StateView<S> at) {
     boolean down = false;
     boolean settled = true;
-    for (int node = 0; node < nodes; node++) {
+    for (int node = 0; node < nodeCount; node++) {
       var known = factsIn(at, node);
       if (known.heldUp()) {
         return true;
@@ -245,7 +261,9 @@ final class PropertyEvaluator<S, N> {
     return settled && down;
   }
 
+  /// Evaluates the questions with the given indices, which read the global state.
   private void checkGlobal(BitSet indices, StateView<S> at, BitSet falses) {
+    // A cached test decodes only the parts that it reads, so it needs no state.
     var state = cache.cachesPredicates ? null : at.state();
     long fingerprint =
         cache.runsUserCode ? MutationFingerprint.of(state) : MutationFingerprint.CONSTANT;
@@ -283,9 +301,10 @@ final class PropertyEvaluator<S, N> {
 
   private BitSet computeFalsesOfNodes(int[] cells) {
     var falses = new BitSet();
-    var unreached = new BitSet(); // the goals that are true of no node
+    // An invariant is false if it is false of any node, but a goal only if it is false of all.
+    var unreached = new BitSet();
     unreached.or(goalsOfNode);
-    for (int node = 0; node < nodes; node++) {
+    for (int node = 0; node < nodeCount; node++) {
       var own = facts(node, cells[node]).falses();
       falses.or(own);
       unreached.and(own);
@@ -304,9 +323,10 @@ final class PropertyEvaluator<S, N> {
     }
   }
 
+  /// Returns the id of each node's view for a question.
   private int[] views(ViewQuestion viewQuestion, int[] cells) {
-    var views = new int[nodes];
-    for (int node = 0; node < nodes; node++) {
+    var views = new int[nodeCount];
+    for (int node = 0; node < nodeCount; node++) {
       views[node] = facts(node, cells[node]).views()[viewQuestion.projection];
     }
     return views;
@@ -318,8 +338,8 @@ final class PropertyEvaluator<S, N> {
   }
 
   private NodeFacts facts(int node, int valueId) {
-    var known = facts.get(node).get(valueId);
-    return known != null ? known : facts.get(node).get(valueId, () -> computeFacts(node, valueId));
+    var known = factsByNode.get(node).get(valueId);
+    return known != null ? known : factsByNode.get(node).get(valueId, () -> computeFacts(node, valueId));
   }
 
   private NodeFacts computeFacts(int node, int valueId) {
@@ -341,7 +361,7 @@ final class PropertyEvaluator<S, N> {
     }
     int[] views = projections.stream().mapToInt(each -> each.viewId(value)).toArray();
     return new NodeFacts(
-        falseSets.value(falseSets.intern(falses)),
+        falseSets.value(falseSets.intern(falses)), // shares one instance among equal sets
         cache.system.isQuiet(value),
         cache.system.isDown(value),
         cache.system.isSettled(value),
@@ -354,14 +374,14 @@ final class PropertyEvaluator<S, N> {
     return switch (question.scope()) {
       case Question.OfNode<S, N>(var test) -> test.test(value);
       case Question.OfNodeAtRest<S, N>(var test) -> test.test(value);
-      default -> true;
+      default -> true; // the question does not concern a single node
     };
   }
 
   /// Returns the heap usage of the cached results.
   Footprint footprint() {
     var bytes = new LongAdder();
-    for (var column : facts) {
+    for (var column : factsByNode) {
       bytes.add(column.bytes());
       column.forEach(each ->
           bytes.add(

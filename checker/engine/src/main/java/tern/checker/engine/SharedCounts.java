@@ -19,7 +19,8 @@ public record SharedCounts(
     Map<String, Witness> witnesses)
     implements Serializable {
   /// The results for no states.
-  public static final SharedCounts NONE = new SharedCounts(0, 0, Map.of(), Map.of(), Map.of());
+  public static final SharedCounts NONE =
+      new SharedCounts(/* states= */ 0, /* outside= */ 0, Map.of(), Map.of(), Map.of());
 
   /// A state with a violation, or one that satisfies a reachability goal.
   ///

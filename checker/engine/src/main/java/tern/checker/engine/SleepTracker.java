@@ -30,7 +30,7 @@ final class SleepTracker {
 
   /// For each transition class, a bit set of the nodes and channels that its steps from the current
   /// state read or change. An entry is valid only if its transition class is in the bit set `done`.
-  private final long[] places = new long[Long.SIZE];
+  private final long[] placesByClass = new long[Long.SIZE];
 
   SleepTracker(TransitionCache<?, ?, ?, ?> cache, ThreadCache threadCache) {
     this.cache = cache;
@@ -54,19 +54,19 @@ final class SleepTracker {
   /// Records that the exploration has taken or skipped a move from the current state. The move may
   /// then be added to the sleep sets of the successors that are computed after it. The move is at
   /// `offset` in `packed`.
-  void note(Trigger trigger, int[] packed, int offset) {
+  void markDone(Trigger trigger, int[] packed, int offset) {
     int transitionClass = packed[offset + PackedMoves.CLASS];
     if (transitionClass != TransitionClasses.NONE) {
       boolean first = (done >>> transitionClass & 1) == 0;
-      places[transitionClass] =
-          places(trigger, packed, offset) | (first ? 0 : places[transitionClass]);
+      placesByClass[transitionClass] =
+          placesOfMove(trigger, packed, offset) | (first ? 0 : placesByClass[transitionClass]);
       done |= 1L << transitionClass;
     }
   }
 
   /// Returns the nodes and channels that a move reads or changes, as a bit set of vector indices.
   /// Indices that differ by 64 share a bit, which only makes fewer steps independent.
-  private static long places(Trigger trigger, int[] packed, int offset) {
+  private static long placesOfMove(Trigger trigger, int[] packed, int offset) {
     long places = 1L << trigger.node;
     if (trigger.hasMessage()) {
       places |= 1L << trigger.place();
@@ -86,7 +86,7 @@ final class SleepTracker {
   long after(int[] cells, Trigger trigger, int[] packed, int offset) {
     return PackedMoves.isLocal(packed, offset)
         ? afterLocal(cells, trigger, packed, offset)
-        : independentOf(places(trigger, packed, offset));
+        : independentOf(placesOfMove(trigger, packed, offset));
   }
 
   /// Returns the transition classes that are independent of a move, as a bit set. A class qualifies
@@ -95,27 +95,27 @@ final class SleepTracker {
   ///
   /// @param touched the nodes and channels that the move reads or changes, as a bit set
   private long independentOf(long touched) {
-    long next = 0;
+    long asleep = 0;
     for (long rest = done; rest != 0; rest &= rest - 1) {
       int transitionClass = Long.numberOfTrailingZeros(rest);
-      next |= (places[transitionClass] & touched) == 0 ? 1L << transitionClass : 0;
+      asleep |= (placesByClass[transitionClass] & touched) == 0 ? 1L << transitionClass : 0;
     }
-    return next;
+    return asleep;
   }
 
   /// Returns the sleep set of the state that a local move leads to.
   private long afterLocal(int[] cells, Trigger trigger, int[] packed, int offset) {
     long candidates = sleepSet | done;
     long ofSameNode = candidates & classes.ofNode(trigger.node);
-    long next = candidates & ~ofSameNode;
+    long asleep = candidates & ~ofSameNode;
     if (ofSameNode == 0) {
-      return next;
+      return asleep;
     }
-    long links = ofSameNode & classes.links();
+    long links = ofSameNode & classes.queueClasses();
     if (links != 0 && !trigger.hasMessage()) {
-      next |= commutingLinks(links, cells, trigger, packed[offset + PackedMoves.CLASS]);
+      asleep |= commutingLinks(links, cells, trigger, packed[offset + PackedMoves.CLASS]);
     }
-    return next | CommutationTest.among(ofSameNode & ~links, trigger, packed, offset);
+    return asleep | CommutationTest.among(ofSameNode & ~links, trigger, packed, offset);
   }
 
   /// Returns the channels whose next delivery commutes with a given move of their receiver, as a
@@ -138,11 +138,9 @@ final class SleepTracker {
   }
 
   private boolean commutes(int link, int[] cells, Trigger trigger, int transitionClass) {
-    delivery.node = trigger.node;
-    delivery.value = trigger.value;
-    delivery.link = link;
-    delivery.offer = cache.inbox(link, cells[delivery.place()]).offers()[0];
-    var receipts = threadCache.receive(link, delivery.value, delivery.offer);
+    int firstMessage = cache.inbox(link, cells[cache.linkPlace(link)]).deliverables()[0];
+    delivery.setReceipt(trigger.node, trigger.value, link, firstMessage);
+    var receipts = threadCache.receive(link, delivery.value, delivery.deliverable);
     return allCommute(receipts.fair(), transitionClass)
         && allCommute(receipts.optional(), transitionClass);
   }

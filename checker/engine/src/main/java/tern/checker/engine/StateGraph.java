@@ -31,12 +31,14 @@ public final class StateGraph<S, E> {
   private final PropertyEvaluator<S, ?> evaluator;
   private final Worker<S, ?, ?, E> worker;
   private final List<? extends Question<S, ?>> questions;
+  /// The compressed form of each state, in the order of their numbers; see `VectorTree`.
   private final PairTable roots;
+
   private final IntArray parents = new IntArray();
 
   /// For a state machine, the id of the event that first led to each state. Its steps cannot be
   /// recomputed for a report once it has changed a state in place.
-  private final IntArray arrivals = new IntArray();
+  private final IntArray arrivalEvents = new IntArray();
 
   private final ExplorationTotals totals;
   private final SleepSets sleepSets = new SleepSets();
@@ -44,14 +46,14 @@ public final class StateGraph<S, E> {
   private int size;
   private int resumed;
   private int outside;
-  private @Nullable Stop stop;
+  private @Nullable Stop stoppedBy;
 
   /// The test of the equal but [distinguishable][Details] values that this graph has merged, or
   /// null if it was not run.
-  @Nullable MergeCheck<S, E> mergeCheck;
+  private @Nullable MergeCheck<S, E> mergeCheck;
 
   /// The error for the call that has ended the exploration by not returning, or null.
-  @Nullable HangException hang;
+  private @Nullable HangException hang;
 
   /// The results of the whole search if this graph is an [excerpt][#isExcerpt], or else null.
   private @Nullable Overall overall;
@@ -72,7 +74,7 @@ public final class StateGraph<S, E> {
     this.roots = cache.tree.root();
     this.totals = new ExplorationTotals(questions.size());
     for (int start = 0; start < cache.starts(); start++) {
-      add(worker.initial(start), start);
+      add(worker.initial(start), /* parent= */ start);
     }
   }
 
@@ -81,15 +83,16 @@ public final class StateGraph<S, E> {
   /// Adds the new successors of one state to the graph, and counts that state as expanded. States
   /// must be passed in the order of their numbers.
   ///
-  /// @param state the state's index within `chunk`, which holds its successors
-  void addSteps(Chunk chunk, int state) {
+  /// @param index the state's index within `chunk`, which holds its successors
+  void addSteps(Chunk chunk, int index) {
     totals.beginState(size);
-    for (int i = chunk.begin(state); i < chunk.end(state); i++) {
-      int newNumber = size;
+    int parent = totals.expanded;
+    for (int i = chunk.begin(index); i < chunk.end(index); i++) {
+      int numberIfNew = size;
       if (cache.isMachine()) {
-        addWithEvent(chunk.successor(i), totals.expanded, chunk.arrivalEvent(i));
-      } else if (add(chunk.successor(i), totals.expanded) == newNumber) {
-        sleepSets.set(newNumber, chunk.sleepSet(i));
+        addWithEvent(chunk.successor(i), parent, chunk.arrivalEvent(i));
+      } else if (add(chunk.successor(i), parent) == numberIfNew) {
+        sleepSets.set(numberIfNew, chunk.sleepSet(i));
       }
     }
     totals.expanded++;
@@ -108,15 +111,24 @@ public final class StateGraph<S, E> {
 
   /// Adds a state unless it is already present, with the id of the event that leads to it.
   void addWithEvent(long root, int parent, int event) {
-    int newNumber = size;
-    if (add(root, parent) == newNumber) {
-      arrivals.setId(newNumber, event);
+    int numberIfNew = size;
+    if (add(root, parent) == numberIfNew) {
+      arrivalEvents.setId(numberIfNew, event);
     }
   }
 
   /// Records the limit that stopped the exploration.
   void stop(Stop why) {
-    stop = why;
+    stoppedBy = why;
+  }
+
+  /// Records that a call has ended the exploration by not returning.
+  void setHang(HangException hang) {
+    this.hang = hang;
+  }
+
+  void setMergeCheck(MergeCheck<S, E> mergeCheck) {
+    this.mergeCheck = mergeCheck;
   }
 
   /// Adds a chunk's step counts, property results and failures to the totals.
@@ -133,8 +145,10 @@ public final class StateGraph<S, E> {
   /// Makes this graph an [excerpt][#isExcerpt] of a larger search.
   void setOverall(Overall overall) {
     this.overall = overall;
-    stop = overall.stop();
-    totals.adopt(overall.counts().transitions(), overall.depth(), stop == null ? size : 0);
+    stoppedBy = overall.stop();
+    // An excerpt is complete exactly if the whole search is.
+    int expanded = stoppedBy == null ? size : 0;
+    totals.adopt(overall.counts().transitions(), overall.depth(), expanded);
     outside = Math.clamp(overall.counts().outside(), 0, Integer.MAX_VALUE);
   }
 
@@ -247,7 +261,7 @@ public final class StateGraph<S, E> {
 
   /// Returns the limit that stopped the exploration, if the graph is incomplete because of one.
   public Optional<Stop> stopped() {
-    return complete() ? Optional.empty() : Optional.ofNullable(stop);
+    return complete() ? Optional.empty() : Optional.ofNullable(stoppedBy);
   }
 
   /// Returns the error for the call that has ended the exploration by not returning, if any.
@@ -295,7 +309,7 @@ public final class StateGraph<S, E> {
     var footprints = new ArrayList<Footprint>();
     footprints.add(new Footprint("visited set", size, roots.pairBytes()));
     footprints.add(new Footprint("index", size, roots.indexBytes()));
-    footprints.add(new Footprint("paths", size, parents.bytes() + arrivals.bytes()));
+    footprints.add(new Footprint("paths", size, parents.bytes() + arrivalEvents.bytes()));
     footprints.add(new Footprint("sleep sets", (long) size - totals.expanded, sleepSets.bytes()));
     footprints.add(new Footprint("inner tables", cache.tree.innerPairs(), cache.tree.innerBytes()));
     footprints.addAll(cache.ids.footprints(cache.nodeValues()));
@@ -314,27 +328,32 @@ public final class StateGraph<S, E> {
   /// Calls `visitor` with each step from state `number`, which must have been expanded.
   public synchronized void forEachStep(int number, StepVisitor<E> visitor) {
     var events = new IntArray();
-    var roots = new LongList();
+    var successors = new LongList();
     worker.forEachStep(
         root(number),
         (event, root) -> {
-          events.set(roots.size(), event);
-          roots.add(root);
+          events.set(successors.size(), event);
+          successors.add(root);
         });
-    for (int i = 0; i < roots.size(); i++) {
-      visitor.visit(cache.event(events.get(i)), successor(number, roots.get(i)));
+    // The steps are collected first, because the visitor may use the worker through this graph.
+    for (int i = 0; i < successors.size(); i++) {
+      visitor.visit(cache.event(events.get(i)), successor(number, successors.get(i)));
     }
   }
 
-  /// Returns the number of a successor of state `from`, or -1 if the search has not come that far.
+  /// Returns the number of a successor of state `from`, or [#NO_STATE] if the search has not come
+  /// that far.
   int successor(int from, long root) {
-    int number = roots.find(root) - PairTable.FIRST_ID;
-    if (number == NO_STATE && from < expanded()) {
+    int id = roots.find(root);
+    if (id != PairTable.ABSENT) {
+      return id - PairTable.FIRST_ID;
+    }
+    if (from < expanded()) {
       throw new InvalidProtocolException(
               "the protocol returns different steps on each call", "keep its methods pure")
           .after(eventsTo(from));
     }
-    return number;
+    return NO_STATE;
   }
 
   /// Returns a shortest path to state `number`: the first one that the search found.
@@ -342,7 +361,7 @@ public final class StateGraph<S, E> {
     var steps = new ArrayList<Step<S, E>>();
     int at = number;
     for (; at >= starts(); at = parents.get(at)) {
-      steps.add(new Step<>(arrival(at), state(at)));
+      steps.add(new Step<>(arrivalEvent(at), state(at)));
     }
     Collections.reverse(steps);
     return new Path<>(state(at), steps);
@@ -351,17 +370,26 @@ public final class StateGraph<S, E> {
   /// Returns the number of the last state of a path through expanded states.
   @Internal
   public int endOf(Path<S, E> path) {
-    int at = 0;
-    while (at + 1 < starts() && !Details.areSame(state(at), path.initial())) {
-      at++;
-    }
+    int at = numberOfInitial(path.initial());
     for (var step : path.steps()) {
       at = after(at, step);
     }
     return at;
   }
 
-  /// Returns the number of the state that a step leads to from the expanded state `from`.
+  /// Returns the number of an initial state, which is the last one unless an earlier one matches.
+  private int numberOfInitial(S initial) {
+    int last = starts() - 1;
+    for (int number = 0; number < last; number++) {
+      if (Details.areSame(state(number), initial)) {
+        return number;
+      }
+    }
+    return last;
+  }
+
+  /// Returns the number of the state that a step leads to from the expanded state `from`, or `from`
+  /// itself if that state has no such step.
   @Internal
   public int after(int from, Step<S, E> step) {
     var matches = new ArrayList<Integer>();
@@ -376,8 +404,8 @@ public final class StateGraph<S, E> {
   }
 
   /// Returns the event that first led to a state.
-  private E arrival(int number) {
-    int event = arrivals.getId(number);
+  private E arrivalEvent(int number) {
+    int event = arrivalEvents.getId(number);
     return event != IntArray.NO_ID
         ? cache.event(event)
         : worker.eventBetween(root(parents.get(number)), root(number));
@@ -390,11 +418,11 @@ public final class StateGraph<S, E> {
     return eventsWithoutLock(number);
   }
 
-  /// Like [#eventsTo], for a caller who knows that the lock's holder, if any, hangs.
+  /// Like [#eventsTo], for the report of a hang, as the hanging thread may hold this graph's lock.
   String eventsWithoutLock(int number) {
     var events = new ArrayList<String>();
     for (int at = number; at >= starts(); at = parents.get(at)) {
-      events.add(String.valueOf(arrival(at)));
+      events.add(String.valueOf(arrivalEvent(at)));
     }
     return String.join(", ", events.reversed());
   }
@@ -423,7 +451,7 @@ public final class StateGraph<S, E> {
   /// @param number the state's number
   public synchronized boolean isTrue(int question, int number) {
     if (number != answeredState) {
-      falses = worker.falses(root(number), number < starts());
+      falses = worker.falseQuestions(root(number), /* initial= */ number < starts());
       answeredState = number;
     }
     return !falses.get(question);

@@ -33,6 +33,14 @@ final class StateVectorCodec<N> {
   /// The id in a place that a state does not use.
   private static final int UNUSED = 0;
 
+  /// The place that holds a state which is stored whole.
+  private static final int FIRST_PLACE = 0;
+
+  /// The place that a vector has even if one would do; see [#places].
+  private static final int PADDING_PLACE = 1;
+
+  /// The values that stand in for a part. They are returned in place of the part, so that encoding
+  /// a state allocates no result objects.
   private enum Mark {
     /// The stored form of a component that is null.
     NULL,
@@ -51,26 +59,26 @@ final class StateVectorCodec<N> {
   /// A part with a place of its own.
   ///
   /// @param index the part's position in an array from [#noParts]
-  /// @param constantOnly whether a constructor receives the part, and might change it
-  /// @param splits for each value, whether a state that has it may be split
+  /// @param mustBeConstant whether a constructor receives the part, and might change it
+  /// @param allowsSplit for each value, whether a state that has it may be split
   /// @param constants for a stored value that is modifiable, an equal one that is not. Handing that
   ///   out spares the tests for changes.
   private record Leaf(
       int index,
       int place,
-      boolean constantOnly,
-      PagedArray<Boolean> splits,
+      boolean mustBeConstant,
+      PagedArray<Boolean> allowsSplit,
       PagedArray<Object> constants)
       implements Part {}
 
   /// A record that is split.
   ///
   /// @param index the part's position in an array from [#noParts]
-  /// @param tested whether each state must be built to see that it is the same, because this
-  ///   record's constructor or an outer one runs code
+  /// @param needsRebuilding whether each state must be built to see that it is the same, because
+  ///   this record's constructor or an outer one runs code
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   private record Split(
-      int index, Constructor<?> constructor, FieldReader[] fields, Part[] parts, boolean tested)
+      int index, Constructor<?> constructor, FieldReader[] fields, Part[] parts, boolean needsRebuilding)
       implements Part {}
 
   /// The values of each place.
@@ -84,23 +92,23 @@ final class StateVectorCodec<N> {
 
   StateVectorCodec(N initial, MergedValues mergedValues) {
     this.mergedValues = mergedValues;
-    root = layOut(initial, "the state", /* depth= */ 0, /* constantOnly= */ false);
+    root = layOut(initial, "the state", /* depth= */ 0, /* mustBeConstant= */ false);
   }
 
   /// Divides a part of the initial state into leaves, and gives each leaf a place.
   ///
   /// @param name the part's name in warnings
-  private Part layOut(@Nullable Object value, String name, int depth, boolean constantOnly) {
+  private Part layOut(@Nullable Object value, String name, int depth, boolean mustBeConstant) {
     if (value == null || !ValueType.of(value).isPlainRecord()) {
-      return leaf(name, constantOnly);
+      return newLeaf(name, mustBeConstant);
     }
     var type = value.getClass();
     var fields = ValueType.of(value).fields();
     boolean fits = depth < MAX_NESTED_DEPTH && values.size() + fields.size() <= MAX_NESTED_PLACES;
     if (fields.isEmpty() || (depth > 0 && !fits)) {
-      return leaf(name, constantOnly);
+      return newLeaf(name, mustBeConstant);
     }
-    boolean runsCode = constantOnly || !RecordType.of(type).constructorOnlyAssigns();
+    boolean runsCode = mustBeConstant || !RecordType.of(type).constructorOnlyAssigns();
     var ordered = new ArrayList<Field>();
     var inner = new ArrayList<Part>();
     try {
@@ -109,9 +117,9 @@ final class StateVectorCodec<N> {
         field.setAccessible(true);
         ordered.add(field);
         // The class of any other component is likely to differ from state to state.
-        boolean fixed =
+        boolean mayBeSplit =
             field.getType().isRecord() || field.getGenericType() instanceof TypeVariable;
-        var part = fixed ? InstanceFields.read(field, value) : null;
+        var part = mayBeSplit ? InstanceFields.read(field, value) : null;
         inner.add(layOut(part, FieldReader.of(field).name(name), depth + 1, runsCode));
       }
       return new Split(
@@ -125,10 +133,10 @@ final class StateVectorCodec<N> {
     }
   }
 
-  private Leaf leaf(String name, boolean constantOnly) {
+  private Leaf newLeaf(String name, boolean mustBeConstant) {
     values.add(Interner.ofStates().merging(name, mergedValues));
     return new Leaf(
-        partCount++, values.size() - 1, constantOnly, new PagedArray<>(), new PagedArray<>());
+        partCount++, values.size() - 1, mustBeConstant, new PagedArray<>(), new PagedArray<>());
   }
 
   /// Returns the length of a vector. A `VectorTree` needs at least two places.
@@ -149,10 +157,13 @@ final class StateVectorCodec<N> {
     return none;
   }
 
-  /// Decodes a vector, and leaves the state's parts in `known`.
+  /// Decodes a vector.
+  ///
+  /// @param known an array from [#noParts] that receives the state's parts, so that [#write] can
+  ///   skip those that a successor shares
   @SuppressWarnings("unchecked")
   N read(int[] cells, @Nullable Object[] known) {
-    if (values.getFirst().value(cells[0]) instanceof Whole(var state)) {
+    if (values.getFirst().value(cells[FIRST_PLACE]) instanceof Whole(var state)) {
       Arrays.fill(known, Mark.UNKNOWN);
       return (N) state;
     }
@@ -161,15 +172,15 @@ final class StateVectorCodec<N> {
 
   private @Nullable Object readPart(Part part, int[] cells, @Nullable Object[] known) {
     if (part instanceof Leaf leaf) {
-      known[leaf.index] = value(leaf, cells[leaf.place]);
+      known[leaf.index] = leafValue(leaf, cells[leaf.place]);
       return known[leaf.index];
     }
     var split = (Split) part;
-    @Nullable Object[] given = new Object[split.parts.length];
-    for (int i = 0; i < given.length; i++) {
-      given[i] = readPart(split.parts[i], cells, known);
+    @Nullable Object[] components = new Object[split.parts.length];
+    for (int i = 0; i < components.length; i++) {
+      components[i] = readPart(split.parts[i], cells, known);
     }
-    known[split.index] = build(split, given);
+    known[split.index] = build(split, components);
     if (known[split.index] == Mark.UNSPLITTABLE) {
       throw new InvalidProtocolException(
           "the constructor of %s has different results for equal arguments"
@@ -179,7 +190,7 @@ final class StateVectorCodec<N> {
     return known[split.index];
   }
 
-  private @Nullable Object value(Leaf leaf, int id) {
+  private @Nullable Object leafValue(Leaf leaf, int id) {
     var constant = leaf.constants.get(id);
     var value = constant != null ? constant : values.get(leaf.place).value(id);
     return value == Mark.NULL ? null : value;
@@ -191,18 +202,18 @@ final class StateVectorCodec<N> {
   /// @param known the parts of the other state, from [#read] or [#noParts]
   void write(Object state, int[] cells, @Nullable Object[] known) {
     if (!(root instanceof Split split)) {
-      cells[0] = values.getFirst().intern(state);
-      cells[1] = UNUSED;
+      cells[FIRST_PLACE] = values.getFirst().intern(state);
+      cells[PADDING_PLACE] = UNUSED;
     } else if (writeSplit(split, state, cells, known) == Mark.UNSPLITTABLE) {
       Arrays.fill(cells, 0, places(), UNUSED);
-      cells[0] = values.getFirst().intern(new Whole(state));
+      cells[FIRST_PLACE] = values.getFirst().intern(new Whole(state));
     } else if (values.size() == 1) {
-      cells[1] = UNUSED;
+      cells[PADDING_PLACE] = UNUSED;
     }
   }
 
-  /// Encodes a part. Returns `UNSPLITTABLE` if the state must be stored whole, and otherwise the
-  /// part: as [#read] will return it, if a constructor is to be tested with it.
+  /// Encodes a record. Returns `UNSPLITTABLE` if the state must be stored whole. Otherwise returns
+  /// the record, rebuilt from its stored components if it [needs that][Split#needsRebuilding].
   @SuppressWarnings("ReferenceEquality") // a step leaves most parts alone
   private @Nullable Object writeSplit(
       Split split, @Nullable Object value, int[] cells, @Nullable Object[] known) {
@@ -212,34 +223,36 @@ final class StateVectorCodec<N> {
     if (value == null || value.getClass() != split.constructor.getDeclaringClass()) {
       return Mark.UNSPLITTABLE;
     }
-    @Nullable Object[] given = new Object[split.tested ? split.parts.length : 0];
+    @Nullable Object[] components = new Object[split.needsRebuilding ? split.parts.length : 0];
     for (int i = 0; i < split.parts.length; i++) {
       var part = split.fields[i].read(value);
+      Object written;
       if (split.parts[i] instanceof Leaf leaf) {
-        part = part == known[leaf.index] ? part : writeLeaf(leaf, part, cells);
+        written = part == known[leaf.index] ? part : writeLeaf(leaf, part, cells);
       } else {
-        part = writeSplit((Split) split.parts[i], part, cells, known);
+        written = writeSplit((Split) split.parts[i], part, cells, known);
       }
-      if (part == Mark.UNSPLITTABLE) {
-        return part;
-      } else if (split.tested) {
-        given[i] = part;
+      if (written == Mark.UNSPLITTABLE) {
+        return Mark.UNSPLITTABLE;
+      }
+      if (split.needsRebuilding) {
+        components[i] = written;
       }
     }
-    return split.tested ? build(split, given) : value;
+    return split.needsRebuilding ? build(split, components) : value;
   }
 
   /// Like [#writeSplit], for a leaf. Small collections are first looked up among the recent ones.
   private @Nullable Object writeLeaf(Leaf leaf, @Nullable Object value, int[] cells) {
     var elements = RecentCollections.elements(value);
     if (value == null || elements == null) {
-      return intern(leaf, value, cells);
+      return internLeaf(leaf, value, cells);
     }
     cells[leaf.place] = recent.get(leaf.place, value.getClass(), elements);
     if (cells[leaf.place] != RecentCollections.ABSENT) {
-      return leaf.constantOnly ? value(leaf, cells[leaf.place]) : value;
+      return leaf.mustBeConstant ? leafValue(leaf, cells[leaf.place]) : value;
     }
-    var stored = intern(leaf, value, cells);
+    var stored = internLeaf(leaf, value, cells);
     if (stored != Mark.UNSPLITTABLE
         && Immutability.isConstant(value)
         && Details.of(value).isEmpty()) {
@@ -250,17 +263,17 @@ final class StateVectorCodec<N> {
 
   /// Writes the id of a leaf's value to `cells`. Returns the value as [#read] will return it, or
   /// `UNSPLITTABLE`.
-  private @Nullable Object intern(Leaf leaf, @Nullable Object value, int[] cells) {
+  private @Nullable Object internLeaf(Leaf leaf, @Nullable Object value, int[] cells) {
     int id = values.get(leaf.place).intern(value == null ? Mark.NULL : value);
     cells[leaf.place] = id;
-    var stored = value(leaf, id);
-    boolean splits =
-        leaf.splits.get(
+    var stored = leafValue(leaf, id);
+    boolean allowsSplit =
+        leaf.allowsSplit.get(
             id,
             () ->
                 StructuralHash.isInterchangeable(stored)
-                    && (!leaf.constantOnly || Immutability.isConstant(stored)));
-    if (!splits) {
+                    && (!leaf.mustBeConstant || Immutability.isConstant(stored)));
+    if (!allowsSplit) {
       return Mark.UNSPLITTABLE;
     }
     var interner = values.get(leaf.place);
@@ -275,16 +288,16 @@ final class StateVectorCodec<N> {
 
   /// Returns the record with the given components, or `UNSPLITTABLE` if its constructor refuses or
   /// alters them.
-  private static Object build(Split split, @Nullable Object[] given) {
+  private static Object build(Split split, @Nullable Object[] components) {
     Object built;
     try {
-      built = split.constructor.newInstance(given);
+      built = split.constructor.newInstance(components);
     } catch (ReflectiveOperationException e) {
       CurrentViolations.requireViolation(Objects.requireNonNullElse(e.getCause(), e));
       return Mark.UNSPLITTABLE;
     }
-    for (int i = 0; i < given.length; i++) {
-      if (!Objects.equals(given[i], split.fields[i].read(built))) {
+    for (int i = 0; i < components.length; i++) {
+      if (!Objects.equals(components[i], split.fields[i].read(built))) {
         return Mark.UNSPLITTABLE;
       }
     }

@@ -33,8 +33,8 @@ final class ThreadCache {
     }
   }
 
-  /// Returns the messages that a channel offers. It may omit those for which the receiver has no
-  /// move, as is true of most messages that have stayed in a bag or set.
+  /// Returns the deliverable messages of a channel. It may omit those for which the receiver has
+  /// no move, as is true of most messages that have stayed in a bag or set.
   ///
   /// @param id the id of the receiver's value
   Inbox inbox(int link, int id, int content) {
@@ -45,7 +45,7 @@ final class ThreadCache {
     long pair = PairTable.pair(id, content);
     var known = recent.get(pair);
     if (known == null) {
-      IntPredicate handled = offer -> !receive(link, id, offer).isEmpty();
+      IntPredicate handled = deliverable -> !receive(link, id, deliverable).isEmpty();
       known = SlowPath.call(() -> cache.inbox(link, content).only(handled));
       recent.put(pair, known);
     }
@@ -54,12 +54,12 @@ final class ThreadCache {
 
   /// Returns the transitions that a channel's receiver can take when it receives a given message.
   /// This is a cached form of [TransitionCache#receive].
-  PackedMoves receive(int link, int id, int offer) {
+  PackedMoves receive(int link, int id, int deliverable) {
     var recent = receipts[link];
-    long pair = PairTable.pair(id, offer);
+    long pair = PairTable.pair(id, deliverable);
     var known = recent.get(pair);
     if (known == null) {
-      known = cache.receive(link, id, offer);
+      known = cache.receive(link, id, deliverable);
       recent.put(pair, known);
     }
     return known;

@@ -21,8 +21,8 @@ import tern.checker.engine.store.VectorTree;
 /// channel, and a last one for the remaining budget. A state machine is the exception: its places
 /// are those of its [StateVectorCodec], and its moves are not cached.
 ///
-/// An offer is the id of a message that a receiver can take next, together with its position in the
-/// channel; see [#inbox].
+/// A deliverable is an id for a message that a receiver can take next, together with its position
+/// in the channel; see [#inbox]. A note is what one node tells another; see [Effect.Tell].
 final class TransitionCache<S, N, M, E> {
   final NodeSystem<S, N, M, E> system;
 
@@ -38,7 +38,7 @@ final class TransitionCache<S, N, M, E> {
   final boolean cachesPredicates;
 
   private final List<CachedPredicate<S>> cachedBounds;
-  private final List<Channels.Start<N, M>> starts;
+  private final List<Channels.Start<N, M>> initialStates;
   private final int nodeCount;
   private final List<Link> links;
   final IdTables<N, M, E> ids;
@@ -51,13 +51,13 @@ final class TransitionCache<S, N, M, E> {
   private final BudgetTable budgets;
 
   /// For each node, its own moves by the id of its value.
-  private final List<PagedArray<PackedMoves>> moves = new ArrayList<>();
+  private final List<PagedArray<PackedMoves>> ownMoves = new ArrayList<>();
 
-  /// For each channel, the receiver's moves by the ids of its value and of an offer.
-  private final List<Table<PackedMoves>> receipts = new ArrayList<>();
+  /// For each channel, the receiver's moves by the ids of its value and of a deliverable.
+  private final List<Memo<PackedMoves>> receipts = new ArrayList<>();
 
   /// For each node, the id of its next value by the ids of its value and of a note.
-  private final List<Table<Integer>> told = new ArrayList<>();
+  private final List<Memo<Integer>> afterNotes = new ArrayList<>();
 
   final VectorTree tree;
   final TransitionClasses classes;
@@ -73,7 +73,7 @@ final class TransitionCache<S, N, M, E> {
   final @Nullable RenamingCache<?> renamings;
 
   /// A memo table whose keys are pairs of ids.
-  private static final class Table<T> {
+  private static final class Memo<T> {
     private final PairTable pairs = new PairTable();
     private final PagedArray<T> results = new PagedArray<>();
 
@@ -131,10 +131,10 @@ final class TransitionCache<S, N, M, E> {
     contents = ids.contents;
     budgets = ids.budgets;
     for (int node = 0; node < nodeCount; node++) {
-      moves.add(new PagedArray<>());
-      told.add(new Table<>());
+      ownMoves.add(new PagedArray<>());
+      afterNotes.add(new Memo<>());
     }
-    links.forEach(unused -> receipts.add(new Table<>()));
+    links.forEach(unused -> receipts.add(new Memo<>()));
     classes = new TransitionClasses(nodeCount, links);
     packer = new MovePacker<>(system, links, ids, classes);
     if (storage == Storage.BY_COMPONENT) {
@@ -148,8 +148,9 @@ final class TransitionCache<S, N, M, E> {
         system instanceof Guard<S, N, M, E> it && it.symmetry != null
             ? new RenamingCache<>(it.symmetry, this)
             : null;
-    starts = renamings == null ? unequal : inequivalent(unequal);
-    cachesPredicates = runsUserCode && nodeCount > 1 && LazyState.suits(this);
+    initialStates = renamings == null ? unequal : inequivalent(unequal);
+    cachesPredicates =
+        runsUserCode && nodeCount > 1 && LazyState.isSupportedBy(system, nodeCount, links.size());
     cachedBounds =
         bounds.stream().map(bound -> CachedPredicate.of(this, "a bound", bound)).toList();
   }
@@ -178,7 +179,7 @@ final class TransitionCache<S, N, M, E> {
     var unequal = new Interner<Object>().merging("an initial state", mergedValues);
     var firsts = new ArrayList<Channels.Start<N, M>>();
     for (var start : all) {
-      boolean isNew = unequal.intern(start) == firsts.size();
+      boolean isNew = unequal.intern(start) == firsts.size(); // ids are consecutive
       if (isNew) {
         firsts.add(start);
       }
@@ -255,20 +256,31 @@ final class TransitionCache<S, N, M, E> {
     return links;
   }
 
+  /// Returns the place of a channel in a state vector. The place of a node is its index.
+  int linkPlace(int link) {
+    return nodeCount + link;
+  }
+
+  /// Returns the place of the budget in a state vector. Not for a state machine.
+  int budgetPlace() {
+    return ids.budgetPlace();
+  }
+
   /// Returns the number of distinct initial states.
   int starts() {
-    return starts.size();
+    return initialStates.size();
   }
 
   /// Writes the vector of the initial state with index `start` to the beginning of `cells`.
   void initial(int start, int[] cells) {
     if (machineCodec != null) {
-      machineCodec.write(starts.get(start).nodes().getFirst(), cells, machineCodec.noParts());
+      machineCodec.write(initialStates.get(start).nodes().getFirst(), cells, machineCodec.noParts());
     } else {
-      System.arraycopy(vector(starts.get(start)), 0, cells, 0, tree.places);
+      System.arraycopy(vector(initialStates.get(start)), 0, cells, 0, tree.places);
     }
   }
 
+  /// Returns the vector of an initial state, or of its representative under symmetry.
   private int[] vector(Channels.Start<N, M> start) {
     int[] cells = new int[tree.places];
     for (int node = 0; node < nodeCount; node++) {
@@ -276,10 +288,10 @@ final class TransitionCache<S, N, M, E> {
     }
     for (int link = 0; link < links.size(); link++) {
       var sent = start.links().get(link);
-      int place = nodeCount + link;
+      int place = linkPlace(link);
       cells[place] = sent.isEmpty() ? contents.empty : ids.intern(place, sent);
     }
-    cells[ids.budgetPlace()] = budgets.intern(system.purse());
+    cells[budgetPlace()] = budgets.intern(system.purse());
     return renamings == null ? cells : renamings.representative(cells);
   }
 
@@ -290,9 +302,9 @@ final class TransitionCache<S, N, M, E> {
     }
     var contentOfLinks = new ArrayList<List<M>>();
     for (int link = 0; link < links.size(); link++) {
-      contentOfLinks.add(ids.messagesIn(cells[nodeCount + link]));
+      contentOfLinks.add(ids.messagesIn(cells[linkPlace(link)]));
     }
-    return system.state(nodes(cells), contentOfLinks, budgets.value(cells[ids.budgetPlace()]));
+    return system.state(nodes(cells), contentOfLinks, budgets.value(cells[budgetPlace()]));
   }
 
   /// Like [IdTables#messagesIn], but decodes each sequence only once.
@@ -324,7 +336,7 @@ final class TransitionCache<S, N, M, E> {
   /// or if it stays in a set and enables no weakly fair move.
   boolean linksAreEmpty(int[] cells) {
     for (int link = 0; link < links.size(); link++) {
-      if (!isEmpty(cells[nodeCount + link]) && !ignores(link, cells)) {
+      if (!isEmpty(cells[linkPlace(link)]) && !ignores(link, cells)) {
         return false;
       }
     }
@@ -333,11 +345,13 @@ final class TransitionCache<S, N, M, E> {
 
   /// Whether the messages in a channel do not count as in flight.
   private boolean ignores(int link, int[] cells) {
-    int node = links.get(link).to();
-    return system.ignores(link, value(node, cells[node]))
-        || (links.get(link).kind() == Link.Kind.SET
-            && IntStream.of(inbox(link, cells[nodeCount + link]).offers())
-                .allMatch(offer -> receive(link, cells[node], offer).fair().length == 0));
+    int receiver = links.get(link).to();
+    if (system.ignores(link, value(receiver, cells[receiver]))) {
+      return true;
+    }
+    return links.get(link).kind() == Link.Kind.SET
+        && IntStream.of(inbox(link, cells[linkPlace(link)]).deliverables())
+            .noneMatch(message -> receive(link, cells[receiver], message).fair().length > 0);
   }
 
   E event(int id) {
@@ -353,35 +367,38 @@ final class TransitionCache<S, N, M, E> {
     return system.action(event(event));
   }
 
+  /// Whether an id of channel contents stands for no message.
   boolean isEmpty(int content) {
     return content == contents.empty;
   }
 
+  /// Returns the messages that the receiver can take next from a channel with these contents.
   LinkContents.Inbox inbox(int link, int content) {
     return contents.inbox(link, content);
   }
 
   /// Returns the sender of a message in a channel.
-  int sender(int link, int offer) {
+  int sender(int link, int deliverable) {
     var channel = links.get(link);
     return channel.isInbox()
-        ? channel.sender(ids.messages.value(contents.message(offer)))
+        ? channel.sender(ids.messages.value(contents.message(deliverable)))
         : channel.from();
   }
 
+  /// Returns [Link#skips] of a channel.
   boolean skips(int link) {
     return links.get(link).skips();
   }
 
   /// Returns the moves that a node can take without receiving a message.
   PackedMoves moves(int node, int valueId) {
-    var known = moves.get(node).get(valueId);
-    return known != null ? known : moves.get(node).get(valueId, () -> computeMoves(node, valueId));
+    var known = ownMoves.get(node).get(valueId);
+    return known != null ? known : ownMoves.get(node).get(valueId, () -> computeMoves(node, valueId));
   }
 
   /// Returns the node's spontaneous moves if they are already cached, or else null.
   @Nullable PackedMoves knownMoves(int node, int valueId) {
-    return moves.get(node).get(valueId);
+    return ownMoves.get(node).get(valueId);
   }
 
   private PackedMoves computeMoves(int node, int valueId) {
@@ -390,33 +407,34 @@ final class TransitionCache<S, N, M, E> {
     return packAll(Cause.ofOwnMoves(node), failure, () -> system.moves(node, value));
   }
 
-  /// Returns the moves that a channel's receiver can take when it receives an offered message.
-  PackedMoves receive(int link, int valueId, int offer) {
+  /// Returns the moves that a channel's receiver can take when it receives a deliverable message.
+  PackedMoves receive(int link, int valueId, int deliverable) {
     var table = receipts.get(link);
-    int pair = table.pairs.intern(valueId, offer);
+    int pair = table.pairs.intern(valueId, deliverable);
     var known = table.results.get(pair);
     return known != null
         ? known
-        : table.results.get(pair, () -> computeReceipt(link, valueId, offer));
+        : table.results.get(pair, () -> computeReceipt(link, valueId, deliverable));
   }
 
   /// Returns the result of [#receive] if it is already cached, or else null.
-  @Nullable PackedMoves knownReceipt(int link, int valueId, int offer) {
+  @Nullable PackedMoves knownReceipt(int link, int valueId, int deliverable) {
     var table = receipts.get(link);
-    int pair = table.pairs.find(PairTable.pair(valueId, offer));
+    int pair = table.pairs.find(PairTable.pair(valueId, deliverable));
     return pair == PairTable.ABSENT ? null : table.results.get(pair);
   }
 
-  private PackedMoves computeReceipt(int link, int valueId, int offer) {
+  private PackedMoves computeReceipt(int link, int valueId, int deliverable) {
     int node = links.get(link).to();
-    var message = ids.messages.value(contents.message(offer));
-    int position = contents.position(offer);
+    var message = ids.messages.value(contents.message(deliverable));
+    int position = contents.position(deliverable);
     return packAll(
-        new Cause(node, link, offer),
+        new Cause(node, link, deliverable),
         /* failure= */ null,
         () -> system.receive(link, value(node, valueId), message, position));
   }
 
+  /// Packs the moves that `call` returns, or its exception if that counts as a violation.
   private PackedMoves packAll(
       Cause cause, @Nullable String failure, Supplier<List<Move<N, M, E>>> call) {
     try {
@@ -437,16 +455,16 @@ final class TransitionCache<S, N, M, E> {
   /// @param effect for a node, the id of the note that it is told; for a channel, an id from
   ///   [LinkContents#effect]
   int after(int place, int id, int effect) {
-    return place < nodeCount ? told(place, id, effect) : contents.after(id, effect);
+    return place < nodeCount ? afterNote(place, id, effect) : contents.after(id, effect);
   }
 
-  private int told(int node, int valueId, int note) {
-    var table = told.get(node);
+  private int afterNote(int node, int valueId, int note) {
+    var table = afterNotes.get(node);
     return table.results.get(
-        table.pairs.intern(valueId, note), () -> computeTold(node, valueId, note));
+        table.pairs.intern(valueId, note), () -> computeAfterNote(node, valueId, note));
   }
 
-  private int computeTold(int node, int valueId, int note) {
+  private int computeAfterNote(int node, int valueId, int note) {
     var next = system.told(node, value(node, valueId), ids.notes.value(note));
     return ids.values.get(node).intern(next);
   }
@@ -470,7 +488,7 @@ final class TransitionCache<S, N, M, E> {
           total.add(each.count());
           bytes.add(each.bytes());
         };
-    for (var column : moves) {
+    for (var column : ownMoves) {
       column.forEach(count);
       bytes.add(column.bytes());
     }
@@ -478,7 +496,7 @@ final class TransitionCache<S, N, M, E> {
       table.results.forEach(count);
       bytes.add(table.bytes());
     }
-    for (var table : told) {
+    for (var table : afterNotes) {
       total.add(table.size());
       bytes.add(table.bytes());
     }

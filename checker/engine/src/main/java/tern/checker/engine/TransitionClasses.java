@@ -13,32 +13,37 @@ final class TransitionClasses {
   /// moves.
   static final int NONE = 63;
 
+  private final int nodeCount;
   private final List<Link> links;
 
   /// The classes of whole channels, as a bit set. A channel's class number is its index.
-  private long queues;
+  private long queueClasses;
 
-  /// The classes that are assigned on first use: pairs of a node and an event, or of a channel's
-  /// complemented index and a message.
+  /// The classes that are assigned on first use, in that order. Each is a pair of a place in the
+  /// state vector and an id: a node with an event, or a channel with a deliverable message.
   private final PairTable assigned = new PairTable();
 
+  /// The class number of the first pair in `assigned`. It is above those of all whole channels.
   private final int firstAssigned;
-  private final AtomicLongArray ofNodes;
 
-  TransitionClasses(int nodes, List<Link> links) {
+  /// For each node, the classes of its moves, as a bit set.
+  private final AtomicLongArray classesByNode;
+
+  TransitionClasses(int nodeCount, List<Link> links) {
+    this.nodeCount = nodeCount;
     this.links = links;
-    this.ofNodes = new AtomicLongArray(nodes);
+    this.classesByNode = new AtomicLongArray(nodeCount);
     for (int link = 0; link < Math.min(links.size(), NONE); link++) {
       if (links.get(link).isQueue()) {
-        add(links.get(link).to(), link);
-        queues |= 1L << link;
+        addToNode(links.get(link).to(), link);
+        queueClasses |= 1L << link;
       }
     }
-    this.firstAssigned = Long.SIZE - Long.numberOfLeadingZeros(queues);
+    this.firstAssigned = Long.SIZE - Long.numberOfLeadingZeros(queueClasses);
   }
 
-  private void add(int node, int transitionClass) {
-    ofNodes.getAndUpdate(node, classes -> classes | 1L << transitionClass);
+  private void addToNode(int node, int transitionClass) {
+    classesByNode.getAndUpdate(node, classes -> classes | 1L << transitionClass);
   }
 
   /// Returns the transition class of an event that a node takes without receiving a message, and
@@ -47,45 +52,51 @@ final class TransitionClasses {
     return assign(node, PairTable.pair(node, event));
   }
 
-  /// Returns the transition class of the moves that receive a message, or [#NONE].
-  int ofReceipt(int link, int offer) {
-    return links.get(link).isQueue()
-        ? Math.min(link, NONE)
-        : assign(links.get(link).to(), PairTable.pair(~link, offer));
+  /// Like [#ofOwn], for the moves that receive a message.
+  ///
+  /// @param deliverable the message, as an id from [LinkContents.Inbox#deliverables]
+  int ofReceipt(int link, int deliverable) {
+    if (links.get(link).isQueue()) {
+      return link < NONE ? link : NONE;
+    }
+    int place = nodeCount + link;
+    return assign(links.get(link).to(), PairTable.pair(place, deliverable));
   }
 
   /// Returns the channel from which the moves of a class receive, or [Trigger#NO_LINK]. The class
-  /// must not be among [#links].
-  int link(int transitionClass) {
-    int first = PairTable.first(assignedPair(transitionClass));
-    return first < 0 ? ~first : Trigger.NO_LINK;
+  /// must not be among the [#queueClasses].
+  int linkOf(int transitionClass) {
+    int place = PairTable.first(assignedPair(transitionClass));
+    return place < nodeCount ? Trigger.NO_LINK : place - nodeCount;
   }
 
-  /// Returns the message that the moves of a class receive, if they have a [#link].
-  int offer(int transitionClass) {
+  /// Returns the message that the moves of a class receive, if they [have a channel][#linkOf].
+  int deliverableOf(int transitionClass) {
     return PairTable.second(assignedPair(transitionClass));
   }
 
   private long assignedPair(int transitionClass) {
-    return assigned.get(PairTable.FIRST_ID + transitionClass - firstAssigned);
+    int index = transitionClass - firstAssigned;
+    return assigned.get(PairTable.FIRST_ID + index);
   }
 
   private int assign(int node, long pair) {
-    int transitionClass = firstAssigned + assigned.intern(pair) - PairTable.FIRST_ID;
+    int index = assigned.intern(pair) - PairTable.FIRST_ID;
+    int transitionClass = firstAssigned + index;
     if (transitionClass >= NONE) {
       return NONE;
     }
-    add(node, transitionClass);
+    addToNode(node, transitionClass);
     return transitionClass;
   }
 
   /// Returns the transition classes assigned so far to the moves of `node`, as a bit set.
   long ofNode(int node) {
-    return ofNodes.get(node);
+    return classesByNode.get(node);
   }
 
   /// Returns a bit set of the transition classes that stand for a whole channel.
-  long links() {
-    return queues;
+  long queueClasses() {
+    return queueClasses;
   }
 }

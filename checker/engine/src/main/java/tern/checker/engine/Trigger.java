@@ -21,10 +21,27 @@ final class Trigger {
   int link;
 
   /// The id of the message and its position in the channel; see [LinkContents.Inbox].
-  int offer;
+  int deliverable;
 
   Trigger(TransitionCache<?, ?, ?, ?> cache) {
     this.cache = cache;
+  }
+
+  /// Makes this the trigger of the moves that a node takes spontaneously.
+  ///
+  /// @param value the id of the node's local state
+  void setSpontaneous(int node, int value) {
+    this.node = node;
+    this.value = value;
+    this.link = NO_LINK;
+  }
+
+  /// Makes this the trigger of the moves in which a node receives a message.
+  void setReceipt(int node, int value, int link, int deliverable) {
+    this.node = node;
+    this.value = value;
+    this.link = link;
+    this.deliverable = deliverable;
   }
 
   boolean hasMessage() {
@@ -33,24 +50,24 @@ final class Trigger {
 
   /// Returns the state-vector index of the channel from which the node receives a message.
   int place() {
-    return cache.nodeCount() + link;
+    return cache.linkPlace(link);
   }
 
   /// Returns the moves that this trigger enables, or null if they are not cached yet. `valueId` is
   /// the id of the node value to start from.
   @Nullable PackedMoves cachedMoves(int valueId) {
-    return cached(link, offer, valueId);
+    return cached(link, deliverable, valueId);
   }
 
   /// Like [#cachedMoves], but for the trigger of one of the node's [TransitionClasses].
   @Nullable PackedMoves cachedMovesOfClass(int transitionClass, int valueId) {
     var classes = cache.classes;
-    return cached(classes.link(transitionClass), classes.offer(transitionClass), valueId);
+    return cached(classes.linkOf(transitionClass), classes.deliverableOf(transitionClass), valueId);
   }
 
-  private @Nullable PackedMoves cached(int link, int offer, int valueId) {
+  private @Nullable PackedMoves cached(int link, int deliverable, int valueId) {
     return link == NO_LINK
         ? cache.knownMoves(node, valueId)
-        : cache.knownReceipt(link, valueId, offer);
+        : cache.knownReceipt(link, valueId, deliverable);
   }
 }

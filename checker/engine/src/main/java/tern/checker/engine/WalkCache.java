@@ -12,8 +12,9 @@ import tern.checker.engine.store.PairTable;
 /// The caches that all [Walker]s of a system share. They are replaced when the heap fills up.
 /// Thread-safe.
 final class WalkCache<S, N, M, E> {
-  /// The flag that marks a step's number among its namesakes as that of a sorted outcome.
-  private static final int OUTCOME = 1 << 30;
+  /// A step's *variant* tells it from other steps with the same name. It is the number of earlier
+  /// such steps, or this constant plus the step's index among the sorted outcomes of one event.
+  private static final int FIRST_OUTCOME = 1 << 30;
 
   /// The bits of a step's signature below its source: one for fairness, and seven for its cost.
   private static final int SOURCE_SHIFT = 8;
@@ -28,23 +29,26 @@ final class WalkCache<S, N, M, E> {
   /// The order of the enabled steps, or null if they stay in the system's own order.
   final @Nullable StepOrder<E> order;
 
-  /// The indices of the initial states, in the order in which the first step offers them.
+  /// The indices of the initial states, in the order in which the first step lists them.
   final int[] starts;
 
-  private final Outline<N, M, E> outline;
+  private final Outline<N, M, E> summaries;
   private final PairTable nodeCombinations = new PairTable();
 
   /// For each place of a state vector, the results of [#outline] by the id in that place.
   private final List<PagedArray<Integer>> outlines = new ArrayList<>();
 
-  /// For each node, and then for the budget, the results of [#detail].
-  private final List<PagedArray<Integer>> details = new ArrayList<>();
+  /// The results of [#detail] for each node, and for the budget.
+  private final List<PagedArray<Integer>> nodeDetails = new ArrayList<>();
+
+  private final PagedArray<Integer> budgetDetails = new PagedArray<>();
 
   private final Interner<String> names = new Interner<>();
   private final IntArray nameOfEvent = new IntArray();
 
-  /// Numbers the pairs from which [Choice#key] and [Choice#strand] are derived. The range of the
-  /// first element tells the kinds of pair apart.
+  /// Numbers the pairs from which [Choice#key] and [Choice#strand] are derived. It holds three
+  /// kinds of pair, which the signs and ranges of their elements keep apart: those of [#variantId],
+  /// those of [#choice], and those of [#strand].
   private final PairTable keys = new PairTable();
 
   private final PagedArray<Choice> choices = new PagedArray<>();
@@ -67,17 +71,16 @@ final class WalkCache<S, N, M, E> {
   WalkCache(
       NodeSystem<S, N, M, E> system,
       List<Question<S, N>> questions,
-      Outline<N, M, E> outline,
+      Outline<N, M, E> summaries,
       @Nullable StepTexts<E> texts) {
     this.cache =
         TransitionCache.apart(system, texts != null ? OnException.RECORD : OnException.RETHROW);
     this.evaluator = new PropertyEvaluator<>(questions, cache);
-    this.outline = outline;
+    this.summaries = summaries;
     for (int node = 0; node < cache.nodeCount(); node++) {
-      details.add(new PagedArray<>());
+      nodeDetails.add(new PagedArray<>());
       outlines.add(new PagedArray<>());
     }
-    details.add(new PagedArray<>()); // for the budget
     // Contents have the same id in every channel, so channels of one kind share their results.
     var ordered = new PagedArray<Integer>();
     var unordered = new PagedArray<Integer>();
@@ -110,30 +113,30 @@ final class WalkCache<S, N, M, E> {
   /// budget. For a node, it is computed from the [Outline#detail] summary of the node's local
   /// state. The budget is hashed directly.
   int detail(int place, int id) {
-    var column = details.get(Math.min(place, cache.nodeCount()));
+    var column = place < cache.nodeCount() ? nodeDetails.get(place) : budgetDetails;
     var known = column.get(id);
     return known != null ? known : column.get(id, () -> computeDetail(place, id));
   }
 
   private int computeDetail(int place, int id) {
     return place < cache.nodeCount()
-        ? outline.detail().apply(cache.value(place, id)).hashCode()
+        ? summaries.detail().apply(cache.value(place, id)).hashCode()
         : cache.ids.valueAt(place, id).hashCode();
   }
 
   private int computeOutline(int place, int id) {
     if (place < cache.nodeCount()) {
-      return outline.node().apply(cache.value(place, id)).hashCode();
+      return summaries.node().apply(cache.value(place, id)).hashCode();
     }
-    var summaries = cache.ids.messagesIn(id).stream().map(outline.message());
+    var messages = cache.ids.messagesIn(id).stream().map(summaries.message());
     boolean ordered = cache.links().get(place - cache.nodeCount()).kind() == Link.Kind.FIFO;
-    return (ordered ? summaries : summaries.sorted()).toList().hashCode();
+    return (ordered ? messages : messages.sorted()).toList().hashCode();
   }
 
   /// Returns the id of an event's name. Different events may have the same name.
   int name(int event) {
     if (nameOfEvent.getId(event) == IntArray.NO_ID) {
-      nameOfEvent.setId(event, names.intern(outline.event().apply(cache.event(event))));
+      nameOfEvent.setId(event, names.intern(summaries.event().apply(cache.event(event))));
     }
     return nameOfEvent.getId(event);
   }
@@ -147,27 +150,19 @@ final class WalkCache<S, N, M, E> {
   Choice outcome(EnabledMove step, int index) {
     var it = step.choice();
     var source = new Source(it.node(), step.link(), step.sender(), step.rest());
-    return choice(source, step.event(), OUTCOME + index, it.cost(), it.owed());
+    return choice(source, step.event(), FIRST_OUTCOME + index, it.cost(), it.owed());
   }
 
   /// Returns the `Choice` that describes an enabled step to the fuzzer's scheduler.
   ///
-  /// @param namesakes the number of earlier steps, in the list of enabled steps, that have the same
-  ///   name as this one. If there are any, this step's name gets a numeric suffix to make it
-  ///   unique.
-  Choice choice(Source source, int event, int namesakes, int cost, boolean fair) {
-    int sourceId =
-        source.link == Trigger.NO_LINK
-            ? source.node
-            : cache.nodeCount() * (source.link + 1) + source.sender;
-    int signature = (sourceId << SOURCE_SHIFT) | ((cost - Move.FREE) << 1) | (fair ? 1 : 0);
-    // A negative id cannot be taken for that of an event.
-    int nameId = namesakes == 0 ? event : -keys.intern(event, -namesakes);
+  /// @param variant tells the step from others with the same name; see [#FIRST_OUTCOME]. Unless it
+  ///   is 0, the step's name gets a suffix to make it unique.
+  Choice choice(Source source, int event, int variant, int cost, boolean fair) {
     // The lowest keys belong to the choices of an initial state.
-    int key = starts.length + keys.intern(nameId, signature);
+    int key = starts.length + keys.intern(variantId(event, variant), signature(source, cost, fair));
     var known = choices.get(key);
     if (known == null) {
-      var name = stepName(event, namesakes);
+      var name = stepName(event, variant);
       var action = order == null ? cache.action(event) : order.texts.action(cache.event(event));
       int strand = strand(source.link, source.sender, key);
       known =
@@ -178,21 +173,42 @@ final class WalkCache<S, N, M, E> {
     return known;
   }
 
-  private String stepName(int event, int namesakes) {
-    var text = text(name(event));
-    return namesakes < OUTCOME
-        ? StepOrder.numbered(text, namesakes)
-        : StepOrder.outcome(text, namesakes - OUTCOME);
+  /// Returns an id for a variant of an event. That of variant 0 is the event's own id, and the
+  /// others are negative, so that they cannot be taken for an event.
+  private int variantId(int event, int variant) {
+    return variant == 0 ? event : -keys.intern(event, -variant);
   }
 
-  /// Returns a step's strand. Deliveries share one if they must happen in the order of sending.
+  /// Packs all else that distinguishes two choices into a number that is not negative.
+  private int signature(Source source, int cost, boolean fair) {
+    // The ids form one row for the nodes' own moves, and then one row of senders for each channel.
+    int sourceId =
+        source.link == Trigger.NO_LINK
+            ? source.node
+            : cache.nodeCount() * (source.link + 1) + source.sender;
+    int costId = cost - Move.FREE;
+    return (sourceId << SOURCE_SHIFT) | (costId << 1) | (fair ? 1 : 0);
+  }
+
+  private String stepName(int event, int variant) {
+    var text = text(name(event));
+    return variant < FIRST_OUTCOME
+        ? StepOrder.numbered(text, variant)
+        : StepOrder.outcome(text, variant - FIRST_OUTCOME);
+  }
+
+  /// Returns a step's [Choice#strand]. Deliveries share one if they must happen in the order of
+  /// sending. The lowest strands are the channels, and the others follow in the order of `keys`.
   private int strand(int link, int sender, int key) {
     var links = cache.links();
     if (link == Trigger.NO_LINK || cache.skips(link) || links.get(link).kind() != Link.Kind.FIFO) {
       return links.size() + key;
     }
-    return links.get(link).isQueue()
-        ? link
-        : links.size() + starts.length + keys.intern(Integer.MIN_VALUE + link, sender);
+    if (links.get(link).isQueue()) {
+      return link;
+    }
+    // An inbox is ordered for each sender. No variant's id is as low as this first element.
+    int senderKey = starts.length + keys.intern(Integer.MIN_VALUE + link, sender);
+    return links.size() + senderKey;
   }
 }

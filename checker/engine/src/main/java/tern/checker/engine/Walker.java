@@ -25,13 +25,13 @@ public final class Walker<S, N, M, E> implements Subject {
 
   private final Shared<S, N, M, E> shared;
   private final BitSet falses = new BitSet();
-  private final CurrentViolations violated = new CurrentViolations();
-  private final EnabledMoves enabled = new EnabledMoves(violated);
+  private final CurrentViolations violations = new CurrentViolations();
+  private final EnabledMoves enabled = new EnabledMoves(violations);
 
   /// The state that was last restored. A search returns to it before each of its steps.
-  private @Nullable Restored restored;
+  private @Nullable Restored lastRestored;
 
-  private Saved at;
+  private Saved current;
 
   /// The data that a walker shares with its forks.
   private static final class Shared<S, N, M, E> {
@@ -43,12 +43,14 @@ public final class Walker<S, N, M, E> implements Subject {
     private WalkCache<S, N, M, E> walkCache;
 
     /// Returns a walker at the given nodes that uses the former names, if the system is [Renamed].
-    private Function<List<N>, Optional<Walker<S, N, M, E>>> former = nodes -> Optional.empty();
+    private final Function<List<N>, Optional<Walker<S, N, M, E>>> formerWalker;
 
     Shared(
         List<Question<S, N>> questions,
         Supplier<WalkCache<S, N, M, E>> newWalkCache,
+        Function<List<N>, Optional<Walker<S, N, M, E>>> formerWalker,
         @Nullable Census census) {
+      this.formerWalker = formerWalker;
       this.questions = questions;
       this.newWalkCache = newWalkCache;
       this.census = census;
@@ -58,6 +60,8 @@ public final class Walker<S, N, M, E> implements Subject {
 
   /// A snapshot of a walker: its state vector, and the names of the properties that are violated
   /// there. The vector is [#NOT_BEGUN] until an initial state is chosen.
+  ///
+  /// @param stamp the [WalkCache#stamp] of the cache whose ids the vector holds
   @SuppressWarnings("ArrayRecordComponent") // compared by content
   private record Saved(Object stamp, int[] cells, List<String> violated) {
     @Override
@@ -88,6 +92,7 @@ public final class Walker<S, N, M, E> implements Subject {
         new Shared<>(
             questions,
             () -> new WalkCache<>(system, questions, outline, /* texts= */ null),
+            /* formerWalker= */ nodes -> Optional.empty(),
             census));
   }
 
@@ -98,22 +103,22 @@ public final class Walker<S, N, M, E> implements Subject {
       List<Question<S, N>> questions,
       Outline<N, M, E> outline,
       StepTexts<E> texts) {
-    var shared =
+    Function<List<N>, Optional<Walker<S, N, M, E>>> formerWalker =
+        nodes ->
+            Renamed.former(system)
+                .map(it -> Guard.from(it, nodes, /* links= */ List.of(), /* budget= */ List.of()))
+                .map(it -> sorting(it, /* questions= */ List.of(), outline, texts));
+    return new Walker<>(
         new Shared<S, N, M, E>(
             questions,
             () -> new WalkCache<>(Guard.of(system), questions, outline, texts),
-            /* census= */ null);
-    shared.former =
-        nodes ->
-            Renamed.former(system)
-                .map(it -> Guard.from(it, nodes, List.of(), List.of()))
-                .map(it -> sorting(it, List.of(), outline, texts));
-    return new Walker<>(shared);
+            formerWalker,
+            /* census= */ null));
   }
 
   private Walker(Shared<S, N, M, E> shared) {
     this.shared = shared;
-    this.at = new Saved(shared.walkCache.stamp, NOT_BEGUN, List.of());
+    this.current = notBegun();
     reset();
   }
 
@@ -140,32 +145,42 @@ public final class Walker<S, N, M, E> implements Subject {
 
   @Override
   public void requireUnchanged() {
-    shared.walkCache.cache.requireUnchanged();
+    transitions().requireUnchanged();
   }
 
   @Override
   public void reset() {
-    if (shared.walkCache.cache.starts() == 1) {
+    if (transitions().starts() == 1) {
       begin(0);
     } else {
-      restore(new Saved(shared.walkCache.stamp, NOT_BEGUN, List.of()));
+      restore(notBegun());
     }
   }
 
+  private Saved notBegun() {
+    return new Saved(shared.walkCache.stamp, NOT_BEGUN, /* violated= */ List.of());
+  }
+
+  /// Goes to the initial state with the given index.
   private void begin(int start) {
-    var cache = shared.walkCache.cache;
+    var cache = transitions();
     var cells = new int[cache.tree.places];
     cache.initial(start, cells);
     arrive(/* before= */ null, cells);
   }
 
+  private TransitionCache<S, N, M, E> transitions() {
+    return shared.walkCache.cache;
+  }
+
+  /// Whether an initial state has been chosen.
   private boolean hasBegun() {
-    return at.cells.length > 0;
+    return current.cells.length > 0;
   }
 
   @Override
   public int steps() {
-    return hasBegun() ? enabled.steps().size() : shared.walkCache.cache.starts();
+    return hasBegun() ? enabled.steps().size() : transitions().starts();
   }
 
   @Override
@@ -177,6 +192,7 @@ public final class Walker<S, N, M, E> implements Subject {
     return StepOrder.startChoice(name, step);
   }
 
+  /// Names the choice of an initial state by its position in the system's own list.
   private String listedStart(int step) {
     return StepOrder.listedStart(shared.walkCache.starts[step]);
   }
@@ -191,13 +207,14 @@ public final class Walker<S, N, M, E> implements Subject {
     if (!hasBegun()) {
       return IntStream.range(0, steps()).mapToObj(this::listedStart).toList().indexOf(stored);
     }
-    var former = order.formerNames(enabled.steps());
-    return former.contains(stored) ? former.indexOf(stored) : renamed(stored);
+    var formerNames = order.formerNames(enabled.steps());
+    return formerNames.contains(stored) ? formerNames.indexOf(stored) : resolveByEffect(stored);
   }
 
-  /// Returns the index of a step that has the effect of the one that was once called `stored`.
-  private int renamed(String stored) {
-    var former = shared.former.apply(nodes()).orElse(null);
+  /// Returns the index of a step that has the effect of the one that was once called `stored`,
+  /// or [#NO_STEP].
+  private int resolveByEffect(String stored) {
+    var former = shared.formerWalker.apply(nodes()).orElse(null);
     if (former == null) {
       return NO_STEP;
     }
@@ -206,15 +223,15 @@ public final class Walker<S, N, M, E> implements Subject {
       return NO_STEP;
     }
     former.take(step);
-    var cache = shared.walkCache.cache;
-    var successors = enabled.steps().stream().map(it -> cache.nodes(it.next(cache, at.cells)));
+    var cache = transitions();
+    var successors = enabled.steps().stream().map(it -> cache.nodes(it.next(cache, current.cells)));
     return successors.toList().indexOf(former.nodes());
   }
 
   @Override
   public boolean stutters(int step) {
     return hasBegun()
-        && enabled.steps().get(step).stutters(shared.walkCache.cache.nodeCount(), at.cells);
+        && enabled.steps().get(step).stutters(transitions().nodeCount(), current.cells);
   }
 
   @Override
@@ -223,11 +240,11 @@ public final class Walker<S, N, M, E> implements Subject {
       begin(shared.walkCache.starts[step]);
       return;
     }
-    int[] next = enabled.steps().get(step).next(shared.walkCache.cache, at.cells);
+    int[] next = enabled.steps().get(step).next(transitions(), current.cells);
     if (shared.census != null) {
-      shared.census.add(at.cells, step, next);
+      shared.census.add(current.cells, step, next);
     }
-    arrive(at.cells, next);
+    arrive(current.cells, next);
   }
 
   /// Makes `cells` the current state, and evaluates the questions on it and on the step to it.
@@ -246,18 +263,18 @@ public final class Walker<S, N, M, E> implements Subject {
         evaluator.checkStep(before, cells, position, falses);
       }
     } catch (Throwable e) {
-      violated.addOfProtocol(e);
+      violations.addOfProtocol(e);
     }
     for (int i = falses.nextSetBit(0); i >= 0; i = falses.nextSetBit(i + 1)) {
-      violated.add(shared.questions.get(i).name());
+      violations.add(shared.questions.get(i).name());
     }
-    at = new Saved(shared.walkCache.stamp, cells, violated.names());
+    current = new Saved(shared.walkCache.stamp, cells, violations.names());
   }
 
   /// Decodes a state vector. Empty if [NodeSystem#state] throws.
   private Optional<S> stateOf(int[] cells) {
     try {
-      return Optional.of(shared.walkCache.cache.state(cells));
+      return Optional.of(transitions().state(cells));
     } catch (Throwable e) {
       CurrentViolations.requireViolation(e);
       return Optional.empty();
@@ -266,12 +283,12 @@ public final class Walker<S, N, M, E> implements Subject {
 
   @Override
   public List<String> violated() {
-    return at.violated;
+    return current.violated;
   }
 
   @Override
   public @Nullable Throwable exception(String violation) {
-    return violated.exception(violation);
+    return violations.exception(violation);
   }
 
   @Override
@@ -282,32 +299,32 @@ public final class Walker<S, N, M, E> implements Subject {
   @Override
   public long outline() {
     long hash = 0;
-    int budgetPlace = at.cells.length - 1;
+    int budgetPlace = current.cells.length - 1;
     for (int place = 0; place < budgetPlace; place++) {
-      hash = HashMixer.mix(hash, shared.walkCache.outline(place, at.cells[place]));
+      hash = HashMixer.mix(hash, shared.walkCache.outline(place, current.cells[place]));
     }
     return hash;
   }
 
   @Override
   public long detail(int node) {
-    int budgetPlace = at.cells.length - 1;
+    int budgetPlace = current.cells.length - 1;
     return HashMixer.mix(
-        HashMixer.mix(node, shared.walkCache.detail(node, at.cells[node])),
-        shared.walkCache.detail(budgetPlace, at.cells[budgetPlace]));
+        HashMixer.mix(node, shared.walkCache.detail(node, current.cells[node])),
+        shared.walkCache.detail(budgetPlace, current.cells[budgetPlace]));
   }
 
   @Override
   public List<N> nodes() {
-    var cache = shared.walkCache.cache;
+    var cache = transitions();
     return IntStream.range(0, hasBegun() ? cache.nodeCount() : 0)
-        .mapToObj(node -> cache.value(node, at.cells[node]))
+        .mapToObj(node -> cache.value(node, current.cells[node]))
         .toList();
   }
 
   @Override
   public Object save() {
-    return at;
+    return current;
   }
 
   @Override
@@ -315,11 +332,11 @@ public final class Walker<S, N, M, E> implements Subject {
     if (!(saved instanceof Saved state && state.stamp.equals(shared.walkCache.stamp))) {
       return false;
     }
-    at = state;
-    if (restored != null
-        && restored.state.stamp.equals(state.stamp)
-        && restored.state.equals(state)) {
-      enabled.restore(restored.steps);
+    current = state;
+    if (lastRestored != null
+        && lastRestored.state.stamp.equals(state.stamp)
+        && lastRestored.state.equals(state)) {
+      enabled.restore(lastRestored.steps);
     } else {
       if (hasBegun()) {
         enabled.list(shared.walkCache, state.cells);
@@ -327,7 +344,7 @@ public final class Walker<S, N, M, E> implements Subject {
         enabled.clear();
       }
       var steps = enabled.snapshot();
-      restored = steps == null ? null : new Restored(state, steps);
+      lastRestored = steps == null ? null : new Restored(state, steps);
     }
     return true;
   }
@@ -338,20 +355,22 @@ public final class Walker<S, N, M, E> implements Subject {
   /// @throws IllegalArgumentException if a step is not enabled
   public Path<S, E> path(List<String> schedule) {
     reset();
-    var cache = shared.walkCache.cache;
-    int first = hasBegun() ? 0 : 1;
+    var cache = transitions();
+    int firstMove = hasBegun() ? 0 : 1; // otherwise the first name chooses the initial state
     if (!hasBegun()) {
       begin(schedule.isEmpty() ? 0 : shared.walkCache.starts[require(schedule, 0)]);
     }
-    var initial = cache.state(at.cells);
+    var initial = cache.state(current.cells);
     var steps = new ArrayList<Step<S, E>>();
-    for (int i = first; i < schedule.size(); i++) {
+    boolean isUnbroken = true;
+    for (int i = firstMove; i < schedule.size(); i++) {
       int step = require(schedule, i);
       var event = cache.event(enabled.steps().get(step).event());
       take(step);
-      boolean isUnbroken = steps.size() == i - first;
       if (isUnbroken) {
-        stateOf(at.cells).ifPresent(state -> steps.add(new Step<>(event, state)));
+        var state = stateOf(current.cells);
+        state.ifPresent(it -> steps.add(new Step<>(event, it)));
+        isUnbroken = state.isPresent();
       }
     }
     return new Path<>(initial, steps);
@@ -377,7 +396,7 @@ public final class Walker<S, N, M, E> implements Subject {
 
     @Override
     public boolean linksAreEmpty() {
-      return shared.walkCache.cache.linksAreEmpty(cells);
+      return transitions().linksAreEmpty(cells);
     }
 
     @Override
@@ -392,13 +411,13 @@ public final class Walker<S, N, M, E> implements Subject {
 
     @Override
     public boolean recover(String property, Throwable e) {
-      violated.add(property, e);
+      violations.add(property, e);
       return true;
     }
 
     @Override
     public S state() {
-      return shared.walkCache.cache.state(cells);
+      return transitions().state(cells);
     }
   }
 }

@@ -16,13 +16,16 @@ import tern.checker.engine.usercode.Watchdog;
 /// The per-thread part of an exploration, which computes the successors of states and evaluates the
 /// properties (`Question`s) on them. Not thread-safe.
 final class Worker<S, N, M, E> {
+  /// The index of the goal among the questions of a search that ends at a goal.
+  private static final int GOAL = 0;
+
   private final TransitionCache<S, N, M, E> cache;
   private final PairTable roots;
   private final PropertyEvaluator<S, N> evaluator;
   private final Expander<S, N, M, E> expander;
   private final Successors successors;
   private final RecentRoots recent = new RecentRoots();
-  private final PairBatch batch = new PairBatch();
+  private final PairBatch rootBatch = new PairBatch();
   private final StateBatch stateBatch;
 
   /// The questions that are false in the current state.
@@ -47,26 +50,28 @@ final class Worker<S, N, M, E> {
 
   /// Expands the states of a chunk and evaluates the questions on them.
   ///
-  /// @param late whether to leave the rest of the chunk, if the protocol is a user's
-  void expand(Chunk chunk, SleepSets sleepSets, SearchTask.Until until, BooleanSupplier late) {
+  /// @param isOverdue whether to leave the rest of the chunk unexpanded. It is asked only for a
+  ///   user's protocol, and only after the first state.
+  void expand(Chunk chunk, SleepSets sleepSets, SearchTask.Until until, BooleanSupplier isOverdue) {
     var collector = new Collector(chunk);
     successors.clear();
-    for (int state = 0; state < chunk.assigned() && chunk.goalState == Chunk.NONE; state++) {
-      int number = chunk.from + state;
+    for (int index = 0; index < chunk.assigned() && chunk.goalState == Chunk.NONE; index++) {
+      int number = chunk.from + index;
       if (cache.runsUserCode) {
         Watchdog.at(chunk);
-        if (state > 0 && late.getAsBoolean()) {
+        if (index > 0 && isOverdue.getAsBoolean()) {
           break;
         }
       }
       try {
-        if (state % StateBatch.MAX == 0) {
-          readBatch(number, Math.min(StateBatch.MAX, chunk.assigned() - state));
+        int inBatch = index % StateBatch.MAX;
+        if (inBatch == 0) {
+          readBatch(number, Math.min(StateBatch.MAX, chunk.assigned() - index));
         }
-        expander.loadFromBatch(stateBatch, state % StateBatch.MAX, sleepSet(sleepSets, number));
-        check(number < cache.starts(), collector);
+        expander.loadFromBatch(stateBatch, inBatch, sleepSet(sleepSets, number));
+        check(/* initial= */ number < cache.starts(), collector);
         addResults(chunk, number);
-        if (until == SearchTask.Until.GOAL && !falses.get(0)) {
+        if (until == SearchTask.Until.GOAL && !falses.get(GOAL)) {
           chunk.goalState = number;
         }
       } catch (RuntimeException e) {
@@ -81,7 +86,7 @@ final class Worker<S, N, M, E> {
     Watchdog.inOwnCode();
     successors.compressWaiting();
     chunk.addSuccessors(successors, recent);
-    chunk.dropKnown(roots, batch);
+    chunk.dropKnown(roots, rootBatch);
   }
 
   /// Returns the steps that may be skipped in a state.
@@ -112,10 +117,10 @@ final class Worker<S, N, M, E> {
   }
 
   /// Returns the questions that are false in a state.
-  BitSet falses(long root, boolean initial) {
+  BitSet falseQuestions(long root, boolean initial) {
     expander.load(root);
     check(initial, (event, fair, next, changed) -> checkStep(next));
-    return falses.get(0, evaluator.size());
+    return falses.get(0, evaluator.size()); // a copy
   }
 
   Expander<S, N, M, E> expander() {
@@ -136,8 +141,8 @@ final class Worker<S, N, M, E> {
   }
 
   /// Evaluates all properties in the expander's current state, and leaves the results in `falses`.
-  /// Each step from the state is passed to `visitor`, which must call [#checkStep] so that the
-  /// properties of steps are checked.
+  /// The properties of steps are the exception: each step is passed to `visitor`, and every visitor
+  /// of this class evaluates them with [#checkStep].
   private void check(boolean initial, Expander.Visitor visitor) {
     falses.clear();
     boolean hasFairStep = expander.forEachStep(visitor);
@@ -171,7 +176,9 @@ final class Worker<S, N, M, E> {
       checkStep(next);
       chunk.countStep(event);
       if (cache.renamings == null) {
-        successors.add(next, changed, cache.isMachine() ? event : expander.successorSleepSet());
+        // The graph keeps the event of a state machine's step, and the sleep set of any other.
+        long note = cache.isMachine() ? event : expander.successorSleepSet();
+        successors.add(next, changed, note);
       } else { // every cell may change, and a sleep set would name the steps of other nodes
         successors.add(cache.renamings.representative(next), VectorTree.ALL_CELLS, SleepSets.EMPTY);
       }

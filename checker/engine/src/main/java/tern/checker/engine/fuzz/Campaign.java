@@ -45,11 +45,14 @@ public final class Campaign {
 
   private final List<String> notes = new ArrayList<>();
 
-  /// The violations that the caller of [#run] has not finished with.
+  /// The violations that have been passed to the callback of [#run], until it returns.
   private final List<RawViolation> pending = Collections.synchronizedList(new ArrayList<>());
 
-  /// Memory that is set aside for reporting violations. Null once the heap has been full.
+  /// Memory that is set aside for reporting violations, and is released when the heap is full.
+  @SuppressWarnings("UnusedVariable") // it only occupies memory
   private byte @Nullable [] reserve = new byte[RESERVE_BYTES];
+
+  private boolean ranOutOfMemory;
 
   /// The total number of steps taken, as of the end of the last round that found new coverage.
   private long eventsAtLastNovelty;
@@ -77,6 +80,7 @@ public final class Campaign {
     // Each thread's generator is split off, rather than seeded with seed + i, so that runs with
     // neighbouring seeds share no walks.
     var random = new SplittableRandom(settings.seed());
+    // With remote workers, a single fuzzer only collects their results.
     int localThreads = workers == null ? settings.threads() : 1;
     for (int thread = 0; thread < localThreads; thread++) {
       long quota = settings.shareOf(settings.events(), thread);
@@ -86,24 +90,25 @@ public final class Campaign {
   }
 
   /// Fuzzes until the limit on events or on time is reached. If memory runs out or a call hangs,
-  /// `enough` receives the violations of the unfinished round before the error is rethrown.
+  /// `onViolations` receives the violations of the unfinished round before the error is rethrown.
   ///
-  /// @param enough receives the violations of each round, and returns true to stop early. Its first
-  ///   call comes before any walk, with the violations that the stored corpus reproduces.
-  public void run(Predicate<List<RawViolation>> enough) {
+  /// @param onViolations receives the violations of each round, and returns true to stop early. Its
+  ///   first call comes before any walk, with the violations that the stored corpus reproduces.
+  public void run(Predicate<List<RawViolation>> onViolations) {
     try {
-      fuzz(enough);
+      fuzz(onViolations);
       subject.requireUnchanged();
     } catch (OutOfMemoryError e) {
       reserve = null;
+      ranOutOfMemory = true;
       fuzzers.forEach(Fuzzer::clear);
       replay.clear();
       subject.tidy();
-      var unused = reportViolations(enough);
+      var unused = reportViolations(onViolations);
       throw e;
     } catch (HangException e) {
       hangs = true;
-      var unused = reportViolations(enough);
+      var unused = reportViolations(onViolations);
       throw e;
     } finally {
       if (!hangs) {
@@ -115,37 +120,37 @@ public final class Campaign {
     }
   }
 
-  private void fuzz(Predicate<List<RawViolation>> enough) {
+  private void fuzz(Predicate<List<RawViolation>> onViolations) {
     watchdog.run(subject::reset);
-    boolean stuck = hasNothingToDo();
-    watchdog.run(() -> addViolations(List.of()));
+    boolean hasNoSteps = hasNothingToDo();
+    watchdog.run(() -> endWalk(/* taken= */ List.of())); // checks the initial state
     var isTimeUp = settings.clock();
     long begin = System.nanoTime();
     if (directory != null) {
       load(directory);
       replayMore(FIRST_REPLAY_STEPS, isTimeUp);
     }
-    boolean done = reportViolations(enough) || stuck;
-    for (int size = FIRST_ROUND_STEPS; !done; size = Math.min(2 * size, ROUND_STEPS)) {
+    boolean done = reportViolations(onViolations) || hasNoSteps;
+    for (int roundSteps = FIRST_ROUND_STEPS; !done; roundSteps = Math.min(2 * roundSteps, ROUND_STEPS)) {
       subject.tidy();
       if (remote == null) {
-        runLocalRound(size, isTimeUp);
+        runLocalRound(roundSteps, isTimeUp);
       } else {
         remote.run(fuzzers.getFirst(), begin);
       }
       shareNovelStates();
-      boolean last = events() >= settings.events();
-      if (!last) {
+      boolean reachedEventLimit = events() >= settings.events();
+      if (!reachedEventLimit) {
         replayMore(remote == null ? ROUND_STEPS : remote.batchSteps(), isTimeUp);
       }
-      done = reportViolations(enough) || last || isTimeUp.getAsBoolean();
+      done = reportViolations(onViolations) || reachedEventLimit || isTimeUp.getAsBoolean();
     }
     if (!replay.isDone()) {
       notes.addAll(replay.notes());
     }
   }
 
-  /// Whether the subject, in its initial state, offers no step of any kind.
+  /// Whether the subject, in its initial state, has no step of any kind.
   private boolean hasNothingToDo() {
     boolean hasSeeding = subject.seeding(new SplittableRandom(0)) != Subject.NO_STEP;
     return subject.steps() == 0
@@ -172,7 +177,7 @@ public final class Campaign {
       for (var schedule : contents.violations()) {
         watchdog.run(() -> {
           Watchdog.at(schedule);
-          addViolations(subject.replay(schedule));
+          endWalk(subject.replay(schedule));
         });
       }
       // An entry beyond the length of a walk would keep its coverage from states within reach.
@@ -188,7 +193,7 @@ public final class Campaign {
     watchdog.run(() -> replay.advance(steps, isTimeUp));
     var violations = fuzzers.getFirst().violations;
     var known = violations.stream().map(RawViolation::name).toList();
-    replay.newViolations().stream()
+    replay.takeNewViolations().stream()
         .filter(it -> !known.contains(it.name()))
         .forEach(violations::add);
     if (replay.isDone()) {
@@ -197,7 +202,7 @@ public final class Campaign {
   }
 
   /// Ends the subject's walk, which has taken the steps `taken`, and records its violations.
-  private void addViolations(List<String> taken) {
+  private void endWalk(List<String> taken) {
     subject.end();
     for (var name : subject.violated()) {
       fuzzers.getFirst().violations.add(RawViolation.beforeWalks(name, taken, subject));
@@ -210,8 +215,7 @@ public final class Campaign {
     return List.copyOf(notes);
   }
 
-  /// Returns a warning if no walk has begun, or the limit on their length has kept all from their
-  /// end.
+  /// Returns a warning if no walk has taken a step, or the limit on steps has cut off every walk.
   public Optional<String> warning() {
     if (events() == 0) {
       return Optional.of("no walk took a step, so only the start was checked");
@@ -229,7 +233,11 @@ public final class Campaign {
   /// first.
   public Optional<RawViolation> first(Predicate<RawViolation> wanted) {
     var found = new ArrayList<RawViolation>();
-    run(violations -> found.addAll(violations.stream().filter(wanted).limit(1).toList()));
+    run(violations -> {
+      var match = violations.stream().filter(wanted).findFirst();
+      match.ifPresent(found::add);
+      return match.isPresent();
+    });
     return found.stream().findFirst();
   }
 
@@ -246,14 +254,14 @@ public final class Campaign {
     }
   }
 
-  /// Passes the violations that have been collected to `enough`, and returns its answer.
-  private boolean reportViolations(Predicate<List<RawViolation>> enough) {
+  /// Passes the violations that have been collected to `onViolations`, and returns its answer.
+  private boolean reportViolations(Predicate<List<RawViolation>> onViolations) {
     for (var fuzzer : fuzzers) {
       pending.addAll(fuzzer.violations);
       fuzzer.violations.clear();
     }
     pending.sort(Comparator.comparingLong(RawViolation::events));
-    boolean done = enough.test(List.copyOf(pending));
+    boolean done = onViolations.test(List.copyOf(pending));
     pending.clear();
     return done;
   }
@@ -288,10 +296,11 @@ public final class Campaign {
 
   /// Whether the heap has been full or a call hangs, so that the protocol should not be run again.
   public boolean isBroken() {
-    return reserve == null || hangs;
+    return ranOutOfMemory || hangs;
   }
 
-  /// Returns the violations that the caller of [#run] has not finished with. Thread-safe.
+  /// Returns the violations that the callback of [#run] has not received yet, or is still handling.
+  /// Thread-safe.
   public List<RawViolation> unfinished() {
     var all = new ArrayList<>(pending);
     fuzzers.forEach(it -> all.addAll(it.violations));

@@ -34,10 +34,10 @@ public final class CorpusDirectory {
   /// The lines of the next file, and the line number of each step among them.
   private final List<String> lines = new ArrayList<>(List.of(CorpusFile.HEAD));
 
-  private final Map<SchedulePrefix, Integer> written = new HashMap<>();
+  private final Map<SchedulePrefix, Integer> lineNumbers = new HashMap<>();
 
   /// The value of [System#nanoTime] at the last write.
-  private long flushed = System.nanoTime();
+  private long lastFlushNanos = System.nanoTime();
 
   /// Opens a corpus, and creates the directory if it is missing. On an I/O error, every method
   /// throws an [UncheckedIOException] whose message names the file and whose cause gives the
@@ -105,7 +105,7 @@ public final class CorpusDirectory {
   /// more than a few seconds ago.
   void add(List<Corpus.Entry> entries) {
     entries.forEach(entry -> append(entry.prefix, HexFormat.of().toHexDigits(entry.feature)));
-    if (System.nanoTime() - flushed > FLUSH_INTERVAL.toNanos()) {
+    if (System.nanoTime() - lastFlushNanos > FLUSH_INTERVAL.toNanos()) {
       flush();
     }
   }
@@ -121,17 +121,17 @@ public final class CorpusDirectory {
 
   /// Queues a line for the last step of `prefix`, and for each earlier step that has none yet.
   private void append(SchedulePrefix prefix, String mark) {
-    for (var at : prefix.since(written::containsKey)) {
-      int lineBefore = written.getOrDefault(at.before, CorpusFile.HEAD_LINE);
+    for (var at : prefix.since(lineNumbers::containsKey)) {
+      int lineBefore = lineNumbers.getOrDefault(at.before, CorpusFile.HEAD_LINE);
       var ownMark = at.length == prefix.length ? mark : CorpusFile.NO_MARK;
       lines.add(lineBefore + " " + ownMark + " " + Subject.written(at.step));
-      written.put(at, lines.size());
+      lineNumbers.put(at, lines.size());
     }
   }
 
   void flush() {
-    flushed = System.nanoTime();
-    if (written.isEmpty()) {
+    lastFlushNanos = System.nanoTime();
+    if (lineNumbers.isEmpty()) {
       return;
     }
     var bytes = (String.join("\n", lines) + "\n").getBytes(UTF_8);
@@ -151,7 +151,8 @@ public final class CorpusDirectory {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write to " + directory, e);
     }
-    lines.subList(1, lines.size()).clear();
-    written.clear();
+    lines.clear();
+    lines.add(CorpusFile.HEAD);
+    lineNumbers.clear();
   }
 }

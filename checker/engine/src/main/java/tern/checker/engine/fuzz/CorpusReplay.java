@@ -26,9 +26,13 @@ final class CorpusReplay {
   /// The number of steps between two checks of the heap.
   private static final int TIDY_STEPS = 8_000;
 
-  /// The position of a stored schedule that has a step which is no longer enabled.
+  /// The position before any step.
+  private static final Position START = new Position(SchedulePrefix.START, /* state= */ null);
+
+  /// The position of a stored schedule that has a step which is no longer enabled. Its prefix only
+  /// serves to make it unequal to every other position.
   private static final Position GONE =
-      new Position(new SchedulePrefix(SchedulePrefix.START, ""), null);
+      new Position(new SchedulePrefix(SchedulePrefix.START, "gone"), /* state= */ null);
 
   private final Subject subject;
   private final Corpus corpus;
@@ -48,15 +52,15 @@ final class CorpusReplay {
   /// The number of steps replayed so far, and its value at the last check of the heap.
   private long steps;
 
-  private long tidied;
+  private long stepsAtLastTidy;
 
   /// The numbers of entries that have been queued, and that have turned out to be valid.
   private long queued;
 
   private long kept;
 
-  /// The number of `violations` that [#newViolations] has returned.
-  private int returned;
+  /// The number of `violations` that [#takeNewViolations] has returned.
+  private int violationsReturned;
 
   /// A replayed schedule, under the steps' current names, and a snapshot of the state after it.
   private record Position(SchedulePrefix prefix, @Nullable Object state) {}
@@ -83,10 +87,13 @@ final class CorpusReplay {
     current = null;
     long until = steps + more;
     while (!files.isEmpty() && steps < until && !isTimeUp.getAsBoolean()) {
-      reached.putIfAbsent(SchedulePrefix.START, new Position(SchedulePrefix.START, null));
+      reached.putIfAbsent(SchedulePrefix.START, START);
       var entry = files.element().remove();
-      if (!corpus.has(entry.feature) && !replay(entry)) {
-        stale.add(entry.feature);
+      if (!corpus.has(entry.feature)) {
+        boolean isKept = replayAndKeep(entry);
+        if (!isKept) {
+          stale.add(entry.feature);
+        }
       }
       if (files.element().isEmpty()) {
         files.remove();
@@ -96,37 +103,38 @@ final class CorpusReplay {
     subject.end();
   }
 
-  /// Keeps an entry and returns true, unless it is stale.
-  private boolean replay(Corpus.Entry entry) {
-    if (steps - tidied > TIDY_STEPS) {
+  /// Replays an entry and keeps it, unless it is stale. Returns whether it was kept.
+  private boolean replayAndKeep(Corpus.Entry entry) {
+    if (steps - stepsAtLastTidy > TIDY_STEPS) {
       subject.tidy();
-      tidied = steps;
+      stepsAtLastTidy = steps;
       current = null;
     }
+    // Only the steps after the longest prefix that an earlier entry has reached are taken.
     var missing = entry.prefix.since(reached::containsKey);
-    var at = reached.getOrDefault(missing.element().before, GONE);
-    boolean applies = !at.equals(GONE) && moveTo(at);
-    Subject.Choice last = null;
+    var position = reached.getOrDefault(missing.element().before, GONE);
+    boolean applies = !position.equals(GONE) && moveTo(position);
+    Subject.Choice lastStep = null;
     for (var stored : missing) {
       int step = applies ? subject.resolve(stored.step) : Subject.NO_STEP;
       applies = step != Subject.NO_STEP;
       if (applies) {
-        last = subject.choice(step);
-        at = take(step, at.prefix);
+        lastStep = subject.choice(step);
+        position = take(step, position.prefix);
       } else {
-        last = null;
-        at = GONE;
+        lastStep = null;
+        position = GONE;
       }
-      reached.put(stored, at);
+      reached.put(stored, position);
     }
-    if (last == null || subject.steps() == 0) {
+    if (lastStep == null || subject.steps() == 0) {
       return false;
     }
-    long feature = Corpus.feature(subject, last, entry.measure());
+    long feature = Corpus.feature(subject, lastStep, entry.measure());
     if (corpus.has(feature)) {
       return false;
     }
-    keep.accept(new Corpus.Entry(feature, at.prefix, at.state));
+    keep.accept(new Corpus.Entry(feature, position.prefix, position.state));
     kept++;
     return true;
   }
@@ -139,7 +147,8 @@ final class CorpusReplay {
     } else {
       var names = position.prefix.schedule();
       steps += names.size();
-      current = Shrinker.follow(subject, names, () -> false).equals(names) ? position.prefix : null;
+      var taken = Shrinker.follow(subject, names, /* done= */ () -> false);
+      current = taken.equals(names) ? position.prefix : null;
     }
     return current != null;
   }
@@ -160,9 +169,9 @@ final class CorpusReplay {
   /// Returns the first occurrence of each violation on the way to the entries, unless an earlier
   /// call has returned it. A walk that goes on from an entry reports only the violations that begin
   /// later.
-  List<RawViolation> newViolations() {
-    var fresh = violations.values().stream().skip(returned).toList();
-    returned = violations.size();
+  List<RawViolation> takeNewViolations() {
+    var fresh = violations.values().stream().skip(violationsReturned).toList();
+    violationsReturned = violations.size();
     return fresh;
   }
 

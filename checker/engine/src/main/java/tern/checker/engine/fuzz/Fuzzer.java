@@ -20,7 +20,7 @@ import tern.checker.engine.usercode.Watchdog;
 
 /// Executes the random walks of one thread of a [Campaign].
 final class Fuzzer {
-  /// The inverse of the share of the events that calm phases may take.
+  /// Calm phases may take one in this many events; see [Subject#calm].
   private static final int CALM_SHARE = 8;
 
   /// The number of walks over which the length of a timed system's walks grows to its maximum. Such
@@ -34,6 +34,9 @@ final class Fuzzer {
 
   private static final int FRESH_ODDS_WITH_TIMERS = 2;
 
+  /// An index that no step of a schedule has.
+  private static final int NO_INDEX = -1;
+
   /// The coverage hash for a violation that no step has caused.
   private static final long NO_FEATURE = 0;
 
@@ -45,8 +48,7 @@ final class Fuzzer {
   private final CampaignSettings settings;
   private final Strategy strategy;
 
-  /// Whether the strategy measures coverage.
-  private final boolean guided;
+  private final boolean measuresCoverage;
 
   private final SplittableRandom random;
   private final Scheduler scheduler;
@@ -97,21 +99,21 @@ final class Fuzzer {
     this.subject = subject;
     this.settings = settings;
     this.quota = quota;
+    // A guided search resumes saved states. Without them, it replays their steps.
     this.strategy =
         settings.strategy() == Strategy.GUIDED && subject.save() == null
             ? Strategy.REPLAY
             : settings.strategy();
     this.random = random;
     this.scheduler = new Scheduler(random, subject, strategy, settings.steps());
-    this.guided = strategy == Strategy.GUIDED || strategy == Strategy.REPLAY;
+    this.measuresCoverage = strategy == Strategy.GUIDED || strategy == Strategy.REPLAY;
     this.corpus = new Corpus(random);
   }
 
-  /// Runs random walks for one round. The round ends once it has taken at least `more` steps, once
-  /// this thread has used up its share of the campaign's steps, or when `isTimeUp` reports that
-  /// time is up.
-  void round(int more, BooleanSupplier isTimeUp) {
-    long until = Math.min(quota, events + more);
+  /// Runs random walks for one round. The round ends once it has taken at least `minSteps` steps,
+  /// once this thread has used up its quota, or when `isTimeUp` reports that time is up.
+  void round(int minSteps, BooleanSupplier isTimeUp) {
+    long until = Math.min(quota, events + minSteps);
     while (events < until && !isTimeUp.getAsBoolean()) {
       try {
         walk();
@@ -120,7 +122,7 @@ final class Fuzzer {
       } finally {
         var before = subject.violated();
         subject.end();
-        report(before, NO_FEATURE);
+        recordViolations(before, NO_FEATURE);
       }
     }
   }
@@ -136,13 +138,17 @@ final class Fuzzer {
   private void walk() {
     walks++;
     maxLength = settings.steps();
-    if (stallSearch != null
-        && stallSearch.applies()
-        && stallWork < events - stallEvents - SHALLOW_EVENTS) {
+    if (stallSearch != null && stallSearch.applies() && isStallSearchDue()) {
       stallWalk(stallSearch);
     } else {
       scheduledWalk();
     }
+  }
+
+  /// Whether the stall search has done less work than the other walks beyond the shallow ones.
+  private boolean isStallSearchDue() {
+    long scheduledEvents = events - stallEvents;
+    return stallWork < scheduledEvents - SHALLOW_EVENTS;
   }
 
   private void stallWalk(StallSearch search) {
@@ -155,7 +161,7 @@ final class Fuzzer {
   /// Takes a walk whose steps the scheduler picks.
   private void scheduledWalk() {
     scheduler.begin();
-    if (guided && subject.hasTimers()) {
+    if (measuresCoverage && subject.hasTimers()) {
       long grown = maxLength * Math.min(walks, GROWTH_WALKS) / GROWTH_WALKS;
       maxLength = (int) Math.min(maxLength, Math.max(MIN_STEPS, grown));
     }
@@ -163,10 +169,15 @@ final class Fuzzer {
     if (subject.calm() != Subject.NO_STEP && isCalmDue()) {
       maxLength = scheduler.calmAfter(prefix.length, maxLength);
     }
-    while (letsTimePass() || (canContinue() && takeNext())) {
-      longest = prefix.length > longest.length ? prefix : longest;
+    while (tryWaiting() || (canContinue() && tryNextStep())) {
+      if (prefix.length > longest.length) {
+        longest = prefix;
+      }
     }
-    hasEnded = hasEnded || subject.steps() == 0 || canContinue() || hasPeriodicTimer();
+    if (!hasEnded) {
+      boolean ranOutOfSteps = subject.steps() == 0 || canContinue(); // any steps left are barred
+      hasEnded = ranOutOfSteps || hasPeriodicTimer();
+    }
     endInCalm();
     if (stallSearch == null && strategy == Strategy.GUIDED && subject.nodes().size() > 1) {
       stallSearch = new StallSearch(this, subject, settings.threads(), random);
@@ -175,7 +186,7 @@ final class Fuzzer {
 
   /// Goes to the state from which a walk sets out: the initial state, or one from the corpus.
   private void goToStart() {
-    if (!guided || corpus.size() == 0 || drawsFreshStart()) {
+    if (!measuresCoverage || corpus.size() == 0 || drawsFreshStart()) {
       reset();
       int seeding = subject.seeding(random);
       if (seeding != Subject.NO_STEP && events < quota) {
@@ -192,6 +203,14 @@ final class Fuzzer {
     return random.nextInt(subject.hasTimers() ? FRESH_ODDS_WITH_TIMERS : FRESH_ODDS) == 0;
   }
 
+  /// Adds the statistics of walks that another JVM has taken.
+  void addStatistics(RemoteBatch.Result result) {
+    events += result.events();
+    walks += result.walks();
+    hasEnded |= result.hasEnded();
+    actions.addAll(result.actions());
+  }
+
   /// Frees the saved states.
   void clear() {
     corpus.clear();
@@ -204,19 +223,23 @@ final class Fuzzer {
   }
 
   /// Lets time pass if the subject chooses to, which may enable a step, and returns whether it did.
-  private boolean letsTimePass() {
-    int step =
-        events < quota && prefix.length < maxLength ? subject.waiting(random) : Subject.NO_STEP;
-    if (step != Subject.NO_STEP) {
-      take(step);
+  private boolean tryWaiting() {
+    if (events >= quota || prefix.length >= maxLength) {
+      return false;
     }
-    return step != Subject.NO_STEP;
+    int step = subject.waiting(random);
+    if (step == Subject.NO_STEP) {
+      return false;
+    }
+    take(step);
+    return true;
   }
 
   /// Runs the calm phase, if there is one, unless such phases have had their share of the events.
   private void endInCalm() {
     int calm = subject.calm();
-    boolean isFree = subject.steps() == 0; // or short walks would leave no share for early phases
+    // The phase after a finished walk is not counted, or short walks would use up the whole share.
+    boolean isFree = subject.steps() == 0;
     if (calm != Subject.NO_STEP && (isCalmDue() || isFree)) {
       take(calm);
       calmEvents += isFree ? 0 : subject.work();
@@ -239,7 +262,7 @@ final class Fuzzer {
     prefix = SchedulePrefix.START;
     Watchdog.at(prefix);
     subject.reset();
-    report(List.of(), NO_FEATURE);
+    recordViolations(List.of(), NO_FEATURE);
     if (subject.steps() == 0) {
       events++; // a simulation that no longer starts must not keep the campaign from ending
     }
@@ -272,11 +295,11 @@ final class Fuzzer {
   private void mutate(List<String> schedule) {
     reset();
     boolean changed = !subject.hasTimers() && random.nextBoolean();
-    int omitted = changed ? random.nextInt(schedule.size()) : Subject.NO_STEP;
-    int inserted = changed ? random.nextInt(schedule.size()) : Subject.NO_STEP;
+    int omitted = changed ? random.nextInt(schedule.size()) : NO_INDEX;
+    int inserted = changed ? random.nextInt(schedule.size()) : NO_INDEX;
     for (int i = 0; i < schedule.size() && canContinue(); i++) {
       if (i == inserted) {
-        takeNext();
+        tryNextStep();
       }
       int step = i == omitted ? Subject.NO_STEP : subject.find(schedule.get(i));
       if (step != Subject.NO_STEP && canContinue()) {
@@ -290,7 +313,7 @@ final class Fuzzer {
   /// With the `GUIDED` strategy, two kinds of step are undone and replaced by another. One is a
   /// step that fails fatally, because early failures would hide later ones. The other is a step
   /// that changes nothing, because the scheduler would pick it forever.
-  private boolean takeNext() {
+  private boolean tryNextStep() {
     var before = strategy == Strategy.GUIDED ? subject.save() : null;
     barred.clear();
     for (int step = 0; step < subject.steps() && prefix.length > 0; step++) {
@@ -307,7 +330,11 @@ final class Fuzzer {
         break;
       }
       take(step);
-      if (before == null || !(subject.hasFailed() || before.equals(subject.save()))) {
+      if (before == null) { // only a guided walk undoes steps
+        return true;
+      }
+      boolean isUsable = !subject.hasFailed() && !before.equals(subject.save());
+      if (isUsable) {
         return true;
       }
       subject.restore(before);
@@ -326,21 +353,22 @@ final class Fuzzer {
     subject.take(step);
     events += subject.work();
     actions.add(choice.action());
-    if (!guided && subject.violated().isEmpty()) {
+    if (!measuresCoverage && subject.violated().isEmpty()) {
       return;
     }
     long feature = Corpus.feature(subject, choice, Corpus.Measure.OUTLINE);
-    report(before, feature);
-    if (guided && subject.steps() > 0) {
+    recordViolations(before, feature);
+    if (measuresCoverage && subject.steps() > 0) {
       remember(feature);
       remember(Corpus.feature(subject, choice, Corpus.Measure.DETAIL));
     }
   }
 
   /// Records the current violations that are not among those `before`.
-  private void report(List<String> before, long feature) {
+  private void recordViolations(List<String> before, long feature) {
     for (var name : subject.violated()) {
-      if (!before.contains(name) && isNotable(name, feature)) {
+      if (!before.contains(name) && countOccurrence(name, feature)) {
+        // An estimate of the events of all threads, which advance at about the same pace.
         long total = Math.min(settings.events(), events * settings.threads());
         violations.add(new RawViolation(name, prefix.schedule(), total, subject.exception(name)));
       }
@@ -361,7 +389,7 @@ final class Fuzzer {
   /// Counts an occurrence of a violation, and returns whether to report it. Of the occurrences with
   /// the same name and coverage hash (`feature`), the 1st, 2nd, 4th, 8th and so on are reported.
   /// The first alone is not enough, because later occurrences may have a different cause.
-  private boolean isNotable(String name, long feature) {
+  private boolean countOccurrence(String name, long feature) {
     long count = occurrences.merge(HashMixer.mix(feature, name.hashCode()), 1L, Long::sum);
     return Long.bitCount(count) == 1;
   }

@@ -32,6 +32,7 @@ final class PhasedScheduler {
     PAUSED
   }
 
+  // The conditions of each strategy, each listed as often as it is to be drawn.
   private static final List<Condition> PAUSES = List.of(Condition.NORMAL, Condition.PAUSED);
   private static final List<Condition> PARTITIONS =
       List.of(
@@ -51,6 +52,13 @@ final class PhasedScheduler {
   private static final int FAULT_RANGE = 12;
   private static final int TIMER_RANGE = 3;
   private static final int OPTIONAL_RANGE = 7;
+
+  // The greatest binary logarithms of the weights of faults and of other optional steps.
+  private static final int MAX_FAULT_EXPONENT = -1;
+  private static final int MAX_OPTIONAL_EXPONENT = 2;
+
+  /// The factor by which a sender's index is combined with a receiver's into the key of a channel.
+  private static final long SENDER_STRIDE = 1000;
 
   private final SplittableRandom random;
   private final List<Condition> conditions;
@@ -139,6 +147,7 @@ final class PhasedScheduler {
       } else {
         double weight = Math.scalb(1.0, exponent(choice));
         total += weight;
+        // Reservoir sampling: each step ends up chosen in proportion to its weight.
         chosen = random.nextDouble(total) < weight ? step : chosen;
         hasFairStep |= choice.owed();
       }
@@ -163,7 +172,8 @@ final class PhasedScheduler {
 
   /// Returns the side of a [Condition#SPLIT] on which a node lies: 0 or 1.
   private int groupOf(int node) {
-    return phaseRandom(~node, 2);
+    long key = -1L - node; // not `node`, which is the key of its channel from node 0
+    return phaseRandom(key, /* bound= */ 2);
   }
 
   private static boolean isDelivery(Choice step) {
@@ -174,15 +184,16 @@ final class PhasedScheduler {
   /// channel. Faults are the rarest steps, and deliveries the most frequent.
   private int exponent(Choice step) {
     int action = step.action().hashCode();
-    int channelSkew = phaseRandom(step.node() + 1000L * step.from(), CHANNEL_RANGE);
+    long channel = step.node() + SENDER_STRIDE * step.from();
+    int channelSkew = phaseRandom(channel, CHANNEL_RANGE);
     if (step.kind() == Choice.Kind.FAULT) {
-      return -phaseRandom(action, FAULT_RANGE) - 1 - channelSkew;
+      return MAX_FAULT_EXPONENT - phaseRandom(action, FAULT_RANGE) - channelSkew;
     } else if (step.kind() == Choice.Kind.TIMER) {
       return -phaseRandom(action, TIMER_RANGE) - channelSkew;
     } else if (step.owed() || isDelivery(step)) {
       return deliveryBias - channelSkew;
     }
-    return 2 - phaseRandom(action, OPTIONAL_RANGE) - channelSkew;
+    return MAX_OPTIONAL_EXPONENT - phaseRandom(action, OPTIONAL_RANGE) - channelSkew;
   }
 
   /// Returns a random number below `bound` that stays the same for `key` throughout the phase.

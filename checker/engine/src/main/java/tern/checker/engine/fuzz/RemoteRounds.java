@@ -89,10 +89,7 @@ final class RemoteRounds {
       total.violations.add(
           new RawViolation(violation.name(), violation.schedule(), events, /* exception= */ null));
     }
-    total.events += result.events();
-    total.walks += result.walks();
-    total.hasEnded |= result.hasEnded();
-    total.actions.addAll(result.actions());
+    total.addStatistics(result);
     if (result.longest().size() > total.longest.length) {
       total.longest = SchedulePrefix.of(subject.replay(result.longest()));
       subject.end();

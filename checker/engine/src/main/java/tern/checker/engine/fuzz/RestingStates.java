@@ -61,12 +61,12 @@ final class RestingStates {
   /// Adds a state, whose nodes have the given values.
   void add(Point point, List<?> nodes) {
     var actions = point.stalledActions();
-    long stalled = mix(point.spent(), actions.hashCode());
+    long stalled = mix(point.spentHash(), actions.hashCode());
     long[] hashes = variables.hashes(nodes);
     var state = new Counted<>(point);
     var known = states.putIfAbsent(mix(stalled, Arrays.stream(hashes).sum()), state);
     if (known == null) {
-      int cost = actions.size() + point.optional();
+      int cost = actions.size() + point.optionalSteps();
       index(STALLED, stalled, cost, state);
       for (int variable = 0; variable < hashes.length; variable++) {
         index(variable, hashes[variable], cost, state);

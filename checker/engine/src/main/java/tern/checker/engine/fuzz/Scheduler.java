@@ -25,19 +25,25 @@ import tern.checker.engine.reflect.HashMixer;
 /// The strategies for partitions and slow nodes use [PhasedScheduler] instead, and so do most walks
 /// of a system with timers.
 public final class Scheduler {
-  /// The value of `changes` in a walk that uses POS rather than PCT.
+  /// The value of `changePoints` in a walk that uses POS rather than PCT.
   private static final int POS = -1;
 
-  /// The values from which each walk draws `changes`.
-  private static final int[] CHANGES = {POS, POS, 0, 1, 2, 4, 7};
+  /// The values from which each walk draws `changePoints`.
+  private static final int[] CHANGE_POINTS = {POS, POS, 0, 1, 2, 4, 7};
 
+  /// The bound below which each walk draws `rarity`.
   private static final int RARITIES = 6;
+
+  /// The denominator of `phasedWalks`.
   private static final int WALKS = 16;
+
+  /// The steps that are added to `meanLength`, so that short walks do not change at every step.
+  private static final int LENGTH_MARGIN = 10;
 
   /// One in this many walks postpones actions, and such a walk postpones one in this many actions.
   private static final int SWARM_ODDS = 3;
 
-  /// The value of `swarm` in a walk that postpones no action.
+  /// The value of `swarmSeed` in a walk that postpones no action.
   private static final long NO_SWARM = 0;
 
   /// The element of `drawnInWalk` for a priority that must be drawn again. Walks are numbered from
@@ -56,19 +62,20 @@ public final class Scheduler {
   /// at random. A priority from an earlier walk is replaced by a new one before use.
   private long[] drawnInWalk = new long[0];
 
-  private long walk;
+  private long walkNumber;
 
   /// The expected number of points at which PCT lowers a priority in this walk, or [#POS].
-  private int changes;
+  private int changePoints;
 
   /// The number of times that the priority of an optional step, which is below 1, is squared.
   private int rarity;
 
-  private int length;
+  private int stepsTaken;
 
   /// A random value that selects the actions postponed in this walk, or [#NO_SWARM].
-  private long swarm;
+  private long swarmSeed;
 
+  /// A moving average of the lengths of the walks, which begins with a guess.
   private double meanLength = 30;
 
   private final PhasedScheduler phases;
@@ -95,9 +102,12 @@ public final class Scheduler {
   /// Draws the length at which a walk of `taken` steps so far enters its calm phase. It is `limit`
   /// for half of the walks, and mostly small for the others, as later steps may undo a defect.
   public int calmAfter(int taken, int limit) {
-    return taken >= limit || random.nextBoolean()
-        ? limit
-        : taken + (int) Math.pow(limit - taken + 1.0, random.nextDouble()) - 1;
+    if (taken >= limit || random.nextBoolean()) {
+      return limit;
+    }
+    // The logarithm of 1 plus the further steps is uniformly distributed.
+    int furtherSteps = (int) Math.pow(limit - taken + 1.0, random.nextDouble()) - 1;
+    return taken + furtherSteps;
   }
 
   /// Starts a new walk, and draws its scheduling parameters.
@@ -107,12 +117,12 @@ public final class Scheduler {
       phases.begin();
       return;
     }
-    meanLength += (length - meanLength) / SMOOTHING;
-    length = 0;
-    walk++;
-    changes = CHANGES[random.nextInt(CHANGES.length)];
+    meanLength += (stepsTaken - meanLength) / SMOOTHING;
+    stepsTaken = 0;
+    walkNumber++;
+    changePoints = CHANGE_POINTS[random.nextInt(CHANGE_POINTS.length)];
     rarity = random.nextInt(RARITIES);
-    swarm = random.nextInt(SWARM_ODDS) == 0 ? random.nextLong() : NO_SWARM;
+    swarmSeed = random.nextInt(SWARM_ODDS) == 0 ? random.nextLong() : NO_SWARM;
   }
 
   /// Returns the index of the next step to take, or [Subject#NO_STEP] if every enabled step is in
@@ -121,15 +131,15 @@ public final class Scheduler {
     if (inPhases) {
       return phases.pick(subject, barred);
     }
-    length++;
+    stepsTaken++;
     int best = highest(subject, barred);
     if (best == Subject.NO_STEP) {
       return best;
     }
-    if (changes == POS) {
+    if (changePoints == POS) {
       redrawStepsOf(subject.choice(best).node(), subject, barred);
-    } else if (random.nextDouble(meanLength + 10) < changes) {
-      priorities[subject.choice(best).strand()] = -1 - length; // below every other priority
+    } else if (random.nextDouble(meanLength + LENGTH_MARGIN) < changePoints) {
+      priorities[subject.choice(best).strand()] = -1 - stepsTaken; // below every other priority
       best = highest(subject, barred);
     }
     return best;
@@ -159,19 +169,20 @@ public final class Scheduler {
   }
 
   private double priority(Choice choice) {
-    int slot = changes == POS ? choice.key() : choice.strand();
+    int slot = changePoints == POS ? choice.key() : choice.strand();
     if (slot >= drawnInWalk.length) {
       drawnInWalk = Arrays.copyOf(drawnInWalk, 2 * slot + 1);
       priorities = Arrays.copyOf(priorities, drawnInWalk.length);
     }
-    if (drawnInWalk[slot] != walk) {
+    if (drawnInWalk[slot] != walkNumber) {
       double priority = random.nextDouble();
       for (int i = 0; i < rarity && !choice.owed(); i++) {
         priority *= priority;
       }
-      drawnInWalk[slot] = walk;
+      drawnInWalk[slot] = walkNumber;
       boolean postponed =
-          swarm != NO_SWARM && HashMixer.mix(swarm, choice.action().hashCode()) % SWARM_ODDS == 0;
+          swarmSeed != NO_SWARM && HashMixer.mix(swarmSeed, choice.action().hashCode()) % SWARM_ODDS == 0;
+      // Priorities lie between 0 and 1, so a postponed step comes after all others.
       priorities[slot] = postponed ? priority - 1 : priority;
     }
     return priorities[slot];

@@ -30,6 +30,9 @@ public final class Shrinker {
   /// The number of shorter schedules with another cause after which a phase gives up.
   private static final int MAX_REFUSALS = 50;
 
+  /// The effort that reordering counts for a shorter schedule with another cause.
+  private static final int MUTATIONS_PER_REFUSAL = MAX_MUTATIONS / MAX_REFUSALS;
+
   /// The kinds of mutation, each listed as often as it is to be drawn.
   private static final List<Mutation> MUTATIONS =
       List.of(
@@ -40,7 +43,7 @@ public final class Shrinker {
           Mutation.DROP);
 
   private final Subject subject;
-  private final String name;
+  private final String property;
   private final Predicate<List<String>> hasSameCause;
   private List<String> best;
 
@@ -56,18 +59,18 @@ public final class Shrinker {
 
   /// A state in the breadth-first search, with the path to it.
   ///
-  /// @param costs the remaining budget: each counter's index occurs as many times as the counter
+  /// @param budget the remaining budget: each counter's index occurs as many times as the counter
   ///   may still be decremented
-  private record Node(Object state, SchedulePrefix prefix, List<Integer> costs) {}
+  private record SearchState(Object state, SchedulePrefix prefix, List<Integer> budget) {}
 
-  /// Creates a shrinker for a schedule that violates the property `name`.
+  /// Creates a shrinker for a schedule that violates the named property.
   ///
   /// @param hasSameCause tests whether another schedule that violates the property has the same
   ///   cause
   public Shrinker(
-      Subject subject, String name, List<String> schedule, Predicate<List<String>> hasSameCause) {
+      Subject subject, String property, List<String> schedule, Predicate<List<String>> hasSameCause) {
     this.subject = subject;
-    this.name = name;
+    this.property = property;
     this.best = schedule;
     this.hasSameCause = hasSameCause;
   }
@@ -111,7 +114,7 @@ public final class Shrinker {
   /// step is enabled.
   private Optional<List<String>> violating(List<String> schedule, int maxSteps) {
     var taken = follow(subject, schedule, this::isViolated);
-    if (name.startsWith(Subject.CLOSE)) {
+    if (property.startsWith(Subject.CLOSE)) { // such a violation shows only at the end of a walk
       subject.end();
     }
     while (taken.size() < maxSteps && !isViolated()) {
@@ -145,22 +148,23 @@ public final class Shrinker {
   }
 
   private boolean isViolated() {
-    return subject.violated().contains(name);
+    return subject.violated().contains(property);
   }
 
   /// Shortens the schedule by dropping steps, reordering steps and then searching breadth first.
   ///
-  /// @param states the maximum number of states that each search may visit
+  /// @param maxStates the maximum number of states that each search may visit
   /// @return whether the search has proved that no shorter schedule exists
-  public boolean shrink(int states) {
+  public boolean shrink(int maxStates) {
     drop();
     reorder();
-    if (subject.save() == null) {
+    if (subject.save() == null) { // a search needs snapshots
       return false;
     }
-    var events = Set.copyOf(best);
-    search(choice -> choice.owed() || events.contains(choice.name()), costs(), states);
-    return search(unused -> true, /* costs= */ null, states);
+    // The first search is small: it uses only fair steps, and the schedule's own steps and budget.
+    var ownSteps = Set.copyOf(best);
+    search(choice -> choice.owed() || ownSteps.contains(choice.name()), spentBudget(), maxStates);
+    return search(/* allowed= */ unused -> true, /* budget= */ null, maxStates);
   }
 
   /// Mutates the schedule at random, keeping variants that still violate the property, until many
@@ -168,15 +172,15 @@ public final class Shrinker {
   private void reorder() {
     var random = new SplittableRandom(0);
     var current = best;
-    for (int failures = 0;
-        failures < MAX_MUTATIONS && best.size() > 1 && !Watchdog.isOverdue();
-        failures++) {
+    int wasted = 0; // the effort since the last improvement, in mutations
+    while (wasted < MAX_MUTATIONS && best.size() > 1 && !Watchdog.isOverdue()) {
       current = violating(mutate(current, random), best.size()).orElse(current);
-      failures += subject.work() / best.size(); // a long calm phase costs as much as many replays
+      wasted += subject.work() / best.size(); // a long calm phase costs as much as many replays
       if (current.size() < best.size()) {
-        failures = adopt(current) ? 0 : failures + MAX_MUTATIONS / MAX_REFUSALS;
+        wasted = adopt(current) ? 0 : wasted + MUTATIONS_PER_REFUSAL;
         current = best;
       }
+      wasted++;
     }
   }
 
@@ -203,7 +207,7 @@ public final class Shrinker {
   /// Draws another step that is enabled in place of the one at `index`. It is a step of the same
   /// node, unless the one at `index` is no longer enabled.
   private Optional<String> replacement(List<String> schedule, int index, SplittableRandom random) {
-    follow(subject, schedule.subList(0, index), () -> false);
+    follow(subject, schedule.subList(0, index), /* done= */ () -> false);
     int old = subject.find(schedule.get(index));
     int[] others =
         IntStream.range(0, subject.steps())
@@ -220,44 +224,45 @@ public final class Shrinker {
 
   /// Returns the budget that the shortest schedule found so far uses. For each step that decrements
   /// a budget counter, the list holds that counter's index.
-  private List<Integer> costs() {
-    var costs = new ArrayList<Integer>();
+  private List<Integer> spentBudget() {
+    var budget = new ArrayList<Integer>();
     subject.reset();
     for (int i = 0; i < best.size(); i++) {
       int step = subject.require(best, i);
-      costs.add(subject.choice(step).cost());
+      budget.add(subject.choice(step).cost());
       Watchdog.at(best);
       subject.take(step);
     }
-    return costs.stream().filter(cost -> cost != Move.FREE).toList();
+    return budget.stream().filter(cost -> cost != Move.FREE).toList();
   }
 
   /// Searches breadth first for a shorter schedule that leads to the violation. If it finds one,
   /// that becomes the current schedule. Returns true if the search has proved that the current
-  /// schedule cannot be shortened under the restrictions `allowed` and `costs`.
+  /// schedule cannot be shortened under the restrictions `allowed` and `budget`.
   ///
   /// @param allowed selects the steps that the schedule may use
-  /// @param costs the budget that the schedule may use, or null for no restriction
-  private boolean search(Predicate<Choice> allowed, @Nullable List<Integer> costs, int states) {
+  /// @param budget the budget that the schedule may use, or null for no restriction
+  private boolean search(Predicate<Choice> allowed, @Nullable List<Integer> budget, int maxStates) {
     subject.reset();
-    var seen = new HashSet<>(Set.of(state()));
+    var seen = new HashSet<>(Set.of(snapshot()));
     var queue =
         new ArrayDeque<>(
-            List.of(new Node(state(), SchedulePrefix.START, costs == null ? List.of() : costs)));
+            List.of(new SearchState(snapshot(), SchedulePrefix.START, budget == null ? List.of() : budget)));
     int refused = 0;
     while (!queue.isEmpty() && queue.element().prefix.length + 1 < best.size()) {
-      if (seen.size() > states || refused > MAX_REFUSALS || Watchdog.isOverdue()) {
+      if (seen.size() > maxStates || refused > MAX_REFUSALS || Watchdog.isOverdue()) {
         return false;
       }
-      var node = queue.remove();
-      for (int step = 0; subject.restore(node.state) && step < subject.steps(); step++) {
+      var from = queue.remove();
+      for (int step = 0; subject.restore(from.state) && step < subject.steps(); step++) {
         var choice = subject.choice(step);
-        int paid = node.costs.indexOf(choice.cost());
-        boolean affordable = costs == null || choice.cost() == Move.FREE || paid >= 0;
+        // The position in the remaining budget of the unit that the step uses, if one is left.
+        int unitIndex = from.budget.indexOf(choice.cost());
+        boolean affordable = budget == null || choice.cost() == Move.FREE || unitIndex >= 0;
         if (!allowed.test(choice) || !affordable) {
           continue;
         }
-        var prefix = new SchedulePrefix(node.prefix, choice.name());
+        var prefix = new SchedulePrefix(from.prefix, choice.name());
         Watchdog.at(prefix);
         subject.take(step);
         if (isViolated()) {
@@ -265,16 +270,16 @@ public final class Shrinker {
             return refused == 0;
           }
           refused++;
-        } else if (seen.add(state())) {
-          var left = paid < 0 ? node.costs : new Cut(paid, paid + 1).apply(node.costs);
-          queue.add(new Node(state(), prefix, left));
+        } else if (seen.add(snapshot())) {
+          var left = unitIndex < 0 ? from.budget : new Cut(unitIndex, unitIndex + 1).apply(from.budget);
+          queue.add(new SearchState(snapshot(), prefix, left));
         }
       }
     }
     return refused == 0;
   }
 
-  private Object state() {
+  private Object snapshot() {
     return Objects.requireNonNull(subject.save());
   }
 }

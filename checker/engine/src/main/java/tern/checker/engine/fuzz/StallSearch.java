@@ -31,6 +31,9 @@ final class StallSearch {
 
   private static final int STALLS_PER_WALK = 2;
 
+  /// The number of walks that may reach their limit before any has come to rest.
+  private static final int INITIAL_CREDIT = 32;
+
   // The odds of the random decisions: each is taken once in this many times.
   private static final int RESTART_ODDS = 100;
   private static final int END_STALL_ODDS = 3;
@@ -50,11 +53,11 @@ final class StallSearch {
 
   /// A state with its stalls.
   ///
-  /// @param spent a hash of the budget that the steps to the state have used
-  /// @param optional the number of those steps that are not fair
-  record Point(Corpus.Entry position, long spent, int optional, List<Stall> stalls) {
+  /// @param spentHash a hash of the budget that the steps to the state have used
+  /// @param optionalSteps the number of those steps that are not fair
+  record Point(Corpus.Entry position, long spentHash, int optionalSteps, List<Stall> stalls) {
     Point with(List<Stall> others) {
-      return new Point(position, spent, optional, others);
+      return new Point(position, spentHash, optionalSteps, others);
     }
 
     List<String> stalledActions() {
@@ -81,14 +84,15 @@ final class StallSearch {
   private final Point start =
       new Point(
           Corpus.Entry.withoutCoverage(SchedulePrefix.START, /* state= */ null),
-          /* spent= */ 0,
-          /* optional= */ 0,
+          /* spentHash= */ 0,
+          /* optionalSteps= */ 0,
           List.of());
   private RestingStates resting;
-  private Point at = start;
+  private Point current = start;
 
   /// A number that rises when the system comes to rest, and falls when a walk reaches its limit.
-  private long credit = 32;
+  /// The search [applies][#applies] while it is positive.
+  private long credit = INITIAL_CREDIT;
 
   StallSearch(Fuzzer fuzzer, Subject subject, int threads, SplittableRandom random) {
     this.fuzzer = fuzzer;
@@ -127,38 +131,40 @@ final class StallSearch {
     }
     var run = settle();
     for (int i = 0; i < STALLS_PER_WALK && !run.isEmpty(); i++) {
-      stall(byAction(run, Taken::step));
-      var rest = settle();
-      run = !rest.isEmpty() && random.nextBoolean() ? rest : run;
+      stall(drawByAction(run, Taken::step));
+      var continuation = settle();
+      if (!continuation.isEmpty() && random.nextBoolean()) {
+        run = continuation;
+      }
     }
     return reused;
   }
 
   /// Takes an optional step or ends a stall, if there is either.
   private void disturb() {
-    var optional = steps().filter(it -> !subject.choice(it).owed()).boxed().toList();
-    if (!at.stalls.isEmpty() && (optional.isEmpty() || oneIn(END_STALL_ODDS))) {
-      var stalls = new ArrayList<>(at.stalls);
+    var optional = enabledSteps().filter(it -> !subject.choice(it).owed()).boxed().toList();
+    if (!current.stalls.isEmpty() && (optional.isEmpty() || oneIn(END_STALL_ODDS))) {
+      var stalls = new ArrayList<>(current.stalls);
       stalls.remove(random.nextInt(stalls.size()));
-      at = at.with(stalls);
+      current = current.with(stalls);
     } else if (!optional.isEmpty() && fuzzer.canContinue()) {
-      take(byAction(optional, subject::choice));
+      take(drawByAction(optional, subject::choice));
     }
   }
 
   /// Undoes a step and stalls it, sometimes with all steps of its action, such as a broadcast.
   private void stall(Taken taken) {
     resume(taken.before);
-    var stalls = new ArrayList<>(at.stalls);
+    var stalls = new ArrayList<>(current.stalls);
     boolean wholeAction = oneIn(WHOLE_ACTION_ODDS);
-    steps()
+    enabledSteps()
         .mapToObj(subject::choice)
         .filter(it ->
             wholeAction
                 ? isDue(it) && it.action().equals(taken.step.action())
                 : it.equals(taken.step))
         .forEach(it -> stalls.add(new Stall(it, oneIn(WHOLE_CHANNEL_ODDS))));
-    at = at.with(stalls);
+    current = current.with(stalls);
   }
 
   /// Takes fair steps until all are stalled, saves that state, and returns the steps. A step that
@@ -174,21 +180,21 @@ final class StallSearch {
       } else {
         run.add(taken);
         key = key();
-        step = 0;
+        step = 0; // the new state numbers its steps afresh
       }
     }
-    int taken = run.size();
-    if (runs.containsKey(key)) {
+    int newSteps = run.size();
+    if (runs.containsKey(key)) { // the walk has joined an earlier one
       run.addAll(runs.get(key));
-      reused += run.size() - taken;
-    } else if (fuzzer.canContinue()) {
-      resting.add(at, subject.nodes());
+      reused += run.size() - newSteps;
+    } else if (fuzzer.canContinue()) { // every fair step is stalled
+      resting.add(current, subject.nodes());
       credit++;
-    } else if (subject.steps() > 0) {
+    } else if (subject.steps() > 0) { // a limit has cut the run short, so it cannot be reused
       credit--;
       return run;
     }
-    for (int i = 0; i < taken; i++) {
+    for (int i = 0; i < newSteps; i++) {
       runs.put(run.get(i).key, run.subList(i, run.size()));
     }
     return run;
@@ -201,9 +207,9 @@ final class StallSearch {
     if (!isDue(subject.choice(step)) || subject.stutters(step)) {
       return null;
     }
-    var taken = new Taken(at, key, subject.choice(step));
+    var taken = new Taken(current, key, subject.choice(step));
     take(step);
-    if (subject.hasFailed() || Objects.equals(at.position.state, taken.before.position.state)) {
+    if (subject.hasFailed() || Objects.equals(current.position.state, taken.before.position.state)) {
       resume(taken.before);
       return null;
     }
@@ -214,11 +220,11 @@ final class StallSearch {
   /// saved state, it does not change when the subject frees its caches. It ignores the later
   /// messages of a channel, as [RestingStates] does.
   private long key() {
-    long key = at.spent;
+    long key = current.spentHash; // the parts are added, so that their order does not matter
     for (int step = 0; step < subject.steps(); step++) {
       key += mix(mix(0, subject.choice(step).name().hashCode()), 0);
     }
-    for (var stall : at.stalls) {
+    for (var stall : current.stalls) {
       key += mix(mix(0, stall.step.name().hashCode()), stall.wholeChannel ? 1 : 2);
     }
     return mix(key, variables.hash(subject.nodes()));
@@ -228,22 +234,23 @@ final class StallSearch {
   private void take(int index) {
     var step = subject.choice(index);
     fuzzer.take(index);
-    at =
-        new Point(
-            fuzzer.position(),
-            at.spent + (step.cost() == Move.FREE ? 0 : mix(mix(1, step.cost()), 0)),
-            at.optional + (step.owed() ? 0 : 1),
-            at.stalls.stream()
-                .filter(it -> steps().anyMatch(i -> it.holds(subject.choice(i))))
-                .toList());
+    long costHash = step.cost() == Move.FREE ? 0 : mix(mix(1, step.cost()), 0);
+    int optionalSteps = current.optionalSteps + (step.owed() ? 0 : 1);
+    var position = fuzzer.position();
+    var stalls = current.stalls.stream().filter(this::holdsAnyStep).toList();
+    current = new Point(position, current.spentHash + costHash, optionalSteps, stalls);
+  }
+
+  private boolean holdsAnyStep(Stall stall) {
+    return enabledSteps().anyMatch(step -> stall.holds(subject.choice(step)));
   }
 
   private void resume(Point point) {
-    at = point;
+    current = point;
     fuzzer.resume(point.position);
   }
 
-  private IntStream steps() {
+  private IntStream enabledSteps() {
     return IntStream.range(0, subject.steps());
   }
 
@@ -253,11 +260,11 @@ final class StallSearch {
 
   /// Whether a step is weakly fair, and no stall holds it back.
   private boolean isDue(Choice step) {
-    return step.owed() && at.stalls.stream().noneMatch(it -> it.holds(step));
+    return step.owed() && current.stalls.stream().noneMatch(it -> it.holds(step));
   }
 
   /// Draws an action first, so that one with many steps does not crowd out the others.
-  private <T> T byAction(List<T> all, Function<T, Choice> step) {
+  private <T> T drawByAction(List<T> all, Function<T, Choice> step) {
     var actions = all.stream().map(step).map(Choice::action).distinct().toList();
     var action = actions.get(random.nextInt(actions.size()));
     var chosen = all.stream().filter(it -> step.apply(it).action().equals(action)).toList();

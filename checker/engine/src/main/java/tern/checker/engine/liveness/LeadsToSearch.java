@@ -22,7 +22,10 @@ final class LeadsToSearch<S, E> {
   private final Cursor<S, E> cursor;
   private final FairnessConditions<E> fairness;
   private final BitSet traps = new BitSet();
+
+  /// The states in which the goal is false and a node has failed fatally.
   private final BitSet failed = new BitSet();
+
   private final List<int[]> cycles = new ArrayList<>();
 
   LeadsToSearch(
@@ -61,21 +64,21 @@ final class LeadsToSearch<S, E> {
             .filter(traps::get)
             .boxed()
             .findFirst()
-            .map(trap -> lasso(trap, search.from)));
+            .map(trap -> lasso(trap, search.predecessors)));
   }
 
   /// The breadth-first search for the states in which the goal can be pending.
   private final class PendingSearch {
     /// The predecessor of each state reached, or the state itself if the goal becomes pending
     /// there.
-    private final int[] from = new int[graph.size()];
+    private final int[] predecessors = new int[graph.size()];
 
     private final IntStack queue = new IntStack();
 
     /// Returns the states, ordered by the fewest steps from an initial state with which the goal is
     /// pending in them.
     int[] run() {
-      Arrays.fill(from, UNSEEN);
+      Arrays.fill(predecessors, UNSEEN);
       var successors = new IntStack();
       int last = response.atStart() ? graph.starts() : graph.size();
       int state = 0;
@@ -83,8 +86,8 @@ final class LeadsToSearch<S, E> {
       while (state < last || head < queue.size()) {
         // The graph's next level joins the queue together with the pending states of that depth.
         for (int begin = state; state < last && isInLevel(state, begin); state++) {
-          if (from[state] == UNSEEN && holds(response.premise(), state)) {
-            reach(state, state);
+          if (predecessors[state] == UNSEEN && holds(response.premise(), state)) {
+            reach(/* before= */ state, state);
           }
         }
         for (int end = queue.size(); head < end; head++) {
@@ -99,8 +102,8 @@ final class LeadsToSearch<S, E> {
     }
 
     private void reach(int before, int state) {
-      if (from[state] == UNSEEN) {
-        from[state] = before;
+      if (predecessors[state] == UNSEEN) {
+        predecessors[state] = before;
         if (!holds(response.goal(), state)) {
           queue.push(state);
         }
@@ -108,6 +111,7 @@ final class LeadsToSearch<S, E> {
     }
   }
 
+  /// Whether a state is in the breadth-first level that begins with the state `levelBegin`.
   private boolean isInLevel(int state, int levelBegin) {
     return state < graph.starts() || graph.parent(state) < levelBegin;
   }
@@ -117,11 +121,11 @@ final class LeadsToSearch<S, E> {
     return test.test(cursor.state());
   }
 
-  private Lasso<S, E> lasso(int trap, int[] from) {
+  private Lasso<S, E> lasso(int trap, int[] predecessors) {
     var back = new ArrayList<Step<S, E>>();
     int at = trap;
-    for (; from[at] != at; at = from[at]) {
-      back.add(new Step<>(eventBetween(from[at], at), graph.state(at)));
+    for (; predecessors[at] != at; at = predecessors[at]) {
+      back.add(new Step<>(eventBetween(predecessors[at], at), graph.state(at)));
     }
     var toPremise = graph.path(at);
 

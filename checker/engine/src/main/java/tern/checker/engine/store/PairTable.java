@@ -58,21 +58,25 @@ public final class PairTable {
   /// Returns the id of a pair, or [#ABSENT]. May miss a pair that another thread is adding
   /// concurrently.
   public int find(long pair) {
-    var table = index();
-    int id = find(table, pair);
-    return id != ABSENT || table == index ? id : findAfterGrowth(pair);
+    var snapshot = currentIndex();
+    int id = probe(snapshot, pair);
+    if (id == ABSENT && snapshot != index) {
+      return findAfterGrowth(pair);
+    }
+    return id;
   }
 
-  private int find(PairIndex table, long pair) {
+  /// Looks up a pair by linear probing in the given index.
+  private int probe(PairIndex snapshot, long pair) {
     long hash = hash(pair);
-    int[] slots = table.segment(hash);
-    int mask = table.idMask;
+    int[] slots = snapshot.segment(hash);
+    int mask = snapshot.idMask;
     for (int slot = (int) hash; ; slot++) {
       int entry = PairIndex.entry(slots, slot);
       if (entry == PairIndex.EMPTY) {
         return ABSENT;
       }
-      if (table.hasTag(entry, hash) && pairs.get(entry & mask) == pair) {
+      if (snapshot.hasTag(entry, hash) && pairs.get(entry & mask) == pair) {
         return entry & mask;
       }
     }
@@ -80,12 +84,13 @@ public final class PairTable {
 
   /// Repeats a lookup that may have failed only because the index was rebuilt during it.
   private synchronized int findAfterGrowth(long pair) {
-    return find(index(), pair);
+    return probe(currentIndex(), pair);
   }
 
-  private PairIndex index() {
-    var table = index;
-    return table != null ? table : indexAfterGrowth();
+  /// Returns the index, and waits for it if it is being rebuilt.
+  private PairIndex currentIndex() {
+    var snapshot = index;
+    return snapshot != null ? snapshot : indexAfterGrowth();
   }
 
   private synchronized PairIndex indexAfterGrowth() {
@@ -95,7 +100,7 @@ public final class PairTable {
   /// Looks up every pair of a batch. It first reads the index entries of all pairs, and then the
   /// stored pairs, so that the CPU can overlap the cache misses.
   public void find(PairBatch batch) {
-    var table = index();
+    var snapshot = currentIndex();
     long[] wanted = batch.wanted;
     int[] found = batch.found;
     long[] hashes = batch.scratch;
@@ -103,12 +108,12 @@ public final class PairTable {
     for (int i = 0; i < size; i++) {
       hashes[i] = hash(wanted[i]);
     }
-    table.candidates(hashes, size, found);
+    snapshot.candidates(hashes, size, found);
     long[] stored = hashes; // the hashes are no longer needed
     for (int i = 0; i < size; i++) {
       stored[i] = pairs.get(found[i]);
     }
-    boolean hasGrown = table != index;
+    boolean hasGrown = snapshot != index;
     for (int i = 0; i < size; i++) {
       if (hasGrown || (found[i] != ABSENT && stored[i] != wanted[i])) {
         found[i] = find(wanted[i]);
@@ -139,25 +144,25 @@ public final class PairTable {
   /// Returns the id of a pair, adding the pair if it is missing. Takes the lock immediately, which
   /// suits pairs that are probably new.
   public synchronized int add(long pair) {
-    var table = index();
-    int known = find(table, pair);
+    var snapshot = currentIndex();
+    int known = probe(snapshot, pair);
     if (known != ABSENT) {
       return known;
     }
     int id = pairs.size();
-    if (id > table.capacity) {
-      table = grow(table);
+    if (id > snapshot.capacity) {
+      snapshot = grow(snapshot);
     }
     pairs.add(pair);
-    table.enter(hash(pair), id);
+    snapshot.enter(hash(pair), id);
     return id;
   }
 
   /// Rebuilds the index from the pairs, in its own segments and some new ones. A lookup that is
   /// still reading the old index may then miss its pair, and is repeated. It cannot return a wrong
   /// id, because it compares the stored pair.
-  private PairIndex grow(PairIndex table) {
-    var larger = table.larger();
+  private PairIndex grow(PairIndex snapshot) {
+    var larger = snapshot.larger();
     index = null;
     VarHandle.storeStoreFence(); // a thread that sees a cleared slot must also see the null
     larger.clear();
@@ -177,13 +182,13 @@ public final class PairTable {
   /// Returns the number of bytes that the index would allocate if `more` pairs were added, or 0 if
   /// they fit.
   synchronized long growth(int more) {
-    return (long) pairs.size() + more > index().capacity ? index().growth() : 0;
+    return (long) pairs.size() + more > currentIndex().capacity ? currentIndex().growth() : 0;
   }
 
   /// Returns [#MAX_PAIRS], or proportionally less for a table with smaller segments. The table has
   /// room for slightly more pairs, so that a search can finish the state it is expanding.
   public int limit() {
-    return MAX_PAIRS / (PairIndex.SEGMENT / index().segmentLength);
+    return MAX_PAIRS / (PairIndex.SEGMENT / currentIndex().segmentLength);
   }
 
   /// Returns the table's heap usage in bytes.
@@ -196,6 +201,6 @@ public final class PairTable {
   }
 
   public long indexBytes() {
-    return index().bytes();
+    return currentIndex().bytes();
   }
 }

@@ -33,9 +33,11 @@ public final class VectorTree {
   /// cells share a bit.
   final int shift;
 
-  private final int[] left;
-  private final int[] right;
+  // For each inner cell: the cells of its two children, and its table.
+  private final int[] leftChild;
+  private final int[] rightChild;
   private final PairTable[] tables;
+
   private final long[] ancestors;
   private int innerCount;
 
@@ -50,11 +52,13 @@ public final class VectorTree {
   ///   the left and right, so that nodes of one kind are spread evenly.
   public VectorTree(List<List<Integer>> groups) {
     this.places = groups.stream().mapToInt(List::size).sum();
-    this.shift = Integer.SIZE - Integer.numberOfLeadingZeros((places - 2) / Long.SIZE);
-    this.tables = new PairTable[places - 1];
-    this.left = new int[places - 1];
-    this.right = new int[places - 1];
-    this.ancestors = new long[2 * places - 1];
+    int lastInner = innerCells() - 1;
+    // The least shift for which `lastInner >> shift` is below 64.
+    this.shift = Integer.SIZE - Integer.numberOfLeadingZeros(lastInner / Long.SIZE);
+    this.tables = new PairTable[innerCells()];
+    this.leftChild = new int[innerCells()];
+    this.rightChild = new int[innerCells()];
+    this.ancestors = new long[cells()];
     build(groups);
   }
 
@@ -73,8 +77,8 @@ public final class VectorTree {
     }
     int inner = innerCount++;
     tables[inner] = new PairTable();
-    left[inner] = build(everyOther(groups, 0));
-    right[inner] = build(everyOther(groups, 1));
+    leftChild[inner] = build(everyOther(groups, 0));
+    rightChild[inner] = build(everyOther(groups, 1));
     groups.forEach(group -> group.forEach(place -> ancestors[place] |= bit(inner)));
     return places + inner;
   }
@@ -96,7 +100,7 @@ public final class VectorTree {
 
   /// Returns the number of cells: leaves plus inner cells.
   public int cells() {
-    return 2 * places - 1;
+    return places + innerCells();
   }
 
   public int innerCells() {
@@ -119,7 +123,7 @@ public final class VectorTree {
   /// Returns the index of the root's left child in a `cells` array (one id for each vertex of the
   /// tree). The id at that index identifies all places to the left of the root together.
   public int left() {
-    return left[ROOT];
+    return leftChild[ROOT];
   }
 
   /// Returns the tree cells whose ids depend on the vector element at index `place`, as a bit set.
@@ -132,19 +136,19 @@ public final class VectorTree {
   /// holds are not decompressed again. So `cells` must either hold another vector of this tree, or
   /// come from [#unsetCells].
   public void read(long root, int[] cells) {
-    read(ROOT, root, cells);
+    readSubtree(ROOT, root, cells);
   }
 
-  private void read(int inner, long pair, int[] cells) {
-    readHalf(left[inner], PairTable.first(pair), cells);
-    readHalf(right[inner], PairTable.second(pair), cells);
+  private void readSubtree(int inner, long pair, int[] cells) {
+    readChild(leftChild[inner], PairTable.first(pair), cells);
+    readChild(rightChild[inner], PairTable.second(pair), cells);
   }
 
-  private void readHalf(int cell, int id, int[] cells) {
+  private void readChild(int cell, int id, int[] cells) {
     if (cells[cell] != id) {
       cells[cell] = id;
       if (cell >= places) {
-        read(cell - places, tables[cell - places].get(id), cells);
+        readSubtree(cell - places, tables[cell - places].get(id), cells);
       }
     }
   }
@@ -152,8 +156,8 @@ public final class VectorTree {
   /// Decompresses one level of the tree: writes the two ids in `pair` to `cells`, at the positions
   /// of the two children of an inner cell.
   public void put(int inner, long pair, int[] cells) {
-    cells[left[inner]] = PairTable.first(pair);
-    cells[right[inner]] = PairTable.second(pair);
+    cells[leftChild[inner]] = PairTable.first(pair);
+    cells[rightChild[inner]] = PairTable.second(pair);
   }
 
   /// Returns the table that maps the ids of an inner cell's two children to the cell's own id.
@@ -164,7 +168,7 @@ public final class VectorTree {
   /// Reads the ids of the two children of an inner cell from `cells`, and returns them packed into
   /// one `long`.
   public long childPair(int inner, int[] cells) {
-    return PairTable.pair(cells[left[inner]], cells[right[inner]]);
+    return PairTable.pair(cells[leftChild[inner]], cells[rightChild[inner]]);
   }
 
   /// Looks up a state vector, which is given in the first elements of `cells`. Returns its id in

@@ -14,7 +14,8 @@ public final class HangException extends RuntimeException {
 
   private final String call;
 
-  /// The position that the hanging thread last reported to [Watchdog#at].
+  /// The steps that the hanging thread last reported to [Watchdog#at]. The message shows the
+  /// elements of a list, the result of a supplier, and the `toString` of any other object.
   public final transient Object position;
 
   HangException(String call, Object position, StackTraceElement[] stack) {

@@ -7,9 +7,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Enforces a time limit on work that calls a user's code, which may loop or block. The work runs
-/// on daemon threads, and must call [#at] before each such call. If the limit has passed, and no
-/// thread has done so for five seconds, the watchdog abandons the work. The system property
+/// on daemon threads, and reports each such call with [#at]. If the limit has passed, and no thread
+/// has reported a call for five seconds, the watchdog abandons the work. The system property
 /// `tern.patience` replaces the five seconds, in milliseconds.
+///
+/// The reports are static methods that find their watchdog through the current thread, so that no
+/// watchdog has to be passed down to each call. On a thread that is not watched they do nothing.
 public final class Watchdog {
   /// The time limit that stands for none.
   public static final Duration NO_LIMIT = Duration.ofDays(365);
@@ -18,6 +21,10 @@ public final class Watchdog {
   /// out the pauses of the whole JVM.
   private static final int POLL_MILLIS = 20;
 
+  /// The factor by which the patience exceeds the slowest call that has returned.
+  private static final int SLOW_CALL_FACTOR = 3;
+
+  /// The task of the current thread, if it is watched.
   private static final ThreadLocal<@Nullable Task> CURRENT = new ThreadLocal<>();
 
   private final long begin = System.nanoTime();
@@ -36,10 +43,14 @@ public final class Watchdog {
   private final class Task {
     private final Watchdog watchdog = Watchdog.this;
     private volatile boolean abandoned;
-    private long calls;
+    /// The number of reports so far. A thread makes progress as long as this number grows.
+    private long reports;
 
-    /// The last argument of [Watchdog#at], or null while only Tern's own code runs.
-    private @Nullable Object position = List.of();
+    /// Whether the thread may be in a user's code. Only then can it count as hanging.
+    private boolean inUserCode = true;
+
+    /// The steps that have led to the current call, as last passed to [Watchdog#at].
+    private Object stepsSoFar = List.of();
 
     /// The step that is being computed, if it is known.
     private @Nullable Object step;
@@ -53,7 +64,15 @@ public final class Watchdog {
       } catch (Throwable e) {
         thrown = e;
       }
-      position = null;
+      inUserCode = false;
+    }
+
+    /// Counts a report, and throws if the work has been abandoned.
+    void countReport() {
+      if (abandoned) {
+        throw new IllegalStateException("the work has been abandoned");
+      }
+      reports++;
     }
   }
 
@@ -82,36 +101,42 @@ public final class Watchdog {
 
   /// Reports that the current thread now runs only Tern's own code, which may take any time.
   public static void inOwnCode() {
-    at(null);
+    var task = CURRENT.get();
+    if (task != null) {
+      task.countReport();
+      task.inUserCode = false;
+    }
   }
 
   /// Reports that the current thread, if it is watched, is about to call a user's code. Throws if
   /// its work has been abandoned.
   ///
-  /// @param position the steps so far, for the message of a [HangException]: a list, an object with
-  ///   their text, or a supplier of that text; null only from [#inOwnCode]
-  public static void at(@Nullable Object position) {
+  /// @param stepsSoFar the steps that have led to the call. They are turned into text only if the
+  ///   call hangs, by the rules of [HangException#position].
+  public static void at(Object stepsSoFar) {
     var task = CURRENT.get();
     if (task != null) {
-      if (task.abandoned) {
-        throw new IllegalStateException("the work has been abandoned");
-      }
-      task.calls++;
-      task.position = position;
+      task.countReport();
+      task.stepsSoFar = stepsSoFar;
+      task.inUserCode = true;
+    }
+  }
+
+  /// Reports the step that the current thread begins to compute, so that a hang can name it.
+  public static void beginStep(Object step) {
+    var task = CURRENT.get();
+    if (task != null) {
+      task.reports++;
+      task.step = step;
     }
   }
 
   /// Reports that the current thread has finished computing a step.
   public static void endStep() {
-    beginStep(null);
-  }
-
-  /// Reports the step that the current thread begins to compute; null only from [#endStep].
-  public static void beginStep(@Nullable Object step) {
     var task = CURRENT.get();
     if (task != null) {
-      task.calls++;
-      task.step = step;
+      task.reports++;
+      task.step = null;
     }
   }
 
@@ -162,19 +187,20 @@ public final class Watchdog {
     }
   }
 
+  /// Waits for all threads, and abandons them if none has made progress for too long.
   private void await(List<Task> tasks, List<Thread> threads) {
-    long calls = 0;
+    long reports = 0;
     long stalledMillis = 0;
     for (var thread : threads) {
-      while (!hasEnded(thread, tasks)) {
+      while (!awaitOnePoll(thread, tasks)) {
         var pastLimit = Duration.ofNanos(System.nanoTime() - begin).minus(limit);
         overdue = pastLimit.compareTo(grace) > 0;
-        long callsBefore = calls;
-        calls = tasks.stream().mapToLong(it -> it.calls).sum();
-        if (calls == callsBefore && tasks.stream().anyMatch(it -> it.position != null)) {
+        long reportsBefore = reports;
+        reports = tasks.stream().mapToLong(it -> it.reports).sum();
+        if (reports == reportsBefore && tasks.stream().anyMatch(it -> it.inUserCode)) {
           stalledMillis += POLL_MILLIS;
         } else {
-          patienceMillis = Math.max(patienceMillis, 3 * stalledMillis);
+          patienceMillis = Math.max(patienceMillis, SLOW_CALL_FACTOR * stalledMillis);
           stalledMillis = 0;
         }
         if (stalledMillis > patienceMillis && pastLimit.isPositive()) {
@@ -185,7 +211,7 @@ public final class Watchdog {
   }
 
   /// Waits for one polling interval, and returns whether the thread has ended.
-  private boolean hasEnded(Thread thread, List<Task> tasks) {
+  private boolean awaitOnePoll(Thread thread, List<Task> tasks) {
     try {
       return thread.join(Duration.ofMillis(POLL_MILLIS));
     } catch (InterruptedException e) {
@@ -195,14 +221,15 @@ public final class Watchdog {
     }
   }
 
+  /// Throws a [HangException] for the threads that are in a user's code, if there are any.
   private void abandon(List<Task> tasks, List<Thread> threads) {
     var hangs = new ArrayList<HangException>();
     for (int i = 0; i < tasks.size(); i++) {
-      var position = tasks.get(i).position;
-      var step = tasks.get(i).step;
-      if (position != null) {
+      var task = tasks.get(i);
+      if (task.inUserCode) {
+        var step = task.step;
         var call = step == null ? "a call" : "the step " + step;
-        hangs.add(new HangException(call, position, threads.get(i).getStackTrace()));
+        hangs.add(new HangException(call, task.stepsSoFar, threads.get(i).getStackTrace()));
       }
     }
     if (!hangs.isEmpty()) {
