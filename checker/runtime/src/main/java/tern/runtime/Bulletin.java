@@ -59,16 +59,17 @@ public record Bulletin(
   /// first update.
   static Bulletin none(MdsMap first) {
     return new Bulletin(
-        0,
-        Option.none(),
+        /* number= */ 0,
+        /* cause= */ Option.none(),
         first,
-        first.incarnation(),
-        TreeSet.empty(),
-        0,
-        Option.none(),
-        Option.none());
+        /* lives= */ first.incarnation(),
+        /* gone= */ TreeSet.empty(),
+        /* treeVersion= */ 0,
+        /* change= */ Option.none(),
+        /* proposal= */ Option.none());
   }
 
+  /// Returns the next bulletin, which announces a step of the monitor and withdraws any proposal.
   Bulletin after(Event event, MdsMap nextMap, TreeMap<Rank, Integer> nextLives) {
     return new Bulletin(
         number + 1,
@@ -81,10 +82,12 @@ public record Bulletin(
         Option.none());
   }
 
+  /// Returns the next bulletin, which opens a vote on `next`, or ends the vote if that is empty.
   Bulletin proposing(Option<TreeChange> next) {
     return new Bulletin(number + 1, Option.none(), map, lives, gone, treeVersion, change, next);
   }
 
+  /// Returns the next bulletin, which puts the proposed change into effect.
   Bulletin accepted() {
     return new Bulletin(
         number + 1, Option.none(), map, lives, gone, treeVersion + 1, proposal, Option.none());

@@ -77,7 +77,7 @@ public final class ClientNode {
 
   /// Sends a beacon to the monitor. Call this every [Clock#TICK] milliseconds.
   public void tick() {
-    monitor.report(new Report.Beacon(client.name(), 1, seen(), Option.none()));
+    monitor.report(new Report.Beacon(client.name(), /* life= */ 1, seen(), Option.none()));
   }
 
   /// Queues the bulletins and messages that have arrived, without taking a step.
@@ -106,12 +106,19 @@ public final class ClientNode {
     var events = Vector.ofAll(heard.keySet()).flatMap(r -> Enabled.listen(client, r, Budget.NONE));
     boolean moved = true;
     while (moved && !isIdle()) {
-      moved = events.exists(event -> take(event).isEmpty());
+      moved = events.exists(this::tryTake);
     }
   }
 
-  /// Takes one step. Returns empty on success, or else the precondition that does not hold.
+  /// Takes the step for `event` if it is enabled, and returns whether it was.
+  private boolean tryTake(Event.AtClient event) {
+    var unmetPrecondition = take(event);
+    return unmetPrecondition.isEmpty();
+  }
+
+  /// Takes one step.
   ///
+  /// @return the precondition that does not hold, or empty if the step is taken
   /// @throws StopException if the client fails an assertion or leaves the cluster
   public Option<String> take(Event.AtClient event) {
     var line = event instanceof Event.Listening at ? from(at.r()) : new ArrayDeque<Call>();

@@ -24,7 +24,9 @@ final class Inbox {
   private final Map<Client, Queue<Call>> calls = new LinkedHashMap<>();
   private Vector<MdsMap> maps = Vector.empty();
   private TreeSet<Client> gone = TreeSet.empty();
-  private int called;
+
+  /// The incarnation that has last asked a client to reconnect.
+  private int reconnecting;
 
   Queue<Parcel.Mail> from(Rank p) {
     return mail.computeIfAbsent(p, _ -> new ArrayDeque<>());
@@ -35,7 +37,7 @@ final class Inbox {
   }
 
   void add(Parcel.FromClient said) {
-    if (said.instance() >= called && !gone.contains(said.from())) {
+    if (said.instance() >= reconnecting && !gone.contains(said.from())) {
       from(said.from()).add(said.call());
     }
   }
@@ -48,15 +50,15 @@ final class Inbox {
     return maps;
   }
 
-  void shutOut(TreeSet<Client> clients) {
+  void ignoreEvicted(TreeSet<Client> clients) {
     gone = clients;
     gone.forEach(calls::remove);
   }
 
   /// Records that the rank's current incarnation, `instance`, has asked client `c` to reconnect.
   /// Discards the client's queued messages, because they were sent to earlier incarnations.
-  void called(Client c, int instance) {
-    called = instance;
+  void askedToReconnect(Client c, int instance) {
+    reconnecting = instance;
     calls.remove(c);
   }
 
@@ -65,12 +67,12 @@ final class Inbox {
   }
 
   /// Returns the events that would consume the message at the head of each channel.
-  List<Event.AtRank> offers(Rank r) {
+  List<Event.AtRank> deliveries(Rank r) {
     var all = new ArrayList<Event.AtRank>();
     mail.forEach((p, queue) -> {
       if (!queue.isEmpty()) {
         Enabled.deliveries(r, p, queue.element().message())
-            .filter(e -> Enabled.isOwed(e, false))
+            .filter(e -> Enabled.isOwed(e, /* failing= */ false))
             .forEach(all::add);
       }
     });
@@ -84,8 +86,8 @@ final class Inbox {
 
   /// Returns the input of an event.
   ///
-  /// @param led whether a trace dictates the event
-  Input input(Event.AtRank event, boolean led) {
+  /// @param isManual whether a trace dictates the event
+  Input input(Event.AtRank event, boolean isManual) {
     return switch (event) {
       case Event.Delivery e when !from(e.p()).isEmpty() ->
           new Input.Mail(from(e.p()).element().message());
@@ -93,8 +95,8 @@ final class Inbox {
           new Input.Published(maps.get(e.k() - 1));
       case Event.ReconnectTick(_, var c) when gone.contains(c) -> new Input.Lease(true);
       case Event.Hearing e when !from(e.c()).isEmpty() -> new Input.Said(from(e.c()).element());
-      case Event.FindIdleSessions(_, var c) -> lease(c, led);
-      case Event.KillSession(_, var c) -> lease(c, led);
+      case Event.FindIdleSessions(_, var c) -> lease(c, isManual);
+      case Event.KillSession(_, var c) -> lease(c, isManual);
       // A server keeps no list of blacklisted clients. It takes an `ApplyBlacklist` step only on
       // request from the embedding application, so the client is assumed to be blacklisted.
       case Event.ApplyBlacklist _ -> new Input.Blacklisted();
@@ -104,8 +106,8 @@ final class Inbox {
 
   /// Returns the state of a client's lease. A running server times out only the clients that the
   /// monitor has evicted. A trace also times out a live client that does not know of its session.
-  private Input lease(Client c, boolean led) {
-    return led && !gone.contains(c) ? new Input.Unaware() : new Input.Lease(gone.contains(c));
+  private Input lease(Client c, boolean isManual) {
+    return isManual && !gone.contains(c) ? new Input.Unaware() : new Input.Lease(gone.contains(c));
   }
 
   void consume(Event.AtRank event) {
@@ -113,7 +115,9 @@ final class Inbox {
       case Event.Delivery e -> from(e.p()).remove();
       case Event.Seeing e -> maps = maps.drop(e.k());
       case Event.Hearing e -> from(e.c()).poll();
-      default -> {}
+      default -> {
+        // No other event consumes an input.
+      }
     }
   }
 }

@@ -23,13 +23,25 @@ final class JournalQueue {
   /// is also limited to the storage's capacity, and to an eighth of the heap.
   private static final long GROWTH = 1 << 20;
 
+  /// The number of bytes by which a migration may delay a checkpoint.
+  private static final long MIGRATION_ALLOWANCE = 16 * GROWTH;
+
+  /// A record that has been submitted, but not yet applied to the storage.
+  ///
+  /// @param growth the bytes of storage that are reserved for the record
+  /// @param then the action to run once the record is applied
   private record Pending(JournalRecord record, long growth, Runnable then) {}
 
   private final NodeState shared;
   private final Queue<Pending> pending = new ArrayDeque<>();
-  private int saved;
+
+  /// The number of pending records that the host has reported as durable.
+  private int durableRecords;
+
+  /// The number of bytes by which the journal may grow until a checkpoint is due.
   private long room;
-  private boolean due = true;
+
+  private boolean isCheckpointDue = true;
 
   JournalQueue(NodeState shared) {
     this.shared = shared;
@@ -46,7 +58,8 @@ final class JournalQueue {
               .formatted(Names.of(rank), Names.of(start.rank())));
     }
     long identity = storage.identity();
-    if (start.lineage().storage() != 0 && start.lineage().storage() != identity) {
+    boolean isStorageRecorded = start.lineage().storage() != Lineage.NONE.storage();
+    if (isStorageRecorded && start.lineage().storage() != identity) {
       throw new StopException(
           Names.of(rank)
               + " has lost the store that it wrote its data back to, or has another cluster's;"
@@ -83,6 +96,7 @@ final class JournalQueue {
     }
   }
 
+  /// Queues a record for the journal. `then` runs once the record is durable and applied.
   void submit(JournalRecord record, Runnable then) {
     pending.add(new Pending(record, shared.space.submitted(record), then));
     if (isWritten(record)) {
@@ -94,14 +108,17 @@ final class JournalQueue {
               room - SizeAccounting.OVERHEAD - update.update().size();
           case Logged logged ->
               room - SizeAccounting.OVERHEAD - SizeAccounting.size(logged.contents());
-          case Checkpoint all -> {
-            long size =
-                SizeAccounting.size(all.contents())
-                    + (long) SizeAccounting.OVERHEAD * all.parent().size();
-            long most = Math.min(shared.space.capacity(), Runtime.getRuntime().maxMemory() / 8);
-            yield Math.max(GROWTH, Math.min(4 * size, most));
-          }
+          case Checkpoint checkpoint -> roomAfter(checkpoint);
         };
+  }
+
+  /// Returns the number of bytes by which the journal may grow after a checkpoint; see [#GROWTH].
+  private long roomAfter(Checkpoint checkpoint) {
+    long size =
+        SizeAccounting.size(checkpoint.contents())
+            + (long) SizeAccounting.OVERHEAD * checkpoint.parent().size();
+    long limit = Math.min(shared.space.capacity(), Runtime.getRuntime().maxMemory() / 8);
+    return Math.max(GROWTH, Math.min(4 * size, limit));
   }
 
   /// Whether a record is written to disk. Only an `ExportGo` entry is not: an exporter submits it
@@ -110,21 +127,27 @@ final class JournalQueue {
     return !(record instanceof Logged(Entry.ExportGo _, _));
   }
 
+  /// Notes that the host has made this many more records durable.
   void saved(int records) {
-    saved += records;
+    durableRecords += records;
   }
 
   /// Returns the oldest pending record if it has become durable, or else null.
   @Nullable JournalRecord durable() {
     var head = pending.peek();
-    return head != null && (saved > 0 || !isWritten(head.record())) ? head.record() : null;
+    return head != null && isComplete(head) ? head.record() : null;
+  }
+
+  /// Whether a record that no written record precedes is durable, or need not be written.
+  private boolean isComplete(Pending first) {
+    return durableRecords > 0 || !isWritten(first.record());
   }
 
   /// Whether the kernel may complete a journal entry that is due. An entry that is written may
   /// complete before an older `ExportGo`.
   boolean isDurable(Entry entry) {
     var next = next(entry);
-    return next.record() instanceof Logged && (saved > 0 || !isWritten(next.record()));
+    return next.record() instanceof Logged && isComplete(next);
   }
 
   /// Returns the oldest pending record that `entry` cannot overtake, which may be its own.
@@ -139,12 +162,12 @@ final class JournalQueue {
   void commit(Entry entry) {
     var next = next(entry);
     pending.remove(next);
-    commit(next);
+    apply(next);
   }
 
   /// Applies a durable record to the storage, and runs the record's callback.
-  private void commit(Pending head) {
-    saved -= isWritten(head.record()) ? 1 : 0;
+  private void apply(Pending head) {
+    durableRecords -= isWritten(head.record()) ? 1 : 0;
     if (isWritten(head.record()) && !(head.record() instanceof Checkpoint)) {
       shared.lineage = shared.lineage.grown(1);
     }
@@ -162,12 +185,13 @@ final class JournalQueue {
   /// before a checkpoint becomes due.
   void advance() {
     while (durable() != null && !(durable() instanceof Logged)) {
-      commit(pending.remove());
+      apply(pending.remove());
     }
     var m = shared.mds;
-    due |= room < (m.exports().isEmpty() && m.imports().isEmpty() ? 0 : -16 * GROWTH);
-    if (due && pending.isEmpty()) {
-      due = false;
+    boolean isMigrating = !m.exports().isEmpty() || !m.imports().isEmpty();
+    isCheckpointDue |= room + (isMigrating ? MIGRATION_ALLOWANCE : 0) < 0;
+    if (isCheckpointDue && pending.isEmpty()) {
+      isCheckpointDue = false;
       submit(
           new Checkpoint(
               m.rank(),
@@ -187,14 +211,14 @@ final class JournalQueue {
 
   /// Requests a checkpoint. Call this after changing state that is stored only in checkpoints.
   void demandCheckpoint() {
-    due = true;
+    isCheckpointDue = true;
   }
 
   boolean awaitsCheckpoint() {
-    return due || (pending.peek() instanceof Pending(Checkpoint _, _, _));
+    return isCheckpointDue || (pending.peek() instanceof Pending(Checkpoint _, _, _));
   }
 
   boolean isIdle() {
-    return !due && pending.isEmpty();
+    return !isCheckpointDue && pending.isEmpty();
   }
 }

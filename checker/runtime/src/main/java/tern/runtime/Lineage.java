@@ -17,7 +17,9 @@ import java.util.concurrent.ThreadLocalRandom;
 public record Lineage(
     long journal, TreeMap<Integer, Long> processes, long records, int seen, long storage) {
   /// The lineage of a journal that was written without one.
-  public static final Lineage NONE = new Lineage(0, TreeMap.empty(), 0, 0, 0);
+  public static final Lineage NONE =
+      new Lineage(
+          /* journal= */ 0, TreeMap.empty(), /* records= */ 0, /* seen= */ 0, /* storage= */ 0);
 
   static final String OUTDATED =
       "has an outdated journal, which lacks what the rank has acknowledged since;"
@@ -25,7 +27,8 @@ public record Lineage(
 
   /// Returns the lineage of a new journal.
   static Lineage create(long storage) {
-    return new Lineage(draw(), TreeMap.empty(), 0, 0, 0).opened(1, storage);
+    return new Lineage(draw(), TreeMap.empty(), /* records= */ 0, /* seen= */ 0, storage)
+        .opened(/* life= */ 1, storage);
   }
 
   private static long draw() {

@@ -1,7 +1,6 @@
 package tern.runtime;
 
 import io.vavr.Tuple;
-import io.vavr.Tuple2;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
@@ -26,6 +25,9 @@ import tern.kernel.cluster.Monitor;
 /// through their [Report]s. When a rank's beacons stop, the monitor marks the rank as failed. It
 /// starts the rank's next incarnation only after a new process has opened the rank's journal. Not
 /// thread-safe.
+///
+/// The processes that open a rank's journal are numbered from 1. [Report.Beacon#life] is the number
+/// of a beacon's sender, and [Bulletin#lives] has the number of each rank's current process.
 public final class MonitorNode {
   /// The number of ticks after which a silent rank is marked as failed, or an unfinished vote is
   /// rejected.
@@ -61,8 +63,13 @@ public final class MonitorNode {
   /// since.
   private final Map<Rank, Report.Beacon> incarnationBeacons = new HashMap<>();
 
+  /// The number of ticks since the latest beacon of each rank and client.
   private final Map<String, Integer> silentTicks = new HashMap<>();
+
+  /// The ranks that have voted for the current proposal.
   private final Set<String> agreed = new HashSet<>();
+
+  /// The latest bulletins, the oldest first. Never empty.
   private Vector<Bulletin> history;
 
   /// The lineage that each rank's current incarnation last reported. The next bulletin stores it.
@@ -96,8 +103,8 @@ public final class MonitorNode {
     return last().number() > 0;
   }
 
-  /// Switches to manual stepping, for replaying a trace: from now on, the monitor takes kernel
-  /// steps only through [#take].
+  /// Lets the caller lead the monitor step by step, for replaying a trace: from now on, the monitor
+  /// takes kernel steps only through [#take].
   public void lead() {
     isManual = true;
   }
@@ -108,12 +115,14 @@ public final class MonitorNode {
       case Report.Beacon beacon -> handleBeacon(beacon);
       case Report.Vote vote when vote.bulletin() == last().number() && proposer.isDefined() ->
           countVote(vote);
-      case Report.Vote _ -> {}
+      case Report.Vote _ -> {
+        // The vote is on a proposal that has already been decided.
+      }
     }
   }
 
   private void handleBeacon(Report.Beacon beacon) {
-    var rank = last().lives().keysIterator().find(r -> Names.of(r).equals(beacon.member()));
+    var rank = rankOf(beacon);
     var known = last().withJournals(journals);
     if (rank.exists(r -> known.objection(r, beacon.lineage()).isDefined())) {
       // The sender has the wrong journal. It finds that out from the bulletin, and stops.
@@ -130,10 +139,10 @@ public final class MonitorNode {
       beacons.put(beacon.member(), beacon);
       silentTicks.remove(beacon.member());
     }
-    for (var life : last().lives().find(it -> isFrom(beacon, it))) {
-      incarnationBeacons.put(life._1, beacon);
+    if (isFromCurrentProcess(beacon, last())) {
+      incarnationBeacons.put(rank.get(), beacon);
       if (hasStarted()) {
-        journals = journals.put(life._1, beacon.lineage());
+        journals = journals.put(rank.get(), beacon.lineage());
       }
     }
     sendMissed(beacon);
@@ -143,8 +152,18 @@ public final class MonitorNode {
     takeDueSteps();
   }
 
-  private static boolean isFrom(Report.Beacon beacon, Tuple2<Rank, Integer> life) {
-    return life._2 == beacon.life() && Names.of(life._1).equals(beacon.member());
+  /// Returns the rank that has sent a beacon, or empty if a client has sent it.
+  private Option<Rank> rankOf(Report.Beacon beacon) {
+    return last().lives().keysIterator().find(r -> Names.of(r).equals(beacon.member()));
+  }
+
+  /// Whether a bulletin lists the sender of a beacon as the current process of a rank.
+  private static boolean isFromCurrentProcess(Report.Beacon beacon, Bulletin bulletin) {
+    var processes = bulletin.lives();
+    return processes
+        .keysIterator()
+        .exists(r ->
+            processes.get(r).contains(beacon.life()) && Names.of(r).equals(beacon.member()));
   }
 
   /// Sends the missed bulletins to the process that sent the beacon `to`. Of the bulletins that the
@@ -152,7 +171,7 @@ public final class MonitorNode {
   /// process as the current incarnation of a rank.
   private void sendMissed(Report.Beacon to) {
     for (var bulletin : history.takeRight(last().number() - to.seen())) {
-      if (bulletin.number() == last().number() || bulletin.lives().exists(it -> isFrom(to, it))) {
+      if (bulletin.number() == last().number() || isFromCurrentProcess(to, bulletin)) {
         world.send(to, bulletin);
       }
     }
@@ -162,9 +181,10 @@ public final class MonitorNode {
     if (next.cause().isDefined()) {
       answerProposer(new Answer.Refused("the MDS map changed during the vote; try again"));
     }
-    for (var life : next.lives()) {
-      if (!hasStarted() || !last().lives().contains(life)) {
-        journals = journals.put(life._1, latestBeacon(life._1).lineage());
+    for (var r : next.lives().keysIterator()) {
+      boolean hasNewProcess = !next.lives().get(r).equals(last().lives().get(r));
+      if (!hasStarted() || hasNewProcess) {
+        journals = journals.put(r, latestBeacon(r).lineage());
       }
     }
     var complete = next.withJournals(journals);
@@ -190,8 +210,14 @@ public final class MonitorNode {
   private void takeDueSteps() {
     boolean moved = !isManual && hasStarted();
     while (moved) {
-      moved = dueEvents().exists(event -> take(event).isEmpty());
+      moved = dueEvents().exists(this::tryTake);
     }
+  }
+
+  /// Takes the step for `event` if it is enabled, and returns whether it was.
+  private boolean tryTake(Event event) {
+    var unmetPrecondition = take(event);
+    return unmetPrecondition.isEmpty();
   }
 
   /// Returns the failures of silent ranks, the evictions of silent clients, and then the events
@@ -216,7 +242,9 @@ public final class MonitorNode {
 
   /// Returns a rank's latest beacon, or a blank one if it has sent none.
   private Report.Beacon latestBeacon(Rank r) {
-    return beacons.getOrDefault(Names.of(r), new Report.Beacon(Names.of(r), 0, 0, Option.none()));
+    var blank =
+        new Report.Beacon(Names.of(r), /* life= */ 0, /* seen= */ 0, /* wanted= */ Option.none());
+    return beacons.getOrDefault(Names.of(r), blank);
   }
 
   /// Returns the kernel's monitor: the current map, and the states that the ranks ask for.
@@ -237,28 +265,29 @@ public final class MonitorNode {
   }
 
   private TreeMap<Rank, Instance> instances() {
-    return last().lives().map((r, life) -> Tuple.of(r, instance(r, life)));
+    return last().lives().map((r, process) -> Tuple.of(r, instance(r, process)));
   }
 
   /// Infers from a rank's latest beacon whether its current incarnation, the process with number
-  /// `life`, is running, has crashed or has stopped. The incarnation has crashed if the beacon
+  /// `process`, is running, has crashed or has stopped. The incarnation has crashed if the beacon
   /// comes from a later process. It has stopped if the MDS map marks the rank `STOPPED` and the
   /// rank has seen that map. A beacon that no longer requests a state change shows that the rank
   /// has seen it.
-  private Instance instance(Rank r, int life) {
+  private Instance instance(Rank r, int process) {
     var beacon = latestBeacon(r);
-    if (beacon.life() > life) {
+    if (beacon.life() > process) {
       return Instance.HALTED;
     }
-    return beacon.life() == life
+    boolean hasStopped =
+        beacon.life() == process
             && beacon.wanted().isEmpty()
-            && last().map().stateOf(r) == State.STOPPED
-        ? Instance.STOPPED
-        : Instance.RUNS;
+            && last().map().stateOf(r) == State.STOPPED;
+    return hasStopped ? Instance.STOPPED : Instance.RUNS;
   }
 
   /// Takes the monitor's step for `event`. For a `ClientGone` event, the step evicts the client.
-  /// Returns empty on success, or else the precondition that does not hold.
+  ///
+  /// @return the precondition that does not hold, or empty if the step is taken
   public Option<String> take(Event event) {
     var last = last();
     if (!hasStarted()) {
@@ -276,7 +305,7 @@ public final class MonitorNode {
     return switch (monitor().step(at, instances(), ranksBehind(), holdsStarting)) {
       case Monitor.Publication.Disabled(var guard) -> Option.some(guard);
       case Monitor.Publication.Published(Monitor(var map, _), _) -> {
-        publish(last.after(event, map, livesIn(map)));
+        publish(last.after(event, map, processesIn(map)));
         yield Option.none();
       }
     };
@@ -284,14 +313,14 @@ public final class MonitorNode {
 
   /// Returns the process of each rank under the next map. A new incarnation is the process that has
   /// sent the rank's latest beacon.
-  private TreeMap<Rank, Integer> livesIn(MdsMap next) {
-    var lives = last().lives();
+  private TreeMap<Rank, Integer> processesIn(MdsMap next) {
+    var processes = last().lives();
     for (var r : last().lives().keysIterator()) {
       if (next.incarnationOf(r) > last().map().incarnationOf(r)) {
-        lives = lives.put(r, latestBeacon(r).life());
+        processes = processes.put(r, latestBeacon(r).life());
       }
     }
-    return lives;
+    return processes;
   }
 
   /// Handles an administrator's request, and passes the answer to [World#answer]. A request to

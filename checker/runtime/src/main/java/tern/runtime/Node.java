@@ -28,12 +28,23 @@ public final class Node {
   private final RequestServer requestServer;
   private final TreeVote treeVote;
 
+  /// The kernel state at the end of the last [Ready].
   private Mds reported;
+
+  /// The MDS state that the last beacon has asked for, if any.
   private Option<State> asked = Option.none();
+
+  /// The number of the latest bulletin received, or 0 before the first.
   private int seen;
-  private int epoch;
-  private boolean opened;
+
+  /// The epoch of the latest MDS map received, which the kernel may not have handled yet.
+  private int receivedEpoch;
+
+  private boolean hasSentBeacon;
+
+  /// Whether a clock tick has arrived since the last [Ready].
   private boolean ticked;
+
   private boolean hasMore;
 
   /// Creates a rank. The rank is recovered from the journal `records`, or starts in the model's
@@ -59,7 +70,7 @@ public final class Node {
     requestServer = new RequestServer(shared, journalQueue, stepper);
     treeVote = new TreeVote(model, shared, inbox, journalQueue);
     reported = shared.mds;
-    epoch = shared.mds.map().epoch();
+    receivedEpoch = shared.mds.map().epoch();
   }
 
   /// Returns `rules`, changed to permit the export that `event` requests. A model permits only the
@@ -112,21 +123,21 @@ public final class Node {
 
   /// Handles a bulletin from the monitor. Repeated and outdated bulletins are ignored.
   public void published(Bulletin bulletin) {
-    int life = bulletin.lives().get(shared.mds.rank()).get();
+    int currentProcess = bulletin.lives().get(shared.mds.rank()).get();
     var objection =
         bulletin
             .objection(shared.mds.rank(), shared.lineage)
-            .orElse(Option.when(life > shared.life, Lineage.OUTDATED));
+            .orElse(Option.when(currentProcess > shared.life, Lineage.OUTDATED));
     objection.forEach(shared::stop);
     if (objection.isDefined() || bulletin.number() <= seen) {
       return;
     }
     seen = bulletin.number();
-    shared.lineage = shared.lineage.after(seen, life);
+    shared.lineage = shared.lineage.after(seen, currentProcess);
     treeVote.published(bulletin);
-    inbox.shutOut(bulletin.gone());
-    if (life == shared.life && bulletin.map().epoch() > epoch) {
-      epoch = bulletin.map().epoch();
+    inbox.ignoreEvicted(bulletin.gone());
+    if (currentProcess == shared.life && bulletin.map().epoch() > receivedEpoch) {
+      receivedEpoch = bulletin.map().epoch();
       inbox.add(bulletin.map());
     }
   }
@@ -147,14 +158,15 @@ public final class Node {
     shared.space.tick();
   }
 
-  /// Switches to manual stepping, for replaying a trace: from now on, the rank takes kernel steps
-  /// only through [#take].
+  /// Lets the caller lead the rank step by step, for replaying a trace: from now on, the rank takes
+  /// kernel steps only through [#take].
   public void lead() {
-    shared.led = true;
+    shared.isManual = true;
   }
 
-  /// Takes one step, using the inputs that have arrived. Returns empty on success, or else the
-  /// precondition that does not hold.
+  /// Takes one step, using the inputs that have arrived.
+  ///
+  /// @return the precondition that does not hold, or empty if the step is taken
   public Option<String> take(Event.AtRank event) {
     return stepper.take(event);
   }
@@ -168,15 +180,15 @@ public final class Node {
   /// Takes all enabled steps, and returns the output that the host must now carry out.
   public Ready ready() {
     settle();
-    if (ticked && moves()) {
+    if (ticked && mayStep()) {
       for (var event : timers.tick(shared.mds)) {
-        if (stepper.takes(event)) {
+        if (stepper.tryTake(event)) {
           settle();
         }
       }
     }
     treeVote.advance();
-    beacon();
+    sendBeaconIfDue();
     ticked = false;
     hasMore = requestServer.endBatch();
     var ready = shared.ready(reported);
@@ -189,40 +201,49 @@ public final class Node {
     return hasMore;
   }
 
-  private boolean moves() {
-    return !shared.led && seen > 0 && shared.end.isEmpty() && !treeVote.standsStill();
+  /// Whether the rank may take steps of its own accord.
+  private boolean mayStep() {
+    return !shared.isManual && seen > 0 && shared.end.isEmpty() && !treeVote.standsStill();
   }
 
+  /// Takes steps until none is enabled.
   private void settle() {
     do {
       journalQueue.advance();
-    } while (moves() && step());
+    } while (mayStep() && tryStep());
   }
 
-  private boolean step() {
+  /// Does the most urgent piece of work that is possible, and returns whether there was one.
+  private boolean tryStep() {
+    return tryContinueOwnWork()
+        || tryHandleMap()
+        || requestServer.tryUnpin(/* evenIfUnawaited= */ ticked || treeVote.isOpen())
+        || inbox.deliveries(shared.mds.rank()).stream().anyMatch(stepper::tryTake)
+        || (!treeVote.isOpen() && !journalQueue.awaitsCheckpoint() && requestServer.tryServe());
+  }
+
+  /// Runs a queued continuation, or completes a journal entry or a flush of client sessions.
+  private boolean tryContinueOwnWork() {
     var m = shared.mds;
     var r = m.rank();
-    return (!m.contexts().isEmpty() && stepper.takes(Enabled.run(r, m.contexts().head())))
+    return (!m.contexts().isEmpty() && stepper.tryTake(Enabled.run(r, m.contexts().head())))
         || (journalQueue.durable() instanceof Logged logged
-            && stepper.takes(Enabled.complete(r, logged.entry())))
+            && stepper.tryTake(Enabled.complete(r, logged.entry())))
         || m.flushes()
-            .exists(flush -> stepper.takes(new Event.ExportSessionsFlushed(r, flush.dir())))
-        || seeMap()
-        || requestServer.unpin(ticked || treeVote.isOpen())
-        || inbox.offers(r).stream().anyMatch(stepper::takes)
-        || (!treeVote.isOpen() && !journalQueue.awaitsCheckpoint() && requestServer.serve());
+            .exists(flush -> stepper.tryTake(new Event.ExportSessionsFlushed(r, flush.dir())));
   }
 
-  private boolean seeMap() {
+  /// Handles the oldest pending MDS map, and returns whether there was one.
+  private boolean tryHandleMap() {
     var m = shared.mds;
     var maps = inbox.maps();
     if (maps.isEmpty()) {
       return false;
     }
-    var event = Enabled.map(m, 1);
+    var event = Enabled.map(m, /* k= */ 1);
     if (maps.head().stateOf(m.rank()) == State.FAILED) {
       shared.stop("sent no beacon in time, and the monitor has given it up as failed");
-    } else if (!stepper.takes(event)) {
+    } else if (!stepper.tryTake(event)) {
       // The rank has stopped and this map does not restart it, so discard the map.
       inbox.consume(event);
     }
@@ -234,14 +255,15 @@ public final class Node {
   ///
   /// The first beacon, and any request for a new state, wait until a pending checkpoint is durable.
   /// This ensures that the monitor learns only what the rank's journal has recorded.
-  private void beacon() {
-    boolean news = !journalQueue.awaitsCheckpoint() && (!opened || !asked.equals(stepper.wanted()));
-    if (news) {
-      opened = true;
+  private void sendBeaconIfDue() {
+    boolean hasNews =
+        !journalQueue.awaitsCheckpoint() && (!hasSentBeacon || !asked.equals(stepper.wanted()));
+    if (hasNews) {
+      hasSentBeacon = true;
       asked = stepper.wanted();
     }
     boolean repeats = asked.isDefined() && shared.mds.map().epoch() != reported.map().epoch();
-    if (news || repeats || (opened && ticked)) {
+    if (hasNews || repeats || (hasSentBeacon && ticked)) {
       shared.reports.add(
           new Report.Beacon(
               shared.name(), shared.life, seen, asked, shared.lineage, shared.mds.map().epoch()));

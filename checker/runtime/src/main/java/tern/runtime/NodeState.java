@@ -21,9 +21,16 @@ final class NodeState {
   Rules rules;
   Mds mds;
   Lineage lineage = Lineage.NONE;
+
+  /// The number of this process among those that have opened the rank's journal.
   int life = 1;
+
   int treeVersion;
-  boolean led;
+
+  /// Whether the rank takes only the steps that a trace dictates; see [Node#lead].
+  boolean isManual;
+
+  /// The reason why the process must end, once there is one.
   Option<String> end = Option.none();
 
   NodeState(Rules rules, Mds mds, Storage storage) {

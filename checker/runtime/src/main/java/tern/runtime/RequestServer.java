@@ -30,13 +30,20 @@ final class RequestServer {
   private final NodeState shared;
   private final JournalQueue journalQueue;
   private final Stepper stepper;
+
+  /// The requests that wait to be served, by directory. Those that name none are under `Dir.NONE`.
   private final Map<Dir, Queue<Request>> waiting = new LinkedHashMap<>();
-  private final Map<Dir, Integer> writing = new HashMap<>();
 
-  /// The number of requests that have not been answered yet, and their size in bytes.
-  private int open;
+  /// The number of writes to each directory that are not durable yet.
+  private final Map<Dir, Integer> pendingWrites = new HashMap<>();
 
-  private long openBytes;
+  /// The number of requests that have not been answered yet.
+  private int unanswered;
+
+  /// The size of those requests.
+  private long unansweredBytes;
+
+  /// The size of the answers in the current [Ready].
   private long answeredBytes;
 
   RequestServer(NodeState shared, JournalQueue journalQueue, Stepper stepper) {
@@ -47,10 +54,10 @@ final class RequestServer {
 
   void add(Request request) {
     boolean crowded =
-        open >= MAX_WAITING
-            || (size(request) > MAX_SMALL_BYTES && openBytes > shared.space.capacity() / 2);
-    open++;
-    openBytes += size(request);
+        unanswered >= MAX_WAITING
+            || (size(request) > MAX_SMALL_BYTES && unansweredBytes > shared.space.capacity() / 2);
+    unanswered++;
+    unansweredBytes += size(request);
     if (request.operation() instanceof Operation.Write write && write.isTooLong()) {
       answer(request, Operation.Write.TOO_LONG);
     } else if (crowded) {
@@ -71,7 +78,7 @@ final class RequestServer {
 
   /// Picks one directory whose oldest request can be handled now, and handles its requests until
   /// one must wait. Returns false if there is no such directory.
-  boolean serve() {
+  boolean tryServe() {
     var found =
         waiting.entrySet().stream().filter(it -> canServe(it.getValue().element())).findFirst();
     if (found.isEmpty()) {
@@ -104,9 +111,9 @@ final class RequestServer {
 
   /// Ends the answers of one [Ready]. Returns whether reads may be waiting for the next one.
   boolean endBatch() {
-    boolean full = answeredBytes >= MAX_BATCH_BYTES;
+    boolean isFull = answeredBytes >= MAX_BATCH_BYTES;
     answeredBytes = 0;
-    return full;
+    return isFull;
   }
 
   private void serve(Request request) {
@@ -116,12 +123,8 @@ final class RequestServer {
       case Operation.InDir in when Access.of(shared.mds, in.dir()) == Access.ELSEWHERE ->
           answer(request, new Answer.Elsewhere(hint(in.dir())));
       case Operation.Read(var d, var query) -> answer(request, shared.storage.read(d, query));
-      case Operation.Write(var d, var update) ->
-          objection(d, update)
-              .orElse(() -> pin(d))
-              .peek(why -> refuse(request, why))
-              .onEmpty(() -> write(request, d, update));
-      case Operation.Wish(Event.AtRank event) when isWish(event) ->
+      case Operation.Write(var d, var update) -> serveWrite(request, d, update);
+      case Operation.Wish(Event.AtRank event) when isRequestable(event) ->
           answer(
               request,
               stepper
@@ -133,11 +136,25 @@ final class RequestServer {
     }
   }
 
+  private void serveWrite(Request request, Dir d, Bytes update) {
+    var refusal = objection(d, update);
+    if (refusal.isEmpty() && !shared.mds.clientPins().contains(d)) {
+      refusal = stepper.take(new Event.AuthPin(shared.mds.rank(), d));
+    }
+    if (refusal.isDefined()) {
+      refuse(request, refusal.get());
+    } else {
+      write(request, d, update);
+    }
+  }
+
   private boolean exists(Dir d) {
     return shared.rules.tree().parent().containsKey(d);
   }
 
-  private boolean isWish(Event.AtRank event) {
+  /// Whether a user may ask for an event: it is an optional action of this rank, consumes no
+  /// message or map, and names only existing directories and distinct, existing ranks.
+  private boolean isRequestable(Event.AtRank event) {
     var ranks = NestedValues.of(Rank.class, event);
     return event instanceof Event.Environment
         && !(event instanceof Event.Delivery || event instanceof Event.Seeing)
@@ -147,13 +164,14 @@ final class RequestServer {
         && NestedValues.of(Dir.class, event).forAll(this::exists);
   }
 
+  /// Returns the reason to refuse an update, if there is one.
   private Option<String> objection(Dir d, Bytes update) {
     return shared.mds.readonly()
         ? Option.some(shared.name() + " is read-only")
-        : shared.storage.objection(d, update).orElse(() -> full(d, update));
+        : shared.storage.objection(d, update).orElse(() -> lackOfSpace(d, update));
   }
 
-  private Option<String> full(Dir d, Bytes update) {
+  private Option<String> lackOfSpace(Dir d, Bytes update) {
     return Option.when(
         !shared.space.fits(shared.storage.growth(d, update)),
         () ->
@@ -164,26 +182,19 @@ final class RequestServer {
                 shared.space.capacity()));
   }
 
-  private Option<String> pin(Dir d) {
-    return shared.mds.clientPins().contains(d)
-        ? Option.none()
-        : stepper.take(new Event.AuthPin(shared.mds.rank(), d));
-  }
-
   private void write(Request request, Dir d, Bytes update) {
-    writing.merge(d, 1, Integer::sum);
+    pendingWrites.merge(d, 1, Integer::sum);
     journalQueue.submit(
         new JournalRecord.Update(d, update),
         () -> {
-          writing.merge(d, -1, Integer::sum);
-          writing.remove(d, 0);
+          pendingWrites.computeIfPresent(d, (_, count) -> count > 1 ? count - 1 : null);
           answer(request, Answer.DONE);
         });
   }
 
   private void answer(Request request, Answer answer) {
-    open--;
-    openBytes -= size(request);
+    unanswered--;
+    unansweredBytes -= size(request);
     answeredBytes += answer instanceof Answer.Done(var result) ? result.size() : 0;
     shared.answer(request, answer);
   }
@@ -205,13 +216,15 @@ final class RequestServer {
   }
 
   /// Releases one auth pin that is no longer needed by any pending write, and returns whether it
-  /// did. If `any` is false, this considers only the pins that a freeze is waiting for.
-  boolean unpin(boolean any) {
+  /// did.
+  ///
+  /// @param evenIfUnawaited whether to release a pin although no freeze is waiting for it
+  boolean tryUnpin(boolean evenIfUnawaited) {
     var m = shared.mds;
     return m.clientPins()
         .exists(d ->
-            !writing.containsKey(d)
-                && (any || m.dirfrag(d).inFreeze())
-                && stepper.takes(new Event.AuthUnpin(m.rank(), d)));
+            !pendingWrites.containsKey(d)
+                && (evenIfUnawaited || m.dirfrag(d).inFreeze())
+                && stepper.tryTake(new Event.AuthUnpin(m.rank(), d)));
   }
 }

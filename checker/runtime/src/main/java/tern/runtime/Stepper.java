@@ -43,11 +43,16 @@ final class Stepper {
     return wanted;
   }
 
-  boolean takes(Event.AtRank event) {
-    return take(event).isEmpty();
+  /// Takes the step for `event` if it is enabled, and returns whether it was.
+  boolean tryTake(Event.AtRank event) {
+    var refusal = take(event);
+    return refusal.isEmpty();
   }
 
-  /// Takes one step. Returns empty on success, or else the precondition that does not hold.
+  /// Takes one step.
+  ///
+  /// @return the precondition that does not hold, or the reason why the rank has ended; empty if
+  ///   the step is taken
   Option<String> take(Event.AtRank event) {
     var before = shared.mds;
     var completed = Enabled.completedBy(before, event);
@@ -57,8 +62,8 @@ final class Stepper {
     if (!completed.forAll(journalQueue::isDurable)) {
       return Option.some("the entry is durable");
     }
-    switch (Kernel.step(
-        Node.allowing(shared.rules, event), before, event, inbox.input(event, shared.led))) {
+    var input = inbox.input(event, shared.isManual);
+    switch (Kernel.step(Node.allowing(shared.rules, event), before, event, input)) {
       case Transition.Disabled(var guard) -> {
         return Option.some(guard);
       }
@@ -66,13 +71,13 @@ final class Stepper {
         shared.mds = before.withAssertion(assertion);
         shared.stop("aborts on assertion " + assertion);
       }
-      case Transition.Taken(var next, _) when declines(event, next) -> {
+      case Transition.Taken(var next, _) when reserveOrDecline(event, next) -> {
         return Option.none();
       }
       case Transition.Taken(var next, var effects) -> {
         shared.mds = next;
         consume(event);
-        journal(before, completed);
+        updateJournal(before, completed);
         wanted = next.state() == before.state() ? wanted : Option.none();
         effects.forEach(this::perform);
       }
@@ -84,7 +89,7 @@ final class Stepper {
   /// Reserves space if `event`, which leads to the state `next`, begins an import. If the import
   /// does not fit, declines it and returns true. The model has no directory contents, so this is no
   /// step of the kernel. The reply is that of a rank that declines while another rank recovers.
-  private boolean declines(Event.AtRank event, Mds next) {
+  private boolean reserveOrDecline(Event.AtRank event, Mds next) {
     if (!(event instanceof Event.HandleExportDiscover(_, var p)
         && inbox.from(p).element()
             instanceof Parcel.Mail(_, _, Message.MExportDirDiscover asked, var contents)
@@ -97,7 +102,7 @@ final class Stepper {
     }
     inbox.consume(event);
     Step.begin(shared.rules, shared.mds)
-        .send(p, new Message.MExportDirDiscoverAck(asked.dir(), asked.tid(), false))
+        .send(p, new Message.MExportDirDiscoverAck(asked.dir(), asked.tid(), /* success= */ false))
         .effects()
         .forEach(this::perform);
     return true;
@@ -112,10 +117,12 @@ final class Stepper {
     inbox.consume(event);
   }
 
-  private void journal(Mds before, Option<Entry> completed) {
+  /// Commits the entry that the last step has completed, and submits those that it has added.
+  private void updateJournal(Mds before, Option<Entry> completed) {
     var next = shared.mds;
     var old = completed.map(before.journal()::remove).getOrElse(before.journal());
     completed.forEach(journalQueue::commit);
+    // A rank that halts loses its ExportGo entries, which were never written.
     int kept = next.halted() ? old.count(entry -> !(entry instanceof Entry.ExportGo)) : old.size();
     for (var entry : next.journal().drop(kept)) {
       TreeMap<Dir, Bytes> contents = null;
@@ -135,6 +142,8 @@ final class Stepper {
     }
   }
 
+  /// Returns the data that travels with a message: the contents of an exported subtree, or their
+  /// size for the message that announces the export.
   private TreeMap<Dir, Bytes> contents(Message message) {
     return switch (message) {
       case Message.MExportDir tree -> shared.storage.pack(tree.replicas()::containsKey);
@@ -151,7 +160,7 @@ final class Stepper {
           shared.parcels.add(new Parcel.Mail(r, to, message, contents(message)));
       case Effect.Say(var to, var call) -> {
         if (call instanceof Call.Reconnect(var instance)) {
-          inbox.called(to, instance);
+          inbox.askedToReconnect(to, instance);
         }
         shared.parcels.add(new Parcel.ToClient(r, to, call));
       }
@@ -160,7 +169,7 @@ final class Stepper {
         // The rank has reached a kill point. When a trace is being replayed, it does not exit by
         // itself: the replay driver decides how much of the journal survives, and then kills the
         // process.
-        if (!shared.led) {
+        if (!shared.isManual) {
           shared.stop("has reached a kill point");
         }
       }

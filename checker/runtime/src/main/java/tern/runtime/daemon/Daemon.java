@@ -27,7 +27,7 @@ public final class Daemon {
   private Daemon() {}
 
   public static void main(String[] args) throws IOException {
-    Thread.ofPlatform().daemon().start(Daemon::awaitEnd);
+    Thread.ofPlatform().daemon().start(Daemon::exitWhenInputCloses);
     try {
       run(Path.of(args[0]), args[1]);
     } catch (StopException e) {
@@ -36,7 +36,7 @@ public final class Daemon {
     }
   }
 
-  private static void awaitEnd() {
+  private static void exitWhenInputCloses() {
     try {
       System.in.transferTo(OutputStream.nullOutputStream());
     } catch (IOException _) {
@@ -49,21 +49,22 @@ public final class Daemon {
     var setup = Setup.read(home);
     var site = setup.site(home, name);
     var rank = setup.shape().allRanks().find(r -> Names.of(r).equals(name));
-    try (var notes = new StepLog(home, name)) {
+    try (var stepLog = new StepLog(home, name)) {
       if (rank.isDefined()) {
         try (var seat = site.rank(rank.get())) {
-          new RankDaemon(setup, site, rank.get(), seat, notes).run();
+          new RankDaemon(setup, site, rank.get(), seat, stepLog).run();
         }
       } else if (name.equals(Names.MONITOR)) {
-        monitor(setup, site, notes);
+        runMonitor(setup, site, stepLog);
       } else {
-        client(setup, site, new Client(name), notes);
+        runClient(setup, site, new Client(name), stepLog);
       }
     }
   }
 
-  private static void monitor(Setup setup, Site site, StepLog notes) {
-    try (var server = site.monitor(bulletin -> notes.add(new StepLogEntry.OfMonitor(bulletin)))) {
+  private static void runMonitor(Setup setup, Site site, StepLog stepLog) {
+    try (var server =
+        site.monitor(bulletin -> stepLog.add(new StepLogEntry.OfMonitor(bulletin)))) {
       var node = server.node();
       var commands = new ControlQueue(server.requests());
       if (setup.led()) {
@@ -80,15 +81,15 @@ public final class Daemon {
                 new ProcessStatus(
                     node.last().number(),
                     node.last().map().state(),
-                    TreeMap.empty(),
+                    /* access= */ TreeMap.empty(),
                     node.last().proposal().isEmpty(),
-                    0,
+                    /* dirtyFiles= */ 0,
                     Wire.digest(node.last().map())));
       }
     }
   }
 
-  private static void client(Setup setup, Site site, Client client, StepLog notes) {
+  private static void runClient(Setup setup, Site site, Client client, StepLog stepLog) {
     try (var endpoint = site.client(client)) {
       var node =
           new ClientNode(
@@ -97,7 +98,7 @@ public final class Daemon {
               endpoint.transport(),
               endpoint.monitor(),
               step ->
-                  notes.add(
+                  stepLog.add(
                       new StepLogEntry.OfClient(
                           step.event(), step.heard(), Wire.digest(step.next()))));
       var commands = new ControlQueue(endpoint.requests());
@@ -123,10 +124,10 @@ public final class Daemon {
             _ ->
                 new ProcessStatus(
                     node.seen(),
-                    TreeMap.empty(),
-                    TreeMap.empty(),
+                    /* states= */ TreeMap.empty(),
+                    /* access= */ TreeMap.empty(),
                     setup.led() || node.isIdle(),
-                    0,
+                    /* dirtyFiles= */ 0,
                     Wire.digest(node.state())));
       }
     }

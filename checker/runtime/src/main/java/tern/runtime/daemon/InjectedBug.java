@@ -68,19 +68,22 @@ public enum InjectedBug {
         } else if (fault == THAWED
             && access == Access.WAIT
             && rank.get().exports().containsKey(in.dir())) {
-          answer(
-              request,
-              switch (in) {
-                case Operation.Read(var d, var query) -> host.storage().read(d, query);
-                case Operation.Write(var d, var update) -> {
-                  host.storage().apply(d, update);
-                  yield Answer.DONE;
-                }
-              });
+          answer(request, serveFromStorage(in));
           return receive();
         }
       }
       return request;
+    }
+
+    /// Performs an operation on the storage, without the rank's knowledge.
+    private Answer serveFromStorage(Operation.InDir operation) {
+      return switch (operation) {
+        case Operation.Read(var d, var query) -> host.storage().read(d, query);
+        case Operation.Write(var d, var update) -> {
+          host.storage().apply(d, update);
+          yield Answer.DONE;
+        }
+      };
     }
 
     @Override
@@ -144,7 +147,7 @@ public enum InjectedBug {
   /// A journal that reports the latest updates as durable while they are only in memory, like a
   /// disk with a volatile cache.
   private static final class UnsyncedJournal implements Journal {
-    private static final int CACHED = 16;
+    private static final int MAX_CACHED_UPDATES = 16;
 
     private final Journal journal;
     private final Queue<JournalRecord> cache = new ArrayDeque<>();
@@ -163,14 +166,16 @@ public enum InjectedBug {
     public void append(JournalRecord record) {
       unreported++;
       cache.add(record);
-      while (cache.size() > (record instanceof JournalRecord.Update ? CACHED : 0)) {
+      // Any record but an update empties the cache.
+      int kept = record instanceof JournalRecord.Update ? MAX_CACHED_UPDATES : 0;
+      while (cache.size() > kept) {
         journal.append(cache.remove());
       }
     }
 
     @Override
     public int saved() {
-      journal.saved();
+      var _ = journal.saved(); // replaced by the false count below
       int claimed = unreported;
       unreported = 0;
       return claimed;

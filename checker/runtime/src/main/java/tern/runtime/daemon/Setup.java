@@ -55,7 +55,16 @@ public record Setup(
       int slowDisk,
       int port,
       Option<InjectedBug> fault) {
-    this(shape, kills, repairs, led, slowDisk, port, fault, false, false);
+    this(
+        shape,
+        kills,
+        repairs,
+        led,
+        slowDisk,
+        port,
+        fault,
+        /* unmounts= */ false,
+        /* reef= */ false);
   }
 
   /// The largest number of dirfrags for which a run is verified after every step. To verify a step,

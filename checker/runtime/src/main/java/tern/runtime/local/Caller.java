@@ -57,7 +57,7 @@ public final class Caller implements AutoCloseable {
     if (sockets.isCongested(to)) {
       return Option.some(new Answer.Refused("too many requests are waiting; try again later"));
     }
-    return sockets.send(to, 0, new Packet.Asked(id, operation))
+    return sockets.send(to, Sockets.NO_INCARNATION, new Packet.Asked(id, operation))
         ? Option.when(!sockets.isOpen(to), new Answer.Unknown())
         : Option.some(NOBODY);
   }

@@ -87,7 +87,7 @@ public final class Endpoint implements Clock, AutoCloseable {
     return new MonitorLink() {
       @Override
       public void report(Report report) {
-        sockets.send(Names.MONITOR, 0, new Packet.Reported(report));
+        sockets.send(Names.MONITOR, Sockets.NO_INCARNATION, new Packet.Reported(report));
       }
 
       @Override
@@ -107,7 +107,8 @@ public final class Endpoint implements Clock, AutoCloseable {
 
       @Override
       public void answer(Request request, Answer answer) {
-        sockets.send(request.from(), 0, new Packet.Answered(request.id(), answer));
+        sockets.send(
+            request.from(), Sockets.NO_INCARNATION, new Packet.Answered(request.id(), answer));
       }
     };
   }

@@ -52,7 +52,8 @@ public final class FileStorage implements Storage {
   /// An update: the new content of one file.
   private record Put(String name, Bytes content) {}
 
-  /// The dirty files of one directory, as an export carries them.
+  /// The dirty files of one directory, as an export carries them. The two lists are in the same
+  /// order.
   private record Folder(Vector<String> names, Vector<Bytes> contents) {}
 
   private final Path root;
@@ -87,7 +88,7 @@ public final class FileStorage implements Storage {
   /// because its writer may have died first.
   private static void ensureIdentity(Path root, Disk disk) throws IOException {
     var path = root.resolve(IDENTITY_FILE);
-    if (Files.isWritable(root) && new FileStorage(root).identity() == NO_IDENTITY) {
+    if (Files.isWritable(root) && readIdentity(root) == NO_IDENTITY) {
       try (var out = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
           var _ = out.lock()) {
         if (out.size() == 0) {
@@ -121,16 +122,16 @@ public final class FileStorage implements Storage {
     return Wire.write(Put.class, new Put(name, content));
   }
 
-  private static boolean isName(String name) {
+  private static boolean isValidName(String name) {
     return !List.of("", ".", "..").contains(name)
         && name.indexOf('/') < 0
-        && name.indexOf(0) < 0
+        && name.indexOf('\0') < 0
         && Bytes.of(name).size() <= MAX_NAME_BYTES;
   }
 
   private boolean canBeFile(Dir dir, String name) {
     try {
-      return isName(name)
+      return isValidName(name)
           && !(dir.equals(Dir.ROOT) && name.equals(IDENTITY_FILE))
           && !Files.isDirectory(path(root, dir).resolve(name));
     } catch (InvalidPathException _) {
@@ -169,10 +170,13 @@ public final class FileStorage implements Storage {
   public void apply(Dir dir, Bytes update) {
     var put = Wire.read(Put.class, update);
     var old = dirty.computeIfAbsent(dir, _ -> new LinkedHashMap<>()).put(put.name(), put.content());
-    dirtyBytes += weight(put.name(), put.content()) - (old == null ? 0 : weight(put.name(), old));
+    dirtyBytes += dirtySize(put.name(), put.content());
+    if (old != null) {
+      dirtyBytes -= dirtySize(put.name(), old);
+    }
   }
 
-  private static long weight(String name, Bytes content) {
+  private static long dirtySize(String name, Bytes content) {
     return (long) OVERHEAD + name.length() + content.size();
   }
 
@@ -180,12 +184,12 @@ public final class FileStorage implements Storage {
   public long size(Predicate<Dir> dirs) {
     return dirty.entrySet().stream()
         .filter(it -> dirs.test(it.getKey()))
-        .mapToLong(it -> totalWeight(it.getValue()))
+        .mapToLong(it -> totalDirtySize(it.getValue()))
         .sum();
   }
 
-  private static long totalWeight(Map<String, Bytes> files) {
-    return files.entrySet().stream().mapToLong(it -> weight(it.getKey(), it.getValue())).sum();
+  private static long totalDirtySize(Map<String, Bytes> files) {
+    return files.entrySet().stream().mapToLong(it -> dirtySize(it.getKey(), it.getValue())).sum();
   }
 
   /// Returns an eighth of the heap, or the default if that is less.
@@ -202,6 +206,11 @@ public final class FileStorage implements Storage {
 
   @Override
   public long identity() {
+    return readIdentity(root);
+  }
+
+  /// Returns the checksum of the identity file, or [#NO_IDENTITY] if there is no such file.
+  private static long readIdentity(Path root) {
     try {
       var crc = new CRC32C();
       crc.update(Files.readAllBytes(root.resolve(IDENTITY_FILE)));
@@ -250,9 +259,9 @@ public final class FileStorage implements Storage {
   public void unpack(Dir dir, Bytes contents) {
     var folder = Wire.read(Folder.class, contents);
     var files = LinkedHashMap.<String, Bytes>newLinkedHashMap(folder.names().size());
-    var rest = folder.contents().iterator();
-    folder.names().forEach(name -> files.put(name, rest.next()));
-    dirtyBytes += totalWeight(files) - totalWeight(dirty.getOrDefault(dir, Map.of()));
+    var contentsInOrder = folder.contents().iterator();
+    folder.names().forEach(name -> files.put(name, contentsInOrder.next()));
+    dirtyBytes += totalDirtySize(files) - totalDirtySize(dirty.getOrDefault(dir, Map.of()));
     dirty.put(dir, files);
   }
 
@@ -274,6 +283,7 @@ public final class FileStorage implements Storage {
       } else if (Files.exists(from)) {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
       }
+      // Sync the parent directories, which hold the changed names.
       Disk.syncNames(from.resolveSibling("."));
       Disk.syncNames(to.resolveSibling("."));
     } catch (IOException e) {
@@ -289,10 +299,10 @@ public final class FileStorage implements Storage {
     writeBack(writable, FILES_PER_TICK);
   }
 
-  /// Writes back up to `most` dirty files of one writable directory, taking the directories in
+  /// Writes back up to `maxFiles` dirty files of one writable directory, taking the directories in
   /// rotation. A file that a crash leaves half written is restored from the journal.
-  public void writeBack(Predicate<Dir> writable, int most) {
-    dirty.keySet().stream().filter(writable).findFirst().ifPresent(d -> saveDirty(d, most));
+  public void writeBack(Predicate<Dir> writable, int maxFiles) {
+    dirty.keySet().stream().filter(writable).findFirst().ifPresent(d -> saveDirty(d, maxFiles));
   }
 
   /// Saves some dirty files of a directory. If any remain, the directory goes to the end of the
@@ -304,7 +314,7 @@ public final class FileStorage implements Storage {
       for (int i = 0; i < maxFiles && rest.hasNext(); i++) {
         var file = rest.next();
         save(path(root, d).resolve(file.getKey()), file.getValue());
-        dirtyBytes -= weight(file.getKey(), file.getValue());
+        dirtyBytes -= dirtySize(file.getKey(), file.getValue());
         rest.remove();
       }
       Disk.syncNames(path(root, d));

@@ -107,7 +107,9 @@ final class Incoming {
   private @Nullable Packet next() {
     return versioned
         ? Frames.next(
-            Packet.class, buffer, hello == null ? LONGEST_HELLO : sockets.longest(hello.name()))
+            Packet.class,
+            buffer,
+            hello == null ? LONGEST_HELLO : sockets.maxPacketBytes(hello.name()))
         : null;
   }
 

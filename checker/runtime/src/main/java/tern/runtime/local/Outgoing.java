@@ -20,8 +20,8 @@ import tern.runtime.wire.Wire;
 /// failure. Each of its connections begins with the number of packets sent so far, from which the
 /// receiver can tell whether any were lost. Other links discard their unsent packets.
 final class Outgoing {
-  private static final long SHORTEST_PAUSE = 50_000_000;
-  private static final long LONGEST_PAUSE = 5_000_000_000L;
+  private static final long MIN_PAUSE_NANOS = 50_000_000;
+  private static final long MAX_PAUSE_NANOS = 5_000_000_000L;
 
   final String to;
 
@@ -32,12 +32,15 @@ final class Outgoing {
   private @Nullable ListenAddress address;
   private @Nullable SocketChannel channel;
   private boolean connected;
-  private boolean reported;
-  private int instance;
+  private boolean hasWarned;
+  private int receiverIncarnation;
   private long backlog;
-  private long sent;
-  private long since = System.nanoTime();
-  private long pause;
+  private long sentPackets;
+
+  /// The time of the last attempt to connect, or of the last failure.
+  private long lastChangeNanos = System.nanoTime();
+
+  private long pauseNanos;
 
   Outgoing(Sockets sockets, String to, boolean reliable) {
     this.sockets = sockets;
@@ -58,8 +61,8 @@ final class Outgoing {
   ///
   /// @param receiver the receiver's incarnation; when it changes, the address is looked up again
   boolean send(int receiver, ByteBuffer frame) {
-    if (instance != receiver || !isOpen()) {
-      instance = receiver;
+    if (receiverIncarnation != receiver || !isOpen()) {
+      receiverIncarnation = receiver;
       connect();
     }
     if (!isOpen() && !reliable) {
@@ -68,7 +71,7 @@ final class Outgoing {
     backlog += frame.limit();
     unsent.add(frame);
     if (address == null) {
-      report("its address file is missing");
+      warnOnce("its address file is missing");
     }
     flush();
     return true;
@@ -77,31 +80,35 @@ final class Outgoing {
   /// Connects a reliable link again, once its pause is over. Even with nothing to send, the link
   /// must tell the receiver how many packets it has sent.
   void retry() {
-    if (!isOpen() && (sent > 0 || !unsent.isEmpty()) && System.nanoTime() - since >= pause) {
+    if (!isOpen() && (sentPackets > 0 || !unsent.isEmpty()) && !isPausing()) {
       connect();
     }
   }
 
+  private boolean isPausing() {
+    return System.nanoTime() - lastChangeNanos < pauseNanos;
+  }
+
   private void connect() {
-    var now = sockets.address(to);
-    if (now != null && !now.equals(address)) {
+    var announced = sockets.address(to);
+    if (announced != null && !announced.equals(address)) {
       if (address != null) {
         // A new process has the name. The packets for its predecessor may be lost.
         close();
         discard();
-        sent = 0;
+        sentPackets = 0;
       }
-      address = now;
-      pause = 0;
-      reported = false;
+      address = announced;
+      pauseNanos = 0;
+      hasWarned = false;
     }
-    if (address == null || isOpen() || System.nanoTime() - since < pause) {
+    if (address == null || isOpen() || isPausing()) {
       return;
     }
-    var hello = Frames.of(Packet.class, sockets.hello(address, sent));
+    var hello = Frames.of(Packet.class, sockets.hello(address, sentPackets));
     greeting = ByteBuffer.allocate(2 * Integer.BYTES + hello.limit());
     greeting.putInt(RecordFile.MAGIC).putInt(Wire.VERSION).put(hello).flip();
-    since = System.nanoTime();
+    lastChangeNanos = System.nanoTime();
     try {
       channel = SocketChannel.open();
       channel.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
@@ -120,13 +127,13 @@ final class Outgoing {
     }
     try {
       connected = out.finishConnect();
-      boolean more = connected && Slices.write(out, greeting);
-      while (more && !unsent.isEmpty() && Slices.write(out, unsent.element())) {
+      boolean hasGreeted = connected && Slices.write(out, greeting);
+      while (hasGreeted && !unsent.isEmpty() && Slices.write(out, unsent.element())) {
         backlog -= unsent.remove().limit();
-        sent += reliable ? 1 : 0;
+        sentPackets += reliable ? 1 : 0;
       }
       // The peer never writes, so a readable socket means that the connection has closed.
-      int writing = more && unsent.isEmpty() ? 0 : SelectionKey.OP_WRITE;
+      int writing = hasGreeted && unsent.isEmpty() ? 0 : SelectionKey.OP_WRITE;
       sockets.register(
           out, connected ? SelectionKey.OP_READ | writing : SelectionKey.OP_CONNECT, this);
     } catch (IOException e) {
@@ -140,31 +147,32 @@ final class Outgoing {
 
   /// Ends the connection, and discards the unsent packets even if the link is reliable.
   void abandon(String why) {
-    sent += reliable ? unsent.size() : 0;
+    sentPackets += reliable ? unsent.size() : 0;
     discard();
     fail(why);
   }
 
   /// Ends the connection because it has failed.
   void fail(String why) {
-    boolean lasted = connected && System.nanoTime() - since > LONGEST_PAUSE;
-    if (connected && (lasted || !reported)) {
-      reported = false;
-      pause = 0;
+    boolean wasStable = connected && System.nanoTime() - lastChangeNanos > MAX_PAUSE_NANOS;
+    // Only the first failure of a connection, or that of a stable one, is retried at once.
+    if (connected && (wasStable || !hasWarned)) {
+      hasWarned = false;
+      pauseNanos = 0;
     } else {
-      pause = Math.clamp(2 * pause, SHORTEST_PAUSE, LONGEST_PAUSE);
+      pauseNanos = Math.clamp(2 * pauseNanos, MIN_PAUSE_NANOS, MAX_PAUSE_NANOS);
     }
-    since = System.nanoTime();
+    lastChangeNanos = System.nanoTime();
     if (connected || reliable) {
-      report(why);
+      warnOnce(why);
     }
     close();
   }
 
-  private void report(String why) {
-    if (!reported) {
-      reported = true;
-      sockets.report(to, why);
+  private void warnOnce(String why) {
+    if (!hasWarned) {
+      hasWarned = true;
+      sockets.warnOfFailure(to, why);
     }
   }
 

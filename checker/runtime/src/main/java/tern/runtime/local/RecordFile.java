@@ -28,12 +28,14 @@ import tern.runtime.wire.WireException;
 /// becomes durable only with the next sync.
 final class RecordFile<T> implements AutoCloseable {
   static final int MAGIC = 0x5445524E;
-  private static final int HEADER = 24;
+  private static final int HEADER_BYTES = 24;
 
   private final Path path;
   private final Class<T> type;
   private final Disk disk;
   private final LockFile lockFile;
+
+  /// The open file; null until the first [#replace].
   private @Nullable FileChannel file;
 
   RecordFile(Path path, Class<T> type, Disk disk) {
@@ -51,7 +53,7 @@ final class RecordFile<T> implements AutoCloseable {
     try {
       if (Files.exists(path)) {
         try (var in = new BufferedInputStream(Files.newInputStream(path))) {
-          return records(in);
+          return readRecords(in);
         }
       }
       if (lockFile.wasUsed()) {
@@ -63,14 +65,14 @@ final class RecordFile<T> implements AutoCloseable {
     }
   }
 
-  private Vector<T> records(InputStream in) throws IOException {
-    long synced = header(ByteBuffer.wrap(in.readNBytes(HEADER)));
+  private Vector<T> readRecords(InputStream in) throws IOException {
+    long synced = readSyncedLength(ByteBuffer.wrap(in.readNBytes(HEADER_BYTES)));
     var all = new ArrayList<T>();
     var why = "the record's length is wrong";
-    long position = HEADER;
+    long position = HEADER_BYTES;
     try {
       while (true) {
-        var frame = frame(in);
+        var frame = readFrame(in);
         var record = Frames.next(type, frame, Frames.LONGEST);
         if (record == null) {
           break;
@@ -89,7 +91,7 @@ final class RecordFile<T> implements AutoCloseable {
   }
 
   /// Reads the next frame, or as much of it as the file holds.
-  private static ByteBuffer frame(InputStream in) throws IOException {
+  private static ByteBuffer readFrame(InputStream in) throws IOException {
     in.mark(Integer.BYTES);
     var start = ByteBuffer.wrap(in.readNBytes(Integer.BYTES));
     in.reset();
@@ -97,8 +99,9 @@ final class RecordFile<T> implements AutoCloseable {
     return ByteBuffer.wrap(in.readNBytes(Frames.HEAD + Math.clamp(length, 0, Frames.LONGEST)));
   }
 
-  private long header(ByteBuffer in) throws IOException {
-    if (in.remaining() < HEADER || in.getInt() != MAGIC) {
+  /// Checks the header, and returns the synced length that it holds.
+  private long readSyncedLength(ByteBuffer in) throws IOException {
+    if (in.remaining() < HEADER_BYTES || in.getInt() != MAGIC) {
       throw new StopException(path + " is not a Tern journal: it has no valid header");
     }
     int version = in.getInt();
@@ -134,8 +137,8 @@ final class RecordFile<T> implements AutoCloseable {
               StandardOpenOption.WRITE,
               StandardOpenOption.TRUNCATE_EXISTING);
       file = next;
-      write(next.position(HEADER), records);
-      mark(next);
+      write(next.position(HEADER_BYTES), records);
+      writeHeader(next);
       disk.sync(next);
       Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE);
       disk.syncDirectory(path.resolveSibling("."));
@@ -153,7 +156,7 @@ final class RecordFile<T> implements AutoCloseable {
     try {
       write(out, records);
       disk.sync(out);
-      mark(out);
+      writeHeader(out);
     } catch (IOException | WireException e) {
       throw new StopException("cannot write " + path, e);
     }
@@ -167,16 +170,17 @@ final class RecordFile<T> implements AutoCloseable {
     }
   }
 
-  private static void mark(FileChannel out) throws IOException {
+  /// Writes the header, with the current position as the synced length.
+  private static void writeHeader(FileChannel out) throws IOException {
     long length = out.position();
     out.write(
-        ByteBuffer.allocate(HEADER)
+        ByteBuffer.allocate(HEADER_BYTES)
             .putInt(MAGIC)
             .putInt(Wire.VERSION)
             .putLong(length)
             .putLong(~length)
             .flip(),
-        0);
+        /* position= */ 0);
   }
 
   @Override

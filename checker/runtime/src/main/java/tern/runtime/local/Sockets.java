@@ -29,6 +29,9 @@ final class Sockets implements AutoCloseable {
   /// The number of connections that may wait to be accepted. The operating system may allow fewer.
   private static final int BACKLOG = 4096;
 
+  /// The incarnation to name for a receiver that has none: the monitor, or a caller.
+  static final int NO_INCARNATION = 0;
+
   /// An observer of outbound connections.
   interface Losses {
     /// Reports that the connection to `peer` has ended. Unless `connected`, nothing was sent on it.
@@ -37,21 +40,27 @@ final class Sockets implements AutoCloseable {
 
   private final Site site;
   private final String name;
+
+  /// The names of the ranks and clients. The cluster consists of them and the monitor.
   private final TreeSet<String> members;
-  private final long mostUnsent;
+
+  private final long maxUnsentBytes;
   private final Losses losses;
   private final Selector selector;
+
+  /// A random number that tells this process from others that have had the same name or port.
   private final long key = new SecureRandom().nextLong();
-  private final Map<String, Outgoing> links = new HashMap<>();
-  private final Map<String, Outgoing> callers = new HashMap<>();
+
+  private final Map<String, Outgoing> toCluster = new HashMap<>();
+  private final Map<String, Outgoing> toCallers = new HashMap<>();
   private final Map<String, Incoming> inbound = new HashMap<>();
 
-  /// @param mostUnsent the number of bytes that may wait to be sent to one process of the cluster,
-  ///   or to all callers together
-  Sockets(Site site, String name, long mostUnsent, Losses losses) {
+  /// @param maxUnsentBytes the number of bytes that may wait to be sent to one process of the
+  ///   cluster, or to all callers together
+  Sockets(Site site, String name, long maxUnsentBytes, Losses losses) {
     this.site = site;
     this.name = name;
-    this.mostUnsent = mostUnsent;
+    this.maxUnsentBytes = maxUnsentBytes;
     this.losses = losses;
     members = Names.members(site.model().rules());
     try {
@@ -83,7 +92,7 @@ final class Sockets implements AutoCloseable {
   }
 
   /// Returns the size of the longest packet that a process may send.
-  int longest(String sender) {
+  int maxPacketBytes(String sender) {
     return isInCluster(sender) ? Frames.LONGEST : Frames.LIMIT;
   }
 
@@ -94,15 +103,15 @@ final class Sockets implements AutoCloseable {
   boolean send(String to, int instance, Packet packet) {
     ByteBuffer frame;
     try {
-      frame = Frames.of(Packet.class, packet, longest(name));
+      frame = Frames.of(Packet.class, packet, maxPacketBytes(name));
     } catch (WireException e) {
       throw new StopException(name + " cannot send to " + to, e);
     }
     if (isInCluster(name) && !isInCluster(to)) {
-      return answer(to, frame);
+      return sendToCaller(to, frame);
     }
     boolean reliable = members.contains(name) && members.contains(to);
-    var link = links.computeIfAbsent(to, _ -> new Outgoing(this, to, reliable));
+    var link = toCluster.computeIfAbsent(to, _ -> new Outgoing(this, to, reliable));
     if (isCongested(to)) {
       link.abandon(String.format(Locale.ROOT, "it has left %,d bytes unread", link.backlog()));
     }
@@ -111,30 +120,31 @@ final class Sockets implements AutoCloseable {
 
   /// Whether the connection to a process of the cluster is open or being opened.
   boolean isOpen(String to) {
-    var link = links.get(to);
+    var link = toCluster.get(to);
     return link != null && link.isOpen();
   }
 
   /// Whether so much waits to be sent to a process that a further packet would end the connection.
   boolean isCongested(String to) {
-    var link = links.get(to);
-    return link != null && link.backlog() > mostUnsent;
+    var link = toCluster.get(to);
+    return link != null && link.backlog() > maxUnsentBytes;
   }
 
   /// Sends a frame to a caller. While too many answers are unread, disconnects the caller that has
   /// the most.
-  private boolean answer(String to, ByteBuffer frame) {
-    var link = callers.getOrDefault(to, new Outgoing(this, to, false));
-    boolean queued = link.send(0, frame);
+  private boolean sendToCaller(String to, ByteBuffer frame) {
+    var link = toCallers.getOrDefault(to, new Outgoing(this, to, /* reliable= */ false));
+    boolean queued = link.send(NO_INCARNATION, frame);
     if (link.isOpen()) {
-      callers.put(to, link);
+      toCallers.put(to, link);
     } else {
-      closed(link, false);
+      closed(link, /* connected= */ false);
     }
-    long most = Math.min(mostUnsent, Runtime.getRuntime().maxMemory() / 8);
+    long limit = Math.min(maxUnsentBytes, Runtime.getRuntime().maxMemory() / 8);
     while (link.backlog() > 0
-        && callers.values().stream().mapToLong(Outgoing::backlog).sum() > most) {
-      var slowest = Collections.max(callers.values(), Comparator.comparingLong(Outgoing::backlog));
+        && toCallers.values().stream().mapToLong(Outgoing::backlog).sum() > limit) {
+      var slowest =
+          Collections.max(toCallers.values(), Comparator.comparingLong(Outgoing::backlog));
       var why = String.format(Locale.ROOT, "it has left %,d bytes unread", slowest.backlog());
       site.warnings().accept("%s disconnects %s: %s".formatted(name, slowest.to, why));
       slowest.abandon(why);
@@ -144,7 +154,10 @@ final class Sockets implements AutoCloseable {
 
   /// Returns the number of peers for which this process holds any state.
   int peers() {
-    return TreeSet.ofAll(links.keySet()).addAll(callers.keySet()).addAll(inbound.keySet()).size();
+    return TreeSet.ofAll(toCluster.keySet())
+        .addAll(toCallers.keySet())
+        .addAll(inbound.keySet())
+        .size();
   }
 
   @Nullable ListenAddress address(String of) {
@@ -160,7 +173,7 @@ final class Sockets implements AutoCloseable {
   }
 
   /// Prints a warning that the link between two processes of the cluster has failed.
-  void report(String to, String why) {
+  void warnOfFailure(String to, String why) {
     if (isInCluster(name) && isInCluster(to)) {
       site.warnings().accept("%s has no connection to %s: %s".formatted(name, to, why));
     }
@@ -170,8 +183,8 @@ final class Sockets implements AutoCloseable {
   /// connection too, so that the caller does not wait for answers that were lost.
   void closed(Outgoing link, boolean connected) {
     losses.lost(link.to, connected);
-    if (!links.containsKey(link.to)) {
-      callers.remove(link.to);
+    if (!toCluster.containsKey(link.to)) {
+      toCallers.remove(link.to);
       hangUp(link.to);
     }
   }
@@ -186,7 +199,7 @@ final class Sockets implements AutoCloseable {
   ///
   /// @throws StopException if messages from a live rank or client have been lost
   void poll(long millis, BiConsumer<String, Packet> receiver) {
-    links.values().forEach(Outgoing::retry);
+    toCluster.values().forEach(Outgoing::retry);
     try {
       if (millis > 0) {
         selector.select(millis);
@@ -207,13 +220,7 @@ final class Sockets implements AutoCloseable {
   private void serve(SelectionKey ready, BiConsumer<String, Packet> receiver) throws IOException {
     if (ready.attachment() instanceof Incoming in) {
       if (!read(in, receiver)) {
-        in.close();
-        if (!members.contains(in.peer())
-            && inbound.remove(in.peer(), in)
-            && !isInCluster(in.peer())) {
-          // A caller that is killed cannot delete its own address file.
-          ListenAddress.deleteIfDead(site.home(), in.peer());
-        }
+        closeInbound(in);
       }
     } else if (ready.attachment() instanceof Outgoing out) {
       if (ready.isReadable()) {
@@ -230,6 +237,21 @@ final class Sockets implements AutoCloseable {
     }
   }
 
+  /// Closes an inbound connection. That of a rank or client is remembered, so that [#greeted] can
+  /// compare the next one with it.
+  private void closeInbound(Incoming in) {
+    in.close();
+    if (members.contains(in.peer())) {
+      return;
+    }
+    boolean wasLatest = inbound.remove(in.peer(), in);
+    if (wasLatest && !isInCluster(in.peer())) {
+      // A caller that is killed cannot delete its own address file.
+      ListenAddress.deleteIfDead(site.home(), in.peer());
+    }
+  }
+
+  /// Delivers the packets of a connection, and returns whether the connection should stay open.
   private boolean read(Incoming in, BiConsumer<String, Packet> receiver) {
     try {
       return in.read(receiver);
@@ -240,10 +262,12 @@ final class Sockets implements AutoCloseable {
     }
   }
 
-  /// Stops this process if it has missed messages. The protocol cannot recover from lost messages
-  /// between live processes, but it does recover from the failure of a process.
+  /// Registers a connection whose peer has identified itself, and stops this process if it has
+  /// missed messages. The protocol cannot recover from lost messages between live processes, but it
+  /// does recover from the failure of a process.
   void greeted(Incoming in) {
-    if (in.hasGap(inbound.put(in.peer(), in))) {
+    var previous = inbound.put(in.peer(), in);
+    if (in.hasGap(previous)) {
       throw new StopException(
           "%s has missed messages from %s, because their connection broke; restart %1$s to recover"
               .formatted(name, in.peer()));

@@ -59,10 +59,10 @@ final class WireCodecs {
       var arguments = generic.getActualTypeArguments();
       var raw = generic.getRawType();
       if (raw.equals(TreeMap.class)) {
-        return new Pairs(of(arguments[0]), of(arguments[1]));
+        return new MapCodec(of(arguments[0]), of(arguments[1]));
       }
       if (List.<Type>of(Vector.class, TreeSet.class, Option.class).contains(raw)) {
-        return new Elements(raw, of(arguments[0]));
+        return new CollectionCodec(raw, of(arguments[0]));
       }
     } else if (type instanceof Class<?> plain) {
       if (plain.isRecord()) {
@@ -116,7 +116,8 @@ final class WireCodecs {
     return (Comparator<Object>) order;
   }
 
-  private record Elements(Type kind, WireCodec element) implements WireCodec {
+  /// The codec of a `Vector`, a `TreeSet` or an `Option`, as `kind` says: the elements in order.
+  private record CollectionCodec(Type kind, WireCodec element) implements WireCodec {
     @Override
     public void write(Object value, Sink out) {
       for (Object one : (Iterable<?>) value) {
@@ -143,21 +144,25 @@ final class WireCodecs {
     return one == other;
   }
 
-  private record Pairs(WireCodec keys, WireCodec values) implements WireCodec {
+  /// The codec of a `TreeMap`: each key, followed by its value.
+  private record MapCodec(WireCodec keys, WireCodec values) implements WireCodec {
+    /// Writes a map. If a value is the same object as the previous one, copies that one's bytes.
     @Override
-    public void write(Object value, Sink out) {
-      Object before = null;
-      int from = 0;
-      int to = 0;
-      for (var pair : (TreeMap<?, ?>) value) {
-        out.part(keys, pair._1);
-        if (isSame(pair._2, before)) {
-          out.repeat(from, to);
+    public void write(Object map, Sink out) {
+      Object previous = null;
+      int previousStart = 0;
+      int previousEnd = 0;
+      for (var entry : (TreeMap<?, ?>) map) {
+        var key = entry._1;
+        var value = entry._2;
+        out.part(keys, key);
+        if (isSame(value, previous)) {
+          out.repeat(previousStart, previousEnd);
         } else {
-          before = pair._2;
-          from = out.size();
-          out.part(values, pair._2);
-          to = out.size();
+          previous = value;
+          previousStart = out.size();
+          out.part(values, value);
+          previousEnd = out.size();
         }
       }
     }
@@ -165,15 +170,15 @@ final class WireCodecs {
     @Override
     public Object read(Source in) {
       TreeMap<Object, Object> all = TreeMap.empty(order(keys));
-      var before = in;
+      var previousPart = in;
       Object value = null;
       while (in.hasMore()) {
         var key = keys.read(in.part());
         var part = in.part();
         // If this map value has the same bytes as the previous one, reuse the decoded object. This
         // is common, because most dirfrags of a subtree are replicated on the same ranks.
-        value = value != null && part.hasSameBytes(before) ? value : values.read(part);
-        before = part;
+        value = value != null && part.hasSameBytes(previousPart) ? value : values.read(part);
+        previousPart = part;
         all = all.put(key, value);
       }
       return all;
