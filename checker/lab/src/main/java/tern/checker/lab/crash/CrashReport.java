@@ -30,9 +30,9 @@ public record CrashReport(String place, Crash crash) {
   /// Returns the different crashes in a log, or in any other text.
   public static List<CrashReport> readText(DaemonLog log) {
     var reader = new CrashText();
-    log.forEach(
+    log.forEachWithRawLine(
         line -> line.level() <= 0 || line.contains("FAILED"),
-        entry -> reader.read(log.rawLine(), entry.place()));
+        (entry, rawLine) -> reader.read(rawLine, entry.place()));
     return reader.finish();
   }
 }

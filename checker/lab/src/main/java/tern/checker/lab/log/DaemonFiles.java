@@ -55,7 +55,7 @@ record DaemonFiles(Vector<LogFile> files, Vector<String> notes, long shift) {
         files = files.removeAt(i);
       }
     }
-    return new DaemonFiles(files, notes, 0);
+    return new DaemonFiles(files, notes, /* shift= */ 0);
   }
 
   /// Orders a daemon's files by age: `x.log.2.gz` or `x.log-20240101` comes before `x.log`.

@@ -3,6 +3,7 @@ package tern.checker.lab.log;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -68,6 +69,11 @@ public final class DaemonLog implements AutoCloseable {
     for (var entry = next(filter); entry != null; entry = next(filter)) {
       action.accept(entry);
     }
+  }
+
+  /// Like [#forEach], but also passes each line as it is in the file, with its prefix and header.
+  public void forEachWithRawLine(Predicate<LogLine> filter, BiConsumer<LogEntry, String> action) {
+    forEach(filter, entry -> action.accept(entry, line.raw()));
   }
 
   /// Updates the description of the log by the current line.

@@ -106,7 +106,7 @@ final class LoggedMigration {
 
   LoggedMigration(Side side, LoggedDirfrag dir, LogEntry entry, Consumer<LoggedMigration> ended) {
     this.side = side;
-    this.dir = new LoggedDirfrag(dir.id(), dir.path(), "");
+    this.dir = new LoggedDirfrag(dir.id(), dir.path(), /* details= */ "");
     this.first = entry;
     this.last = entry;
     this.ended = ended;

@@ -31,7 +31,8 @@ public record Plan(
   }
 
   static Plan of(String finding, Script script) {
-    return new Plan(finding, "", "", List.of(), "", script);
+    return new Plan(finding, /* order= */ "", /* control= */ "", /* delays= */ List.of(),
+        /* otherMeans= */ "", script);
   }
 
   Plan order(String text) {

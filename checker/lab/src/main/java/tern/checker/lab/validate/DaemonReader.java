@@ -20,6 +20,8 @@ final class DaemonReader {
   /// The setting of `debug_mds` that the check needs. Lines of higher levels are skipped.
   static final int LEVEL = 10;
 
+  private static final String NO_ADDRESS = "";
+
   /// The lines in which a daemon receives a map, names its address, or handles the map as a rank.
   private static final Pattern MAP_LINE =
       Pattern.compile(
@@ -33,8 +35,8 @@ final class DaemonReader {
   private @Nullable IncarnationReader latest;
   private int epoch;
 
-  /// The daemon's address; empty until it has named one since its start or respawn.
-  private String address = "";
+  /// The daemon's address; [#NO_ADDRESS] until it has named one since its start or respawn.
+  private String address = NO_ADDRESS;
 
   private DaemonReader(DirectoryTree tree) {
     this.tree = tree;
@@ -66,9 +68,14 @@ final class DaemonReader {
       current().ifPresentOrElse(reader -> reader.readMap(epoch, line), () -> begin(rank, line));
     }
     if (line.text().endsWith(" respawn!")) {
-      current().ifPresent(reader -> reader.incarnation.receivedEpoch = epoch);
-      address = "";
+      respawn();
     }
+  }
+
+  /// Ends the current incarnation: the daemon gives up its address, and [#current] is then empty.
+  private void respawn() {
+    current().ifPresent(reader -> reader.readRespawn(epoch));
+    address = NO_ADDRESS;
   }
 
   /// Returns the reader of the incarnation at the current address, if the daemon holds a rank.

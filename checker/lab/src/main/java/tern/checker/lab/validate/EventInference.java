@@ -89,7 +89,7 @@ record EventInference(SpanContext context, int epoch) {
         q.splits()
             .mapValues(it ->
                 it.dir().equals(d)
-                    ? new ExportBase(d, it.dest(), it.pending(), q.gen() - 1, false)
+                    ? new ExportBase(d, it.dest(), it.pending(), q.gen() - 1, /* restart= */ false)
                     : it);
     var entries = q.entries().reject(it -> it.dir().equals(d));
     return new ExportQueue(

@@ -51,10 +51,10 @@ final class IncarnationReader {
     RULES.on("force file system read-only", (it, _) -> it.addEvent(Kind.READ_ONLY));
     RULES.on("request_state down:stopped", (it, _) -> it.askToStop());
     RULES.on("mds has \\d+ queued contexts", (it, _) -> it.span().runsContexts = true);
-    RULES.on("handle_mds_map state change \\S+ --> \\w+:(\\w+)", (it, m) -> it.enter(m.group(1)));
+    RULES.on("handle_mds_map state change \\S+ --> \\w+:(\\w+)", (it, m) -> it.noteState(m.group(1)));
     RULES.on(
         "handle_mds_failure(?:_or_stop)? (?:mds\\.)?(\\d{1,3})$",
-        (it, m) -> it.lose(rank(m.group(1))));
+        (it, m) -> it.noteLoss(rank(m.group(1))));
     RULES.on(
         "(?<type>E(?:Export|ImportStart|ImportFinish))\\.replay (?<ino>0x\\w+)"
             + "(?<failed> success=0)?",
@@ -89,6 +89,11 @@ final class IncarnationReader {
     incarnation.receivedEpoch = epoch;
     endSpan();
     step = span().add(Kind.MAP, line, NO_INO);
+  }
+
+  /// Notes that the daemon respawns, after it has received the map of an epoch.
+  void readRespawn(int receivedEpoch) {
+    incarnation.receivedEpoch = receivedEpoch;
   }
 
   /// Reads any other line, with the first dirfrag that it prints.
@@ -140,7 +145,10 @@ final class IncarnationReader {
         receive.before.add(dirfrag);
       }
     }
-    var _ = RULES.apply(this, body) || cache.read(body) || exports.read(body);
+    boolean isRecognised = RULES.apply(this, body) || cache.read(body);
+    if (!isRecognised) {
+      var _ = exports.read(body);
+    }
   }
 
   /// Begins the span of the thread's unhandled message, if there is one, and returns its event. An
@@ -223,11 +231,11 @@ final class IncarnationReader {
     incarnation.asksToStop = true;
   }
 
-  private void enter(String state) {
+  private void noteState(String state) {
     incarnation.states.put(incarnation.handledEpoch, state);
   }
 
-  private void lose(Rank other) {
+  private void noteLoss(Rank other) {
     incarnation.losses.add(new Loss(other, incarnation.handledEpoch));
   }
 

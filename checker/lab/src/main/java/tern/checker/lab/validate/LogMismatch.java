@@ -9,7 +9,11 @@ final class LogMismatch extends RuntimeException {
   final transient LogEntry at;
 
   LogMismatch(LogEntry at, String message) {
-    super(message, null, false, false);
+    super(
+        message,
+        /* cause= */ null,
+        /* enableSuppression= */ false,
+        /* writableStackTrace= */ false);
     this.at = at;
   }
 
