@@ -25,31 +25,33 @@ import tern.tla.config.Config;
 /// @param spec the directory of the TLA+ spec
 /// @param progress receives a description of the current measurement
 public record Bench(Path spec, TlcJar tlc, Consumer<String> progress) {
-  /// A workload of a million states, on which the JIT compiler takes much of the time.
+  /// A model of a million states, on which the JIT compiler takes much of the time.
   private static final BenchModel MEDIUM =
       new BenchModel(
           "bound-all",
           Map.of("MaxExports", 3, "MaxPins", 1, "MaxWaiters", 2, "MaxTrims", 2, "MaxLocks", 1));
 
-  /// The workload that measures the explorer's states per second. It has more than twenty million
+  /// The model that measures the explorer's states per second. It has more than twenty million
   /// states, so the JIT compiler's work at the start is negligible.
   private static final BenchModel LARGE = new BenchModel("attempts-large", Map.of("MaxExports", 6));
 
-  /// The workload that measures memory use: more than a hundred million states.
+  /// The model that measures memory use: more than a hundred million states.
   private static final BenchModel HUGE =
       new BenchModel(
           "attempts-large", Map.of("MaxExports", 6, "MaxPins", 3, "MaxTrims", 3, "MaxLocks", 3));
 
-  /// The workload on which spec and kernel are compared state by state.
+  /// The model on which spec and kernel are compared state by state.
   private static final BenchModel COMPARED = new BenchModel("attempts-all", Map.of());
 
+  /// A model so small that the start of the process takes most of the time.
   private static final BenchModel SMALL = new BenchModel("handover", Map.of());
 
+  /// The model whose growth is measured, as [#GROWING_BOUND] rises step by step.
   private static final BenchModel LADDER =
       new BenchModel("attempts-all", Map.of("MaxPins", 1, "MaxLocks", 1, "MaxTrims", 1));
   private static final String GROWING_BOUND = "MaxExports";
-  private static final int LOWEST = 1;
-  private static final int HIGHEST = 6;
+  private static final int MIN_BOUND = 1;
+  private static final int MAX_BOUND = 6;
 
   private static final int THREADS = 2;
 
@@ -82,24 +84,23 @@ public record Bench(Path spec, TlcJar tlc, Consumer<String> progress) {
         ladder);
   }
 
-  private Sample explore(BenchModel workload, int threads) {
-    progress.accept("exploring %s (threads: %s)".formatted(workload, threads));
-    return TernProcess.run(workload.command("explore", "--threads", "" + threads, "--json"))
+  private Sample explore(BenchModel model, int threads) {
+    progress.accept("exploring %s (threads: %s)".formatted(model, threads));
+    return TernProcess.run(model.command("explore", "--threads", "" + threads, "--json"))
         .explored();
   }
 
-  /// Explores a workload in two concurrent single-threaded processes, and returns both
-  /// measurements.
-  private List<Sample> exploreTwice(BenchModel workload) {
-    var first = CompletableFuture.supplyAsync(() -> explore(workload, 1));
-    var second = explore(workload, 1);
+  /// Explores a model in two concurrent single-threaded processes, and returns both measurements.
+  private List<Sample> exploreTwice(BenchModel model) {
+    var first = CompletableFuture.supplyAsync(() -> explore(model, 1));
+    var second = explore(model, 1);
     return List.of(first.join(), second);
   }
 
   private Results.Ladder ladder() {
     var rungs = new ArrayList<Results.Rung>();
     var points = new ArrayList<Growth.Point>();
-    for (int bound = LOWEST; bound <= HIGHEST; bound++) {
+    for (int bound = MIN_BOUND; bound <= MAX_BOUND; bound++) {
       var sample = explore(LADDER.with(GROWING_BOUND, bound), THREADS);
       rungs.add(new Results.Rung(bound, sample));
       points.add(new Growth.Point(bound, sample.states()));
@@ -109,30 +110,29 @@ public record Bench(Path spec, TlcJar tlc, Consumer<String> progress) {
     return new Results.Ladder(LADDER.toString(), GROWING_BOUND, rungs, growth);
   }
 
-  private Sample compare(BenchModel workload) {
-    progress.accept("comparing %s with the spec".formatted(workload));
-    var run = TernProcess.run(workload.command("conform", "--json"));
+  private Sample compare(BenchModel model) {
+    progress.accept("comparing %s with the spec".formatted(model));
+    var run = TernProcess.run(model.command("conform", "--json"));
     var json = run.json();
     if (!json.path("equal").asBoolean()) {
       throw new UserError(
-          "spec and kernel differ on " + workload + "; run tern conform on it to see where");
+          "spec and kernel differ on " + model + "; run tern conform on it to see where");
     }
-    return new Sample(
+    return Sample.withoutMemory(
         json.path("states").asLong(),
         json.path("transitions").asLong(),
         json.path("seconds").asDouble(),
         run.ended().wall(),
-        run.ended().processor(),
-        0,
-        0);
+        run.ended().processor());
   }
 
   /// Measures how fast TLC alone checks all invariants and action properties of a model. The Java
   /// implementation of the protocol (the kernel) is not run.
-  private Sample runTlc(BenchModel workload, int workers, Duration limit) {
-    progress.accept("running TLC on %s (workers: %s)".formatted(workload, workers));
-    var config = config(workload).checking(names(Kind.INV), names(Kind.PROP));
-    var plain = new PlainTlc(tlc, spec.resolve("Reachability.tla"), "", config.text());
+  private Sample runTlc(BenchModel model, int workers, Duration limit) {
+    progress.accept("running TLC on %s (workers: %s)".formatted(model, workers));
+    var config = config(model).checking(names(Kind.INV), names(Kind.PROP));
+    var plain = new PlainTlc(tlc, spec.resolve("Reachability.tla"), /* definitions= */ "",
+        config.text());
     return plain.search(workers, limit).sample();
   }
 
@@ -140,9 +140,9 @@ public record Bench(Path spec, TlcJar tlc, Consumer<String> progress) {
     return Invariants.mustHold().filter(it -> it.kind() == kind).map(Property::name).asJava();
   }
 
-  private Config config(BenchModel workload) {
-    var config = ModelFile.find(spec.resolve("models"), workload.model()).config();
-    for (var change : workload.set().entrySet()) {
+  private Config config(BenchModel model) {
+    var config = ModelFile.find(spec.resolve("models"), model.name()).config();
+    for (var change : model.set().entrySet()) {
       config = config.set(change.getKey() + "=" + change.getValue());
     }
     var repairs = Arrays.stream(Repair.values()).map(repair -> Value.of(repair.name())).toList();

@@ -8,32 +8,32 @@ import java.util.TreeMap;
 /// A model to benchmark, with some of its bounds overridden. It runs the fully repaired protocol
 /// (`sound`), so that TLC does not stop at a violation.
 ///
-/// @param model the model's name
+/// @param name the model's name
 /// @param set the overridden constants and their values
-record BenchModel(String model, Map<String, Integer> set) {
+record BenchModel(String name, Map<String, Integer> set) {
   BenchModel {
     set = new TreeMap<>(set);
   }
 
-  /// Returns a copy of this workload in which `constant` has this value.
+  /// Returns a copy of this model in which `constant` has this value.
   BenchModel with(String constant, int value) {
     var changed = new TreeMap<>(set);
     changed.put(constant, value);
-    return new BenchModel(model, changed);
+    return new BenchModel(name, changed);
   }
 
-  /// Returns the command-line arguments that run a command on this workload.
+  /// Returns the command-line arguments that run a command on this model.
   List<String> command(String command, String... options) {
-    var arguments = new ArrayList<>(List.of(command, model, "--protocol", "sound"));
-    set.forEach((name, value) -> arguments.addAll(List.of("--set", name + "=" + value)));
+    var arguments = new ArrayList<>(List.of(command, name, "--protocol", "sound"));
+    set.forEach((constant, value) -> arguments.addAll(List.of("--set", constant + "=" + value)));
     arguments.addAll(List.of(options));
     return arguments;
   }
 
   @Override
   public String toString() {
-    var text = new StringBuilder(model);
-    set.forEach((name, value) -> text.append(' ').append(name).append('=').append(value));
+    var text = new StringBuilder(name);
+    set.forEach((constant, value) -> text.append(' ').append(constant).append('=').append(value));
     return text.toString();
   }
 }

@@ -28,10 +28,12 @@ import tern.tla.UserError;
 /// a plain search, and [Fuzz] with TLC's simulator. Each runs on one thread with both properties,
 /// after a warm-up. Times are the processor time of a whole process, with its garbage collector.
 final class CommitBench {
+  /// The number of resource managers in the exhaustive searches.
   static final int SEARCHED = 8;
-  private static final int FUZZED = 10;
-  private static final int STEPS = 100;
-  private static final int WARM_UP = 200_000;
+
+  private static final int FUZZED_MANAGERS = 10;
+  private static final int WALK_STEPS = 100;
+  private static final int WARM_UP_EVENTS = 200_000;
   private static final int EVENTS = 1_000_000;
 
   private final Consumer<String> print;
@@ -58,11 +60,12 @@ final class CommitBench {
     this.print = print;
   }
 
+  /// Measures [Check] and the plain search, each after a warm-up with one manager fewer.
   List<Search> search(int managers) {
-    var small = new TwoPhaseCommit(managers - 1);
+    var warmUp = new TwoPhaseCommit(managers - 1);
     var commit = new TwoPhaseCommit(managers);
-    var check = search("Check", small, commit, CommitBench::check);
-    var plain = search("HashMap", small, commit, CommitBench::plainSearch);
+    var check = measureSearch("Check", warmUp, commit, CommitBench::check);
+    var plain = measureSearch("HashMap", warmUp, commit, CommitBench::plainSearch);
     if (check.states != plain.states) {
       throw new UserError(
           Text.format(
@@ -75,21 +78,23 @@ final class CommitBench {
     return List.of(check, plain);
   }
 
-  /// The states of a search, each with a path to it.
+  /// The result of a search.
+  ///
+  /// @param paths whatever the search has stored; held only so that its memory can be measured
   private record Found(Object paths, int states) {}
 
-  private Search search(
-      String who,
-      TwoPhaseCommit small,
+  private Search measureSearch(
+      String label,
+      TwoPhaseCommit warmUp,
       TwoPhaseCommit commit,
       Function<TwoPhaseCommit, Found> search) {
-    var _ = search.apply(small);
-    long before = heap();
+    var _ = search.apply(warmUp);
+    long before = liveHeapBytes();
     var timed = Timed.of(() -> search.apply(commit));
     int states = timed.result.states;
-    var what = "two-phase commit, %s managers, %s".formatted(commit.managers(), who);
+    var what = "two-phase commit, %s managers, %s".formatted(commit.managers(), label);
     try {
-      return report(new Search(what, states, timed.seconds, (double) (heap() - before) / states));
+      return report(new Search(what, states, timed.seconds, (double) (liveHeapBytes() - before) / states));
     } finally {
       Reference.reachabilityFence(timed.result.paths);
     }
@@ -120,7 +125,7 @@ final class CommitBench {
   }
 
   /// Collects the garbage, and returns the bytes that were left.
-  private static long heap() {
+  private static long liveHeapBytes() {
     System.gc();
     return ManagementFactory.getMemoryPoolMXBeans().stream()
         .filter(pool -> pool.getType() == MemoryType.HEAP)
@@ -132,9 +137,10 @@ final class CommitBench {
   ///
   /// @param home the directory of Tern's clone
   List<Figure> fuzz(Path home, TlcJar tlc) {
-    var commit = new TwoPhaseCommit(FUZZED);
-    var guided = fuzz(commit, Strategy.GUIDED);
-    var figures = new ArrayList<>(List.of(guided, fuzz(commit, Strategy.UNIFORM), floor(commit)));
+    var commit = new TwoPhaseCommit(FUZZED_MANAGERS);
+    var guided = measureFuzzer(commit, Strategy.GUIDED);
+    var uniform = measureFuzzer(commit, Strategy.UNIFORM);
+    var figures = new ArrayList<>(List.of(guided, uniform, measureStepsAlone(commit)));
     var module = home.resolve("checker/examples/src/main/tla/TwoPhaseCommit.tla");
     if (!Files.isRegularFile(module)) {
       print.accept("Skipped TLC's simulator: there is no " + module);
@@ -145,38 +151,40 @@ final class CommitBench {
             tlc,
             module,
             "Goal == AllCommitted => PrintT(\"all commit\")",
-            "SPECIFICATION Spec\nCONSTANT managers = " + FUZZED + "\nINVARIANTS Consistent Goal\n");
-    var start = simulator.simulate(WARM_UP / STEPS, STEPS);
-    var whole = simulator.simulate((WARM_UP + EVENTS) / STEPS, STEPS);
-    boolean commits = whole.output().contains("all commit");
-    figures.add(figure("TLC -simulate", commits, whole.processor() - start.processor()));
+            "SPECIFICATION Spec\nCONSTANT managers = "
+                + FUZZED_MANAGERS
+                + "\nINVARIANTS Consistent Goal\n");
+    var start = simulator.simulate(WARM_UP_EVENTS / WALK_STEPS, WALK_STEPS);
+    var whole = simulator.simulate((WARM_UP_EVENTS + EVENTS) / WALK_STEPS, WALK_STEPS);
+    boolean allCommit = whole.output().contains("all commit");
+    figures.add(reportWalks("TLC -simulate", allCommit, whole.processor() - start.processor()));
     print.accept(
         Text.format(
             "With %d managers, guided fuzzing runs at %.2f times the rate of TLC's simulator.",
-            FUZZED, figures.getLast().seconds() / guided.seconds()));
+            FUZZED_MANAGERS, figures.getLast().seconds() / guided.seconds()));
     return figures;
   }
 
-  private Figure fuzz(TwoPhaseCommit commit, Strategy strategy) {
-    var fuzz = Fuzz.of(commit).steps(STEPS).strategy(strategy);
-    var _ = fuzz.seed(2).events(WARM_UP).run();
+  private Figure measureFuzzer(TwoPhaseCommit commit, Strategy strategy) {
+    var fuzz = Fuzz.of(commit).steps(WALK_STEPS).strategy(strategy);
+    var _ = fuzz.seed(2).events(WARM_UP_EVENTS).run();
     var timed = Timed.of(() -> fuzz.seed(1).events(EVENTS).run().requireHolds());
-    return figure(strategy.toString(), timed.result.unreached().isEmpty(), timed.seconds);
+    return reportWalks(strategy.toString(), timed.result.unreached().isEmpty(), timed.seconds);
   }
 
   /// Measures the example's own `steps` on the states of guided walks. The fuzzer has to call it in
   /// each state that it does not remember.
-  private Figure floor(TwoPhaseCommit commit) {
+  private Figure measureStepsAlone(TwoPhaseCommit commit) {
     var states = new ArrayList<State>();
     var noting = Property.<State>always("Noted", states::add);
-    var _ = Fuzz.of(commit).check(noting).steps(STEPS).seed(1).events(WARM_UP).run();
-    var _ = heap(); // so that the measurement does not pay for moving these states
+    var _ = Fuzz.of(commit).check(noting).steps(WALK_STEPS).seed(1).events(WARM_UP_EVENTS).run();
+    var _ = liveHeapBytes(); // so that the measurement does not pay for moving these states
     var timed = Timed.of(() -> states.stream().mapToInt(it -> commit.steps(it).size()).sum());
     return report(new Figure("two-phase commit, its steps() alone", states.size(), timed.seconds));
   }
 
-  private Figure figure(String who, boolean commits, double seconds) {
-    var what = "two-phase commit, %s: %s".formatted(who, commits ? "all commit" : "no commit");
+  private Figure reportWalks(String label, boolean allCommit, double seconds) {
+    var what = "two-phase commit, %s: %s".formatted(label, allCommit ? "all commit" : "no commit");
     return report(new Figure(what, EVENTS, seconds));
   }
 

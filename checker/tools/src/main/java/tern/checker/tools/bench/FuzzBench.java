@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.fuzz.ClusterTarget;
 import tern.checker.ceph.fuzz.EventLog;
@@ -33,7 +34,11 @@ import tools.jackson.databind.json.JsonMapper;
 /// thread, so other load on the machine has little effect.
 public final class FuzzBench {
   private static final ClusterSize LARGE = new ClusterSize(128, 100_000, 1_000);
-  private static final int LOG = 200_000;
+  private static final int LOG_EVENTS = 200_000;
+  private static final int SEED = 1;
+
+  /// The value of `--check-every` that turns the periodic checks off.
+  private static final int NO_CHECKS = 0;
 
   private final Path spec;
   private final Consumer<String> print;
@@ -77,11 +82,11 @@ public final class FuzzBench {
     var machine = Hardware.here();
     print.accept("On " + machine);
     var bench = new FuzzBench(spec, print);
-    bench.large();
-    bench.validate();
-    bench.walks("cancel", List.of(), 2_000_000);
-    bench.walks("recovers-large", List.of(), 2_000_000);
-    bench.walks(
+    bench.measureLargeCluster();
+    bench.measureValidation();
+    bench.measureWalks("cancel", List.of(), 2_000_000);
+    bench.measureWalks("recovers-large", List.of(), 2_000_000);
+    bench.measureWalks(
         "bystander-recovers", List.of("MaxExports=3", "MaxFailures=3", "MaxStandbys=3"), 200_000);
     bench.figures.addAll(new CommitBench(print).fuzz(spec, tlc));
     return JsonMapper.shared()
@@ -93,12 +98,12 @@ public final class FuzzBench {
     print.accept(figure.toString());
   }
 
-  private void walks(String name, List<String> changes, long events) {
+  private void measureWalks(String name, List<String> changes, long events) {
     var file = ModelFile.find(spec.resolve("models"), name);
     var model = file.model(file.changed(changes, List.of()));
     for (var strategy : List.of(Strategy.GUIDED, Strategy.UNIFORM)) {
       var what = name + (changes.isEmpty() ? ", " : ", budgets of 3, ") + strategy;
-      report(Figure.warm(what, () -> fuzz(model, CampaignSettings.of(1, events, strategy))));
+      report(Figure.warm(what, () -> fuzz(model, CampaignSettings.of(SEED, events, strategy))));
     }
   }
 
@@ -119,49 +124,52 @@ public final class FuzzBench {
             model,
             initial,
             new CampaignSettings(
-                1, events, Limits.NONE.time(), 1, LargeFuzz.STEPS, Strategy.GUIDED),
+                SEED, events, Limits.NONE.time(), 1, LargeFuzz.STEPS, Strategy.GUIDED),
             checkEvery);
     fuzz.run(() -> false);
     return fuzz;
   }
 
-  private void duration(String what, Runnable work) {
-    report(
-        Figure.of(
-            what,
-            () -> {
-              work.run();
-              return 0;
-            }));
+  /// Runs `work`, reports its duration, and returns its result.
+  private <T> T reportDuration(String what, Supplier<T> work) {
+    var clock = ManagementFactory.getThreadMXBean();
+    long begin = clock.getCurrentThreadCpuTime();
+    var result = work.get();
+    report(new Figure(what, /* events= */ 0, (clock.getCurrentThreadCpuTime() - begin) / 1e9));
+    return result;
   }
 
-  private void large() {
-    var models = new ArrayList<Model>();
-    var clusters = new ArrayList<Cluster>();
-    duration(LARGE + ", generating it", () -> models.add(generated(LARGE)));
-    duration(LARGE + ", initial state", () -> clusters.add(Cluster.initial(models.getFirst())));
-    var model = models.getFirst();
-    var initial = clusters.getFirst();
+  private void measureLargeCluster() {
+    var model = reportDuration(LARGE + ", generating it", () -> generated(LARGE));
+    var initial = reportDuration(LARGE + ", initial state", () -> Cluster.initial(model));
     var warm = walk(model, initial, 1_000_000, LargeFuzz.CHECK_EVERY);
-    for (int every : List.of(0, LargeFuzz.CHECK_EVERY, 1)) {
+    for (int every : List.of(NO_CHECKS, LargeFuzz.CHECK_EVERY, 1)) {
       report(
           Figure.of(
               LARGE + ", --check-every " + every,
               () -> walk(model, initial, every == 1 ? 10_000 : 500_000, every).events()));
     }
-    duration(LARGE + ", whole check", warm::checkWhole);
-    var alone = new ClusterSize(LARGE.ranks(), LARGE.directories(), 0);
-    var plain = generated(alone);
+    var _ =
+        reportDuration(
+            LARGE + ", whole check",
+            () -> {
+              warm.checkWhole();
+              return warm;
+            });
+    var withoutClients = new ClusterSize(LARGE.ranks(), LARGE.directories(), 0);
+    var plain = generated(withoutClients);
     var start = Cluster.initial(plain);
-    report(Figure.of(alone + ", --check-every 0", () -> walk(plain, start, 500_000, 0).events()));
+    report(
+        Figure.of(
+            withoutClients + ", --check-every 0",
+            () -> walk(plain, start, 500_000, NO_CHECKS).events()));
   }
 
-  private void validate() {
+  private void measureValidation() {
     var size = new ClusterSize(3, 10, 3);
     var model = generated(size);
-    var text =
-        EventLog.text(TraceHeader.UNKNOWN, walk(model, Cluster.initial(model), LOG, 0).longest())
-            .getBytes(StandardCharsets.UTF_8);
+    var events = walk(model, Cluster.initial(model), LOG_EVENTS, NO_CHECKS).longest();
+    var text = EventLog.text(TraceHeader.UNKNOWN, events).getBytes(StandardCharsets.UTF_8);
     report(
         Figure.warm(
             "validate with parsing, " + size,

@@ -39,7 +39,8 @@ record PlainTlc(TlcJar tlc, Path module, String definitions, String config) {
     }
     long distinct = Long.parseLong(counts.group(2));
     long steps = Long.parseLong(counts.group(1)) - 1; // TLC also counts the initial state
-    var sample = new Sample(distinct, steps, ended.wall(), ended.wall(), ended.processor(), 0, 0);
+    var sample =
+        Sample.withoutMemory(distinct, steps, ended.wall(), ended.wall(), ended.processor());
     return new Search(sample, distinct - Long.parseLong(counts.group(3)));
   }
 

@@ -18,6 +18,13 @@ record Sample(
     double processor,
     double bytesPerState,
     long peakBytes) {
+  /// Returns a measurement that includes no memory use.
+  static Sample withoutMemory(
+      long states, long transitions, double seconds, double wall, double processor) {
+    return new Sample(
+        states, transitions, seconds, wall, processor, /* bytesPerState= */ 0, /* peakBytes= */ 0);
+  }
+
   /// Returns the number of distinct states per second.
   double rate() {
     return states / seconds;

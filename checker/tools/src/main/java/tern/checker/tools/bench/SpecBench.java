@@ -55,7 +55,7 @@ record SpecBench(Path module, TlcJar tlc, Consumer<String> print) {
 
   /// Runs all measurements, prints each as it finishes, and returns them.
   List<Figure> run() {
-    var plain = new PlainTlc(tlc, module, "", config());
+    var plain = new PlainTlc(tlc, module, /* definitions= */ "", config());
     var first = plain.search(1, TLC_WARM_UP);
     var second = plain.search(1, TLC_TIME);
     var expanded =

@@ -68,7 +68,7 @@ public record Detector(List<StateSamples> samples) {
   private static final int TRIES = 400;
   private static final int LOW_ENVIRONMENT_PERCENT = 5;
   private static final int HIGH_ENVIRONMENT_PERCENT = 25;
-  private static final int LENGTH = 150;
+  private static final int MAX_WALK_STEPS = 150;
 
   /// Returns a detector that mutates states sampled from these models. The sampling is
   /// deterministic.
@@ -92,32 +92,36 @@ public record Detector(List<StateSamples> samples) {
   /// is given a wrong value. Tries at most `tries` wrong values for each component.
   Map<String, SortedSet<String>> of(SortedSet<String> components, int enough, int tries) {
     return components.parallelStream()
-        .collect(toMap(it -> it, it -> of(it, enough, tries), (one, _) -> one, TreeMap::new));
+        .collect(
+            toMap(it -> it, it -> detect(it, enough, tries), (one, _) -> one, TreeMap::new));
   }
 
-  private SortedSet<String> of(String component, int enough, int tries) {
-    var noticed = new TreeSet<String>();
+  private SortedSet<String> detect(String component, int enough, int tries) {
+    var detections = new TreeSet<String>();
     var mutants = new Mutants(component, samples);
     var random = new Random(component.hashCode());
-    int times = 0;
-    for (int number = 0; number < tries && times < enough; number++) {
+    int successes = 0;
+    for (int number = 0; number < tries && successes < enough; number++) {
       var mutant = mutants.draw(random);
-      if (mutant != null && noticed.addAll(noticed(random, mutant.model(), mutant.cluster()))) {
-        times++;
+      if (mutant != null
+          && detections.addAll(detectInWalk(random, mutant.model(), mutant.cluster()))) {
+        successes++;
       }
     }
-    return noticed;
+    return detections;
   }
 
-  private static List<String> noticed(Random random, Model model, Cluster mutant) {
+  /// Walks at random from a mutated state, and returns the first properties or assertions that
+  /// fail.
+  private static List<String> detectInWalk(Random random, Model model, Cluster mutant) {
     try {
       int environmentPercent =
           random.nextBoolean() ? LOW_ENVIRONMENT_PERCENT : HIGH_ENVIRONMENT_PERCENT;
       var cluster = mutant;
-      for (int number = 0; number < LENGTH; number++) {
-        var wrong = number == 0 ? violated(model, cluster) : wrong(model, cluster);
-        if (!wrong.isEmpty()) {
-          return wrong;
+      for (int number = 0; number < MAX_WALK_STEPS; number++) {
+        var failed = number == 0 ? violated(model, cluster) : failures(model, cluster);
+        if (!failed.isEmpty()) {
+          return failed;
         }
         var step = randomStep(random, environmentPercent, model, cluster);
         if (step == null) {
@@ -135,7 +139,8 @@ public record Detector(List<StateSamples> samples) {
     return Invariants.violated(model, cluster).map(Property::name).toJavaList();
   }
 
-  private static List<String> wrong(Model model, Cluster cluster) {
+  /// Returns the assertions that have failed in a state, or else the invariants that it violates.
+  private static List<String> failures(Model model, Cluster cluster) {
     if (cluster.isAlive()) {
       return violated(model, cluster);
     }
@@ -148,10 +153,11 @@ public record Detector(List<StateSamples> samples) {
   ///   as a failure, when a protocol step is also enabled
   private static Cluster.@Nullable Step randomStep(
       Random random, int environmentPercent, Model model, Cluster cluster) {
-    var steps = cluster.steps(model);
-    var parts = steps.partition(step -> cluster.isOwed(step.event()));
-    boolean isEnvironment = !parts._2.isEmpty() && random.nextInt(100) < environmentPercent;
-    var from = parts._1.isEmpty() || isEnvironment ? parts._2 : parts._1;
-    return from.isEmpty() ? null : from.get(random.nextInt(from.size()));
+    var byFairness = cluster.steps(model).partition(step -> cluster.isOwed(step.event()));
+    var protocol = byFairness._1;
+    var environment = byFairness._2;
+    boolean isEnvironment = !environment.isEmpty() && random.nextInt(100) < environmentPercent;
+    var choices = protocol.isEmpty() || isEnvironment ? environment : protocol;
+    return choices.isEmpty() ? null : choices.get(random.nextInt(choices.size()));
   }
 }

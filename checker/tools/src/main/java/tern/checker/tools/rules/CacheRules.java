@@ -92,7 +92,7 @@ final class CacheRules extends RuleTable {
     return step.before().holds(d)
         && step.before().holds(b)
         && !Dirfrags.isRoot(step.before(), b)
-        && Dirfrags.has(step.after(), b, step.authorityBefore(b));
+        && Dirfrags.hasAuthority(step.after(), b, step.authorityBefore(b));
   }
 
   /// Whether the step merges a nested subtree into the subtree rooted at `d`. Nested subtrees at or
@@ -110,12 +110,12 @@ final class CacheRules extends RuleTable {
   private void expires() {
     section("3.7");
     on(HandleCacheExpire.class)
-        .imported(
+        .importRule(
             "expire.prepped",
             "An importer in PREPPED defers cache expires for the subtree.",
             Import.Prepped.class,
             i -> defersExpire(i.step(), i.dir()))
-        .imported(
+        .importRule(
             "expire.importing",
             "From LOGGINGSTART on, the importer processes cache expires for the subtree"
                 + " immediately.",
@@ -125,7 +125,7 @@ final class CacheRules extends RuleTable {
                     && !(i.before() instanceof Import.Prepped)
                     && !(i.before() instanceof Import.Aborting)
                     && processesExpire(i.step(), i.dir()))
-        .export(
+        .exportRule(
             "expire.cancelling",
             "An exporter in CANCELLING processes cache expires for the subtree immediately.",
             Export.Cancelling.class,

@@ -18,31 +18,31 @@ final class CancelCallerRules extends RuleTable {
   CancelCallerRules() {
     section("1.8");
     on(DispatchExportDir.class)
-        .export(
+        .exportRule(
             "cancel.by.dispatch",
             "dispatch_export_dir cancels an export in LOCKING while the importer is still up.",
             Locking.class,
             ExportStep::ends);
-    onNewMap.export(
+    onNewMap.exportRule(
         "cancel.by.any-loss.locking",
         "The failure or stop of a third rank cancels an export in LOCKING.",
         Locking.class,
         e -> e.losesAnother() && e.ends());
     on(FindStaleExportFreeze.class)
-        .export(
+        .exportRule(
             "cancel.by.stale-freeze.discovering",
             "A freeze that makes no progress cancels an export in DISCOVERING.",
             Discovering.class,
             ExportStep::ends);
     thirdRankCancels("discovering", "DISCOVERING", Discovering.class);
     on(FindStaleExportFreeze.class)
-        .export(
+        .exportRule(
             "cancel.by.stale-freeze.freezing",
             "A freeze that makes no progress cancels an export in FREEZING.",
             Freezing.class,
             ExportStep::ends);
     on(ExportFrozen.class)
-        .export(
+        .exportRule(
             "cancel.by.locks.freezing",
             "An export in FREEZING is cancelled if a lock is unavailable once the subtree is"
                 + " frozen.",
@@ -50,23 +50,23 @@ final class CancelCallerRules extends RuleTable {
             ExportStep::ends);
     thirdRankCancels("freezing", "FREEZING", Freezing.class);
     thirdRankCancels("prepping", "PREPPING", Prepping.class);
-    onNewMap.export(
+    onNewMap.exportRule(
         "cancel.by.peer-failure.warning",
         "The failure of the importer cancels an export in WARNING.",
         Warning.class,
         e -> e.losesPeer() && !e.step().failures().isEmpty() && e.isCancelled());
-    onNewMap.export(
+    onNewMap.exportRule(
         "cancel.by.peer-failure.exporting",
         "The failure of the importer cancels an export in EXPORTING.",
         Exporting.class,
         e -> e.losesPeer() && !e.step().failures().isEmpty() && e.isCancelled());
     section("3.7");
-    onNewMap.export(
+    onNewMap.exportRule(
         "cancel.by.peer-stop.warning",
         "The stop of the importer cancels an export in WARNING.",
         Warning.class,
         e -> e.losesPeer() && !e.step().stopped().isEmpty() && e.isCancelled());
-    onNewMap.export(
+    onNewMap.exportRule(
         "cancel.by.peer-stop.exporting",
         "The stop of the importer cancels an export in EXPORTING.",
         Exporting.class,
@@ -100,12 +100,12 @@ final class CancelCallerRules extends RuleTable {
   }
 
   private void thirdRankCancels(String id, String phase, Class<? extends Export> type) {
-    onNewMap.export(
+    onNewMap.exportRule(
         "cancel.by.any-failure." + id,
         "The failure of a third rank cancels an export in " + phase + ".",
         type,
         e -> e.losesAnother() && !e.step().failures().isEmpty() && e.ends());
-    onNewMap.export(
+    onNewMap.exportRule(
         "cancel.by.any-stop." + id,
         "The stop of a third rank cancels an export in " + phase + ".",
         type,
@@ -113,7 +113,7 @@ final class CancelCallerRules extends RuleTable {
   }
 
   private void tellsRestarted(String id, String phase, Class<? extends Export> type) {
-    onNewMap.export(
+    onNewMap.exportRule(
         "cancel.told.restarted." + id,
         "If the importer has stopped and restarted, an exporter in "
             + phase

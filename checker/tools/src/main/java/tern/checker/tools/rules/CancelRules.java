@@ -23,61 +23,61 @@ final class CancelRules extends RuleTable {
   CancelRules() {
     section("1.8");
     phases();
-    after();
+    cleanup();
   }
 
   private void phases() {
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancel.locking",
         "A cancel in LOCKING releases the auth pin and ends the export.",
         Locking.class,
-        e -> e.ends() && pins(e) < pinsBefore(e));
-    onAnyStep.export(
+        e -> e.ends() && pinsAfter(e) < pinsBefore(e));
+    onAnyStep.exportRule(
         "cancel.discovering.told",
         "A cancel in DISCOVERING unfreezes the subtree, releases the auth pin and notifies the"
             + " importer.",
         Discovering.class,
-        e -> e.ends() && e.sendsCancel() && unfreezes(e) && pins(e) < pinsBefore(e));
+        e -> e.ends() && e.sendsCancel() && unfreezes(e) && pinsAfter(e) < pinsBefore(e));
     on(HandleExportDiscoverAck.class)
-        .export(
+        .exportRule(
             "cancel.discovering.declined",
             "A cancel in DISCOVERING does not notify an importer that has declined.",
             Discovering.class,
             e -> e.ends() && !e.sendsCancel());
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancel.freezing.told",
         "A cancel in FREEZING unfreezes the subtree and notifies the importer.",
         Freezing.class,
         e -> e.ends() && e.sendsCancel() && unfreezes(e));
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancel.freezing.root",
         "A cancel in FREEZING merges a directory that has become a subtree root into the"
             + " enclosing subtree.",
         Freezing.class,
         e -> e.ends() && e.wasRoot() && !e.isRoot());
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancel.freezing.no-root",
         "A cancel in FREEZING merges nothing unless the directory is a subtree root.",
         Freezing.class,
         e -> e.ends() && !e.wasRoot());
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancel.prepping.told",
         "A cancel in PREPPING unfreezes the subtree, merges it into the enclosing subtree and"
             + " notifies the importer.",
         Prepping.class,
         e -> e.ends() && e.sendsCancel() && unfreezes(e) && !e.isRoot());
     on(HandleExportPrepAck.class)
-        .export(
+        .exportRule(
             "cancel.prepping.declined",
             "A cancel in PREPPING does not notify an importer that has declined.",
             Prepping.class,
             e -> e.ends() && !e.sendsCancel());
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancel.prepping.bounds",
         "A cancel in PREPPING clears the EXPORTBOUND flag of the subtree's bounds.",
         Prepping.class,
         e -> e.ends() && unmarksBound(e));
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancel.warning.waits",
         "A cancel in WARNING enters CANCELLING, notifies the warned bystanders, and auth-pins"
             + " the subtree root until all have acked.",
@@ -85,24 +85,24 @@ final class CancelRules extends RuleTable {
         e ->
             e.endsUpIn(Cancelling.class)
                 && e.abortRecipients().equals(e.notifyAcksBefore())
-                && pins(e) > 0
+                && pinsAfter(e) > 0
                 && unfreezes(e));
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancel.warning.nobody",
         "A cancel in WARNING ends the export immediately if no bystander was warned.",
         Warning.class,
         e -> e.ends() && e.notifyAcksBefore().isEmpty() && unfreezes(e));
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancel.warning.expires",
         "A cancel in WARNING processes the deferred cache expires.",
         Warning.class,
         e -> e.isCancelled() && e.releasesExpires());
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancel.warning.bounds",
         "A cancel in WARNING clears the EXPORTBOUND flag of the subtree's bounds.",
         Warning.class,
         e -> e.isCancelled() && unmarksBound(e));
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancel.exporting.waits",
         "A cancel in EXPORTING takes the subtree back, enters CANCELLING and notifies the"
             + " warned bystanders. It sends nothing to the importer.",
@@ -111,49 +111,49 @@ final class CancelRules extends RuleTable {
             e.endsUpIn(Cancelling.class)
                 && e.abortRecipients().equals(e.notifyAcksBefore())
                 && !e.sendsCancel()
-                && pins(e) > 0
+                && pinsAfter(e) > 0
                 && unfreezes(e));
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancel.exporting.nobody",
         "A cancel in EXPORTING ends the export immediately if no bystander was warned.",
         Exporting.class,
         e -> e.ends() && e.notifyAcksBefore().isEmpty() && !e.sendsCancel() && unfreezes(e));
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancel.exporting.expires",
         "A cancel in EXPORTING processes the deferred cache expires.",
         Exporting.class,
         e -> e.isCancelled() && e.releasesExpires());
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancel.exporting.bounds",
         "A cancel in EXPORTING clears the EXPORTBOUND flag of the subtree's bounds.",
         Exporting.class,
         e -> e.isCancelled() && unmarksBound(e));
-    onNewMap.export(
+    onNewMap.exportRule(
         "cancel.logging-finish",
         "An export in LOGGINGFINISH has already succeeded and cannot be cancelled.",
         LoggingFinish.class,
         e -> e.losesPeer() && e.isUnchanged());
-    onNewMap.export(
+    onNewMap.exportRule(
         "cancel.notifying",
         "An export in NOTIFYING has already succeeded and cannot be cancelled.",
         Notifying.class,
         e -> e.losesPeer() && e.isUnchanged());
-    none("cancel.cancelling", "Cancelling an export that is already in CANCELLING has no effect.");
-    onNewMap.export(
+    unexercisable("cancel.cancelling", "Cancelling an export that is already in CANCELLING has no effect.");
+    onNewMap.exportRule(
         "cancel.untold.failed",
         "While the cluster is degraded, the exporter sends no cancel to an importer that has"
             + " failed or is recovering.",
         Prepping.class,
         e -> e.losesPeer() && e.ends() && e.step().map().isDegraded() && !e.sendsCancel());
-    onNewMap.export(
+    onNewMap.exportRule(
         "cancel.untold.stopped",
         "The exporter drops its cancel message if the importer has stopped.",
         Prepping.class,
         e -> e.losesPeer() && e.ends() && !e.step().map().isDegraded() && !e.sendsCancel());
   }
 
-  private void after() {
-    onAnyStep.export(
+  private void cleanup() {
+    onAnyStep.exportRule(
         "cancelled.unmarked",
         "When a cancelled export ends, the subtree root loses its EXPORTING flag.",
         Locking.class,
@@ -162,12 +162,12 @@ final class CancelRules extends RuleTable {
                 && Dirfrags.isMarked(e.step().before(), e.dir(), Flag.EXPORTING)
                 && !Dirfrags.isMarked(e.step().after(), e.dir(), Flag.EXPORTING));
     on(HandleExportNotifyAck.class)
-        .export(
+        .exportRule(
             "cancelled.unpinned",
             "When CANCELLING ends, the exporter releases its auth pin on the subtree root.",
             Cancelling.class,
-            e -> e.ends() && pins(e) < pinsBefore(e));
-    onAnyStep.export(
+            e -> e.ends() && pinsAfter(e) < pinsBefore(e));
+    onAnyStep.exportRule(
         "cancelled.resolves",
         "When a cancelled export ends, the rank sends the resolve messages that waited for it.",
         Export.class,
@@ -176,7 +176,7 @@ final class CancelRules extends RuleTable {
                 && !(e.before() instanceof LoggingFinish)
                 && e.ends()
                 && e.step().sends(Message.MMDSResolve.class));
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancelled.child",
         "A cancelled export that is part of a split is removed from the split's pending parts.",
         Freezable.class,
@@ -184,7 +184,7 @@ final class CancelRules extends RuleTable {
             e.ends()
                 && e.step().before().exportQueue().isPart(e.dir())
                 && !e.step().after().exportQueue().isPart(e.dir()));
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "cancelled.locks",
         "A cancel releases the export's locks immediately, even if it must then wait for"
             + " bystanders.",
@@ -196,18 +196,18 @@ final class CancelRules extends RuleTable {
                 && e.after() instanceof Cancelling c
                 && c.pins().isEmpty());
     on(HandleExportNotifyAck.class)
-        .export(
+        .exportRule(
             "cancelling.ack",
             "In CANCELLING, one bystander acks the abort, and the exporter keeps waiting for the"
                 + " others.",
             Cancelling.class,
             e -> e.notifyAcksAfter().size() < e.notifyAcksBefore().size() && !e.ends())
-        .export(
+        .exportRule(
             "cancelling.last-ack",
             "In CANCELLING, the last bystander's ack of the abort ends the export.",
             Cancelling.class,
             e -> e.ends())
-        .export(
+        .exportRule(
             "cancelling.late-warning-ack",
             "In CANCELLING, a late ack of the warning is ignored.",
             Cancelling.class,
@@ -219,7 +219,7 @@ final class CancelRules extends RuleTable {
                             m -> m.dir().equals(e.dir()) && m.newAuth().isAmbiguous()));
   }
 
-  private static int pins(ExportStep e) {
+  private static int pinsAfter(ExportStep e) {
     return Dirfrags.pins(e.step().after(), e.dir());
   }
 

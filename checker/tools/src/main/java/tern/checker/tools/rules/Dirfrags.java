@@ -21,7 +21,7 @@ final class Dirfrags {
 
   /// Whether the authority of dirfrag `d`, as recorded in the cache of `m`, is `pair`. Only an
   /// authority that is set on `d` itself counts, not one inherited from an ancestor.
-  static boolean has(Mds m, Dir d, DirAuth pair) {
+  static boolean hasAuthority(Mds m, Dir d, DirAuth pair) {
     return m.cache().get(d).exists(f -> f.dirAuth().equals(pair));
   }
 

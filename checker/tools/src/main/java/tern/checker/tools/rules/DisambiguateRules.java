@@ -94,7 +94,7 @@ final class DisambiguateRules extends RuleTable {
         "An assertion fails if a rank sends its rejoins while a subtree is ambiguous, and the"
             + " importer is among the recipients.",
         Assertion.RejoinSendRejoinsSecond);
-    none(
+    unexercisable(
         "others.trust",
         "A rank in rejoin knows of every aborted migration, because no rank sends its resolve"
             + " before its migrations have ended.");

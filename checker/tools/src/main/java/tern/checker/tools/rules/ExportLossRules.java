@@ -25,29 +25,29 @@ final class ExportLossRules extends RuleTable {
     exportEnds("discovering", "DISCOVERING", Discovering.class);
     exportEnds("freezing", "FREEZING", Freezing.class);
     exportEnds("prepping", "PREPPING", Export.Prepping.class);
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.export.peer.warning",
         "The importer fails or stops while the export is in WARNING: the export is cancelled.",
         Warning.class,
         e -> e.losesPeer() && e.isCancelled());
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.export.peer.exporting",
         "The importer fails or stops while the export is in EXPORTING: the export is"
             + " cancelled.",
         Exporting.class,
         e -> e.losesPeer() && e.isCancelled());
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.export.peer.logging-finish",
         "The importer fails or stops while the export is in LOGGINGFINISH: the export"
             + " continues.",
         LoggingFinish.class,
         e -> e.losesPeer() && e.isUnchanged());
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.export.peer.notifying",
         "The importer fails or stops while the export is in NOTIFYING: the export continues.",
         Notifying.class,
         e -> e.losesPeer() && e.isUnchanged());
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.export.peer.cancelling",
         "The importer is lost a second time while the export is in CANCELLING: the"
             + " cancellation continues.",
@@ -56,14 +56,14 @@ final class ExportLossRules extends RuleTable {
   }
 
   private <E extends Export> void exportEnds(String id, String phase, Class<E> type) {
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.export.peer." + id,
         "The importer fails or stops while the export is in "
             + phase
             + ": the export is cancelled.",
         type,
         e -> e.losesPeer() && e.ends());
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.export.third." + id,
         "A third rank fails or stops while an export is in " + phase + ": the export is cancelled.",
         type,
@@ -71,13 +71,13 @@ final class ExportLossRules extends RuleTable {
   }
 
   private void bystanders() {
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.bystander.warning.more",
         "In WARNING, a bystander fails or stops before it acks: the exporter waits only for"
             + " the others, and will not send it the outcome.",
         Warning.class,
         e -> e.losesAwaited() && losesBeforeWarningAck(e) && !e.warningAcksAfter().isEmpty());
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.bystander.warning.last",
         "In WARNING, the last bystander that has not acked fails or stops: the exporter goes"
             + " on to send the subtree.",
@@ -87,7 +87,7 @@ final class ExportLossRules extends RuleTable {
                 && losesBeforeWarningAck(e)
                 && e.warningAcksAfter().isEmpty()
                 && e.step().submits(Entry.ExportGo.class::isInstance));
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.bystander.warning.heard",
         "In WARNING, a bystander fails or stops after it has acked: the exporter will not send"
             + " it the outcome.",
@@ -97,40 +97,40 @@ final class ExportLossRules extends RuleTable {
                 && !losesBeforeWarningAck(e)
                 && e.endsUpIn(Warning.class)
                 && !e.notifyAcksAfter().contains(e.step().lost().head()));
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.bystander.exporting",
         "In EXPORTING, a bystander fails or stops: the exporter will not send it the outcome.",
         Exporting.class,
         e -> e.losesAwaited() && e.forgets(e.step().lost().head()));
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.bystander.logging-finish",
         "In LOGGINGFINISH, a bystander fails or stops: the exporter will not send it the"
             + " outcome.",
         LoggingFinish.class,
         e -> e.losesAwaited() && e.forgets(e.step().lost().head()));
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.bystander.notifying.more",
         "In NOTIFYING, a bystander fails or stops before it acks: the exporter waits only for"
             + " the others.",
         Notifying.class,
         e -> e.losesAwaited() && e.endsUpIn(Notifying.class));
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.bystander.notifying.last",
         "In NOTIFYING, the last bystander that has not acked fails or stops: the export ends.",
         Notifying.class,
         e -> e.losesAwaited() && e.ends());
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.bystander.cancelling.more",
         "In CANCELLING, a bystander fails or stops before it acks: the exporter waits only for"
             + " the others.",
         Cancelling.class,
         e -> e.losesAwaited() && e.endsUpIn(Cancelling.class));
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.bystander.cancelling.last",
         "In CANCELLING, the last bystander that has not acked fails or stops: the export ends.",
         Cancelling.class,
         e -> e.losesAwaited() && e.ends());
-    onNewMap.export(
+    onNewMap.exportRule(
         "loss.export.stranger",
         "A rank that is neither importer nor bystander fails or stops after PREPPING: the"
             + " export continues.",

@@ -18,7 +18,7 @@ record ExportStep(RankStep step, Dir dir, Export before, @Nullable Export after)
   }
 
   boolean losesAnother() {
-    return step.losesOneBeside(peer());
+    return step.losesOneOtherThan(peer());
   }
 
   /// Whether the exporter, in this step, sends the importer an `MExportDirCancel` message for this

@@ -21,13 +21,13 @@ final class ImportLossRules extends RuleTable {
   }
 
   private void imports() {
-    onNewMap.imported(
+    onNewMap.importRule(
         "loss.import.discovering",
         "The exporter fails or stops while the import is in DISCOVERING: the importer drops"
             + " the import.",
         Import.Discovering.class,
         i -> i.losesPeer() && i.ends());
-    onNewMap.imported(
+    onNewMap.importRule(
         "loss.import.discovered",
         "The exporter fails or stops while the import is in DISCOVERED: the importer unpins"
             + " the inode and drops the import.",
@@ -36,19 +36,19 @@ final class ImportLossRules extends RuleTable {
             i.losesPeer()
                 && i.ends()
                 && i.step().after().inodes().get(i.dir()).exists(pins -> pins.isEmpty()));
-    onNewMap.imported(
+    onNewMap.importRule(
         "loss.import.prepping",
         "The exporter fails or stops while the import is in PREPPING: the importer unpins the"
             + " root, the bounds and their inodes, and drops the import.",
         Import.Prepping.class,
         i -> i.losesPeer() && i.ends());
-    onNewMap.imported(
+    onNewMap.importRule(
         "loss.import.prepped",
         "The exporter fails or stops while the import is in PREPPED: the importer unpins,"
             + " restores the exporter's authority and notifies the bystanders.",
         Prepped.class,
         i -> i.losesPeer() && isExporterAuthority(i) && (i.endsUpIn(Aborting.class) || i.ends()));
-    onNewMap.imported(
+    onNewMap.importRule(
         "loss.import.logging-start",
         "The exporter fails or stops while the import is in LOGGINGSTART: the importer reverts"
             + " the import, journals that and notifies the bystanders.",
@@ -56,9 +56,9 @@ final class ImportLossRules extends RuleTable {
         i ->
             i.losesPeer()
                 && isExporterAuthority(i)
-                && i.logsEnd(false)
+                && i.journalsFailure()
                 && (i.endsUpIn(Aborting.class) || i.ends()));
-    onNewMap.imported(
+    onNewMap.importRule(
         "loss.import.acking",
         "The exporter fails or stops while the import is in ACKING: the import is recorded as"
             + " ambiguous, and the subtree stays frozen.",
@@ -68,18 +68,18 @@ final class ImportLossRules extends RuleTable {
                 && i.isUnchanged()
                 && isAmbiguous(i)
                 && Dirfrags.freezes(i.step().after(), i.dir()));
-    onNewMap.imported(
+    onNewMap.importRule(
         "loss.import.finishing",
         "The exporter fails or stops while the import is in FINISHING: the import succeeds,"
             + " and the importer notifies the bystanders.",
         Finishing.class,
-        i -> i.losesPeer() && i.ends() && i.logsEnd(true));
-    onNewMap.imported(
+        i -> i.losesPeer() && i.ends() && i.journalsSuccess());
+    onNewMap.importRule(
         "loss.import.aborting",
         "The exporter fails or stops while the import is in ABORTING: the abort continues.",
         Aborting.class,
         i -> i.losesPeer() && i.isUnchanged());
-    onNewMap.imported(
+    onNewMap.importRule(
         "loss.import.bystander",
         "A bystander of an import fails or stops: the importer will not notify it.",
         Import.Named.class,
@@ -87,13 +87,13 @@ final class ImportLossRules extends RuleTable {
             !(i.before() instanceof Aborting)
                 && i.losesBystander()
                 && i.bystandersAfter().size() == i.bystanders().size() - 1);
-    onNewMap.imported(
+    onNewMap.importRule(
         "loss.import.aborting.more",
         "In ABORTING, a bystander fails or stops before it acks: the importer waits only for"
             + " the others.",
         Aborting.class,
         i -> i.losesBystander() && i.endsUpIn(Aborting.class));
-    onNewMap.imported(
+    onNewMap.importRule(
         "loss.import.aborting.last",
         "In ABORTING, the last bystander that has not acked fails or stops: the importer"
             + " unfreezes the subtree and ends the import.",
@@ -102,7 +102,7 @@ final class ImportLossRules extends RuleTable {
   }
 
   private void aborts() {
-    onNewMap.imported(
+    onNewMap.importRule(
         "reverse.cleared",
         "import_reverse clears the importer's auth bits throughout the subtree.",
         LoggingStart.class,
@@ -110,21 +110,21 @@ final class ImportLossRules extends RuleTable {
             !i.endsUpIn(LoggingStart.class)
                 && Dirfrags.isAuth(i.step().before(), i.dir())
                 && !Dirfrags.isAuth(i.step().after(), i.dir()));
-    onAnyStep.imported(
+    onAnyStep.importRule(
         "reverse.caps",
         "import_reverse never runs its cap cleanup for the phase ACKING, so the client"
             + " sessions stay marked as importing.",
         Acking.class,
         i ->
-            i.logsEnd(false)
+            i.journalsFailure()
                 && (i.endsUpIn(Aborting.class) || i.ends())
                 && i.step().after().importing() == i.step().before().importing());
-    onNewMap.imported(
+    onNewMap.importRule(
         "abort.told",
         "import_notify_abort notifies each bystander and waits for its ack.",
         Prepped.class,
         i -> i.endsUpIn(Aborting.class) && i.abortRecipients().equals(i.bystandersAfter()));
-    onNewMap.imported(
+    onNewMap.importRule(
         "abort.skips",
         "import_notify_abort neither notifies nor waits for a bystander that has failed or is"
             + " recovering.",
@@ -135,7 +135,7 @@ final class ImportLossRules extends RuleTable {
                 && isExporterAuthority(i)
                 && i.bystanders()
                     .exists(b -> i.step().failed().contains(b) && b.compareTo(i.peer()) > 0));
-    onNewMap.imported(
+    onNewMap.importRule(
         "abort.nobody",
         "With no bystander to notify, import_notify_abort unfreezes the subtree and ends the"
             + " import.",
@@ -145,30 +145,30 @@ final class ImportLossRules extends RuleTable {
                 && i.losesPeer()
                 && i.ends()
                 && unfreezes(i));
-    onAnyStep.imported(
+    onAnyStep.importRule(
         "abort.expires",
         "When an aborted import ends, the importer discards the deferred cache expires.",
         Aborting.class,
         i -> i.ends() && i.releasesExpires());
-    onAnyStep.imported(
+    onAnyStep.importRule(
         "abort.resolves",
         "When an aborted import ends, the rank sends the resolve messages that waited for it.",
         Aborting.class,
         i -> i.ends() && i.step().sends(Message.MMDSResolve.class));
     on(HandleExportNotifyAck.class)
-        .imported(
+        .importRule(
             "abort.ack",
             "In ABORTING, one bystander acks the abort, and the importer keeps waiting for the"
                 + " others.",
             Aborting.class,
             i -> i.endsUpIn(Aborting.class) && !i.isUnchanged())
-        .imported(
+        .importRule(
             "abort.last-ack",
             "In ABORTING, the last bystander acks the abort: the importer unfreezes the subtree"
                 + " and ends the import.",
             Aborting.class,
             i -> i.ends() && unfreezes(i))
-        .imported(
+        .importRule(
             "abort.merges",
             "When an aborted import ends, the subtree merges into the enclosing subtree.",
             Import.Named.class,
@@ -178,7 +178,7 @@ final class ImportLossRules extends RuleTable {
         "An assertion fails if an importer in ABORTING gets an ack from a rank that it is not"
             + " waiting for.",
         Assertion.HandleExportNotifyAckBystander);
-    onNewMap.imported(
+    onNewMap.importRule(
         "finish.told",
         "import_notify_finish notifies the bystanders, and asks for no ack.",
         Finishing.class,
@@ -187,8 +187,8 @@ final class ImportLossRules extends RuleTable {
 
   private static boolean isExporterAuthority(ImportStep i) {
     var m = i.step().after();
-    return Dirfrags.has(m, i.dir(), DirAuth.sole(i.peer()))
-        || Dirfrags.has(m, i.dir(), DirAuth.INHERIT);
+    return Dirfrags.hasAuthority(m, i.dir(), DirAuth.sole(i.peer()))
+        || Dirfrags.hasAuthority(m, i.dir(), DirAuth.INHERIT);
   }
 
   static boolean isAmbiguous(ImportStep i) {

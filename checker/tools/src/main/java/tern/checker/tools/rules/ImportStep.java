@@ -29,19 +29,19 @@ record ImportStep(RankStep step, Dir dir, Import before, @Nullable Import after)
   }
 
   boolean losesBystander() {
-    return step.losesOneBeside(peer()) && bystanders().contains(step.lost().head());
+    return step.losesOneOtherThan(peer()) && bystanders().contains(step.lost().head());
   }
 
   /// Returns the bystanders that are told in this step that the import has been aborted. After an
   /// abort, the exporter is the subtree's sole authority.
   TreeSet<Rank> abortRecipients() {
-    return notified(true);
+    return notified(/* wantsAck= */ true);
   }
 
   /// Returns the bystanders that are told in this step that the import has succeeded. The importer
   /// is then the subtree's sole authority.
   TreeSet<Rank> finishRecipients() {
-    return notified(false);
+    return notified(/* wantsAck= */ false);
   }
 
   private TreeSet<Rank> notified(boolean wantsAck) {
@@ -49,8 +49,17 @@ record ImportStep(RankStep step, Dir dir, Import before, @Nullable Import after)
         Message.MExportDirNotify.class, m -> m.dir().equals(dir) && m.wantsAck() == wantsAck);
   }
 
-  /// Whether the step journals an `EImportFinish` with this outcome for the import.
-  boolean logsEnd(boolean success) {
+  /// Whether the step journals an `EImportFinish` that says that the import has succeeded.
+  boolean journalsSuccess() {
+    return journalsFinish(/* success= */ true);
+  }
+
+  /// Whether the step journals an `EImportFinish` that says that the import has failed.
+  boolean journalsFailure() {
+    return journalsFinish(/* success= */ false);
+  }
+
+  private boolean journalsFinish(boolean success) {
     return step.submitted()
         .exists(e ->
             e instanceof Entry.EImportFinish f && f.dir().equals(dir) && f.success() == success);

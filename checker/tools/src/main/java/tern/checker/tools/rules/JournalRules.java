@@ -32,7 +32,7 @@ final class JournalRules extends RuleTable {
 
   private void events() {
     on(HandleExportDir.class)
-        .imported(
+        .importRule(
             "journal.import-start",
             "The importer journals EImportStart when the subtree arrives. It enters LOGGINGSTART"
                 + " with the authority (importer, exporter).",
@@ -40,10 +40,10 @@ final class JournalRules extends RuleTable {
             i ->
                 i.endsUpIn(Import.LoggingStart.class)
                     && i.step().submits(Entry.EImportStart.class::isInstance)
-                    && Dirfrags.has(
+                    && Dirfrags.hasAuthority(
                         i.step().after(), i.dir(), new DirAuth(i.step().rank(), i.peer())));
     on(HandleExportAck.class)
-        .export(
+        .exportRule(
             "journal.export",
             "The exporter journals EExport when the importer's ack arrives. The authority is then"
                 + " already (importer, exporter).",
@@ -51,20 +51,20 @@ final class JournalRules extends RuleTable {
             e ->
                 e.endsUpIn(Export.LoggingFinish.class)
                     && e.step().submits(Entry.EExport.class::isInstance)
-                    && Dirfrags.has(
+                    && Dirfrags.hasAuthority(
                         e.step().after(), e.dir(), new DirAuth(e.peer(), e.step().rank())));
     on(HandleExportFinish.class)
-        .imported(
+        .importRule(
             "journal.import-finish",
             "The importer journals a successful EImportFinish when the import ends.",
             Import.Named.class,
-            i -> i.ends() && i.logsEnd(true));
-    onNewMap.imported(
+            i -> i.ends() && i.journalsSuccess());
+    onNewMap.importRule(
         "journal.import-finish.failure",
         "The importer journals a failed EImportFinish on entering ABORTING, with the exporter"
             + " as sole authority.",
         Import.LoggingStart.class,
-        i -> i.endsUpIn(Import.Aborting.class) && i.logsEnd(false));
+        i -> i.endsUpIn(Import.Aborting.class) && i.journalsFailure());
     on(StartSegment.class)
         .rule(
             "journal.subtree-map",
@@ -82,7 +82,7 @@ final class JournalRules extends RuleTable {
             step ->
                 step.submits(e -> e instanceof Entry.ESubtreeMap map && !map.imports().isEmpty())
                     && !step.before().ambiguousImports().isEmpty());
-    none(
+    unexercisable(
         "journal.subtree-map.resolve",
         "No ESubtreeMap is written between the journal entries of a resolve.");
     section("3.9");
@@ -108,7 +108,7 @@ final class JournalRules extends RuleTable {
                         e instanceof Entry.EImportFinish f
                             && !f.success()
                             && !step.after().ambiguousImports().containsKey(f.dir())));
-    onAnyStep.imported(
+    onAnyStep.importRule(
         "journal.prepped-ends",
         "An import that is cancelled or aborted in PREPPED journals nothing.",
         Import.Prepped.class,
@@ -122,8 +122,10 @@ final class JournalRules extends RuleTable {
     onAnyStep.rule(
         "replay.import-start",
         "Replaying EImportStart makes the subtree an ambiguous import.",
-        replays(Entry.EImportStart.class, (step, e) -> is(step, e.dir(), Standing.AMBIGUOUS)));
-    none("replay.import-start.metadata", "Replaying EImportStart restores the subtree's contents.");
+        replays(
+            Entry.EImportStart.class,
+            (step, e) -> hasStanding(step, e.dir(), Standing.AMBIGUOUS)));
+    unexercisable("replay.import-start.metadata", "Replaying EImportStart restores the subtree's contents.");
     onAnyStep.rule(
         "replay.import-start.sessions",
         "Replaying EImportStart restores the sessions of the subtree's clients.",
@@ -140,7 +142,7 @@ final class JournalRules extends RuleTable {
             + " import.",
         replays(
             Entry.EImportFinish.class,
-            (step, f) -> f.success() && is(step, f.dir(), Standing.OWNED)));
+            (step, f) -> f.success() && hasStanding(step, f.dir(), Standing.OWNED)));
     onAnyStep.rule(
         "replay.import-finish.failure",
         "Replaying a failed EImportFinish drops the ambiguous import.",
@@ -154,15 +156,15 @@ final class JournalRules extends RuleTable {
   }
 
   private void results() {
-    none(
+    unexercisable(
         "replay.first-map",
         "The first ESubtreeMap of a replay sets the rank's subtrees and its ambiguous imports.");
     onAnyStep.rule(
         "replay.later-map",
         "Each later ESubtreeMap of a replay agrees with the state replayed so far.",
         step ->
-            isMadeDurable(step)
-                && head(step) instanceof Entry.ESubtreeMap
+            makesEntryDurable(step)
+                && oldestEntry(step) instanceof Entry.ESubtreeMap
                 && step.after().durableError() == null);
     assertion(
         "replay.later-map.differs",
@@ -184,7 +186,7 @@ final class JournalRules extends RuleTable {
             "replay.ends.owned",
             "After replay, the rank is the sole authority of some subtree.",
             step ->
-                replays(step)
+                startsReplay(step)
                     && step.after()
                         .cache()
                         .keySet()
@@ -200,47 +202,50 @@ final class JournalRules extends RuleTable {
                     .ambiguousImports()
                     .keySet()
                     .exists(
-                        d -> Dirfrags.has(step.after(), d, new DirAuth(step.rank(), step.rank()))))
+                        d -> Dirfrags.hasAuthority(
+                            step.after(), d, new DirAuth(step.rank(), step.rank()))))
         .rule(
             "replay.ends.undefined",
             "After replay, the authority of some cached subtree is unknown.",
             step ->
-                replays(step)
+                startsReplay(step)
                     && step.after()
                         .cache()
-                        .exists(held ->
-                            !held._1.equals(Dir.ROOT) && held._2.dirAuth().equals(DirAuth.UNDEF)))
+                        .keysIterator()
+                        .exists(d ->
+                            !d.equals(Dir.ROOT)
+                                && Dirfrags.hasAuthority(step.after(), d, DirAuth.UNDEF)))
         .rule(
             "replay.ends.absent",
             "After replay, some directory is not in the rank's cache.",
             step ->
-                replays(step) && step.tree().parent().keySet().exists(d -> !step.after().holds(d)));
+                startsReplay(step) && step.tree().parent().keySet().exists(d -> !step.after().holds(d)));
   }
 
-  private static boolean replays(RankStep step) {
+  private static boolean startsReplay(RankStep step) {
     return step.stateAfter() == State.REPLAY;
   }
 
   /// Matches a step that makes an entry of this type durable, and so changes the replayed state.
   private static <E extends Entry> Predicate<RankStep> replays(
-      Class<E> type, BiPredicate<RankStep, E> leaves) {
+      Class<E> type, BiPredicate<RankStep, E> test) {
     return step ->
-        isMadeDurable(step)
+        makesEntryDurable(step)
             && !step.before().durable().equals(step.after().durable())
-            && type.isInstance(head(step))
-            && leaves.test(step, type.cast(head(step)));
+            && type.isInstance(oldestEntry(step))
+            && test.test(step, type.cast(oldestEntry(step)));
   }
 
-  private static boolean isMadeDurable(RankStep step) {
+  private static boolean makesEntryDurable(RankStep step) {
     return !step.before().journal().isEmpty()
         && step.before().journal().tail().equals(step.after().journal());
   }
 
-  private static Entry head(RankStep step) {
+  private static Entry oldestEntry(RankStep step) {
     return step.before().journal().head();
   }
 
-  private static boolean is(RankStep step, Dir d, Standing standing) {
+  private static boolean hasStanding(RankStep step, Dir d, Standing standing) {
     return step.after().durable().get(d).contains(standing);
   }
 }

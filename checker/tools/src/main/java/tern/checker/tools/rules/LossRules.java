@@ -43,7 +43,7 @@ final class LossRules extends RuleTable {
                 .exists(q ->
                     !step.before().map().isUp(q)
                         && step.recoveryAfter().resolveGather().contains(q)));
-    onNewMap.imported(
+    onNewMap.importRule(
         "loss.twice.acking",
         "When the exporter's failure is handled a second time, an import in ACKING is again"
             + " recorded as ambiguous, and is otherwise unchanged.",
@@ -58,27 +58,27 @@ final class LossRules extends RuleTable {
         "While it handles a rank's stop, the migrator checks the export queue, which can start"
             + " a new export.",
         s -> !s.stopped().isEmpty() && !QueueRules.begun(s).isEmpty());
-    onNewMap.imported(
+    onNewMap.importRule(
         "reverse.order",
         "To revert an import in LOGGINGSTART, the importer journals the failure, then notifies"
             + " the bystanders, and stays in ABORTING until they ack.",
         LoggingStart.class,
-        i -> i.losesPeer() && i.endsUpIn(Aborting.class) && i.logsEnd(false));
+        i -> i.losesPeer() && i.endsUpIn(Aborting.class) && i.journalsFailure());
     on(HandleMdsMapAndTrim.class)
-        .imported(
+        .importRule(
             "reverse.trim",
             "A subtree whose import is reverted in LOGGINGSTART may be trimmed from the cache"
                 + " immediately.",
             LoggingStart.class,
             i -> i.losesPeer() && i.step().shrinksCache());
     on(HandleExportCancel.class)
-        .imported(
+        .importRule(
             "cancelled.prepped",
             "An importer in PREPPED that gets a cancel unpins, restores the exporter's authority"
                 + " and unfreezes the subtree. It notifies no rank.",
             Prepped.class,
             i -> i.ends() && ImportLossRules.unfreezes(i) && i.step().effects().isEmpty())
-        .imported(
+        .importRule(
             "cancelled.prepped.expires",
             "An importer in PREPPED that gets a cancel discards the deferred cache expires"
                 + " unprocessed.",

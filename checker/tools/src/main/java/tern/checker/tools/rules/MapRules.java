@@ -41,8 +41,8 @@ final class MapRules extends RuleTable {
   }
 
   private void delivery() {
-    none("delivery.fifo", "Messages between two incarnations arrive in order, each once.");
-    none(
+    unexercisable("delivery.fifo", "Messages between two incarnations arrive in order, each once.");
+    unexercisable(
         "delivery.reset", "A reset of the connection between two ranks loses the queued messages.");
     on(DropStale.class)
         .rule(
@@ -70,12 +70,12 @@ final class MapRules extends RuleTable {
                 step.event() instanceof Delivery d
                     && !step.before().map().isUp(d.p())
                     && step.receives(Message.MCacheExpire.class, _ -> true));
-    none("stale.maps", "An MDS map is never dropped as stale.");
-    none(
+    unexercisable("stale.maps", "An MDS map is never dropped as stale.");
+    unexercisable(
         "causality",
         "A message is not delivered until the receiver's MDS map is at least as new as the"
             + " sender's was.");
-    onNewMap.export(
+    onNewMap.exportRule(
         "suppressed.cancel",
         "A cancel is not sent to an importer that is not up in the exporter's MDS map.",
         Export.class,
@@ -86,7 +86,7 @@ final class MapRules extends RuleTable {
                 && e.ends()
                 && !e.sendsCancel());
     on(HandleExportPrepAck.class)
-        .export(
+        .exportRule(
             "suppressed.warning",
             "A warning is not sent to a bystander that is not up, but the exporter still waits for"
                 + " its ack.",
@@ -174,10 +174,10 @@ final class MapRules extends RuleTable {
             "journal.lost",
             "Journal entries that are not yet durable when a rank is replaced are lost.",
             step -> !step.before().journal().isEmpty());
-    none(
+    unexercisable(
         "journal.fence",
         "A new incarnation reads the journal only after the old one has been fenced.");
-    none(
+    unexercisable(
         "journal.order",
         "Journal entries become durable in the order in which they were submitted.");
     on(Completes.class)
@@ -229,15 +229,15 @@ final class MapRules extends RuleTable {
                     && !step.before().map().isUp(c.from())
                     && step.effects().isEmpty());
     on(HandleExportPrepAck.class)
-        .cluster(
+        .clusterRule(
             "causality.prep-ack",
             "A PrepAck arrives at an exporter whose MDS map is older than the importer's.",
             MapRules::receiverHasOlderMap);
-    none(
+    unexercisable(
         "causality.resolve-ack",
         "A resolve ack arrives at a rank whose MDS map is older than the sender's.");
     on(HandleDiscoverReply.class)
-        .cluster(
+        .clusterRule(
             "causality.discover-reply",
             "A discover reply arrives at a rank whose MDS map is older than the sender's.",
             MapRules::receiverHasOlderMap);
@@ -269,9 +269,9 @@ final class MapRules extends RuleTable {
         step ->
             step.map()
                 .state()
-                .exists(q ->
-                    (q._2 == State.STARTING || q._2 == State.ACTIVE)
-                        && step.before().map().stateOf(q._1) == State.STOPPED));
+                .filterValues(state -> state == State.STARTING || state == State.ACTIVE)
+                .keysIterator()
+                .exists(q -> step.before().map().stateOf(q) == State.STOPPED));
     assertion(
         "map.replaced.other",
         "An assertion fails if a rank that was up has a new incarnation in a state other than"
@@ -282,7 +282,7 @@ final class MapRules extends RuleTable {
         "An assertion fails if a rank that was not up appears in a state other than replay,"
             + " resolve, starting or active.",
         Assertion.HandleMdsMapJoined);
-    none(
+    unexercisable(
         "map.order",
         "A rank handles a new MDS map in this order: failures, its own state, resolves,"
             + " rejoins, discovers, stops.");
@@ -331,12 +331,12 @@ final class MapRules extends RuleTable {
             "failure.map-first",
             "A rank crashes after the monitor has already marked it as failed.",
             step -> step.input() instanceof Input.Standing(var state) && state == State.FAILED);
-    onAnyStep.cluster(
+    onAnyStep.clusterRule(
         "failure.runs-on",
         "A rank keeps running for a while after the monitor has marked it as failed.",
         step -> step.event() instanceof AtRank at && !(at instanceof Halt) && step.runsOn(at.r()));
     on(Delivery.class)
-        .cluster(
+        .clusterRule(
             "failure.is-heard",
             "A rank that is marked as failed but still runs has its message accepted by a rank"
                 + " with an older MDS map.",
@@ -344,7 +344,7 @@ final class MapRules extends RuleTable {
                 step.event() instanceof Delivery d
                     && !(d instanceof DropStale)
                     && step.runsOn(d.p()))
-        .cluster(
+        .clusterRule(
             "failure.last-words",
             "A message is delivered after its sender has crashed.",
             step ->
@@ -352,12 +352,12 @@ final class MapRules extends RuleTable {
                     && !(d instanceof DropStale)
                     && step.rank(d.p()).halted());
     on(DropStale.class)
-        .cluster(
+        .clusterRule(
             "failure.lost-words",
             "A message from a crashed rank is dropped by a receiver that knows of the failure.",
             step -> step.event() instanceof Delivery d && step.rank(d.p()).halted());
     on(Halt.class)
-        .cluster(
+        .clusterRule(
             "failure.lost-mail",
             "Messages in flight to a rank are lost when that rank crashes.",
             step -> step.event() instanceof Halt(var r) && hasMessagesInFlight(step, r));
@@ -374,10 +374,10 @@ final class MapRules extends RuleTable {
             step ->
                 step.map().isDegraded()
                     && step.after().imports().size() > step.before().imports().size());
-    none(
+    unexercisable(
         "degraded.no-export",
         "A rank starts no export while its MDS map shows the cluster as degraded.");
-    none(
+    unexercisable(
         "failure.fence",
         "No journal entry that a rank submits after it is marked as failed becomes durable.");
   }

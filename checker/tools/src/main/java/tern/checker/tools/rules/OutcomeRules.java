@@ -66,11 +66,11 @@ final class OutcomeRules extends RuleTable {
         Set.of(Export.LoggingFinish.class),
         Set.of(Import.Acking.class));
     on(SurviveJournal.class)
-        .cluster(
+        .clusterRule(
             "outcome.exporter.durable-acking",
             "The exporter has crashed, and its EExport turns out to be durable: the importer gets"
                 + " the subtree.",
-            OutcomeRules::survivesExport);
+            OutcomeRules::makesExportDurable);
     exporterHalts(
         "notifying-acking",
         "in NOTIFYING, with the importer in ACKING: the importer gets the subtree, and"
@@ -85,67 +85,83 @@ final class OutcomeRules extends RuleTable {
         Set.of(Import.Finishing.class));
     section("3.8");
     on(Halt.class)
-        .cluster(
+        .clusterRule(
             "outcome.exporter.done-acking",
             "The exporter crashes while its last MExportDirFinish is in flight to an importer in"
                 + " ACKING: the importer gets the subtree.",
-            step -> haltsDone(step, Import.Acking.class))
-        .cluster(
+            step -> haltsAfterExport(step, Import.Acking.class))
+        .clusterRule(
             "outcome.exporter.done-finishing",
             "The exporter crashes while its last MExportDirFinish is in flight to an importer in"
                 + " FINISHING: the importer gets the subtree.",
-            step -> haltsDone(step, Import.Finishing.class));
+            step -> haltsAfterExport(step, Import.Finishing.class));
     section("1.9");
   }
 
   private void exporterHalts(
       String id, String words, Set<Class<?>> exports, Set<Class<?>> imports) {
     on(Halt.class)
-        .cluster(
+        .clusterRule(
             "outcome.exporter." + id,
             "The exporter crashes " + words,
             step ->
                 step.event() instanceof Halt(var r)
                     && step.rank(r)
                         .exports()
-                        .exists(e ->
-                            exports.contains(e._2.getClass())
-                                && isAt(step, r, e._1, e._2, imports)));
+                        .keysIterator()
+                        .exists(d ->
+                            isInPhases(
+                                step, d, r, step.rank(r).exportOf(d).peer(), exports, imports)));
   }
 
-  /// Whether the import that corresponds to `export` is in one of the phases listed in `imports`.
-  private static boolean isAt(
-      ClusterStep step, Rank exporter, Dir d, Export export, Set<Class<?>> imports) {
-    return step.rank(export.peer())
-        .imports()
-        .get(d)
-        .exists(i -> i.peer().equals(exporter) && imports.contains(i.getClass()));
+  /// Whether `d` is migrating from `exporter` to `importer`, with the export in one of the phases
+  /// `exports`, and the import in one of the phases `imports`.
+  private static boolean isInPhases(
+      ClusterStep step,
+      Dir d,
+      Rank exporter,
+      Rank importer,
+      Set<Class<?>> exports,
+      Set<Class<?>> imports) {
+    return step.rank(exporter)
+            .exports()
+            .get(d)
+            .exists(e -> e.peer().equals(importer) && exports.contains(e.getClass()))
+        && step.rank(importer)
+            .imports()
+            .get(d)
+            .exists(i -> i.peer().equals(exporter) && imports.contains(i.getClass()));
   }
 
-  private static boolean survivesExport(ClusterStep step) {
+  /// Whether the step makes the `EExport` of a crashed exporter durable, while its importer is in
+  /// `ACKING`.
+  private static boolean makesExportDurable(ClusterStep step) {
     return step.event() instanceof SurviveJournal(var r)
-        && step.rank(r).journal().head() instanceof Entry.EExport gone
+        && step.rank(r).journal().head() instanceof Entry.EExport entry
         && step.before()
             .mds()
             .values()
-            .exists(b ->
-                b.imports()
-                    .get(gone.dir())
+            .exists(importer ->
+                importer.imports()
+                    .get(entry.dir())
                     .exists(i -> i instanceof Import.Acking && i.peer().equals(r)));
   }
 
-  private static boolean haltsDone(ClusterStep step, Class<? extends Import> phase) {
+  /// Whether the step crashes an exporter that has ended its export, while its last
+  /// `MExportDirFinish` is in flight to an importer in `phase`.
+  private static boolean haltsAfterExport(ClusterStep step, Class<? extends Import> phase) {
     return step.event() instanceof Halt(var r)
         && step.before()
             .mds()
             .values()
-            .exists(b ->
-                b.imports()
-                    .exists(i ->
-                        i._2.peer().equals(r)
-                            && phase.isInstance(i._2)
-                            && !step.rank(r).exports().containsKey(i._1)
-                            && hasLastFinishInFlight(step, r, b.rank(), i._1)));
+            .exists(importer ->
+                importer
+                    .imports()
+                    .filterValues(i -> i.peer().equals(r) && phase.isInstance(i))
+                    .keysIterator()
+                    .exists(d ->
+                        !step.rank(r).exports().containsKey(d)
+                            && hasLastFinishInFlight(step, r, importer.rank(), d)));
   }
 
   private static boolean hasLastFinishInFlight(ClusterStep step, Rank from, Rank to, Dir d) {
@@ -212,47 +228,50 @@ final class OutcomeRules extends RuleTable {
   private void importerHalts(
       String id, String words, Set<Class<?>> imports, Set<Class<?>> exports) {
     on(Halt.class)
-        .cluster(
+        .clusterRule(
             "outcome.importer." + id,
             "The importer crashes " + words,
             step ->
                 step.event() instanceof Halt(var r)
                     && step.rank(r)
                         .imports()
-                        .exists(i ->
-                            imports.contains(i._2.getClass())
-                                && step.rank(i._2.peer())
-                                    .exports()
-                                    .get(i._1)
-                                    .exists(e ->
-                                        e.peer().equals(r) && exports.contains(e.getClass()))));
+                        .keysIterator()
+                        .exists(d ->
+                            isInPhases(step, d, exporterOf(step, r, d), r, exports, imports)));
+  }
+
+  /// Returns the rank from which `importer` is importing `d`.
+  private static Rank exporterOf(ClusterStep step, Rank importer, Dir d) {
+    return step.rank(importer).imports().get(d).get().peer();
   }
 
   private void both() {
     on(Halt.class)
-        .cluster(
+        .clusterRule(
             "outcome.both.durable",
             "Exporter and importer have both crashed, and EExport is durable: the importer gets"
                 + " the subtree.",
-            step -> haltsToo(step, false))
-        .cluster(
+            step -> haltsSecond(step, /* exporterKeeps= */ false))
+        .clusterRule(
             "outcome.both.not-durable",
             "Exporter and importer have both crashed, and EExport is not durable: the exporter"
                 + " keeps the subtree.",
-            step -> haltsToo(step, true));
+            step -> haltsSecond(step, /* exporterKeeps= */ true));
   }
 
   /// Whether the step crashes an importer whose exporter has already crashed.
   ///
-  /// @param keeps whether the exporter must still own the subtree according to its durable journal;
-  ///   if false, the exporter must not own it
-  private static boolean haltsToo(ClusterStep step, boolean keeps) {
+  /// @param exporterKeeps whether the exporter's durable journal must still own the subtree, or
+  ///   must not own it
+  private static boolean haltsSecond(ClusterStep step, boolean exporterKeeps) {
     return step.event() instanceof Halt(var r)
         && step.rank(r)
             .imports()
-            .exists(i ->
-                step.rank(i._2.peer()).halted()
-                    && i._2 instanceof Import.Named
-                    && step.rank(i._2.peer()).durable().containsKey(i._1) == keeps);
+            .filterValues(Import.Named.class::isInstance)
+            .keysIterator()
+            .exists(d -> {
+              var exporter = step.rank(exporterOf(step, r, d));
+              return exporter.halted() && exporter.durable().containsKey(d) == exporterKeeps;
+            });
   }
 }

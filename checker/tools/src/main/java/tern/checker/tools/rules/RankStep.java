@@ -39,42 +39,42 @@ public record RankStep(
 
   /// Returns the step's effect on each export that existed before it.
   Vector<ExportStep> exports() {
-    return before
-        .exports()
-        .toVector()
-        .map(e ->
-            new ExportStep(
-                this,
-                e._1,
-                e._2,
-                after.exports().get(e._1).filter(now -> now.tid() == e._2.tid()).getOrNull()));
+    return before.exports().keysIterator().map(this::exportStep).toVector();
+  }
+
+  private ExportStep exportStep(Dir d) {
+    var export = before.exportOf(d);
+    var sameAttempt = after.exports().get(d).filter(later -> later.tid() == export.tid());
+    return new ExportStep(this, d, export, sameAttempt.getOrNull());
   }
 
   /// Returns the step's effect on each import that existed before it.
   Vector<ImportStep> imports() {
-    return before
-        .imports()
-        .toVector()
-        .map(e -> new ImportStep(this, e._1, e._2, after.imports().get(e._1).getOrNull()));
+    return before.imports().keysIterator().map(this::importStep).toVector();
   }
 
-  /// Whether the step's effect on some export satisfies the predicate `is`. Only exports that were
-  /// in `phase` before the step are considered.
-  boolean anExport(Class<? extends Export> phase, Predicate<ExportStep> is) {
-    return exports().exists(e -> phase.isInstance(e.before()) && is.test(e));
+  private ImportStep importStep(Dir d) {
+    return new ImportStep(
+        this, d, before.imports().get(d).get(), after.imports().get(d).getOrNull());
   }
 
-  /// Whether the step's effect on some import satisfies the predicate `is`. Only imports that were
+  /// Whether the step's effect on some export satisfies the predicate. Only exports that were
   /// in `phase` before the step are considered.
-  boolean anImport(Class<? extends Import> phase, Predicate<ImportStep> is) {
-    return imports().exists(e -> phase.isInstance(e.before()) && is.test(e));
+  boolean anExport(Class<? extends Export> phase, Predicate<ExportStep> test) {
+    return exports().exists(e -> phase.isInstance(e.before()) && test.test(e));
+  }
+
+  /// Whether the step's effect on some import satisfies the predicate. Only imports that were
+  /// in `phase` before the step are considered.
+  boolean anImport(Class<? extends Import> phase, Predicate<ImportStep> test) {
+    return imports().exists(e -> phase.isInstance(e.before()) && test.test(e));
   }
 
   /// Whether the step receives a message of this type that matches the predicate.
-  <M extends Message> boolean receives(Class<M> type, Predicate<M> is) {
+  <M extends Message> boolean receives(Class<M> type, Predicate<M> test) {
     return input instanceof Input.Mail(var message)
         && type.isInstance(message)
-        && is.test(type.cast(message));
+        && test.test(type.cast(message));
   }
 
   /// Returns the messages of this type that the step sends.
@@ -85,12 +85,12 @@ public record RankStep(
   }
 
   /// Returns the ranks to which the step sends a message of this type that matches the predicate.
-  <M extends Message> TreeSet<Rank> recipients(Class<M> type, Predicate<M> is) {
+  <M extends Message> TreeSet<Rank> recipients(Class<M> type, Predicate<M> test) {
     return TreeSet.ofAll(
         effects.flatMap(e ->
             e instanceof Effect.Send(var to, var message)
                     && type.isInstance(message)
-                    && is.test(type.cast(message))
+                    && test.test(type.cast(message))
                 ? Vector.of(to)
                 : Vector.<Rank>empty()));
   }
@@ -101,13 +101,13 @@ public record RankStep(
   }
 
   /// Whether the step sends a message of this type that matches the predicate.
-  <M extends Message> boolean sends(Class<M> type, Predicate<M> is) {
-    return sent(type).exists(is);
+  <M extends Message> boolean sends(Class<M> type, Predicate<M> test) {
+    return sent(type).exists(test);
   }
 
   /// Whether the step submits journal entries, the last of which matches the predicate.
-  boolean submits(Predicate<Entry> is) {
-    return submitted().lastOption().exists(is);
+  boolean submits(Predicate<Entry> test) {
+    return submitted().lastOption().exists(test);
   }
 
   /// Returns the entries by which the step lengthens the journal.
@@ -167,8 +167,8 @@ public record RankStep(
     return state == State.REPLAY || state == State.RESOLVE;
   }
 
-  private TreeSet<Rank> others(Predicate<Rank> are) {
-    return TreeSet.ofAll(map().state().keySet()).remove(rank()).filter(are);
+  private TreeSet<Rank> others(Predicate<Rank> test) {
+    return TreeSet.ofAll(map().state().keySet()).remove(rank()).filter(test);
   }
 
   /// Returns the ranks whose failure the step handles: those in [#failed] and in [#replaced]. The
@@ -191,7 +191,7 @@ public record RankStep(
   }
 
   /// Whether the step handles the failure or stop of exactly one rank, and that rank is not `peer`.
-  boolean losesOneBeside(Rank peer) {
+  boolean losesOneOtherThan(Rank peer) {
     return lost().size() == 1 && !lost().head().equals(peer);
   }
 

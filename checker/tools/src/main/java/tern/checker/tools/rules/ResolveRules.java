@@ -22,7 +22,7 @@ final class ResolveRules extends RuleTable {
   ResolveRules() {
     section("1.12");
     received();
-    corrections();
+    recoveryDetails();
   }
 
   private void received() {
@@ -31,49 +31,46 @@ final class ResolveRules extends RuleTable {
             "resolve.heard.early",
             "A rank in replay drops a resolve message.",
             step -> step.state() == State.REPLAY && step.before().equals(step.after()));
-    none("resolve.heard.slaves", "A resolve message about requests that span ranks is only acked.");
-    none(
+    unexercisable("resolve.heard.slaves", "A resolve message about requests that span ranks is only acked.");
+    unexercisable(
         "resolve.heard.delayed",
         "A resolve message is deferred until the requests that span ranks are settled.");
     on(HandleResolve.class)
-        .imported(
+        .importRule(
             "resolve.claimed",
             "A surviving importer reverts an ambiguous import if the exporter's resolve message"
                 + " claims the subtree.",
             Import.Acking.class,
-            i -> isFrom(i) && isSettled(i) && i.logsEnd(false))
-        .imported(
+            i -> isFromExporter(i) && isSettled(i) && i.journalsFailure())
+        .importRule(
             "resolve.unclaimed",
             "A surviving importer finishes an ambiguous import and notifies the bystanders if the"
                 + " exporter's resolve message does not claim the subtree.",
             Import.Acking.class,
             i ->
-                isFrom(i)
+                isFromExporter(i)
                     && isSettled(i)
-                    && i.logsEnd(true)
+                    && i.journalsSuccess()
                     && i.finishRecipients().equals(i.bystanders()))
-        .imported(
+        .importRule(
             "resolve.claimed.enclosing",
             "A surviving importer reverts an ambiguous import if the exporter claims an enclosing"
                 + " subtree.",
             Import.Acking.class,
             i ->
-                isFrom(i)
+                isFromExporter(i)
                     && isSettled(i)
-                    && i.logsEnd(false)
+                    && i.journalsFailure()
                     && !subtrees(i.step()).containsKey(i.dir()))
-        .imported(
+        .importRule(
             "resolve.unclaimed.bound",
             "The exporter's claim of an enclosing subtree does not include an ambiguous import at"
                 + " or below one of that subtree's bounds.",
             Import.Acking.class,
             i ->
-                isFrom(i)
-                    && i.logsEnd(true)
-                    && subtrees(i.step())
-                        .exists(s ->
-                            i.step().before().holds(s._1)
-                                && i.step().tree().isWithin(i.dir(), s._1)));
+                isFromExporter(i)
+                    && i.journalsSuccess()
+                    && enclosingClaims(i).exists(i.step().before()::holds));
     assertion(
         "resolve.judged.state",
         "An assertion fails if a resolve message settles an ambiguous import that is not in"
@@ -130,7 +127,7 @@ final class ResolveRules extends RuleTable {
                     && step.recoveryAfter().resolveGather().isEmpty());
   }
 
-  private static boolean isFrom(ImportStep i) {
+  private static boolean isFromExporter(ImportStep i) {
     return i.step().event() instanceof Delivery d && d.p().equals(i.peer());
   }
 
@@ -141,19 +138,31 @@ final class ResolveRules extends RuleTable {
 
   /// Whether one of `ranks` belongs to a given set of ranks both before and after the step.
   ///
-  /// @param some extracts that set from the recovery state; an example is the set of ranks whose
+  /// @param set extracts that set from the recovery state; an example is the set of ranks whose
   ///   resolve messages are awaited
-  private static boolean keeps(
-      RankStep step, TreeSet<Rank> ranks, Function<Recovery, Set<Rank>> some) {
+  private static boolean keepsAny(
+      RankStep step, TreeSet<Rank> ranks, Function<Recovery, Set<Rank>> set) {
     return ranks.exists(q ->
-        some.apply(step.recovery()).contains(q) && some.apply(step.recoveryAfter()).contains(q));
+        set.apply(step.recovery()).contains(q) && set.apply(step.recoveryAfter()).contains(q));
   }
 
+  /// Returns the roots of the claimed subtrees at or above the imported directory.
+  private static Set<Dir> enclosingClaims(ImportStep i) {
+    return subtrees(i.step()).keySet().filter(root -> i.step().tree().isWithin(i.dir(), root));
+  }
+
+  /// Whether the imported directory is at or below a bound of the claimed subtree at `root`.
+  private static boolean isCutOff(ImportStep i, Dir root) {
+    var bounds = subtrees(i.step()).get(root).get();
+    return bounds.exists(bound -> i.step().tree().isWithin(i.dir(), bound));
+  }
+
+  /// Returns the subtrees that the step's resolve message claims, each root with its bounds.
   static TreeMap<Dir, TreeSet<Dir>> subtrees(RankStep step) {
     return step.input() instanceof Input.Mail(MMDSResolve m) ? m.subtrees() : TreeMap.empty();
   }
 
-  private void corrections() {
+  private void recoveryDetails() {
     section("3.9");
     on(HandleResolve.class)
         .rule(
@@ -165,12 +174,12 @@ final class ResolveRules extends RuleTable {
         "gather.stop.resolve",
         "A rank keeps waiting for the resolve message of a rank that has stopped, and that"
             + " will never send one.",
-        step -> keeps(step, step.stopped(), Recovery::resolveGather));
+        step -> keepsAny(step, step.stopped(), Recovery::resolveGather));
     onNewMap.rule(
         "gather.stop.rejoin",
         "A rank keeps waiting for the rejoin of a rank that has stopped, and that will never"
             + " send one.",
-        step -> keeps(step, step.stopped(), Recovery::rejoinGather));
+        step -> keepsAny(step, step.stopped(), Recovery::rejoinGather));
     onAnyStep.rule(
         "survivor.rejoin.sends",
         "A rank in rejoin sends its resolve message only to the ranks in resolve.",
@@ -194,7 +203,7 @@ final class ResolveRules extends RuleTable {
     onNewMap.rule(
         "others.kept",
         "The ambiguous imports recorded for a rank are kept when that rank fails again.",
-        step -> keeps(step, step.failed(), all -> all.otherAmbiguousImports().keySet()));
+        step -> keepsAny(step, step.failed(), all -> all.otherAmbiguousImports().keySet()));
     onNewMap.rule(
         "resolve.sent.again",
         "A surviving rank may send its resolve message twice.",
@@ -204,25 +213,22 @@ final class ResolveRules extends RuleTable {
                 && step.map().isResolving()
                 && step.sends(MMDSResolve.class));
     on(HandleResolve.class)
-        .imported(
+        .importRule(
             "resolve.unclaimed.unknown",
             "An importer ignores the exporter's claim of an enclosing subtree if that subtree's"
                 + " root is not in its cache.",
             Import.Acking.class,
             i ->
-                isFrom(i)
-                    && i.logsEnd(true)
-                    && subtrees(i.step())
-                        .exists(s ->
-                            !i.step().before().holds(s._1)
-                                && i.step().tree().isWithin(i.dir(), s._1)
-                                && !s._2.exists(b -> i.step().tree().isWithin(i.dir(), b))))
-        .imported(
+                isFromExporter(i)
+                    && i.journalsSuccess()
+                    && enclosingClaims(i)
+                        .exists(root -> !i.step().before().holds(root) && !isCutOff(i, root)))
+        .importRule(
             "resolve.claimed.swallowed",
             "A reverted import merges, still frozen, into the enclosing claimed subtree.",
             Import.Acking.class,
             i -> i.endsUpIn(Import.Aborting.class) && !i.isRoot());
-    onAnyStep.imported(
+    onAnyStep.importRule(
         "abort.swallowed",
         "When an aborted import ends, nothing merges if the directory is no longer a subtree"
             + " root.",

@@ -40,7 +40,7 @@ final class ResolveSentRules extends RuleTable {
         step ->
             step.stateAfter() == State.REJOIN
                 && step.failures().exists(q -> step.recoveryAfter().rejoinGather().contains(q)));
-    none("resolve.gather.delayed", "When a rank fails, its deferred resolve message is dropped.");
+    unexercisable("resolve.gather.delayed", "When a rank fails, its deferred resolve message is dropped.");
     onNewMap.rule(
         "resolve.start",
         "A rank that enters resolve waits for a resolve message from each rank that was in the"
@@ -54,14 +54,14 @@ final class ResolveSentRules extends RuleTable {
             "resolve.start.root",
             "After replay, a rank that does not own the root directory does not know the root's"
                 + " authority.",
-            step -> Dirfrags.has(step.after(), Dir.ROOT, DirAuth.UNDEF))
+            step -> Dirfrags.hasAuthority(step.after(), Dir.ROOT, DirAuth.UNDEF))
         .rule(
             "resolve.start.root-rank",
             "After replay, the rank that owns the root directory knows that it is the root's"
                 + " authority.",
             step ->
                 step.stateAfter() == State.REPLAY
-                    && Dirfrags.has(step.after(), Dir.ROOT, DirAuth.sole(step.rank())));
+                    && Dirfrags.hasAuthority(step.after(), Dir.ROOT, DirAuth.sole(step.rank())));
     onNewMap.rule(
         "resolve.begins",
         "When all recovering ranks have reached resolve, each rank recomputes the set of ranks"
@@ -75,7 +75,7 @@ final class ResolveSentRules extends RuleTable {
             step.before().map().isResolving()
                 && step.map().isResolving()
                 && !step.replaced().isEmpty());
-    none(
+    unexercisable(
         "resolve.slaves",
         "A rank settles requests that span ranks before it sends its subtrees in a resolve"
             + " message.");
@@ -95,7 +95,7 @@ final class ResolveSentRules extends RuleTable {
         "resolve.postponed.importing",
         "A rank postpones its resolve messages while an import is in progress.",
         step -> postpones(step) && !step.after().imports().isEmpty());
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "resolve.pending.export-finish",
         "A rank sends its postponed resolve messages when an export finishes.",
         Export.Notified.class,
@@ -103,17 +103,17 @@ final class ResolveSentRules extends RuleTable {
             (e.before() instanceof Export.Notifying || e.before() instanceof Export.LoggingFinish)
                 && e.ends()
                 && sendsPending(e.step()));
-    onAnyStep.export(
+    onAnyStep.exportRule(
         "resolve.pending.cancel",
         "A rank sends its postponed resolve messages when a cancelled export ends.",
         Export.Cancelling.class,
         e -> e.ends() && sendsPending(e.step()));
-    onAnyStep.imported(
+    onAnyStep.importRule(
         "resolve.pending.import-finish",
         "A rank sends its postponed resolve messages when an import finishes.",
         Import.Named.class,
-        i -> i.ends() && i.logsEnd(true) && sendsPending(i.step()));
-    onAnyStep.imported(
+        i -> i.ends() && i.journalsSuccess() && sendsPending(i.step()));
+    onAnyStep.importRule(
         "resolve.pending.abort",
         "A rank sends its postponed resolve messages when an aborted import ends.",
         Import.Aborting.class,
@@ -144,7 +144,8 @@ final class ResolveSentRules extends RuleTable {
         "A resolve message lists each subtree with its bounds.",
         step ->
             step.sends(
-                MMDSResolve.class, message -> message.subtrees().exists(s -> !s._2.isEmpty())));
+                MMDSResolve.class,
+                message -> message.subtrees().values().exists(bounds -> !bounds.isEmpty())));
     onAnyStep.rule(
         "resolve.sent.merged",
         "A resolve message lists adjacent subtrees of the sender as one subtree.",
@@ -154,9 +155,10 @@ final class ResolveSentRules extends RuleTable {
                 message ->
                     step.after()
                         .cache()
-                        .exists(held ->
-                            held._2.dirAuth().equals(DirAuth.sole(step.rank()))
-                                && !message.subtrees().containsKey(held._1))));
+                        .keysIterator()
+                        .exists(d ->
+                            Dirfrags.hasAuthority(step.after(), d, DirAuth.sole(step.rank()))
+                                && !message.subtrees().containsKey(d))));
     onAnyStep.rule(
         "resolve.sent.imports",
         "A resolve message lists ambiguous imports separately from the sender's own subtrees.",

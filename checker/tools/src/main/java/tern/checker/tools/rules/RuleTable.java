@@ -39,7 +39,7 @@ abstract class RuleTable {
 
   /// Adds a rule that no step can exercise. Such a rule needs a reason in
   /// `spec/coverage/rows.json`.
-  final void none(String id, String words) {
+  final void unexercisable(String id, String words) {
     add(id, words, new Proof.None());
   }
 
@@ -57,21 +57,21 @@ abstract class RuleTable {
 
     /// Adds a rule about exports. A step exercises the rule if an export was in `phase`, and the
     /// step's effect on that export satisfies `taken`.
-    Trigger export(
+    Trigger exportRule(
         String id, String words, Class<? extends Export> phase, Predicate<ExportStep> taken) {
       return rule(id, words, step -> step.anExport(phase, taken));
     }
 
     /// Adds a rule about imports. A step exercises the rule if an import was in `phase`, and the
     /// step's effect on that import satisfies `taken`.
-    Trigger imported(
+    Trigger importRule(
         String id, String words, Class<? extends Import> phase, Predicate<ImportStep> taken) {
       return rule(id, words, step -> step.anImport(phase, taken));
     }
 
     /// Adds a rule that a step exercises if it satisfies `taken`, which may inspect the state of
     /// the whole cluster.
-    Trigger cluster(String id, String words, Predicate<ClusterStep> taken) {
+    Trigger clusterRule(String id, String words, Predicate<ClusterStep> taken) {
       table.add(id, words, new Proof.OfCluster(event, taken));
       return this;
     }

@@ -4,6 +4,7 @@ import static tern.checker.tools.rules.QueueRules.after;
 import static tern.checker.tools.rules.QueueRules.before;
 import static tern.checker.tools.rules.QueueRules.begun;
 
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import tern.kernel.Dir;
 import tern.kernel.Event.ReleaseLock;
@@ -24,43 +25,43 @@ final class SplitRules extends RuleTable {
     onAnyStep.rule(
         "split.whole",
         "A subtree within the size limit is exported whole.",
-        s -> s.after().exports().exists(e -> isWhole(s, e._1)));
+        s -> s.after().exports().keysIterator().exists(d -> isExportedWhole(s, d)));
     onAnyStep.rule(
         "split.large",
         "A subtree above the size limit is split, and its parts are exported.",
-        s -> begins(s) && s.before().exports().isEmpty());
+        s -> beginsSplit(s) && s.before().exports().isEmpty());
     onAnyStep.rule(
         "split.busy",
         "If part of a subtree is already being exported, the subtree is split and the other"
             + " parts are exported, however small.",
         s ->
-            begins(s)
-                && newParts(s, d -> true)
-                && s.before().exports().keySet().exists(d -> isInside(s, d)));
+            beginsSplit(s)
+                && beginsPart(s)
+                && s.before().exports().keySet().exists(d -> isInsideNewSplit(s, d)));
   }
 
-  private static boolean isWhole(RankStep s, Dir d) {
+  private static boolean isExportedWhole(RankStep s, Dir d) {
     boolean fresh = !before(s).sizes().containsKey(d) && after(s).sizes().containsKey(d);
     return fresh && s.tree().childrenOf(d).exists(s.after()::holds);
   }
 
   /// Whether the step starts to split a large export into smaller ones.
-  private static boolean begins(RankStep s) {
+  private static boolean beginsSplit(RankStep s) {
     return after(s).splits().keySet().exists(tid -> !before(s).splits().containsKey(tid));
   }
 
   /// Whether `d` lies below the root of a subtree that the step splits.
-  private static boolean isInside(RankStep s, Dir d) {
+  private static boolean isInsideNewSplit(RankStep s, Dir d) {
     return after(s)
         .splits()
-        .exists(split ->
-            !before(s).splits().containsKey(split._1)
-                && !d.equals(split._2.dir())
-                && s.tree().isWithin(d, split._2.dir()));
+        .removeAll(before(s).splits().keySet())
+        .values()
+        .exists(split -> !d.equals(split.dir()) && s.tree().isWithin(d, split.dir()));
   }
 
-  private static boolean newParts(RankStep s, Predicate<Dir> are) {
-    return after(s).parents().keySet().exists(d -> begun(s).contains(d) && are.test(d));
+  /// Whether the step begins the export of a part of a split.
+  private static boolean beginsPart(RankStep s) {
+    return after(s).parents().keySet().exists(begun(s)::contains);
   }
 
   private void ends() {
@@ -69,13 +70,13 @@ final class SplitRules extends RuleTable {
         "A split starts the exports of its parts in the same step, and cancels the export of"
             + " the whole subtree.",
         s ->
-            begins(s)
-                && newParts(s, d -> true)
-                && after(s).splits().values().forAll(b -> !isExported(s, b.dir())));
+            beginsSplit(s)
+                && beginsPart(s)
+                && after(s).splits().values().forAll(split -> !isExported(s, split.dir())));
     onAnyStep.rule(
         "split.waits",
         "A part of a split may have to wait for its locks.",
-        s -> begins(s) && after(s).locking() > before(s).locking());
+        s -> beginsSplit(s) && after(s).locking() > before(s).locking());
     on(ReleaseLock.class)
         .rule(
             "split.again",
@@ -84,7 +85,7 @@ final class SplitRules extends RuleTable {
             s ->
                 before(s).parents().keySet().exists(d -> !isExported(s, d))
                     && before(s).splits().keySet().equals(after(s).splits().keySet())
-                    && newParts(s, d -> true))
+                    && beginsPart(s))
         .rule(
             "split.nothing",
             "A part of a split ends if everything exportable in it is already being exported. The"
@@ -96,11 +97,7 @@ final class SplitRules extends RuleTable {
     onAnyStep.rule(
         "split.counted",
         "When a part of a split ends, the split's count of pending parts decreases.",
-        s ->
-            before(s)
-                .splits()
-                .exists(
-                    e -> after(s).splits().get(e._1).exists(b -> b.pending() < e._2.pending())));
+        s -> changesSplit(s, (old, now) -> now.pending() < old.pending()));
     onAnyStep.rule(
         "split.over",
         "After the last part of a split, the rest of the subtree is exported.",
@@ -109,18 +106,18 @@ final class SplitRules extends RuleTable {
         "split.over.failed",
         "If no part of a split has succeeded, the rest of the subtree is not exported.",
         s ->
-            over(
+            endsSplit(
                 s,
-                b ->
-                    !b.restart()
-                        && b.gen() == after(s).gen()
+                split ->
+                    !split.restart()
+                        && split.gen() == after(s).gen()
                         && s.after().exports().isEmpty()
-                        && s.after().dirfrag(b.dir()).auth()));
+                        && s.after().dirfrag(split.dir()).auth()));
     onAnyStep.rule(
         "split.over.cleared",
         "If the export queue was cleared during a split, the rest of the subtree is not"
             + " exported.",
-        s -> over(s, b -> b.gen() != after(s).gen() && s.after().exports().isEmpty()));
+        s -> endsSplit(s, split -> split.gen() != after(s).gen() && s.after().exports().isEmpty()));
   }
 
   private static boolean isExported(RankStep s, Dir d) {
@@ -128,24 +125,32 @@ final class SplitRules extends RuleTable {
   }
 
   private static boolean requestsRestart(RankStep s) {
-    return before(s)
-        .splits()
-        .exists(e -> !e._2.restart() && after(s).splits().get(e._1).exists(ExportBase::restart));
+    return changesSplit(s, (old, now) -> !old.restart() && now.restart());
+  }
+
+  /// Whether some split exists before and after the step, and its two states pass the test.
+  private static boolean changesSplit(RankStep s, BiPredicate<ExportBase, ExportBase> test) {
+    var splits = before(s).splits();
+    return splits
+        .keysIterator()
+        .exists(
+            tid -> after(s).splits().get(tid).exists(now -> test.test(splits.get(tid).get(), now)));
   }
 
   /// Whether the step resumes the export of a large subtree after all the exports of its parts have
   /// ended. The step may export the rest of the subtree, split it again, or put it at the head of
   /// the export queue.
   private static boolean requeuesSplitTree(RankStep s) {
-    return over(
+    return endsSplit(
         s,
-        b ->
-            begun(s).contains(b.dir())
-                || begins(s)
-                || after(s).entries().headOption().exists(e -> e.dir().equals(b.dir())));
+        split ->
+            begun(s).contains(split.dir())
+                || beginsSplit(s)
+                || after(s).entries().headOption().exists(e -> e.dir().equals(split.dir())));
   }
 
-  private static boolean over(RankStep s, Predicate<ExportBase> is) {
-    return before(s).splits().exists(e -> !after(s).splits().containsKey(e._1) && is.test(e._2));
+  /// Whether the step ends a split that passes the test.
+  private static boolean endsSplit(RankStep s, Predicate<ExportBase> test) {
+    return before(s).splits().removeAll(after(s).splits().keySet()).values().exists(test);
   }
 }

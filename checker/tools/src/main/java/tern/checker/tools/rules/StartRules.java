@@ -44,7 +44,7 @@ final class StartRules extends RuleTable {
                 QueueRules.begun(s)
                     .exists(
                         d -> isPinnedElsewhere(s, new Queued(d, s.after().exportOf(d).peer()))));
-    none("start.inactive", "An export is dropped if the exporter is neither active nor stopping.");
+    unexercisable("start.inactive", "An export is dropped if the exporter is neither active nor stopping.");
     on(ExportDirNicely.class)
         .rule(
             "start.readonly",
@@ -62,8 +62,8 @@ final class StartRules extends RuleTable {
             "start.peer",
             "An export is dropped if the importer is not active.",
             s -> dropsExport(s, next -> s.map().stateOf(next.dest()) != State.ACTIVE));
-    none("start.system", "An export of the root directory is dropped.");
-    none(
+    unexercisable("start.system", "An export of the root directory is dropped.");
+    unexercisable(
         "start.stray",
         "An export from inside a stray directory is dropped, unless it goes to the rank that"
             + " owns the stray directory.");
@@ -87,12 +87,12 @@ final class StartRules extends RuleTable {
 
   /// Whether the step receives an export request that matches the predicate, and discards it. The
   /// export queue must be empty before and after the step, and no export may start.
-  private static boolean dropsExport(RankStep s, Predicate<Queued> is) {
+  private static boolean dropsExport(RankStep s, Predicate<Queued> test) {
     return s.event() instanceof ExportDirNicely(_, var d, var p)
         && QueueRules.before(s).entries().isEmpty()
         && QueueRules.after(s).entries().isEmpty()
         && QueueRules.begun(s).isEmpty()
-        && is.test(new Queued(d, p));
+        && test.test(new Queued(d, p));
   }
 
   private static boolean isPinnedElsewhere(RankStep s, Queued next) {
@@ -105,16 +105,16 @@ final class StartRules extends RuleTable {
         "start.map",
         "If the importer is not yet an export target in the MDS map, the export releases its"
             + " auth pins and waits for the next map.",
-        s -> waits(s, On.Map));
+        s -> beginsToWait(s, On.Map));
     onAnyStep.rule(
         "start.created",
         "An export waits until the directory's dentry is committed.",
-        s -> waits(s, On.Created));
+        s -> beginsToWait(s, On.Created));
     onAnyStep.rule(
         "start.single-auth",
         "An export that needs a lock on an inode with ambiguous authority releases its auth"
             + " pins, and waits until the authority is settled.",
-        s -> waits(s, On.SingleAuth));
+        s -> beginsToWait(s, On.SingleAuth));
     onAnyStep.rule(
         "start.remote",
         "An export that needs a lock on another rank's inode asks that rank for an auth pin,"
@@ -132,8 +132,8 @@ final class StartRules extends RuleTable {
     onAnyStep.rule(
         "start.lock",
         "An export keeps its auth pins while it waits for a lock that another request holds.",
-        s -> waits(s, On.Lock));
-    none(
+        s -> beginsToWait(s, On.Lock));
+    unexercisable(
         "start.recovery",
         "An export that needs a lock involved in a recovery waits until the recovery ends.");
     onAnyStep.rule(
@@ -149,7 +149,7 @@ final class StartRules extends RuleTable {
   }
 
   /// Whether the step postpones the start of an export until the condition `on` is met.
-  private static boolean waits(RankStep s, On on) {
+  private static boolean beginsToWait(RankStep s, On on) {
     return s.after().waiting().exists(w -> isDispatch(w, on) && !s.before().waiting().contains(w));
   }
 

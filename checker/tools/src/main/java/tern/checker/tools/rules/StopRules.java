@@ -30,7 +30,7 @@ final class StopRules extends RuleTable {
             s ->
                 s.state() == State.STOPPING
                     && s.sends(Message.MExportDirDiscoverAck.class, ack -> !ack.success()));
-    none(
+    unexercisable(
         "pass.strays",
         "A stopping rank moves its strays (inodes that are unlinked but still open) to rank 0.");
     on(ShutdownTrimDirfrag.class)
@@ -85,13 +85,15 @@ final class StopRules extends RuleTable {
         .rule(
             "pass.segment",
             "A stopping rank starts a journal segment with an empty subtree map.",
-            s -> s.state() == State.STOPPING && s.before().cache().forAll(d -> !d._2.auth()));
+            s ->
+            s.state() == State.STOPPING
+                && s.before().cache().values().forAll(dirfrag -> !dirfrag.auth()));
     assertion(
         "pass.migration",
         "An assertion fails if a stopping rank has emptied its cache but still has a migration"
             + " in progress.",
         Assertion.ShutdownPassMigration);
-    none(
+    unexercisable(
         "pass.mdsdir",
         "A stopping rank drops its private MDS directory once that has no replicas and no auth"
             + " pins.");
@@ -101,7 +103,7 @@ final class StopRules extends RuleTable {
             "A stopping rank with an empty cache and journal asks the monitor for the state"
                 + " stopped.",
             s -> s.asksFor(State.STOPPED));
-    none(
+    unexercisable(
         "pass.again",
         "After a rank has asked for the state stopped, further shutdown passes do nothing.");
   }
