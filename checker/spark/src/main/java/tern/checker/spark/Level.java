@@ -25,7 +25,9 @@ record Level(UUID id, UUID previous, List<Part> parts, List<Value> values, Share
   /// @param indexBytes the size of that set's index
   record Part(String file, long states, long fileBytes, long keyBytes, long indexBytes)
       implements Serializable {
-    static final Part EMPTY = new Part("", 0, 0, 0, 0);
+    static final Part EMPTY =
+        new Part(/* file= */ "", /* states= */ 0, /* fileBytes= */ 0, /* keyBytes= */ 0,
+            /* indexBytes= */ 0);
   }
 
   long sum(ToLongFunction<Part> measure) {

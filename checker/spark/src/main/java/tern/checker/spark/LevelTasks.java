@@ -45,30 +45,31 @@ record LevelTasks(
   /// The states of a partition in the levels up to `depth`.
   private record Visited(VisitedSet set, int depth) {}
 
-  /// The result of a task of the second kind.
+  /// The result of [#absorb]: the stored states, the new values in them, and the counts.
   record Result(Level.Part part, List<Value> values, SharedCounts counts) implements Serializable {}
 
+  /// Returns this executor's cache, with all levels before `depth` loaded.
   private Cache prepare() {
-    Cache own;
+    Cache cached;
     synchronized (LevelTasks.class) {
       if (cache == null || !cache.run.equals(binding.id())) {
         var stored = new WorkDirectory(directory, hadoop.value().value());
         var search = new StoredSearch<>(binding.get(), stored);
         cache = new Cache(binding.id(), search, new ConcurrentHashMap<>());
       }
-      own = cache;
+      cached = cache;
     }
-    own.search.readUpTo(depth);
-    if (own.search.levels().size() < depth) {
+    cached.search.readUpTo(depth);
+    if (cached.search.levels().size() < depth) {
       throw new UserError(
           "an executor does not see the files in %s; name a --work-dir that all machines share"
               .formatted(directory));
     }
-    if (!own.search.levels().get(depth - 1).id().equals(previous)) {
-      throw own.search.directory.inUse();
+    if (!cached.search.levels().get(depth - 1).id().equals(previous)) {
+      throw cached.search.directory.inUseError();
     }
-    own.sets.values().removeIf(it -> it.depth < depth - 1); // their partitions have moved
-    return own;
+    cached.sets.values().removeIf(it -> it.depth < depth - 1); // their partitions have moved
+    return cached;
   }
 
   /// Returns the successors of one partition of the previous level, in blocks for their owners.
@@ -91,7 +92,7 @@ record LevelTasks(
       state = new int[search.system.places()];
       pending = Stream.generate(Block::new).limit(search.partitions()).toList();
       if (depth == 1 && partition == 0) {
-        search.system.initialStates().forEach(initial -> send(initial, 0));
+        search.system.initialStates().forEach(initial -> send(initial, /* predecessor= */ 0));
       }
     }
 
@@ -104,6 +105,8 @@ record LevelTasks(
       }
     }
 
+    /// Expands states until a block is ready to be sent, and returns whether one is. At the end of
+    /// the input, the blocks that are not full are sent too.
     private boolean fill() {
       while (ready.isEmpty() && input.hasNext()) {
         byte[] block = input.next();
@@ -137,18 +140,18 @@ record LevelTasks(
     return binding.apply(_ -> absorb(prepare(), partition, received));
   }
 
-  private Result absorb(Cache own, int partition, Iterator<Tuple2<Integer, byte[]>> received) {
+  private Result absorb(Cache cached, int partition, Iterator<Tuple2<Integer, byte[]>> received) {
     // The set leaves the cache, so that a task that fails leaves no half-changed set behind.
     var set =
-        Optional.ofNullable(own.sets.remove(partition))
+        Optional.ofNullable(cached.sets.remove(partition))
             .filter(it -> it.depth == depth - 1)
             .map(Visited::set)
-            .orElseGet(() -> readVisited(own.search, partition));
-    var worker = own.search.system.worker();
-    var state = new int[own.search.system.places()];
+            .orElseGet(() -> readVisited(cached.search, partition));
+    var worker = cached.search.system.worker();
+    var state = new int[cached.search.system.places()];
     var found = new Block();
     var file = partition + "-" + UUID.randomUUID();
-    try (var writer = own.search.directory.write(depth, file)) {
+    try (var writer = cached.search.directory.stateWriter(depth, file)) {
       while (received.hasNext()) {
         byte[] block = received.next()._2();
         set.addAll(
@@ -157,7 +160,8 @@ record LevelTasks(
               worker.check(Block.read(block, at, state), depth);
               found.add(block, at);
             });
-        if (found.size() >= (received.hasNext() ? BLOCK_BYTES : 1)) {
+        boolean isLast = !received.hasNext();
+        if (found.size() >= BLOCK_BYTES || (isLast && found.size() > 0)) {
           writer.write(found.take());
         }
       }
@@ -165,7 +169,7 @@ record LevelTasks(
       var values = worker.newValues();
       var part =
           new Level.Part(file, counts.states(), writer.finish(), set.keyBytes(), set.indexBytes());
-      own.sets.put(partition, new Visited(set, depth));
+      cached.sets.put(partition, new Visited(set, depth));
       return new Result(part, values, counts);
     }
   }

@@ -47,7 +47,9 @@ final class SparkConnection {
       return current;
     }
     if (!Boolean.getBoolean(DEBUG)) {
-      new SparkConf(false).initializeLogIfNecessary(false, true); // or Spark would reset the levels
+      // Without this call, Spark would reset the levels.
+    new SparkConf(/* loadDefaults= */ false)
+        .initializeLogIfNecessary(/* isInterpreter= */ false, /* silent= */ true);
       Configurator.setAllLevels("", Level.OFF);
     }
     var conf = Master.settings(master);

@@ -44,10 +44,10 @@ final class StoredSearch<S, E> {
 
   /// Reads the stored levels below `end` that this process has not read yet.
   synchronized void readUpTo(int end) {
-    while (levels.size() < end && directory.has(levels.size())) {
-      var level = directory.read(levels.size());
+    while (levels.size() < end && directory.hasLevel(levels.size())) {
+      var level = directory.readLevel(levels.size());
       if (!levels.isEmpty() && !level.previous().equals(levels.getLast().id())) {
-        throw directory.inUse();
+        throw directory.inUseError();
       }
       if (!level.values().stream().allMatch(system::add)) {
         throw DistributedSystem.differs();
@@ -62,7 +62,7 @@ final class StoredSearch<S, E> {
     var previous = levels.isEmpty() ? id : levels.getLast().id();
     var level =
         new Level(id, previous, parts, values.stream().filter(system::add).toList(), counts);
-    directory.commit(levels.size(), level);
+    directory.finishLevel(levels.size(), level);
     levels.add(level);
   }
 
@@ -72,7 +72,7 @@ final class StoredSearch<S, E> {
 
   /// Returns the blocks of one partition of a level.
   Iterator<byte[]> blocks(int depth, int partition) {
-    return directory.read(depth, levels.get(depth).parts().get(partition));
+    return directory.readStates(depth, levels.get(depth).parts().get(partition));
   }
 
   /// A stored state, with the fingerprint of a predecessor.

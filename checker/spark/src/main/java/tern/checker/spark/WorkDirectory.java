@@ -69,19 +69,19 @@ final class WorkDirectory {
   /// version's search of the same model is set aside, with a line to `notes`.
   void open(SequencedMap<String, String> identity, Consumer<String> notes) {
     var file = new Path(root, IDENTITY);
-    if (!io("read", () -> files.exists(file))) {
-      if (io("read", () -> files.exists(root) && !isUnused())) {
+    if (!orFail("read", () -> files.exists(file))) {
+      if (orFail("read", () -> files.exists(root) && !isUnused())) {
         throw new UserError(name + " holds other files; name a new or empty --work-dir");
       }
-      commit(file, identity);
+      createAtomically(file, identity);
     }
-    var stored = read(file, Map.class);
+    var stored = readObject(file, Map.class);
     if (Objects.equals(stored.get(Identity.MODEL), identity.get(Identity.MODEL))
         && !Objects.equals(stored.get(Identity.VERSION), identity.get(Identity.VERSION))) {
       notes.accept(
           "%s was written by another version of Tern, so the exploration starts again; the old directory is kept as %s"
-              .formatted(name, io("rename", this::setAside)));
-      commit(file, identity);
+              .formatted(name, orFail("rename", this::setAside)));
+      createAtomically(file, identity);
       return;
     }
     identity.forEach((key, wanted) -> {
@@ -112,37 +112,39 @@ final class WorkDirectory {
             .allMatch(it -> it.getPath().getName().startsWith(DRAFT));
   }
 
-  boolean has(int depth) {
-    return io("read", () -> files.exists(done(depth)));
+  boolean hasLevel(int depth) {
+    return orFail("read", () -> files.exists(doneFile(depth)));
   }
 
-  Level read(int depth) {
-    return read(done(depth), Level.class);
+  Level readLevel(int depth) {
+    return readObject(doneFile(depth), Level.class);
   }
 
   /// Marks a level as finished, and deletes the files of its failed attempts.
-  void commit(int depth, Level level) {
-    commit(done(depth), level);
+  void finishLevel(int depth, Level level) {
+    createAtomically(doneFile(depth), level);
     var kept = level.parts().stream().map(Level.Part::file).toList();
-    var all = io("read", () -> files.globStatus(new Path(directory(depth), "*")));
+    var all = orFail("read", () -> files.globStatus(new Path(levelDirectory(depth), "*")));
     Stream.of(all)
         .filter(it -> !kept.contains(it.getPath().getName()))
-        .forEach(it -> io("write to", () -> files.delete(it.getPath(), false)));
+        .forEach(it ->
+            orFail("write to", () -> files.delete(it.getPath(), /* recursive= */ false)));
   }
 
-  private Path directory(int depth) {
+  private Path levelDirectory(int depth) {
     return new Path(root, "level-" + depth);
   }
 
-  private Path done(int depth) {
-    return directory(depth).suffix(".done");
+  private Path doneFile(int depth) {
+    return levelDirectory(depth).suffix(".done");
   }
 
-  private void commit(Path file, Object content) {
+  /// Writes a serialised object to a new file, which appears whole or not at all.
+  private void createAtomically(Path file, Object content) {
     var draft = new Path(root, DRAFT + UUID.randomUUID());
     var bytes = new ByteArrayOutputStream();
     boolean renamed =
-        io(
+        orFail(
             "write to",
             () -> {
               try (var out = new ObjectOutputStream(bytes)) {
@@ -155,17 +157,18 @@ final class WorkDirectory {
               return !files.exists(file) && files.rename(draft, file);
             });
     if (!renamed) {
-      throw inUse();
+      throw inUseError();
     }
   }
 
-  UserError inUse() {
+  UserError inUseError() {
     return new UserError(name + " is in use by another search; end that one first");
   }
 
-  private <T> T read(Path file, Class<T> type) {
-    byte[] bytes = io("read", () -> new Reader(file, files.getFileStatus(file).getLen()).next());
-    return io(
+  private <T> T readObject(Path file, Class<T> type) {
+    byte[] bytes =
+        orFail("read", () -> new Reader(file, files.getFileStatus(file).getLen()).next());
+    return orFail(
         "read",
         () -> {
           try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes))) {
@@ -176,15 +179,15 @@ final class WorkDirectory {
   }
 
   /// Returns the blocks of states of a part.
-  Iterator<byte[]> read(int depth, Level.Part part) {
+  Iterator<byte[]> readStates(int depth, Level.Part part) {
     return part.fileBytes() == 0
         ? Collections.emptyIterator()
-        : new Reader(new Path(directory(depth), part.file()), part.fileBytes());
+        : new Reader(new Path(levelDirectory(depth), part.file()), part.fileBytes());
   }
 
   /// Returns a writer for the states of one attempt of a task.
-  Writer write(int depth, String file) {
-    return new Writer(new Path(directory(depth), file));
+  Writer stateWriter(int depth, String file) {
+    return new Writer(new Path(levelDirectory(depth), file));
   }
 
   /// Reads the blocks of a file, and closes it after the last.
@@ -196,10 +199,11 @@ final class WorkDirectory {
     Reader(Path file, long length) {
       this.file = file;
       this.left = length;
-      if (length < BLOCK_HEADER || io("read", () -> files.getFileStatus(file).getLen()) != length) {
+      if (length < BLOCK_HEADER
+          || orFail("read", () -> files.getFileStatus(file).getLen()) != length) {
         throw damaged();
       }
-      this.in = io("read", () -> files.open(file));
+      this.in = orFail("read", () -> files.open(file));
     }
 
     @Override
@@ -212,7 +216,7 @@ final class WorkDirectory {
       if (!hasNext()) {
         throw new NoSuchElementException();
       }
-      return io("read", this::block);
+      return orFail("read", this::block);
     }
 
     private byte[] block() throws IOException {
@@ -246,21 +250,23 @@ final class WorkDirectory {
     }
 
     void write(byte[] block) {
-      io(
+      orFail(
           "write to",
           () -> {
-            out = out != null ? out : files.create(file, false);
+            if (out == null) {
+              out = files.create(file, /* overwrite= */ false);
+            }
             out.writeInt(block.length);
             out.writeInt(checksum(block));
             out.write(block);
-            return true;
+            return out;
           });
     }
 
     /// Makes the file durable, and returns its length.
     long finish() {
       long length =
-          io(
+          orFail(
               "write to",
               () -> {
                 try (var stream = out) {
@@ -278,7 +284,7 @@ final class WorkDirectory {
     public void close() {
       try (var unfinished = out) {
         if (unfinished != null) {
-          files.delete(file, false);
+          files.delete(file, /* recursive= */ false);
         }
       } catch (IOException | FSError _) {
         // The failure that left the file unfinished is being reported.
@@ -292,7 +298,8 @@ final class WorkDirectory {
     return (int) crc.getValue();
   }
 
-  private <T> T io(String verb, Callable<T> call) {
+  /// Runs a file operation, and turns its failure into the error "cannot VERB DIRECTORY".
+  private <T> T orFail(String verb, Callable<T> call) {
     try {
       return call.call();
     } catch (UserError e) {
