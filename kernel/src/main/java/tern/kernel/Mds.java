@@ -289,13 +289,14 @@ public record Mds(
   ///
   /// @param firstMap the MDS map to keep until the next incarnation starts
   public Mds blank(MdsMap firstMap) {
-    return instance(incarnation, firstMap, journal.reject(Entry.ExportGo.class::isInstance), true);
+    return instance(
+        incarnation, firstMap, journal.reject(Entry.ExportGo.class::isInstance), /* halted= */ true);
   }
 
   /// Returns the state of a new incarnation, which has only the given MDS map and the durable
   /// journal.
   public Mds begun(MdsMap firstMap) {
-    return instance(firstMap.incarnationOf(rank), firstMap, Vector.empty(), false);
+    return instance(firstMap.incarnationOf(rank), firstMap, Vector.empty(), /* halted= */ false);
   }
 
   private Mds instance(int incarnation, MdsMap map, Vector<Entry> journal, boolean halted) {
@@ -311,34 +312,34 @@ public record Mds(
         rank,
         incarnation,
         map,
-        TreeMap.empty(),
-        TreeMap.empty(),
-        TreeMap.empty(),
+        /* cache= */ TreeMap.empty(),
+        /* inodes= */ TreeMap.empty(),
+        /* exports= */ TreeMap.empty(),
         ExportQueue.of(maxSize),
-        TreeMap.empty(),
-        TreeMap.empty(),
+        /* imports= */ TreeMap.empty(),
+        /* ambiguousImports= */ TreeMap.empty(),
         Recovery.NONE,
-        Vector.empty(),
-        false,
-        Vector.empty(),
-        Vector.empty(),
-        TreeMap.empty(),
-        TreeSet.empty(),
-        null,
-        TreeMap.empty(),
-        TreeSet.empty(),
-        TreeSet.empty(),
-        TreeMap.empty(),
-        TreeSet.empty(),
-        0,
-        0,
+        /* contexts= */ Vector.empty(),
+        /* draining= */ false,
+        /* waiting= */ Vector.empty(),
+        /* journal= */ Vector.empty(),
+        /* durable= */ TreeMap.empty(),
+        /* durableImports= */ TreeSet.empty(),
+        /* durableError= */ null,
+        /* delayedExpires= */ TreeMap.empty(),
+        /* flushes= */ TreeSet.empty(),
+        /* clientPins= */ TreeSet.empty(),
+        /* locked= */ TreeMap.empty(),
+        /* uncommitted= */ TreeSet.empty(),
+        /* lastTid= */ 0,
+        /* importing= */ 0,
         SessionMap.NONE,
-        false,
-        false,
-        TreeMap.empty(),
+        /* askedToStop= */ false,
+        /* readonly= */ false,
+        /* requests= */ TreeMap.empty(),
         RemoteRequests.NONE,
         halted,
-        null);
+        /* assertion= */ null);
   }
 
   private IllegalStateException absent(String what, Dir d) {

@@ -34,7 +34,9 @@ public record Settings(
     TreeSet<Dir> unanswered) {
   /// The default configuration. TLA+: `NoSettings`.
   public static final Settings NONE =
-      new Settings(TreeMap.empty(), false, true, false, false, false);
+      new Settings(/* exportPins= */ TreeMap.empty(), /* thrashExports= */ false,
+          /* staleFreezes= */ true, /* injectSessionRace= */ false, /* laggy= */ false,
+          /* renames= */ false);
 
   /// Creates settings in which clients return every cap that is revoked.
   public Settings(
@@ -62,7 +64,7 @@ public record Settings(
       boolean staleFreezes,
       boolean injectSessionRace,
       boolean laggy) {
-    this(exportPins, thrashExports, staleFreezes, injectSessionRace, laggy, false);
+    this(exportPins, thrashExports, staleFreezes, injectSessionRace, laggy, /* renames= */ false);
   }
 
   /// Creates settings in which no rank is laggy, no directory is renamed, and clients return every
@@ -72,6 +74,6 @@ public record Settings(
       boolean thrashExports,
       boolean staleFreezes,
       boolean injectSessionRace) {
-    this(exportPins, thrashExports, staleFreezes, injectSessionRace, false);
+    this(exportPins, thrashExports, staleFreezes, injectSessionRace, /* laggy= */ false);
   }
 }

@@ -47,12 +47,13 @@ public record Step(
       @Nullable Assertion died,
       boolean killed,
       boolean running) {
-    this(rules, mds, effects, died, killed, running, false);
+    this(rules, mds, effects, died, killed, running, /* trims= */ false);
   }
 
   /// Starts a step from the given state, with no effects. TLA+: `Begin`.
   public static Step begin(Rules rules, Mds m) {
-    return new Step(rules, m, Vector.empty(), null, false, false, false);
+    return new Step(rules, m, /* effects= */ Vector.empty(), /* died= */ null,
+        /* killed= */ false, /* running= */ false, /* trims= */ false);
   }
 
   /// Returns the model's directory tree.

@@ -30,7 +30,7 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
   /// Returns a [Turn] that has no guards yet. A turn sees only one rank, so the caller must check
   /// that no other rank has failed an assertion (the spec's guard `Alive`).
   public static Turn of(Rules rules, Mds m) {
-    return new Turn(rules, m, null);
+    return new Turn(rules, m, /* failed= */ null);
   }
 
   /// Adds a guard, which is evaluated only if the earlier ones held. `conjunct` is its text in the

@@ -138,6 +138,6 @@ public final class Answering {
         nonces,
         inodes,
         Rank.UNKNOWN,
-        false);
+        /* error= */ false);
   }
 }

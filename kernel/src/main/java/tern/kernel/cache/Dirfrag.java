@@ -48,12 +48,14 @@ public record Dirfrag(
 
   /// Creates an authoritative dirfrag. TLA+: `AuthDirfrag`.
   public static Dirfrag auth(DirAuth dirAuth, TreeMap<Rank, Integer> replicas) {
-    return new Dirfrag(dirAuth, true, replicas, 0, 0, Dir.NONE, false, TreeSet.empty());
+    return new Dirfrag(dirAuth, /* auth= */ true, replicas, /* nonce= */ 0, /* authPins= */ 0,
+        Dir.NONE, /* frozen= */ false, /* state= */ TreeSet.empty());
   }
 
   /// Creates a replica of another rank's dirfrag. TLA+: `ReplicaDirfrag`.
   public static Dirfrag replica(DirAuth dirAuth, int nonce) {
-    return new Dirfrag(dirAuth, false, TreeMap.empty(), nonce, 0, Dir.NONE, false, TreeSet.empty());
+    return new Dirfrag(dirAuth, /* auth= */ false, /* replicas= */ TreeMap.empty(), nonce,
+        /* authPins= */ 0, Dir.NONE, /* frozen= */ false, /* state= */ TreeSet.empty());
   }
 
   /// Whether this dirfrag has an authority pair of its own. TLA+: `IsSubtreeRoot`. Ceph:

@@ -1,6 +1,5 @@
 package tern.kernel.cluster;
 
-import io.vavr.Tuple2;
 import io.vavr.collection.Traversable;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -38,14 +37,11 @@ public final class Enabled {
       var r = m.rank();
       all = all.appendAll(protocol(m));
       for (var row : cluster.net()) {
-        all =
-            all.appendAll(
-                row._2
-                    .get(r)
-                    .get()
-                    .headOption()
-                    .toVector()
-                    .flatMap(head -> withTrims(deliveries(r, row._1, head), cluster.budget())));
+        var p = row._1;
+        var channel = row._2.get(r).get();
+        if (!channel.isEmpty()) {
+          all = all.appendAll(withTrims(deliveries(r, p, channel.head()), cluster.budget()));
+        }
       }
       all = all.appendAll(withTrims(maps(m, cluster.maps().get(r).get().size()), cluster.budget()));
       all = all.appendAll(halt(m, cluster.monitor().map().stateOf(r), cluster.budget()));
@@ -57,7 +53,7 @@ public final class Enabled {
     return all.appendAll(monitor(cluster.monitor(), cluster.instances(), cluster.budget()));
   }
 
-  /// Whether an enabled event must happen eventually, rather than being optional. TLA+: `Owing`.
+  /// Whether an event is weakly fair: once enabled, it must happen eventually. TLA+: `Owing`.
   ///
   /// @param failing whether the event would complete a rank's failure. A failure consists of two
   ///   events, in either order: the rank crashes, and the monitor marks it as failed
@@ -224,8 +220,11 @@ public final class Enabled {
     return cluster
         .calls()
         .toVector()
-        .flatMap(lines ->
-            lines._2.get(r).get().up().headOption().toVector().map(call -> hear(r, lines._1, call)))
+        .flatMap(client -> {
+          var c = client._1;
+          var toRank = client._2.get(r).get().up();
+          return toRank.headOption().toVector().map(call -> hear(r, c, call));
+        })
         .reject(e -> e instanceof Event.ReconnectTick tick && sessions.containsKey(tick.c()));
   }
 
@@ -268,14 +267,20 @@ public final class Enabled {
     return cluster
         .calls()
         .toVector()
-        .flatMap(lines ->
-            wishes(rules, lines._1, cluster.budget())
-                .appendAll(
-                    lines
-                        ._2
-                        .toVector()
-                        .filter(line -> !line._2.down().isEmpty())
-                        .flatMap(line -> listen(lines._1, line._1, cluster.budget()))));
+        .flatMap(client -> ofClient(rules, client._1, client._2, cluster.budget()));
+  }
+
+  private static Vector<Event.AtClient> ofClient(
+      Rules rules, Client c, TreeMap<Rank, Calls.Line> lines, Budget budget) {
+    var all = wishes(rules, c, budget);
+    for (var line : lines) {
+      var r = line._1;
+      var fromRank = line._2.down();
+      if (!fromRank.isEmpty()) {
+        all = all.appendAll(listen(c, r, budget));
+      }
+    }
+    return all;
   }
 
   /// Returns the candidate events that consume a message from rank `r` to client `c`.
@@ -348,21 +353,12 @@ public final class Enabled {
     Vector<Event.AtRank> all = Vector.empty();
     if (budget.exports() > 0) {
       all =
-          all.appendAll(
-              rules
-                  .exports()
-                  .toVector()
-                  .filter(w -> w.from().equals(r))
-                  .map(w -> new Event.ExportDir(r, w.dir(), w.to())));
+          all.appendAll(exportsFrom(rules, r).map(w -> new Event.ExportDir(r, w.dir(), w.to())));
     }
     if (budget.queued() > 0) {
       all =
           all.appendAll(
-              rules
-                  .exports()
-                  .toVector()
-                  .filter(w -> w.from().equals(r))
-                  .map(w -> new Event.ExportDirNicely(r, w.dir(), w.to())));
+              exportsFrom(rules, r).map(w -> new Event.ExportDirNicely(r, w.dir(), w.to())));
     }
     if (budget.clears() > 0) {
       all = all.append(new Event.ClearExportQueue(r));
@@ -431,6 +427,11 @@ public final class Enabled {
     return budget.segments() > 0 ? all.append(new Event.StartSegment(r)) : all;
   }
 
+  /// Returns the exports that the model permits rank `r` to begin.
+  private static Vector<Rules.Wish> exportsFrom(Rules rules, Rank r) {
+    return rules.exports().toVector().filter(export -> export.from().equals(r));
+  }
+
   private static Vector<Event.AtRank> requests(Rank r, Rules.Request q) {
     return Vector.of(
         new Event.BeginRequest(r, q.dir(), q.want()), new Event.WaitWithPin(r, q.dir(), q.want()));
@@ -443,7 +444,8 @@ public final class Enabled {
       Monitor monitor, TreeMap<Rank, Instance> instances, Budget budget) {
     var ranks = monitor.map().state().keySet().toVector();
     var halted = ranks.filter(r -> instances.get(r).contains(Instance.HALTED));
-    Vector<Event.AtMonitor> all = monitor.asked().toVector().map(Enabled::answer);
+    Vector<Event.AtMonitor> all =
+        monitor.asked().toVector().map(asked -> grant(asked._1, asked._2));
     if (budget.standbys() > 0) {
       all = all.appendAll(halted.map(Event.PublishReplay::new));
     }
@@ -461,10 +463,11 @@ public final class Enabled {
     return budget.epochs() > 0 ? all.append(new Event.PublishEpoch()) : all;
   }
 
-  private static Event.AtMonitor answer(Tuple2<Rank, MdsMap.State> asked) {
-    return asked._2 == MdsMap.State.STOPPED
-        ? new Event.PublishStopped(asked._1)
-        : new Event.PublishWanted(asked._1);
+  /// Returns the event in which the monitor grants the state that rank `r` has asked for.
+  private static Event.AtMonitor grant(Rank r, MdsMap.State wanted) {
+    return wanted == MdsMap.State.STOPPED
+        ? new Event.PublishStopped(r)
+        : new Event.PublishWanted(r);
   }
 
   private static Vector<Event.AtMonitor> untargeted(MdsMap map, Rank r) {

@@ -40,9 +40,10 @@ record InitialState(
     var ranks = shape.allRanks();
     var map = model.rules().firstMap();
     TreeMap<Rank, List<Dir>> owned = TreeMap.empty();
-    for (var root : shape.owner()) {
-      owned =
-          owned.put(root._2, region(shape, tree, root._1, owned.getOrElse(root._2, List.empty())));
+    for (var subtree : shape.owner()) {
+      var root = subtree._1;
+      var owner = subtree._2;
+      owned = owned.put(owner, region(shape, tree, root, owned.getOrElse(owner, List.empty())));
     }
     var start = new InitialState(shape, tree, owned, replicas(shape, tree));
     var sessions = start.firstSessionMaps();
@@ -70,32 +71,34 @@ record InitialState(
   /// Returns the holders of each dirfrag's replicas. A rank caches its own dirfrags, their
   /// children, the extra replicas of the shape, and the ancestors of all these. TLA+: `HeldFirst`.
   private static TreeMap<Dir, TreeSet<Rank>> replicas(Shape shape, Tree tree) {
-    var bounds =
-        shape
-            .owner()
-            .remove(Dir.ROOT)
-            .iterator()
-            .map(root -> root.update2(shape.ownerAtStart(tree.parentOf(root._1))));
-    var others =
-        shape
-            .allRanks()
-            .iterator()
-            .flatMap(r ->
-                shape
-                    .holds()
-                    .getOrElse(r, TreeSet.empty())
-                    .add(Dir.ROOT)
-                    .iterator()
-                    .map(d -> Tuple.of(d, r)));
-    return shape
-        .owner()
-        .iterator()
-        .concat(bounds)
-        .concat(others)
-        .flatMap(held -> tree.path(held._1).map(held::update1))
-        .filter(held -> !shape.ownerAtStart(held._1).equals(held._2))
-        .foldLeft(
-            TreeMap.empty(), (all, held) -> all.put(held._1, TreeSet.of(held._2), TreeSet::addAll));
+    TreeMap<Dir, TreeSet<Rank>> replicas = TreeMap.empty();
+    for (var subtree : shape.owner()) {
+      var root = subtree._1;
+      var owner = subtree._2;
+      replicas = withPathCached(shape, tree, replicas, root, owner);
+      if (!root.equals(Dir.ROOT)) {
+        var parentOwner = shape.ownerAtStart(tree.parentOf(root));
+        replicas = withPathCached(shape, tree, replicas, root, parentOwner);
+      }
+    }
+    for (var r : shape.allRanks()) {
+      for (var d : shape.holds().getOrElse(r, TreeSet.empty()).add(Dir.ROOT)) {
+        replicas = withPathCached(shape, tree, replicas, d, r);
+      }
+    }
+    return replicas;
+  }
+
+  /// Adds rank `r` as a holder of each dirfrag on the path to `last` that it does not own.
+  private static TreeMap<Dir, TreeSet<Rank>> withPathCached(
+      Shape shape, Tree tree, TreeMap<Dir, TreeSet<Rank>> replicas, Dir last, Rank r) {
+    var all = replicas;
+    for (var d : tree.path(last)) {
+      if (!shape.ownerAtStart(d).equals(r)) {
+        all = all.put(d, TreeSet.of(r), TreeSet::addAll);
+      }
+    }
+    return all;
   }
 
   /// Returns the initial cache entry of dirfrag `d` at rank `r`: a replica, or the authoritative
@@ -104,7 +107,7 @@ record InitialState(
     var dirAuth = shape.owner().get(d).map(DirAuth::sole).getOrElse(DirAuth.INHERIT);
     var holders = replicas.getOrElse(d, TreeSet.empty());
     return holders.contains(r)
-        ? Dirfrag.replica(dirAuth, 1)
+        ? Dirfrag.replica(dirAuth, /* nonce= */ 1)
         : Dirfrag.auth(dirAuth, holders.foldLeft(TreeMap.empty(), (all, q) -> all.put(q, 1)));
   }
 
@@ -113,7 +116,7 @@ record InitialState(
   static MdsMap firstMap(Shape shape) {
     var ranks = shape.allRanks();
     return new MdsMap(
-        1,
+        /* epoch= */ 1,
         ranks.foldLeft(TreeMap.empty(), (state, r) -> state.put(r, MdsMap.State.ACTIVE)),
         ranks.foldLeft(TreeMap.empty(), (incarnation, r) -> incarnation.put(r, 1)),
         ranks.foldLeft(
@@ -140,7 +143,7 @@ record InitialState(
                 durable.containsKey(d) || replicas.get(d).exists(holders -> holders.contains(r)))
             .foldLeft(durable.mapValues(_ -> INNER), (all, d) -> all.put(d, firstDirfrag(r, d)));
     var unpinned = TreeSet.<Pin>empty();
-    return Mds.recovered(rules, r, 1, Vector.empty())
+    return Mds.recovered(rules, r, /* incarnation= */ 1, Vector.empty())
         .begun(rules.firstMap())
         .withCache(cache)
         .withInodes(cache.mapValues(_ -> unpinned))
@@ -169,8 +172,10 @@ record InitialState(
             .toVector()
             .flatMap(client -> client._2.dirs().toVector().map(d -> Tuple.of(d, client._1)));
     for (var cap : caps.sorted()) {
-      for (var r : firstIssuers(cap._1, shape.clients().get(cap._2).get())) {
-        maps = maps.put(r, maps.get(r).get().withFirstCap(cap._1, cap._2));
+      var d = cap._1;
+      var c = cap._2;
+      for (var r : firstIssuers(d, shape.clients().get(c).get())) {
+        maps = maps.put(r, maps.get(r).get().withFirstCap(d, c));
       }
     }
     for (var client : shape.clients()) {

@@ -1,7 +1,5 @@
 package tern.kernel.cluster;
 
-import io.vavr.Tuple2;
-import io.vavr.collection.List;
 import io.vavr.collection.Traversable;
 import io.vavr.collection.TreeMap;
 import tern.kernel.Dir;
@@ -22,24 +20,19 @@ record ShapeValidator(int ranks, TreeMap<Dir, Dir> parent) {
   /// Checks that every dirfrag is a descendant of the root.
   void requireTree() {
     require(parent.containsKey(Dir.ROOT), "the tree has no root " + Dir.ROOT);
-    // Siblings are usually adjacent in name order, so only the first of each run is checked.
-    var firstSiblings =
-        parent
-            .foldLeft(
-                List.<Tuple2<Dir, Dir>>empty(),
-                (all, link) ->
-                    !all.isEmpty()
-                            && all.head()._2.equals(link._2)
-                            && !all.head()._1.equals(Dir.ROOT)
-                            && !link._1.equals(Dir.ROOT)
-                        ? all
-                        : all.prepend(link))
-            .reverse();
-    for (var link : firstSiblings) {
-      if (link._1.equals(Dir.ROOT) ? !link._2.equals(Dir.NONE) : !parent.containsKey(link._2)) {
+    Dir lastParent = null;
+    for (var link : parent) {
+      var d = link._1;
+      var above = link._2;
+      boolean isRoot = d.equals(Dir.ROOT);
+      // Siblings are usually adjacent in name order, so their parent is looked up only once.
+      boolean isValid =
+          isRoot ? above.equals(Dir.NONE) : above.equals(lastParent) || parent.containsKey(above);
+      if (!isValid) {
         throw new IllegalArgumentException(
-            link._1 + " cannot be in \"" + link._2 + "\": there is no such directory");
+            d + " cannot be in \"" + above + "\": there is no such directory");
       }
+      lastParent = isRoot ? null : above;
     }
     // A cycle needs a parent that does not sort before its child, so most trees skip this search.
     if (parent.exists(link -> link._2.compareTo(link._1) >= 0)) {

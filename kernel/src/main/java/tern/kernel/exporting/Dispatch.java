@@ -104,7 +104,8 @@ public final class Dispatch {
             .with(_ -> noted.apply(answered));
     return answered.waitingOnSlave().isEmpty()
         ? next.then(x ->
-            dispatchExportDir(x, new Context.DispatchExportDir(message.dir(), message.tid(), 0)))
+            dispatchExportDir(x, new Context.DispatchExportDir(message.dir(), message.tid(),
+                /* count= */ 0)))
         : next;
   }
 
@@ -225,7 +226,8 @@ public final class Dispatch {
   /// Sends the discover message and starts to freeze the whole subtree. The export's own auth pins
   /// keep the freeze from completing yet. TLA+: `StartDiscover`.
   private static Step startDiscover(Step t, Dir d, Export.Locking e, int size) {
-    var discovering = new Export.Discovering(e.peer(), e.tid(), e.pins(), e.remote(), false);
+    var discovering = new Export.Discovering(e.peer(), e.tid(), e.pins(), e.remote(),
+        /* remoteWaiters= */ false);
     var asked =
         count(t, ExportQueue::countLocked)
             .with(m -> m.withExport(d, discovering))
@@ -278,6 +280,6 @@ public final class Dispatch {
     var locking = new Export.Locking(dest, tid, TreeSet.empty());
     return authPinOn(count(t, counted).with(m -> m.withLastTid(tid)), d)
         .with(m -> m.withDirfrag(d, f -> f.flag(Flag.EXPORTING)).withExport(d, locking))
-        .then(x -> dispatchExportDir(x, new Context.DispatchExportDir(d, tid, 0)));
+        .then(x -> dispatchExportDir(x, new Context.DispatchExportDir(d, tid, /* count= */ 0)));
   }
 }

@@ -55,7 +55,7 @@ final class Reverse {
     var me = t.mds().rank();
     var notification =
         new Message.MExportDirNotify(
-            d, e.tid(), true, new DirAuth(me, e.peer()), DirAuth.sole(me), bounds);
+            d, e.tid(), /* wantsAck= */ true, new DirAuth(me, e.peer()), DirAuth.sole(me), bounds);
     return authPinOn(t, d).sendAll(e.notifyAckWaiting(), notification);
   }
 }

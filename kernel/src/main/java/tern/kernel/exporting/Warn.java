@@ -60,7 +60,7 @@ public final class Warn {
         new Message.MExportDirNotify(
             d,
             e.tid(),
-            true,
+            /* wantsAck= */ true,
             DirAuth.sole(m.rank()),
             new DirAuth(m.rank(), e.peer()),
             bounds(t.tree(), m, d));

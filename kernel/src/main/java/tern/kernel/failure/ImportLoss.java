@@ -43,10 +43,10 @@ final class ImportLoss {
       case Import.LoggingStart e -> Abort.importReverse(t, d, e);
       case Import.Acking e ->
           t.rules().repairs(Repair.FinishImportOfStopped) && hasStopped(t, e.peer())
-              ? importFinish(t, d, true, true)
+              ? importFinish(t, d, /* notify= */ true, /* last= */ true)
               : t.with(
                   m -> m.withAmbiguousImports(m.ambiguousImports().put(d, bounds(t.tree(), m, d))));
-      case Import.Finishing _ -> importFinish(t, d, true, true);
+      case Import.Finishing _ -> importFinish(t, d, /* notify= */ true, /* last= */ true);
       case Import.Aborting _ -> t;
     };
   }

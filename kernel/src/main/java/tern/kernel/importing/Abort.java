@@ -56,7 +56,7 @@ public final class Abort {
     var reversed =
         giveBack(adjustSubtreeAuth(unpinned, d, DirAuth.sole(e.peer())), d)
             .with(m -> m.withWaiting(m.waiting().map(w -> deferredLookUp(t.tree(), m, d, w))))
-            .submit(new Entry.EImportFinish(d, bounds, false));
+            .submit(new Entry.EImportFinish(d, bounds, /* success= */ false));
     return importNotifyAbort(EarlyTrimming.trimCache(reversed), d, aborting(e), bounds);
   }
 
@@ -112,7 +112,8 @@ public final class Abort {
     var told = e.withBystanders(e.bystanders().filter(m.map()::serves));
     var notification =
         new Message.MExportDirNotify(
-            d, e.tid(), true, new DirAuth(e.peer(), m.rank()), DirAuth.sole(e.peer()), bounds);
+            d, e.tid(), /* wantsAck= */ true, new DirAuth(e.peer(), m.rank()),
+                DirAuth.sole(e.peer()), bounds);
     var notified = endUnlessAwaited(t.sendAll(told.bystanders(), notification), d, told);
     return told.bystanders().isEmpty() ? notified : notified.killAt(KillPoint.ImportAborting);
   }

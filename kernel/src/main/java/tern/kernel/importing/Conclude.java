@@ -37,7 +37,7 @@ public final class Conclude {
       return t.die(Assertion.HandleExportFinishEntry);
     }
     return m.importOf(d).tid() == message.tid()
-        ? importFinish(t, d, false, message.last())
+        ? importFinish(t, d, /* notify= */ false, message.last())
         : t.die(Assertion.HandleExportFinishTid);
   }
 
@@ -97,11 +97,12 @@ public final class Conclude {
       var rank = x.mds().rank();
       var notification =
           new Message.MExportDirNotify(
-              d, e.tid(), false, new DirAuth(e.peer(), rank), DirAuth.sole(rank), bounds);
+              d, e.tid(), /* wantsAck= */ false, new DirAuth(e.peer(), rank), DirAuth.sole(rank),
+                  bounds);
       var told = notify ? x.sendAll(e.bystanders(), notification) : x;
       var logged =
           Abandon.erase(Abandon.importRemovePins(told, d, e, bounds), d)
-              .submit(new Entry.EImportFinish(d, bounds, true));
+              .submit(new Entry.EImportFinish(d, bounds, /* success= */ true));
       var merged = trySubtreeMerge(unfreezeTree(Trimming.processDelayedExpire(logged, d), d), d);
       return maybeSendPendingResolves(Caps.unpin(merged, e.peerExports()))
           .then(y -> isEmptyImport(y, d) ? EmptyImport.exportEmptyImport(y, d) : y);

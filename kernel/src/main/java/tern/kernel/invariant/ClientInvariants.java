@@ -20,43 +20,56 @@ public final class ClientInvariants {
 
   static boolean capsInv(
       Model model, TreeMap<Rank, CapView> ranks, TreeMap<Client, ClientState> clients) {
-    return clients.forAll(client ->
-        !client._2.isMounted()
-            || ranks.exists(rank -> rank._2.isUnsettled(client._1))
-            || model
-                .shape()
-                .clients()
-                .get(client._1)
-                .get()
-                .dirs()
-                .forAll(d -> isIssuedOnce(model, ranks, client._1, client._2, d)));
+    return clients.forAll(client -> agreesOnCaps(model, ranks, client._1, client._2));
   }
 
+  private static boolean agreesOnCaps(
+      Model model, TreeMap<Rank, CapView> ranks, Client c, ClientState k) {
+    return !k.isMounted()
+        || ranks.valuesIterator().exists(rank -> rank.isUnsettled(c))
+        || model
+            .shape()
+            .clients()
+            .get(c)
+            .get()
+            .dirs()
+            .forAll(d -> isIssuedOnce(model, ranks, c, k, d));
+  }
+
+  /// Whether client `c`, in state `k`, and the ranks agree on the client's caps on the file in `d`,
+  /// and at most one owner of `d` has issued one.
   private static boolean isIssuedOnce(
       Model model, TreeMap<Rank, CapView> ranks, Client c, ClientState k, Dir d) {
-    var others = model.shape().onReplica(d);
+    var replicaIssuers = model.shape().onReplica(d);
     var known = k.caps().getOrElse(d, TreeMap.empty());
     var issuers = ranks.filterValues(issuer -> issuer.issues(c, d));
+    var initial = model.shape().clients().get(c).get();
     boolean lost =
         k.unheard().contains(d)
-            || model
-                .shape()
-                .clients()
-                .get(c)
-                .get()
+            || initial
                 .elsewhere()
-                .exists(at -> at._2.contains(d) && !ranks.get(at._1).get().first().contains(c));
-    int owners = issuers.count(issuer -> !others.contains(issuer._1));
-    boolean hadAuthCap = model.shape().clients().get(c).get().caps().contains(d);
+                .keysIterator()
+                .exists(r -> initial.isElsewhere(r, d) && !ranks.get(r).get().first().contains(c));
+    int owners = issuers.keysIterator().count(r -> !replicaIssuers.contains(r));
+    boolean hadAuthCap = initial.caps().contains(d);
     return owners <= 1
         && (owners == 0 || !hadAuthCap || k.authCap().containsKey(d))
         && (!issuers.isEmpty() || lost)
         && known.keySet().equals(issuers.keySet())
-        && issuers.forAll(issuer ->
-            !issuer._2.caps().get(d).get().get(c).get().importing()
-                || ranks.remove(issuer._1).exists(q -> q._2.up() && q._2.logging().contains(d)))
-        && issuers.forAll(issuer ->
-            agrees(issuer._2, c, d, known.get(issuer._1).get(), others.contains(issuer._1)));
+        && issuers.keysIterator().forAll(r -> isImportingOnlyWhileLogged(ranks, r, c, d))
+        && issuers
+            .keysIterator()
+            .forAll(r ->
+                agrees(ranks.get(r).get(), c, d, known.get(r).get(), replicaIssuers.contains(r)));
+  }
+
+  /// Whether the cap that `issuer` has issued is marked as importing only if another rank is still
+  /// journaling caps for `d`.
+  private static boolean isImportingOnlyWhileLogged(
+      TreeMap<Rank, CapView> ranks, Rank issuer, Client c, Dir d) {
+    var cap = ranks.get(issuer).get().caps().get(d).get().get(c).get();
+    return !cap.importing()
+        || ranks.remove(issuer).valuesIterator().exists(q -> q.up() && q.logging().contains(d));
   }
 
   private static boolean agrees(CapView issuer, Client c, Dir d, Held known, boolean elsewhere) {
@@ -69,12 +82,18 @@ public final class ClientInvariants {
 
   static boolean sessionsAgreeInv(
       Model model, TreeMap<Rank, SessionView> ranks, TreeMap<Client, ClientState> clients) {
-    return clients.forAll(client ->
-        !client._2.isMounted()
-            || ranks.forAll(rank ->
-                !rank._2.queued().contains(client._1)
-                    && (!rank._2.clients().contains(client._1)
-                        || client._2.sessions().get(rank._1).contains(Standing.OPEN))));
+    return clients.forAll(client -> agreesOnSessions(ranks, client._1, client._2));
+  }
+
+  private static boolean agreesOnSessions(
+      TreeMap<Rank, SessionView> ranks, Client c, ClientState k) {
+    return !k.isMounted()
+        || ranks.forAll(rank -> {
+          var r = rank._1;
+          var view = rank._2;
+          return !view.queued().contains(c)
+              && (!view.clients().contains(c) || k.sessions().get(r).contains(Standing.OPEN));
+        });
   }
 
   static boolean evictionInv(Model model, Mds m) {
@@ -104,18 +123,19 @@ public final class ClientInvariants {
     }
     return k.authCap()
             .forAll(auth -> k.caps().get(auth._1).exists(from -> from.containsKey(auth._2)))
-        && k.caps()
-            .forAll(held -> {
-              var others = model.shape().onReplica(held._1);
-              if (!others.isEmpty() && !k.instances().isEmpty()) {
-                return true;
-              }
-              var owned = held._2.filterKeys(r -> !others.contains(r)).values();
-              return (owned.isEmpty()
-                      || k.authCap().containsKey(held._1)
-                      || !allBeganWithAuthCap(model, held._1))
-                  && owned.map(Held::mseq).distinct().size() == owned.size();
-            });
+        && k.caps().forAll(file -> hasOneAuthCap(model, k, file._1, file._2));
+  }
+
+  /// Checks `ClientCapsInv` for the client's `caps` on the file in `d`.
+  private static boolean hasOneAuthCap(
+      Model model, ClientState k, Dir d, TreeMap<Rank, Held> caps) {
+    var replicaIssuers = model.shape().onReplica(d);
+    if (!replicaIssuers.isEmpty() && !k.instances().isEmpty()) {
+      return true;
+    }
+    var owned = caps.filterKeys(r -> !replicaIssuers.contains(r)).values();
+    return (owned.isEmpty() || k.authCap().containsKey(d) || !allBeganWithAuthCap(model, d))
+        && owned.map(Held::mseq).distinct().size() == owned.size();
   }
 
   /// Whether every client with a cap in `d` began with an auth cap. A cap that was gathered from a

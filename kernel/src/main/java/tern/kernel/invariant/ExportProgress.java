@@ -27,7 +27,9 @@ record ExportProgress(
     TreeSet<Dir> imports) {
   private static final ExportProgress DISTURBED =
       new ExportProgress(
-          false, false, TreeSet.empty(), TreeSet.empty(), TreeSet.empty(), TreeSet.empty());
+          /* undisturbed= */ false,
+          /* begun= */ false,
+          TreeSet.empty(), TreeSet.empty(), TreeSet.empty(), TreeSet.empty());
 
   static ExportProgress of(Model model, Mds m) {
     int attempts = m.lastTid(); // attempts are numbered from 1
@@ -41,8 +43,8 @@ record ExportProgress(
     return disturbed
         ? DISTURBED
         : new ExportProgress(
-            true,
-            attempts == 1,
+            /* undisturbed= */ true,
+            /* begun= */ attempts == 1,
             roots(m, export -> !(export instanceof Export.Cancelling)),
             roots(m, ExportProgress::mustContinue),
             roots(m, Export.Prepping.class::isInstance),
@@ -67,8 +69,10 @@ record ExportProgress(
     return !isUndisturbed(before)
         || !isUndisturbed(after)
         || before.forAll(rank -> {
-          var accepted = rank._2.prepping.filter(d -> isImported(before, d));
-          return after.get(rank._1).get().running.containsAll(rank._2.required.addAll(accepted))
+          var r = rank._1;
+          var progress = rank._2;
+          var accepted = progress.prepping.filter(d -> isImported(before, d));
+          return after.get(r).get().running.containsAll(progress.required.addAll(accepted))
               && accepted.forAll(d -> isImported(after, d));
         });
   }

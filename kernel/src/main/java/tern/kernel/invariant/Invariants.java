@@ -31,31 +31,31 @@ public final class Invariants {
               "SingleOwnerInv",
               "At most one rank considers itself the sole authority of a dirfrag.",
               "two servers answer for one directory.",
-              ranks(OwnershipInvariants::owned, OwnershipInvariants::singleOwnerInv)),
+              acrossRanks(OwnershipInvariants::owned, OwnershipInvariants::singleOwnerInv)),
           inv(
               "SingleWriterInv",
               "At most one rank may change a dirfrag. A rank may do so if it has the auth "
                   + "bit and has not frozen the dirfrag.",
               "two servers change one directory.",
-              ranks(OwnershipInvariants::writable, OwnershipInvariants::singleWriterInv)),
+              acrossRanks(OwnershipInvariants::writable, OwnershipInvariants::singleWriterInv)),
           inv(
               "DurableOwnerInv",
               "Every dirfrag is in the durable journal of some rank.",
               "after a crash of all ranks nobody owns the directory.",
-              ranks(Ownership::durable, JournalInvariants::durableOwnerInv)),
+              acrossRanks(Ownership::durable, JournalInvariants::durableOwnerInv)),
           inv(
               "SingleDurableOwnerInv",
               "At most one rank's durable journal says that the rank owns a dirfrag "
                   + "unambiguously.",
               "after a crash of all ranks two servers claim the directory.",
-              ranks(Ownership::durable, JournalInvariants::singleDurableOwnerInv)),
+              acrossRanks(Ownership::durable, JournalInvariants::singleDurableOwnerInv)),
           inv(
               "SingleCandidateInv",
               "If no durable journal owns a dirfrag unambiguously, at most one has an "
                   + "ambiguous import of it.",
               "after a crash both importers give the directory up, or the one with the "
                   + "older copy keeps it.",
-              ranks(Ownership::durable, JournalInvariants::singleCandidateInv)),
+              acrossRanks(Ownership::durable, JournalInvariants::singleCandidateInv)),
           inv(
               "JournalAuthInv",
               "A rank's cache agrees with its journal, including entries that are not "
@@ -63,18 +63,18 @@ public final class Invariants {
                   + "names the rank first, and marks one as ambiguous exactly while its import "
                   + "is in progress.",
               "a rank recovers with different subtrees than it had.",
-              eachUp(JournalInvariants::journalAuthInv)),
+              eachServingRank(JournalInvariants::journalAuthInv)),
           inv(
               "AuthBitInv",
               "A rank has the auth bit of a dirfrag exactly if the authority pair names "
                   + "the rank first, or the rank has yet to finish exporting the dirfrag.",
               "a rank changes a directory that it has exported.",
-              eachUp(PhaseInvariants::authBitInv)),
+              eachServingRank(PhaseInvariants::authBitInv)),
           inv(
               "DirAuthByPhaseInv",
-              "The authority pair of a migrating subtree matches the phase of its " + "migration.",
+              "The authority pair of a migrating subtree matches the phase of its migration.",
               "requests are sent to the wrong server.",
-              eachUp(PhaseInvariants::dirAuthByPhaseInv)),
+              eachServingRank(PhaseInvariants::dirAuthByPhaseInv)),
           inv(
               "FrozenUntouchedInv",
               "A directory that an exporter has frozen is a subtree root, and no rank runs "
@@ -82,21 +82,21 @@ public final class Invariants {
                   + "exporter fail after the export is durable: it does not wait for the "
                   + "exporter's last message.",
               "a request changes data that have already been sent.",
-              ranks(FreezeView::of, PhaseInvariants::frozenUntouchedInv)),
+              acrossRanks(FreezeView::of, PhaseInvariants::frozenUntouchedInv)),
           inv(
               "PinsAccountedInv",
               "Every auth pin on a dirfrag is held by a local or remote request, a lock, a "
                   + "migration, the dirfrag's own freeze, or an import of caps from a replica "
                   + "holder.",
               "a leaked auth pin keeps a subtree from ever freezing.",
-              eachUp(PinInvariants::pinsAccountedInv)),
+              eachServingRank(PinInvariants::pinsAccountedInv)),
           inv(
               "FlagsAccountedInv",
               "Every migration flag of a dirfrag and every pin on an inode belongs to a "
                   + "migration in progress, or to an import of caps from a replica holder. Only "
                   + "the owner of a dirfrag flags it as empty.",
               "a cache can never be trimmed, or a server cannot stop.",
-              eachUp(PinInvariants::flagsAccountedInv)),
+              eachServingRank(PinInvariants::flagsAccountedInv)),
           inv(
               "LocksExclusiveInv",
               "No request holds a lock on the path of a subtree while its export holds its "
@@ -104,14 +104,14 @@ public final class Invariants {
                   + "subtree's bounds are exempt, because some arise after the export has taken "
                   + "its locks.",
               "a directory is renamed or changed while it migrates.",
-              eachUp(PinInvariants::locksExclusiveInv)),
+              eachServingRank(PinInvariants::locksExclusiveInv)),
           inv(
               "AttemptsInv",
               "The exports of a rank have distinct attempt numbers, none greater than the "
                   + "rank's counter. A rank never migrates a subtree to or from itself, and "
                   + "neither the exporter nor the importer is a bystander of an import.",
-              "a message is applied to the wrong attempt, or a rank waits for its own " + "answer.",
-              eachUp(AttemptInvariants::attemptsInv)),
+              "a message is applied to the wrong attempt, or a rank waits for its own answer.",
+              eachServingRank(AttemptInvariants::attemptsInv)),
           inv(
               "ReferencesInv",
               "Every object that an export's request refers to is cached, even after "
@@ -119,14 +119,14 @@ public final class Invariants {
                   + "starts. An export holds no auth pin inside the subtree that it has "
                   + "frozen. The parts of a split export lie inside its subtree.",
               "a request uses a trimmed object, or the wrong subtree is queued again.",
-              eachUp(AttemptInvariants::referencesInv)),
+              eachServingRank(AttemptInvariants::referencesInv)),
           inv(
               "SessionsAccountedInv",
               "A session has one importing mark for each import in ACKING that brought "
                   + "caps of its client, and one for each pending journal entry that opens the "
                   + "session for imported caps.",
               "a session can never be closed, and its client never evicted.",
-              eachUp(PinInvariants::sessionsAccountedInv)),
+              eachServingRank(PinInvariants::sessionsAccountedInv)),
           inv(
               "QueueAccountedInv",
               "The exporter's counters are exact: the number of exports in LOCKING, the "
@@ -134,50 +134,50 @@ public final class Invariants {
                   + "export. An export past LOCKING counts at least the size of its root "
                   + "dirfrag.",
               "too many exports run at the same time, or no export starts again.",
-              eachUp(QueueInvariants::queueAccountedInv)),
+              eachServingRank(QueueInvariants::queueAccountedInv)),
           inv(
               "QueueMovesInv",
               "If a rank has no export in progress, its queue holds no export that could "
                   + "begin. With the repair ResumeAfterCancel, the queue may wait for the end "
                   + "of a recovery, since no export can begin before that.",
               "a queued export waits until an unrelated event processes the queue.",
-              eachUp(QueueInvariants::queueMovesInv)),
+              eachServingRank(QueueInvariants::queueMovesInv)),
           inv(
               "AuditInv",
               "At every serving rank, the export and import entries agree with the subtree "
                   + "map, as the migrator's audit requires.",
-              "the audit that Ceph Nautilus runs at the end of an export crashes the " + "server.",
-              eachUp(AssertionInvariants::auditInv)),
+              "the audit that Ceph Nautilus runs at the end of an export crashes the server.",
+              eachServingRank(AssertionInvariants::auditInv)),
           inv(
               "CacheTreeInv",
               "A rank that owns a directory's inode also caches the directory's dirfrag. "
                   + "The parent of every cached inode or dirfrag is cached.",
               "a rank cannot direct others to a directory's owner, and bystanders are not "
                   + "notified.",
-              eachUp(CacheInvariants::cacheTreeInv)),
+              eachServingRank(CacheInvariants::cacheTreeInv)),
           inv(
               "ReplicaMapInv",
               "In a quiescent state, the replica map of a dirfrag's owner lists exactly the"
                   + " serving ranks that hold a replica.",
               "a replica holder is not notified when the subtree migrates, or a lock waits "
                   + "forever for a rank that holds no replica.",
-              quiet(ReplicaView::of, QuietInvariants::replicaMapInv)),
+              whenQuiet(ReplicaView::of, QuietInvariants::replicaMapInv)),
           inv(
               "StoppedReplicasInv",
               "In a quiescent state, no replica map lists a rank that has stopped.",
               "a lock waits forever for the stopped rank's answer, and clients hang.",
-              quiet(QuietInvariants::listsStopped, QuietInvariants::stoppedReplicasInv)),
+              whenQuiet(QuietInvariants::listsStopped, QuietInvariants::stoppedReplicasInv)),
           inv(
               "QuietViewInv",
               "In a quiescent state, every rank that caches a dirfrag knows its owner.",
               "requests are sent to the wrong server forever.",
-              quiet(AuthorityView::of, QuietInvariants::quietViewInv)),
+              whenQuiet(AuthorityView::of, QuietInvariants::quietViewInv)),
           inv(
               "QuietOwnerInv",
               "In a quiescent state, every dirfrag has an owner, and no dirfrag is frozen "
                   + "or freezing.",
               "nobody serves a directory.",
-              quiet(OwnerView::of, QuietInvariants::quietOwnerInv)),
+              whenQuiet(OwnerView::of, QuietInvariants::quietOwnerInv)),
           inv(
               "CapsInv",
               "In a quiescent state, a mounted client and the owner of a directory agree on"
@@ -232,7 +232,7 @@ public final class Invariants {
               "A rank that knows a client to be blacklisted keeps its session only while "
                   + "an import marks the session.",
               "an evicted client keeps its caps, and other clients wait for them.",
-              eachUp(ClientInvariants::blacklistInv)),
+              eachServingRank(ClientInvariants::blacklistInv)),
           inv(
               "ClientCapsInv",
               "A mounted client's caps for one file have distinct migration counts, and "
@@ -272,7 +272,7 @@ public final class Invariants {
                   + "interfered: a failure, a read-only rank or the stop of another rank, or in "
                   + "the model a lock, a waiting request or a missing export target.",
               "every export is cancelled, so load is never balanced and no rank can stop.",
-              quiet(ExportResult::of, ExportResult::exportMovesInv)),
+              whenQuiet(ExportResult::of, ExportResult::exportMovesInv)),
           inv(
               "QuietRecoveryInv",
               "In a quiescent state, no rank waits for a resolve, a rejoin, another rank's "
@@ -282,39 +282,39 @@ public final class Invariants {
                   + "wait for a starting rank, since Ceph repeats it when that rank is active.",
               "the next recovery waits for a message that never arrives, or an inode stays "
                   + "pinned forever.",
-              quiet(QuietInvariants::hasRecovered, QuietInvariants::quietRecoveryInv)),
+              whenQuiet(QuietInvariants::hasRecovered, QuietInvariants::quietRecoveryInv)),
           inv(
               "NoncesInv",
               "In a quiescent state, each replica has the nonce (version number) that its "
                   + "owner has recorded for it.",
               "the owner ignores the expire message of a dropped replica, and can never "
                   + "trim the dirfrag.",
-              quiet(Nonces::of, QuietInvariants::noncesInv)),
+              whenQuiet(Nonces::of, QuietInvariants::noncesInv)),
           inv(
               "QuietSubtreesInv",
               "In a quiescent state, no subtree root has the same authority as its parent, "
                   + "except the auxiliary subtrees that export pins and mds_thrash_exports "
                   + "create.",
               "the subtree map grows with every migration.",
-              quiet(QuietInvariants::hasMerged, QuietInvariants::quietSubtreesInv)),
+              whenQuiet(QuietInvariants::hasMerged, QuietInvariants::quietSubtreesInv)),
           inv(
               "DeferredInv",
               "Every deferred cache expire belongs to a migration in progress. Every "
                   + "session that is neither open nor stale waits for a pending journal entry. "
                   + "The dirfrag of every pending EImportStart is cached.",
               "deferred work is never done, or uses a trimmed object.",
-              eachUp(DeferredInvariants::deferredInv)),
+              eachServingRank(DeferredInvariants::deferredInv)),
           inv(
               "FrozenUnpinnedInv",
               "A frozen dirfrag has no auth pin.",
               "an operation relies on a dirfrag that is migrating to another rank.",
-              eachUp(PhaseInvariants::frozenUnpinnedInv)),
+              eachServingRank(PhaseInvariants::frozenUnpinnedInv)),
           inv(
               "CommittedExportInv",
-              "An export leaves LOCKING only after the dentry of its directory is " + "committed.",
+              "An export leaves LOCKING only after the dentry of its directory is committed.",
               "the importer journals a directory whose creation the exporter loses in a "
                   + "crash.",
-              eachUp(PhaseInvariants::committedExportInv)),
+              eachServingRank(PhaseInvariants::committedExportInv)),
           prop(
               "OwnershipProp",
               "Migration refines Ownership: the durable journals always name exactly one "
@@ -336,7 +336,7 @@ public final class Invariants {
                   + "rank, a lock, or a request that waits for the freeze. The exporter may "
                   + "cancel after a refusal, even if its cause has passed.",
               "exports fail without a cause, and no subtree migrates.",
-              steps(ExportProgress::of, ExportProgress::exportSucceedsProp)),
+              ofSteps(ExportProgress::of, ExportProgress::exportSucceedsProp)),
           prop(
               "BlacklistProp",
               "A running rank never removes a client from its blacklist. It kills a "
@@ -344,58 +344,44 @@ public final class Invariants {
                   + "restarted rank may also kill the session of a client that did not "
                   + "reconnect.",
               "a blacklisted client opens a new session, or receives caps.",
-              steps(BlacklistView::of, BlacklistView::blacklistProp)));
+              ofSteps(BlacklistView::of, BlacklistView::blacklistProp)));
 
   private static final Vector<Property> MUST_BE_FOUND =
       Vector.of(
-          reach("ReachExportLocking", "", someRank(ReachClaims.exports(Export.Locking.class))),
-          reach(
-              "ReachExportDiscovering",
-              "",
-              someRank(ReachClaims.exports(Export.Discovering.class))),
-          reach("ReachExportFreezing", "", someRank(ReachClaims.exports(Export.Freezing.class))),
-          reach("ReachExportPrepping", "", someRank(ReachClaims.exports(Export.Prepping.class))),
-          reach("ReachExportWarning", "", someRank(ReachClaims.exports(Export.Warning.class))),
-          reach("ReachExportExporting", "", someRank(ReachClaims.exports(Export.Exporting.class))),
-          reach(
-              "ReachExportLoggingFinish",
-              "",
-              someRank(ReachClaims.exports(Export.LoggingFinish.class))),
-          reach("ReachExportNotifying", "", someRank(ReachClaims.exports(Export.Notifying.class))),
-          reach(
-              "ReachExportCancelling", "", someRank(ReachClaims.exports(Export.Cancelling.class))),
-          reach("ReachExportQueued", "", someRank(ReachClaims::isQueued)),
-          reach("ReachExportSplit", "", someRank(ReachClaims::isSplit)),
-          reach(
-              "ReachImportDiscovering",
-              "",
-              someRank(ReachClaims.imports(Import.Discovering.class))),
-          reach(
-              "ReachImportDiscovered", "", someRank(ReachClaims.imports(Import.Discovered.class))),
-          reach("ReachImportPrepping", "", someRank(ReachClaims.imports(Import.Prepping.class))),
-          reach("ReachImportPrepped", "", someRank(ReachClaims.imports(Import.Prepped.class))),
-          reach(
-              "ReachImportLoggingStart",
-              "",
-              someRank(ReachClaims.imports(Import.LoggingStart.class))),
-          reach("ReachImportAcking", "", someRank(ReachClaims.imports(Import.Acking.class))),
-          reach("ReachImportFinishing", "", someRank(ReachClaims.imports(Import.Finishing.class))),
-          reach("ReachImportAborting", "", someRank(ReachClaims.imports(Import.Aborting.class))),
-          reach("ReachReplay", "", someRank(ReachClaims.runsIn(State.REPLAY))),
-          reach("ReachResolve", "", someRank(ReachClaims.runsIn(State.RESOLVE))),
-          reach("ReachReconnect", "", someRank(ReachClaims.runsIn(State.RECONNECT))),
-          reach("ReachRejoin", "", someRank(ReachClaims.runsIn(State.REJOIN))),
-          reach("ReachRecovered", "", someRank(ReachClaims::isRecovered)),
-          reach("ReachAmbiguousImport", "", someRank(ReachClaims::isInDoubt)),
+          reachAtRank("ReachExportLocking", ReachClaims.exports(Export.Locking.class)),
+          reachAtRank("ReachExportDiscovering", ReachClaims.exports(Export.Discovering.class)),
+          reachAtRank("ReachExportFreezing", ReachClaims.exports(Export.Freezing.class)),
+          reachAtRank("ReachExportPrepping", ReachClaims.exports(Export.Prepping.class)),
+          reachAtRank("ReachExportWarning", ReachClaims.exports(Export.Warning.class)),
+          reachAtRank("ReachExportExporting", ReachClaims.exports(Export.Exporting.class)),
+          reachAtRank("ReachExportLoggingFinish", ReachClaims.exports(Export.LoggingFinish.class)),
+          reachAtRank("ReachExportNotifying", ReachClaims.exports(Export.Notifying.class)),
+          reachAtRank("ReachExportCancelling", ReachClaims.exports(Export.Cancelling.class)),
+          reachAtRank("ReachExportQueued", ReachClaims::isQueued),
+          reachAtRank("ReachExportSplit", ReachClaims::isSplit),
+          reachAtRank("ReachImportDiscovering", ReachClaims.imports(Import.Discovering.class)),
+          reachAtRank("ReachImportDiscovered", ReachClaims.imports(Import.Discovered.class)),
+          reachAtRank("ReachImportPrepping", ReachClaims.imports(Import.Prepping.class)),
+          reachAtRank("ReachImportPrepped", ReachClaims.imports(Import.Prepped.class)),
+          reachAtRank("ReachImportLoggingStart", ReachClaims.imports(Import.LoggingStart.class)),
+          reachAtRank("ReachImportAcking", ReachClaims.imports(Import.Acking.class)),
+          reachAtRank("ReachImportFinishing", ReachClaims.imports(Import.Finishing.class)),
+          reachAtRank("ReachImportAborting", ReachClaims.imports(Import.Aborting.class)),
+          reachAtRank("ReachReplay", ReachClaims.runsIn(State.REPLAY)),
+          reachAtRank("ReachResolve", ReachClaims.runsIn(State.RESOLVE)),
+          reachAtRank("ReachReconnect", ReachClaims.runsIn(State.RECONNECT)),
+          reachAtRank("ReachRejoin", ReachClaims.runsIn(State.REJOIN)),
+          reachAtRank("ReachRecovered", ReachClaims::isRecovered),
+          reachAtRank("ReachAmbiguousImport", ReachClaims::isInDoubt),
           reach(
               "ReachCapMigrated",
               "A client's cap has migrated from one rank to another.",
               new Check.OfClient(ClientInvariants::reachCapMigrated)),
-          reach("ReachSessionStale", "", someRank(ReachClaims::hasStaleSession)),
+          reachAtRank("ReachSessionStale", ReachClaims::hasStaleSession),
           reach(
               "ReachHandover",
               "A dirfrag has a new owner, and no migration is in progress.",
-              ranks(ReachClaims.Held::of, ReachClaims::reachHandover)));
+              acrossRanks(ReachClaims.Held::of, ReachClaims::reachHandover)));
 
   private Invariants() {}
 
@@ -445,31 +431,38 @@ public final class Invariants {
   }
 
   private static Property reach(String name, String sentence, Check check) {
-    return new Property(name, Kind.REACH, sentence, "", check);
+    return new Property(name, Kind.REACH, sentence, /* withoutIt= */ "", check);
   }
 
+  /// Returns the check that every rank passes a test.
   private static Check eachRank(BiPredicate<Model, Mds> test) {
     return new Check.OfRank(test);
   }
 
-  private static Check eachUp(BiPredicate<Model, Mds> test) {
+  /// Returns the check that every serving rank passes a test.
+  private static Check eachServingRank(BiPredicate<Model, Mds> test) {
     return new Check.OfRank((model, m) -> !ServingRanks.isUp(m) || test.test(model, m));
   }
 
-  private static Check someRank(BiPredicate<Model, Mds> test) {
-    return new Check.OfRank(test);
+  /// Returns the claim that some rank passes a test in some state. Its name says what it means, so
+  /// it has no sentence.
+  private static Property reachAtRank(String name, BiPredicate<Model, Mds> test) {
+    return reach(name, /* sentence= */ "", new Check.OfRank(test));
   }
 
-  private static <V> Check ranks(
+  /// Returns a check of all ranks together. `view` extracts the part of a rank that `test` reads.
+  private static <V> Check acrossRanks(
       BiFunction<Model, Mds, V> view, BiPredicate<Model, TreeMap<Rank, V>> test) {
     return new Check.OfRanks<>(view, test);
   }
 
-  private static <V> Check steps(BiFunction<Model, Mds, V> view, Check.StepTest<V> test) {
+  /// Returns a check of the ranks' views before and after each step. It allows any initial state.
+  private static <V> Check ofSteps(BiFunction<Model, Mds, V> view, Check.StepTest<V> test) {
     return new Check.OfSteps<>(view, (_, _) -> true, test);
   }
 
-  private static <V> Check quiet(
+  /// Like [#acrossRanks], but checks only quiescent states.
+  private static <V> Check whenQuiet(
       BiFunction<Model, Mds, V> view, BiPredicate<Model, TreeMap<Rank, V>> test) {
     return new Check.WhenQuiet<>(new Check.OfRanks<>(view, test));
   }

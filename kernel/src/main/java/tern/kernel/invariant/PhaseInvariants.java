@@ -39,10 +39,16 @@ final class PhaseInvariants {
 
   static boolean dirAuthByPhaseInv(Model model, Mds m) {
     var tree = model.rules().tree();
-    return m.exports().forAll(entry -> is(m, entry._1, pairOf(m.rank(), entry._2)))
-        && m.imports().forAll(entry -> is(m, entry._1, pairOf(m.rank(), entry._2)))
-        && m.exports().forAll(entry -> isBack(tree, m, entry._1, entry._2))
-        && m.imports().forAll(entry -> isGivenBack(tree, m, entry._1, entry._2));
+    return m.exports().forAll(entry -> exportMatchesPhase(tree, m, entry._1, entry._2))
+        && m.imports().forAll(entry -> importMatchesPhase(tree, m, entry._1, entry._2));
+  }
+
+  private static boolean exportMatchesPhase(Tree tree, Mds m, Dir d, Export export) {
+    return hasPair(m, d, exporterPair(m.rank(), export)) && isBack(tree, m, d, export);
+  }
+
+  private static boolean importMatchesPhase(Tree tree, Mds m, Dir d, Import entry) {
+    return hasPair(m, d, importerPair(m.rank(), entry)) && isGivenBack(tree, m, d, entry);
   }
 
   /// Checks that an export in `CANCELLING` has left this rank as the sole authority of `d`, which
@@ -59,13 +65,14 @@ final class PhaseInvariants {
         || (m.holds(d) && authorityOf(tree, m, d).equals(DirAuth.sole(entry.peer())));
   }
 
-  private static boolean is(Mds m, Dir d, @Nullable DirAuth pair) {
+  /// Whether `d` is cached with this authority pair. True if no pair is required.
+  private static boolean hasPair(Mds m, Dir d, @Nullable DirAuth pair) {
     return pair == null || m.cache().get(d).exists(f -> f.dirAuth().equals(pair));
   }
 
   /// Returns the authority pair that the exporter `r` must have, or null if the phase requires no
   /// particular pair.
-  private static @Nullable DirAuth pairOf(Rank r, Export export) {
+  private static @Nullable DirAuth exporterPair(Rank r, Export export) {
     return switch (export) {
       case Export.Locking _, Export.Freezable _, Export.Cancelling _ -> null;
       case Export.Prepping _, Export.Warning _ -> new DirAuth(r, r);
@@ -77,7 +84,7 @@ final class PhaseInvariants {
 
   /// Returns the authority pair that the importer `r` must have, or null if the phase requires no
   /// particular pair.
-  private static @Nullable DirAuth pairOf(Rank r, Import entry) {
+  private static @Nullable DirAuth importerPair(Rank r, Import entry) {
     return switch (entry) {
       case Import.Discovering _, Import.Discovered _, Import.Prepping _, Import.Aborting _ -> null;
       case Import.Prepped i -> new DirAuth(i.peer(), r);

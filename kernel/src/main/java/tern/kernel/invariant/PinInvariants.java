@@ -27,31 +27,33 @@ final class PinInvariants {
   private PinInvariants() {}
 
   static boolean pinsAccountedInv(Model model, Mds m) {
-    var pinned = pinned(model.rules().tree(), m);
+    var pinned = expectedAuthPins(model.rules().tree(), m);
     return m.cache()
         .forAll(entry -> {
           var d = entry._1;
-          boolean ownFreeze = entry._2.freeze().equals(d) && !entry._2.frozen();
-          return entry._2.authPins() == pinned.getOrElse(d, 0) + (ownFreeze ? 1 : 0);
+          var dirfrag = entry._2;
+          boolean ownFreeze = dirfrag.freeze().equals(d) && !dirfrag.frozen();
+          return dirfrag.authPins() == pinned.getOrElse(d, 0) + (ownFreeze ? 1 : 0);
         });
   }
 
   /// Returns the number of auth pins that requests, locks, migrations and cap imports hold on each
   /// dirfrag. Dirfrags without such a pin are absent.
-  private static TreeMap<Dir, Integer> pinned(Tree tree, Mds m) {
+  private static TreeMap<Dir, Integer> expectedAuthPins(Tree tree, Mds m) {
     var requests = m.clientPins().iterator().concat(m.requests().keysIterator());
     var locks = m.locked().iterator().filter(lock -> lock._2).map(lock -> tree.parentOf(lock._1));
-    var owed = m.exports().iterator().flatMap(e -> e._2.pins());
+    var exportPins = m.exports().valuesIterator().flatMap(Export::pins);
     var roots = m.exports().iterator().filter(e -> pinsItsRoot(e._2)).map(e -> e._1);
-    var outliving = m.remoteRequests().aborted().iterator().flatMap(it -> it._2.pins());
+    var abortedRequests =
+        m.remoteRequests().aborted().valuesIterator().flatMap(it -> it.pins());
     var granted = m.remoteRequests().granted().toVector().map(it -> tree.parentOf(it.dir()));
     return count(
         requests
-            .concat(outliving)
+            .concat(abortedRequests)
             .concat(granted.iterator())
             .concat(locks)
             .concat(gathered(m))
-            .concat(owed)
+            .concat(exportPins)
             .concat(roots));
   }
 
@@ -77,20 +79,20 @@ final class PinInvariants {
 
   static boolean flagsAccountedInv(Model model, Mds m) {
     var prepared = m.imports().filterValues(Phases::isPrepared);
-    var inner = inner(prepared);
+    var importBounds = importBounds(prepared);
     return flagged(m, Flag.EXPORTING).equals(m.exports().keySet())
-        && flagged(m, Flag.EXPORTBOUND).equals(outer(model.rules().tree(), m))
+        && flagged(m, Flag.EXPORTBOUND).equals(exportBounds(model.rules().tree(), m))
         && flagged(m, Flag.IMPORTING).equals(prepared.keySet())
-        && inner.containsAll(flagged(m, Flag.IMPORTBOUND))
-        && pinned(m, Pin.IMPORTING).equals(where(m.imports(), Import.Discovered.class::isInstance))
-        && pinned(m, Pin.STICKY).equals(inner)
+        && importBounds.containsAll(flagged(m, Flag.IMPORTBOUND))
+        && inodesWith(m, Pin.IMPORTING).equals(where(m.imports(), Import.Discovered.class::isInstance))
+        && inodesWith(m, Pin.STICKY).equals(importBounds)
         && flagged(m, Flag.EMPTY).forAll(d -> m.dirfrag(d).auth())
-        && m.sessionMap().importingCaps().equals(awaited(m));
+        && m.sessionMap().importingCaps().equals(expectedImportingCaps(m));
   }
 
   /// Returns, for each dirfrag, the number of imports and pending journal entries that carry caps
   /// on its file.
-  private static TreeMap<Dir, Integer> awaited(Mds m) {
+  private static TreeMap<Dir, Integer> expectedImportingCaps(Mds m) {
     var taken =
         m.imports()
             .valuesIterator()
@@ -128,12 +130,12 @@ final class PinInvariants {
     return m.importing() == logging + acknowledged
         && m.sessionMap()
             .sessions()
-            .forAll(session -> session._2.importing() == marks(m, session._1));
+            .forAll(session -> session._2.importing() == importingMarks(m, session._1));
   }
 
   /// Returns the number of imports and pending journal entries that keep a client's session from
   /// being closed.
-  private static int marks(Mds m, Client c) {
+  private static int importingMarks(Mds m, Client c) {
     return m.journal().count(e -> opens(e, c))
         + m.imports()
             .valuesIterator()
@@ -150,7 +152,7 @@ final class PinInvariants {
     return where(m.cache(), f -> f.state().contains(flag));
   }
 
-  private static TreeSet<Dir> pinned(Mds m, Pin pin) {
+  private static TreeSet<Dir> inodesWith(Mds m, Pin pin) {
     return where(m.inodes(), pins -> pins.contains(pin));
   }
 
@@ -161,7 +163,7 @@ final class PinInvariants {
   }
 
   /// Returns the bounds (nested subtree roots) of the subtrees that are frozen for export.
-  private static TreeSet<Dir> outer(Tree tree, Mds m) {
+  private static TreeSet<Dir> exportBounds(Tree tree, Mds m) {
     return m.exports()
         .filterValues(Phases::isLate)
         .keysIterator()
@@ -169,7 +171,7 @@ final class PinInvariants {
   }
 
   /// Returns the bounds (nested subtree roots) of the subtrees that are being imported.
-  private static TreeSet<Dir> inner(TreeMap<Dir, Import> prepared) {
+  private static TreeSet<Dir> importBounds(TreeMap<Dir, Import> prepared) {
     return prepared
         .valuesIterator()
         .foldLeft(

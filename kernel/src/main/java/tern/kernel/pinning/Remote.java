@@ -22,7 +22,7 @@ public record Remote(
     boolean aborted) {
   /// The value for a request that has asked no other rank. TLA+: `NoRemote`.
   public static final Remote NONE =
-      new Remote(TreeMap.empty(), TreeSet.empty(), TreeSet.empty(), false);
+      new Remote(TreeMap.empty(), TreeSet.empty(), TreeSet.empty(), /* aborted= */ false);
 
   /// Whether some rank has granted an auth pin on the inode of `x`. TLA+: `PinnedAfar`.
   public boolean hasPinned(Dir x) {
@@ -52,6 +52,6 @@ public record Remote(
 
   /// Returns a copy marked as aborted.
   Remote withAborted() {
-    return new Remote(pinned, asked, waitingOnSlave, true);
+    return new Remote(pinned, asked, waitingOnSlave, /* aborted= */ true);
   }
 }

@@ -39,14 +39,14 @@ public record ExportQueue(
   /// Returns an empty queue with the given size limit. TLA+: `NoQueue`.
   public static ExportQueue of(int maxSize) {
     return new ExportQueue(
-        Vector.empty(),
+        /* entries= */ Vector.empty(),
         FIRST_GEN,
-        0,
-        0,
+        /* locking= */ 0,
+        /* exporting= */ 0,
         maxSize,
-        TreeMap.empty(),
-        TreeMap.empty(),
-        TreeMap.empty());
+        /* sizes= */ TreeMap.empty(),
+        /* parents= */ TreeMap.empty(),
+        /* splits= */ TreeMap.empty());
   }
 
   /// Whether the throttle allows the next export to start. TLA+: `Admits`.
@@ -102,7 +102,8 @@ public record ExportQueue(
   /// Returns a copy that records the split of an export into `n` parts. TLA+: `CountParts`. Ceph:
   /// `Migrator::dispatch_export_dir`.
   public ExportQueue countParts(Dir d, Rank dest, int split, int n) {
-    var base = isPart(d) ? splits.get(split).get().plus(n) : new ExportBase(d, dest, n, gen, false);
+    var base = isPart(d) ? splits.get(split).get().plus(n) : new ExportBase(d, dest, n, gen,
+        /* restart= */ false);
     return withSplits(splits.put(split, base));
   }
 

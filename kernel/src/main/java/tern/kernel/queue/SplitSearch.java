@@ -29,26 +29,48 @@ record SplitSearch(Nesting tree, int maxSize) {
       boolean complete,
       Vector<Dir> parts,
       int size) {
-    static final Seen NOTHING = new Seen(0, 0, Vector.empty(), false, true, Vector.empty(), 0);
+    static final Seen NOTHING =
+        new Seen(
+            /* found= */ 0,
+            /* skipped= */ 0,
+            /* results= */ Vector.empty(),
+            /* stopped= */ false,
+            /* complete= */ true,
+            /* parts= */ Vector.empty(),
+            /* size= */ 0);
 
+    /// Begins the visit of a dirfrag of size `own`.
     private Seen enter(int own) {
-      return new Seen(found, skipped, results, false, true, Vector.empty(), own);
+      return new Seen(
+          found, skipped, results, /* stopped= */ false,
+          /* complete= */ true, Vector.empty(), own);
     }
 
+    /// Notes that a child of the current dirfrag is busy.
     private Seen unfinished() {
-      return new Seen(found, skipped, results, stopped, false, parts, size);
+      return new Seen(
+          found, skipped, results, stopped,
+          /* complete= */ false, parts, size);
     }
 
+    /// Ends the visit of a complete dirfrag of size `own`.
     private Seen count(int own) {
-      return new Seen(found + own, skipped, results, false, true, parts, size);
+      return new Seen(
+          found + own, skipped, results, /* stopped= */ false,
+          /* complete= */ true, parts, size);
     }
 
+    /// Ends the visit of an incomplete dirfrag, whose parts are then exported separately.
     private Seen skip(int own) {
-      return new Seen(found, skipped + own, results.appendAll(parts), false, false, parts, size);
+      return new Seen(
+          found, skipped + own, results.appendAll(parts), /* stopped= */ false,
+          /* complete= */ false, parts, size);
     }
 
     private Seen stop() {
-      return new Seen(found, skipped, results, true, complete, parts, size);
+      return new Seen(
+          found, skipped, results, /* stopped= */ true,
+          complete, parts, size);
     }
   }
 
@@ -81,10 +103,12 @@ record SplitSearch(Nesting tree, int maxSize) {
   /// the parts found add up to `maxSize`. TLA+: `leave` of `Look`.
   private Seen leave(Seen outer, Dir nested, Seen inner) {
     var whole = !inner.stopped() && inner.complete();
-    var parts =
-        inner.stopped()
-            ? outer.parts().appendAll(inner.parts())
-            : whole ? outer.parts().append(nested) : outer.parts();
+    var parts = outer.parts();
+    if (inner.stopped()) {
+      parts = parts.appendAll(inner.parts());
+    } else if (whole) {
+      parts = parts.append(nested);
+    }
     return new Seen(
         inner.found(),
         inner.skipped(),

@@ -63,7 +63,7 @@ public final class Claims {
     var settled = t.with(m -> m.withAmbiguousImports(m.ambiguousImports().remove(d)));
     return claimed
         ? Abort.importReverse(settled, d, e)
-        : Conclude.importFinish(settled, d, true, true);
+        : Conclude.importFinish(settled, d, /* notify= */ true, /* last= */ true);
   }
 
   /// Whether the sender of a resolve message claims `d`. It does if `d` lies in a subtree that the

@@ -24,7 +24,7 @@ public final class Follow {
   /// `MDSRankDispatcher::handle_mds_map`.
   ///
   /// @param before the rank's previous MDS map
-  /// @param restarted whether some rank has a new incarnation
+  /// @param restarted whether some other rank has a new incarnation that must recover
   public static Step followRecovery(Step t, MdsMap before, boolean restarted) {
     boolean changed = t.mds().state() != before.stateOf(t.mds().rank());
     var gone = gone(t);

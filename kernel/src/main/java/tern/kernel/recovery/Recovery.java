@@ -50,15 +50,15 @@ public record Recovery(
   /// The state of a rank that has not yet taken part in a recovery.
   public static final Recovery NONE =
       new Recovery(
-          TreeSet.empty(),
-          TreeSet.empty(),
-          TreeMap.empty(),
-          false,
-          false,
-          TreeSet.empty(),
-          TreeSet.empty(),
-          TreeSet.empty(),
-          TreeSet.empty());
+          /* recoverySet= */ TreeSet.empty(),
+          /* resolveGather= */ TreeSet.empty(),
+          /* otherAmbiguousImports= */ TreeMap.empty(),
+          /* resolvesPending= */ false,
+          /* rejoinsPending= */ false,
+          /* rejoinGather= */ TreeSet.empty(),
+          /* rejoinSent= */ TreeSet.empty(),
+          /* rejoinAckGather= */ TreeSet.empty(),
+          /* rejoinAckSent= */ TreeSet.empty());
 
   /// Creates a recovery state in which the rank is not searching for the authority of any file.
   public Recovery(
@@ -108,9 +108,9 @@ public record Recovery(
         rejoinAckGather,
         rejoinAckSent,
         openInos,
-        false,
+        /* rejoinEnded= */ false,
         SnapTable.SYNCED,
-        false);
+        /* resolveDone= */ false);
   }
 
   /// Creates a recovery state in which no message is held back.

@@ -108,9 +108,9 @@ public final class Rejoins {
         .send(
             q,
             strong
-                ? new Message.MMDSCacheRejoin(true, replicas, TreeMap.empty())
+                ? new Message.MMDSCacheRejoin(/* strong= */ true, replicas, TreeMap.empty())
                 : new Message.MMDSCacheRejoin(
-                    false,
+                    /* strong= */ false,
                     replicas.mapValues(_ -> 0),
                     RejoinedCaps.capExports(
                         t.mds(), t.mds().recovery().foundAt(q).addAll(replicas.keySet()))));

@@ -15,7 +15,7 @@ import tern.kernel.Rank;
 public record Cap(int capId, int seq, int mseq, boolean importing) {
   /// Creates a cap that has arrived with an import. TLA+: `AddImportedCaps`.
   static Cap importing(int capId) {
-    return new Cap(capId, 0, 0, true);
+    return new Cap(capId, /* seq= */ 0, /* mseq= */ 0, /* importing= */ true);
   }
 
   /// Returns a copy whose flag `importing` has this value.
@@ -39,7 +39,7 @@ public record Cap(int capId, int seq, int mseq, boolean importing) {
   /// the migration count of `from`, the exporter's cap, and counts one more message to the client.
   /// TLA+: `merged`. Ceph: `Capability::merge`.
   Cap merged(Exported from) {
-    return new Cap(capId, seq + 1, from.mseq, false);
+    return new Cap(capId, seq + 1, from.mseq, /* importing= */ false);
   }
 
   /// Returns the form of this cap that is sent to the importer. TLA+: `ExportedCaps`.
@@ -80,7 +80,7 @@ public record Cap(int capId, int seq, int mseq, boolean importing) {
     /// Returns the placeholder that the importer reports instead of a cap when the cap's client has
     /// no session there. TLA+: `NoImportedCap`.
     static Imported none(int instance) {
-      return new Imported(0, 0, 0, instance);
+      return new Imported(/* capId= */ 0, /* issueSeq= */ 0, /* mseq= */ 0, instance);
     }
 
     /// Returns a description of the importer's cap, for the message that notifies the client of the

@@ -83,7 +83,7 @@ public record SessionMap(
 
   /// The session map without clients. TLA+: `NoSessions`.
   public static final SessionMap NONE =
-      new SessionMap(TreeMap.empty(), TreeMap.empty(), 0, TreeMap.empty());
+      new SessionMap(TreeMap.empty(), TreeMap.empty(), /* lastCapId= */ 0, TreeMap.empty());
 
   /// Whether the client has a session. TLA+: `HasSession`.
   boolean has(Client c) {
@@ -173,7 +173,8 @@ public record SessionMap(
   /// Returns a copy in which client `c` has an open session and a cap on the file in `d`. It is
   /// used to build the initial state.
   public SessionMap withFirstCap(Dir d, Client c) {
-    return withFirstSession(c).withReclaimed(d, c, new Cap(lastCapId + 1, 1, 0, false), true);
+    return withFirstSession(c).withReclaimed(d, c, new Cap(lastCapId + 1, /* seq= */ 1,
+        /* mseq= */ 0, /* importing= */ false), true);
   }
 
   /// Returns a copy that counts one more pin on the file in `d`. An import pins each file whose

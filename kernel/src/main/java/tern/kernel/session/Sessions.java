@@ -188,7 +188,7 @@ public final class Sessions {
     }
     var opening = known.enter(Session.State.OPENING);
     return with(t, map -> map.put(c, opening.connected() ? opening : opening.accepted()))
-        .submit(new Entry.ESession(c, true, opening.stateSeq()));
+        .submit(new Entry.ESession(c, /* open= */ true, opening.stateSeq()));
   }
 
   /// Closes a session at its client's request. The request is ignored if an import in progress
@@ -332,7 +332,8 @@ public final class Sessions {
   /// TLA+: `LogEnd`.
   static Step logEnd(Step t, Client c, Session.State state) {
     var left = leave(t, c, state);
-    return left.submit(new Entry.ESession(c, false, left.mds().sessionMap().session(c).stateSeq()));
+    return left.submit(new Entry.ESession(c, /* open= */ false,
+        left.mds().sessionMap().session(c).stateSeq()));
   }
 
   /// Moves a client's session to `state`, and stops all flushes from waiting for that client. TLA+:

@@ -47,7 +47,7 @@ public final class Maps {
     return switch (map.stateOf(t.mds().rank())) {
       case STARTING, REPLAY -> seen;
       case RESOLVE, RECONNECT, REJOIN, ACTIVE, STOPPING ->
-          follow(seen, before)
+          handleChanges(seen, before)
               .then(x -> StoppedPeers.dropStopped(x, before))
               .then(StoppedPeers::failDiscovers)
               .then(x -> resumeQueue(x, before))
@@ -76,9 +76,13 @@ public final class Maps {
     var map = t.mds().map();
     var ready = recovery.deferred().filterKeys(q -> map.isUp(q) && !map.isBootstrapping(q));
     var rest = recovery.withDeferred(recovery.deferred().removeAll(ready.keySet()));
-    return ready.foldLeft(
-        t.with(m -> m.withRecovery(rest)),
-        (x, held) -> held._2.foldLeft(x, (y, message) -> y.send(held._1, message)));
+    var step = t.with(m -> m.withRecovery(rest));
+    for (var q : ready.keysIterator()) {
+      for (var message : ready.get(q).get()) {
+        step = step.send(q, message);
+      }
+    }
+    return step;
   }
 
   /// Whether a new map moves this rank to `STOPPING` although the rank never saw itself as
@@ -91,59 +95,66 @@ public final class Maps {
 
   /// Reacts to the changes in a map, in this order: newly failed ranks, new incarnations, the
   /// progress of a recovery and, if this rank is active or stopping, newly stopped ranks.
-  private static Step follow(Step t, MdsMap before) {
+  private static Step handleChanges(Step t, MdsMap before) {
     var m = t.mds();
     var now = m.map();
     var failed = newly(State.FAILED, before, now).filter(before::isUp);
-    var joined = now.up().remove(m.rank()).filter(q -> isAnother(before, now, q));
-    boolean restarted = joined.exists(q -> !isNew(before, now, q));
-    var told = failed.foldLeft(t, (x, q) -> x.then(y -> Loss.handleMdsFailure(y, q)));
-    var followed =
-        joined
-            .foldLeft(told, (x, q) -> x.then(y -> join(y, before, q)))
-            .then(x -> Follow.followRecovery(x, before, restarted));
-    return now.isActiveOrStopping(m.rank())
-        ? newly(State.STOPPED, before, now)
-            .foldLeft(followed, (x, q) -> x.then(y -> Loss.handleMdsFailureOrStop(y, q)))
-        : followed;
+    var joined = now.up().remove(m.rank()).filter(q -> hasNewIncarnation(before, now, q));
+    boolean someJoinedRankRecovers = joined.exists(q -> !startsAfterStop(before, now, q));
+    var step = t;
+    for (var q : failed) {
+      step = step.then(x -> Loss.handleMdsFailure(x, q));
+    }
+    for (var q : joined) {
+      step = step.then(x -> handleNewIncarnation(x, before, q));
+    }
+    step = step.then(x -> Follow.followRecovery(x, before, someJoinedRankRecovers));
+    if (now.isActiveOrStopping(m.rank())) {
+      for (var q : newly(State.STOPPED, before, now)) {
+        step = step.then(x -> Loss.handleMdsFailureOrStop(x, q));
+      }
+    }
+    return step;
   }
 
+  /// Returns the ranks that are in `state` in the new map, but were not in the previous one.
   private static TreeSet<Rank> newly(State state, MdsMap before, MdsMap now) {
     return TreeSet.ofAll(
         now.state().filter((q, there) -> there == state && before.stateOf(q) != state).keySet());
   }
 
   /// Whether rank `q` was down in the previous map, or has a new incarnation.
-  private static boolean isAnother(MdsMap before, MdsMap now, Rank q) {
+  private static boolean hasNewIncarnation(MdsMap before, MdsMap now, Rank q) {
     return !before.isUp(q) || before.incarnationOf(q) != now.incarnationOf(q);
   }
 
   /// Whether rank `q` has started again after an orderly stop. Such a rank owns nothing and needs
   /// no recovery.
-  private static boolean isNew(MdsMap before, MdsMap now, Rank q) {
+  private static boolean startsAfterStop(MdsMap before, MdsMap now, Rank q) {
     return !before.isUp(q) && (now.stateOf(q) == State.STARTING || now.isActiveOrStopping(q));
   }
 
   /// Handles a new incarnation of rank `q`. This rank may have skipped the maps in which `q` failed
   /// or stopped, so it handles that loss now. If it has handled the same failure before, the
   /// repetition has little effect. TLA+: `SeeReplaced`, `SeeJoined`.
-  private static Step join(Step t, MdsMap before, Rank q) {
+  private static Step handleNewIncarnation(Step t, MdsMap before, Rank q) {
     return switch (t.mds().map().stateOf(q)) {
       case REPLAY, RESOLVE -> Loss.handleMdsFailure(t, q);
-      case STARTING, ACTIVE -> comeBack(t, before, q);
+      case STARTING, ACTIVE -> handleStartAfterStop(t, before, q);
       case STOPPING ->
           t.rules().repairs(Repair.AcceptStopping)
-              ? comeBack(t, before, q)
-              : failOnState(t, before, q);
-      case RECONNECT, REJOIN, STOPPED, FAILED -> failOnState(t, before, q);
+              ? handleStartAfterStop(t, before, q)
+              : dieOnUnexpectedState(t, before, q);
+      case RECONNECT, REJOIN, STOPPED, FAILED -> dieOnUnexpectedState(t, before, q);
     };
   }
 
-  private static Step comeBack(Step t, MdsMap before, Rank q) {
+  /// Handles the stop of rank `q`, if this rank has skipped the map that showed it.
+  private static Step handleStartAfterStop(Step t, MdsMap before, Rank q) {
     return before.isUp(q) ? Loss.handleMdsFailureOrStop(StoppedPeers.forgetAck(t, q), q) : t;
   }
 
-  private static Step failOnState(Step t, MdsMap before, Rank q) {
+  private static Step dieOnUnexpectedState(Step t, MdsMap before, Rank q) {
     return t.die(before.isUp(q) ? Assertion.HandleMdsMapIncarnation : Assertion.HandleMdsMapJoined);
   }
 }

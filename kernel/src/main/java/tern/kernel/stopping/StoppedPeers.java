@@ -61,10 +61,10 @@ final class StoppedPeers {
             request.base(),
             request.wantsBaseDir(),
             request.want(),
-            TreeMap.empty(),
-            TreeSet.empty(),
+            /* dirs= */ TreeMap.empty(),
+            /* inodes= */ TreeSet.empty(),
             Rank.UNKNOWN,
-            true);
+            /* error= */ true);
     return t.then(x -> Discovery.handleDiscoverReply(x, q, error));
   }
 }
