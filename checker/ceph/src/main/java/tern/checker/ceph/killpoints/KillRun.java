@@ -69,8 +69,9 @@ final class KillRun {
       var end = new FinalState(model, wish, cursor.state());
       if (haveCrashed(end)) {
         crashedStates++;
+        boolean isFinal = !hasFairStep(); // also finds the failure that the next line reads
         recordViolations(state);
-        if (!hasFairStep()) {
+        if (isFinal) {
           recordOwner(end);
         }
       }
