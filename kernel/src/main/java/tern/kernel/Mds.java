@@ -290,7 +290,10 @@ public record Mds(
   /// @param firstMap the MDS map to keep until the next incarnation starts
   public Mds blank(MdsMap firstMap) {
     return instance(
-        incarnation, firstMap, journal.reject(Entry.ExportGo.class::isInstance), /* halted= */ true);
+        incarnation,
+        firstMap,
+        journal.reject(Entry.ExportGo.class::isInstance),
+        /* halted= */ true);
   }
 
   /// Returns the state of a new incarnation, which has only the given MDS map and the durable

@@ -34,8 +34,12 @@ public record Settings(
     TreeSet<Dir> unanswered) {
   /// The default configuration. TLA+: `NoSettings`.
   public static final Settings NONE =
-      new Settings(/* exportPins= */ TreeMap.empty(), /* thrashExports= */ false,
-          /* staleFreezes= */ true, /* injectSessionRace= */ false, /* laggy= */ false,
+      new Settings(
+          /* exportPins= */ TreeMap.empty(),
+          /* thrashExports= */ false,
+          /* staleFreezes= */ true,
+          /* injectSessionRace= */ false,
+          /* laggy= */ false,
           /* renames= */ false);
 
   /// Creates settings in which clients return every cap that is revoked.

@@ -52,8 +52,14 @@ public record Step(
 
   /// Starts a step from the given state, with no effects. TLA+: `Begin`.
   public static Step begin(Rules rules, Mds m) {
-    return new Step(rules, m, /* effects= */ Vector.empty(), /* died= */ null,
-        /* killed= */ false, /* running= */ false, /* trims= */ false);
+    return new Step(
+        rules,
+        m,
+        /* effects= */ Vector.empty(),
+        /* died= */ null,
+        /* killed= */ false,
+        /* running= */ false,
+        /* trims= */ false);
   }
 
   /// Returns the model's directory tree.

@@ -95,8 +95,8 @@ final class LivenessResults<S, E> {
     }
   }
 
-  /// Returns a result for each property. The engine checks by default that a goal is true again
-  /// and again, so a property of the kind `EVENTUALLY` needs only its name.
+  /// Returns a result for each property. The engine checks by default that a goal is true again and
+  /// again, so a property of the kind `EVENTUALLY` needs only its name.
   private List<TerminationResult<S, E>> search(List<Property<S>> properties) {
     var names = properties.stream().map(Property::name).toList();
     var mustLast = new HashSet<String>();

@@ -22,8 +22,8 @@ import tern.harness.PageState.Action;
 import tern.harness.PageState.InFlightMessage;
 
 /// Writes a graph in the form that the browser page reads: the types `Graph` and `Packed` of its
-/// `packed.d.ts`. A record becomes an object, without the components that are null or false, so
-/// the components have the page's names: there, a `letter` is a message in flight.
+/// `packed.d.ts`. A record becomes an object, without the components that are null or false, so the
+/// components have the page's names: there, a `letter` is a message in flight.
 @Internal
 public final class PageJson {
   /// The number of the action that builds the initial state.

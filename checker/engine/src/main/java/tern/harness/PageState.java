@@ -40,12 +40,7 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> i
   /// @param at the node that takes the step, or [#NO_NODE]
   /// @param message the message that the step receives, loses or duplicates
   public record Caption(
-      String title,
-      String label,
-      int at,
-      Kind kind,
-      @Nullable InFlightMessage message,
-      Fate fate) {
+      String title, String label, int at, Kind kind, @Nullable InFlightMessage message, Fate fate) {
     public static final int NO_NODE = -1;
 
     /// Returns the caption of a step that sets up an initial state.

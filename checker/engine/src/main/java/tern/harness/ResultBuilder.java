@@ -204,8 +204,7 @@ final class ResultBuilder<S, E> {
   private void addUnreachable(String name) {
     var scope = graph.outside() == 0 ? "complete" : "within the bound";
     long states = graph.extent().size() - graph.extent().outside();
-    var line =
-        markedLine(Text.format("%s is not reachable: %,d states, %s", name, states, scope));
+    var line = markedLine(Text.format("%s is not reachable: %,d states, %s", name, states, scope));
     var emptyPath = real(new Path<>(graph.state(StateGraph.INITIAL), List.of()));
     violations.add(new Violation<>(name, line, emptyPath, List.of(), line + "\n"));
   }

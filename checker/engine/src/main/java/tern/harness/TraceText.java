@@ -48,8 +48,7 @@ public final class TraceText {
     boolean crowded = compact && !Lanes.fit(diagram.shown().size(), paper.width() - MIN_TEXT_WIDTH);
     this.shown = crowded ? diagram.activeOr(node -> false) : diagram.shown();
     var names = shown.stream().map(diagram.names()::get).map(Plain::of).toList();
-    int longestLabel =
-        diagram.steps().stream().mapToInt(it -> it.label().length()).max().orElse(0);
+    int longestLabel = diagram.steps().stream().mapToInt(it -> it.label().length()).max().orElse(0);
     this.lanes = new Lanes(names, longestLabel, paper.width());
     int rest = paper.width() - idle().length();
     this.textWidth = compact ? Math.max(MIN_TEXT_WIDTH, rest) : rest;

@@ -57,8 +57,8 @@ final class PageSession {
     return taken;
   }
 
-  /// Says why a step cannot follow the run. A link to the page omits the model's revision, so
-  /// the reason may be any correction of the model.
+  /// Says why a step cannot follow the run. A link to the page omits the model's revision, so the
+  /// reason may be any correction of the model.
   String refusal(String title) {
     return Corrections.all(model)
         .follow(behaviour(run.moves().size()))

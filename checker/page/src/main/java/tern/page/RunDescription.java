@@ -82,8 +82,7 @@ final class RunDescription {
     }
     var step = describer.follow(move.from(), move.call(), move.next());
     var described = toJson(step, move.brokenAssumption());
-    entryMadeDurable(move)
-        .forEach(entry -> described.with("written", EntryLabel.of(entry).says()));
+    entryMadeDurable(move).forEach(entry -> described.with("written", EntryLabel.of(entry).says()));
     return described;
   }
 

@@ -162,8 +162,8 @@ public final class MonitorNode {
     var processes = bulletin.lives();
     return processes
         .keysIterator()
-        .exists(r ->
-            processes.get(r).contains(beacon.life()) && Names.of(r).equals(beacon.member()));
+        .exists(
+            r -> processes.get(r).contains(beacon.life()) && Names.of(r).equals(beacon.member()));
   }
 
   /// Sends the missed bulletins to the process that sent the beacon `to`. Of the bulletins that the

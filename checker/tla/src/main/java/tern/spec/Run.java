@@ -334,8 +334,7 @@ final class Run {
   }
 
   /// Calls a method of the driver that must not throw.
-  private <T extends @Nullable Object> T callWithoutFailure(
-      String method, DriverCall<T> call) {
+  private <T extends @Nullable Object> T callWithoutFailure(String method, DriverCall<T> call) {
     try {
       return watch(call);
     } catch (InvocationTargetException e) {

@@ -48,14 +48,28 @@ public record Dirfrag(
 
   /// Creates an authoritative dirfrag. TLA+: `AuthDirfrag`.
   public static Dirfrag auth(DirAuth dirAuth, TreeMap<Rank, Integer> replicas) {
-    return new Dirfrag(dirAuth, /* auth= */ true, replicas, /* nonce= */ 0, /* authPins= */ 0,
-        Dir.NONE, /* frozen= */ false, /* state= */ TreeSet.empty());
+    return new Dirfrag(
+        dirAuth,
+        /* auth= */ true,
+        replicas,
+        /* nonce= */ 0,
+        /* authPins= */ 0,
+        Dir.NONE,
+        /* frozen= */ false,
+        /* state= */ TreeSet.empty());
   }
 
   /// Creates a replica of another rank's dirfrag. TLA+: `ReplicaDirfrag`.
   public static Dirfrag replica(DirAuth dirAuth, int nonce) {
-    return new Dirfrag(dirAuth, /* auth= */ false, /* replicas= */ TreeMap.empty(), nonce,
-        /* authPins= */ 0, Dir.NONE, /* frozen= */ false, /* state= */ TreeSet.empty());
+    return new Dirfrag(
+        dirAuth,
+        /* auth= */ false,
+        /* replicas= */ TreeMap.empty(),
+        nonce,
+        /* authPins= */ 0,
+        Dir.NONE,
+        /* frozen= */ false,
+        /* state= */ TreeSet.empty());
   }
 
   /// Whether this dirfrag has an authority pair of its own. TLA+: `IsSubtreeRoot`. Ceph:

@@ -221,8 +221,9 @@ public record ClientState(
   /// Returns a copy in which the sequence numbers of all caps from a rank are reset to 0. TLA+:
   /// `ClientReconnect`.
   ClientState withCapsReset(Rank r) {
-    return capIds(r).foldLeft(this, (k, cap) -> k.put(cap._1, r, new Held(cap._2, /* seq= */ 0,
-        /* mseq= */ 0)));
+    return capIds(r)
+        .foldLeft(
+            this, (k, cap) -> k.put(cap._1, r, new Held(cap._2, /* seq= */ 0, /* mseq= */ 0)));
   }
 
   /// Returns a copy without the session with rank `r`, and without the caps that `r` issued. TLA+:

@@ -151,9 +151,29 @@ public record Budget(
       int resets,
       int gathers) {
     this(
-        exports, pins, locks, waiters, trims, stops, drains, epochs, failures, standbys, restarts,
-        segments, queued, clears, resizes, empties, errors, requests, gone, resets, gathers,
-            /* unmounts= */ 0, /* blacklists= */ 0,
+        exports,
+        pins,
+        locks,
+        waiters,
+        trims,
+        stops,
+        drains,
+        epochs,
+        failures,
+        standbys,
+        restarts,
+        segments,
+        queued,
+        clears,
+        resizes,
+        empties,
+        errors,
+        requests,
+        gone,
+        resets,
+        gathers,
+        /* unmounts= */ 0,
+        /* blacklists= */ 0,
         /* snapshots= */ 0);
   }
 
@@ -221,11 +241,28 @@ public record Budget(
 
   /// The budget that allows no optional action.
   public static final Budget NONE =
-      new Budget(/* exports= */ 0, /* pins= */ 0, /* locks= */ 0, /* waiters= */ 0,
-          /* trims= */ 0, /* stops= */ 0, /* drains= */ 0, /* epochs= */ 0, /* failures= */ 0,
-          /* standbys= */ 0, /* restarts= */ 0, /* segments= */ 0, /* queued= */ 0,
-          /* clears= */ 0, /* resizes= */ 0, /* empties= */ 0, /* errors= */ 0, /* requests= */ 0,
-          /* gone= */ 0, /* resets= */ 0, /* gathers= */ 0);
+      new Budget(
+          /* exports= */ 0,
+          /* pins= */ 0,
+          /* locks= */ 0,
+          /* waiters= */ 0,
+          /* trims= */ 0,
+          /* stops= */ 0,
+          /* drains= */ 0,
+          /* epochs= */ 0,
+          /* failures= */ 0,
+          /* standbys= */ 0,
+          /* restarts= */ 0,
+          /* segments= */ 0,
+          /* queued= */ 0,
+          /* clears= */ 0,
+          /* resizes= */ 0,
+          /* empties= */ 0,
+          /* errors= */ 0,
+          /* requests= */ 0,
+          /* gone= */ 0,
+          /* resets= */ 0,
+          /* gathers= */ 0);
 
   /// Returns the kind of budget that an event uses, or null if the event is free. TLA+: the `Spend`
   /// of an action.

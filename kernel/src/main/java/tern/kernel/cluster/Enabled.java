@@ -352,8 +352,7 @@ public final class Enabled {
     }
     Vector<Event.AtRank> all = Vector.empty();
     if (budget.exports() > 0) {
-      all =
-          all.appendAll(exportsFrom(rules, r).map(w -> new Event.ExportDir(r, w.dir(), w.to())));
+      all = all.appendAll(exportsFrom(rules, r).map(w -> new Event.ExportDir(r, w.dir(), w.to())));
     }
     if (budget.queued() > 0) {
       all =

@@ -104,8 +104,8 @@ public final class Dispatch {
             .with(_ -> noted.apply(answered));
     return answered.waitingOnSlave().isEmpty()
         ? next.then(x ->
-            dispatchExportDir(x, new Context.DispatchExportDir(message.dir(), message.tid(),
-                /* count= */ 0)))
+            dispatchExportDir(
+                x, new Context.DispatchExportDir(message.dir(), message.tid(), /* count= */ 0)))
         : next;
   }
 
@@ -226,8 +226,8 @@ public final class Dispatch {
   /// Sends the discover message and starts to freeze the whole subtree. The export's own auth pins
   /// keep the freeze from completing yet. TLA+: `StartDiscover`.
   private static Step startDiscover(Step t, Dir d, Export.Locking e, int size) {
-    var discovering = new Export.Discovering(e.peer(), e.tid(), e.pins(), e.remote(),
-        /* remoteWaiters= */ false);
+    var discovering =
+        new Export.Discovering(e.peer(), e.tid(), e.pins(), e.remote(), /* remoteWaiters= */ false);
     var asked =
         count(t, ExportQueue::countLocked)
             .with(m -> m.withExport(d, discovering))

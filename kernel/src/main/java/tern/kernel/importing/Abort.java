@@ -112,8 +112,12 @@ public final class Abort {
     var told = e.withBystanders(e.bystanders().filter(m.map()::serves));
     var notification =
         new Message.MExportDirNotify(
-            d, e.tid(), /* wantsAck= */ true, new DirAuth(e.peer(), m.rank()),
-                DirAuth.sole(e.peer()), bounds);
+            d,
+            e.tid(),
+            /* wantsAck= */ true,
+            new DirAuth(e.peer(), m.rank()),
+            DirAuth.sole(e.peer()),
+            bounds);
     var notified = endUnlessAwaited(t.sendAll(told.bystanders(), notification), d, told);
     return told.bystanders().isEmpty() ? notified : notified.killAt(KillPoint.ImportAborting);
   }

@@ -97,8 +97,12 @@ public final class Conclude {
       var rank = x.mds().rank();
       var notification =
           new Message.MExportDirNotify(
-              d, e.tid(), /* wantsAck= */ false, new DirAuth(e.peer(), rank), DirAuth.sole(rank),
-                  bounds);
+              d,
+              e.tid(),
+              /* wantsAck= */ false,
+              new DirAuth(e.peer(), rank),
+              DirAuth.sole(rank),
+              bounds);
       var told = notify ? x.sendAll(e.bystanders(), notification) : x;
       var logged =
           Abandon.erase(Abandon.importRemovePins(told, d, e, bounds), d)

@@ -29,7 +29,10 @@ record ExportProgress(
       new ExportProgress(
           /* undisturbed= */ false,
           /* begun= */ false,
-          TreeSet.empty(), TreeSet.empty(), TreeSet.empty(), TreeSet.empty());
+          TreeSet.empty(),
+          TreeSet.empty(),
+          TreeSet.empty(),
+          TreeSet.empty());
 
   static ExportProgress of(Model model, Mds m) {
     int attempts = m.lastTid(); // attempts are numbered from 1

@@ -14,8 +14,8 @@ import tern.kernel.cluster.Model;
 /// @param idle whether the rank is active and has begun no export, and nothing has interfered here
 /// @param firstOwners the initial owners of the dirfrags that the rank owns now
 record ExportResult(boolean exporter, boolean idle, TreeSet<Rank> firstOwners) {
-  private static final ExportResult DISTURBED = new ExportResult(/* exporter= */ false,
-      /* idle= */ false, TreeSet.empty());
+  private static final ExportResult DISTURBED =
+      new ExportResult(/* exporter= */ false, /* idle= */ false, TreeSet.empty());
 
   static ExportResult of(Model model, Mds m) {
     var bounds = model.bounds();

@@ -28,7 +28,11 @@ record FreezeView(
     TreeSet<Dir> pinned,
     TreeSet<Rank> failed) {
   private static final FreezeView NOTHING =
-      new FreezeView(/* rootsFrozen= */ true, TreeSet.empty(), TreeSet.empty(), TreeSet.empty(),
+      new FreezeView(
+          /* rootsFrozen= */ true,
+          TreeSet.empty(),
+          TreeSet.empty(),
+          TreeSet.empty(),
           TreeSet.empty());
 
   static FreezeView of(Model model, Mds m) {

@@ -44,8 +44,7 @@ final class PinInvariants {
     var locks = m.locked().iterator().filter(lock -> lock._2).map(lock -> tree.parentOf(lock._1));
     var exportPins = m.exports().valuesIterator().flatMap(Export::pins);
     var roots = m.exports().iterator().filter(e -> pinsItsRoot(e._2)).map(e -> e._1);
-    var abortedRequests =
-        m.remoteRequests().aborted().valuesIterator().flatMap(it -> it.pins());
+    var abortedRequests = m.remoteRequests().aborted().valuesIterator().flatMap(it -> it.pins());
     var granted = m.remoteRequests().granted().toVector().map(it -> tree.parentOf(it.dir()));
     return count(
         requests
@@ -84,7 +83,8 @@ final class PinInvariants {
         && flagged(m, Flag.EXPORTBOUND).equals(exportBounds(model.rules().tree(), m))
         && flagged(m, Flag.IMPORTING).equals(prepared.keySet())
         && importBounds.containsAll(flagged(m, Flag.IMPORTBOUND))
-        && inodesWith(m, Pin.IMPORTING).equals(where(m.imports(), Import.Discovered.class::isInstance))
+        && inodesWith(m, Pin.IMPORTING)
+            .equals(where(m.imports(), Import.Discovered.class::isInstance))
         && inodesWith(m, Pin.STICKY).equals(importBounds)
         && flagged(m, Flag.EMPTY).forAll(d -> m.dirfrag(d).auth())
         && m.sessionMap().importingCaps().equals(expectedImportingCaps(m));

@@ -102,8 +102,10 @@ public record ExportQueue(
   /// Returns a copy that records the split of an export into `n` parts. TLA+: `CountParts`. Ceph:
   /// `Migrator::dispatch_export_dir`.
   public ExportQueue countParts(Dir d, Rank dest, int split, int n) {
-    var base = isPart(d) ? splits.get(split).get().plus(n) : new ExportBase(d, dest, n, gen,
-        /* restart= */ false);
+    var base =
+        isPart(d)
+            ? splits.get(split).get().plus(n)
+            : new ExportBase(d, dest, n, gen, /* restart= */ false);
     return withSplits(splits.put(split, base));
   }
 

@@ -42,35 +42,34 @@ record SplitSearch(Nesting tree, int maxSize) {
     /// Begins the visit of a dirfrag of size `own`.
     private Seen enter(int own) {
       return new Seen(
-          found, skipped, results, /* stopped= */ false,
-          /* complete= */ true, Vector.empty(), own);
+          found, skipped, results, /* stopped= */ false, /* complete= */ true, Vector.empty(), own);
     }
 
     /// Notes that a child of the current dirfrag is busy.
     private Seen unfinished() {
-      return new Seen(
-          found, skipped, results, stopped,
-          /* complete= */ false, parts, size);
+      return new Seen(found, skipped, results, stopped, /* complete= */ false, parts, size);
     }
 
     /// Ends the visit of a complete dirfrag of size `own`.
     private Seen count(int own) {
       return new Seen(
-          found + own, skipped, results, /* stopped= */ false,
-          /* complete= */ true, parts, size);
+          found + own, skipped, results, /* stopped= */ false, /* complete= */ true, parts, size);
     }
 
     /// Ends the visit of an incomplete dirfrag, whose parts are then exported separately.
     private Seen skip(int own) {
       return new Seen(
-          found, skipped + own, results.appendAll(parts), /* stopped= */ false,
-          /* complete= */ false, parts, size);
+          found,
+          skipped + own,
+          results.appendAll(parts),
+          /* stopped= */ false,
+          /* complete= */ false,
+          parts,
+          size);
     }
 
     private Seen stop() {
-      return new Seen(
-          found, skipped, results, /* stopped= */ true,
-          complete, parts, size);
+      return new Seen(found, skipped, results, /* stopped= */ true, complete, parts, size);
     }
   }
 

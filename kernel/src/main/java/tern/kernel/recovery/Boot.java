@@ -19,8 +19,8 @@ import tern.kernel.session.SessionMap;
 
 /// The start of a new incarnation of a rank.
 public final class Boot {
-  private static final Durable NOTHING = new Durable(TreeMap.empty(), TreeSet.empty(),
-      /* error= */ null);
+  private static final Durable NOTHING =
+      new Durable(TreeMap.empty(), TreeSet.empty(), /* error= */ null);
 
   private Boot() {}
 

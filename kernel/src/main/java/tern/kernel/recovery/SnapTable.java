@@ -13,6 +13,6 @@ import lombok.With;
 @With
 public record SnapTable(boolean awaited, int queries, boolean resolves) {
   /// The state of a rank that does not wait for the table. TLA+: `Synced`.
-  public static final SnapTable SYNCED = new SnapTable(/* awaited= */ false, /* queries= */ 0,
-      /* resolves= */ false);
+  public static final SnapTable SYNCED =
+      new SnapTable(/* awaited= */ false, /* queries= */ 0, /* resolves= */ false);
 }

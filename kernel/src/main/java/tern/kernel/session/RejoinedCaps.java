@@ -85,8 +85,14 @@ public final class RejoinedCaps {
   private static Step reclaim(Step t, Dir d, Client c, int capId) {
     return t.mds().sessionMap().capsOn(d).containsKey(c)
         ? store(t, d, c, capOf(t, d, c).sent())
-        : with(t, map -> map.withReclaimed(d, c, new Cap(capId, /* seq= */ 0, /* mseq= */ 0,
-            /* importing= */ false), true));
+        : with(
+            t,
+            map ->
+                map.withReclaimed(
+                    d,
+                    c,
+                    new Cap(capId, /* seq= */ 0, /* mseq= */ 0, /* importing= */ false),
+                    true));
   }
 
   private static Cap capOf(Step t, Dir d, Client c) {
@@ -183,8 +189,8 @@ public final class RejoinedCaps {
   /// Imports one cap from a rejoin message, or reuses the client's existing cap, and sends the
   /// client an import message. TLA+: `ImportCap`. Ceph: `MDCache::do_cap_import`.
   private static Step importCap(Step t, Dir d, Client c, Rank from, int capId) {
-    var peer = new Peer(capId, /* seq= */ 0, /* mseq= */ 0, from,
-        t.mds().map().incarnationOf(from));
+    var peer =
+        new Peer(capId, /* seq= */ 0, /* mseq= */ 0, from, t.mds().map().incarnationOf(from));
     var made = reclaim(t, d, c, capId);
     var cap = capOf(made, d, c).migrated();
     return tellCounted(

@@ -102,20 +102,38 @@ public record Session(
 
   /// The value for a client that has no session. TLA+: `NewSession`.
   static final Session NEW =
-      new Session(State.CLOSED, /* stateSeq= */ 0, /* importing= */ 0, /* connected= */ false,
-          /* outbox= */ Vector.empty(), /* pushSeq= */ 0, /* flushes= */ TreeSet.empty());
+      new Session(
+          State.CLOSED,
+          /* stateSeq= */ 0,
+          /* importing= */ 0,
+          /* connected= */ false,
+          /* outbox= */ Vector.empty(),
+          /* pushSeq= */ 0,
+          /* flushes= */ TreeSet.empty());
 
   /// Returns an open, connected session, for the initial state. TLA+: `FirstSessionMap`.
   public static Session first() {
-    return new Session(State.OPEN, /* stateSeq= */ 1, /* importing= */ 0, /* connected= */ true,
-        /* outbox= */ Vector.empty(), /* pushSeq= */ 0, /* flushes= */ TreeSet.empty());
+    return new Session(
+        State.OPEN,
+        /* stateSeq= */ 1,
+        /* importing= */ 0,
+        /* connected= */ true,
+        /* outbox= */ Vector.empty(),
+        /* pushSeq= */ 0,
+        /* flushes= */ TreeSet.empty());
   }
 
   /// Returns a session as journal replay restores it: open, but not connected. TLA+:
   /// `ReplayedSessions`.
   static Session replayed() {
-    return new Session(State.OPEN, /* stateSeq= */ 1, /* importing= */ 0, /* connected= */ false,
-        /* outbox= */ Vector.empty(), /* pushSeq= */ 0, /* flushes= */ TreeSet.empty());
+    return new Session(
+        State.OPEN,
+        /* stateSeq= */ 1,
+        /* importing= */ 0,
+        /* connected= */ false,
+        /* outbox= */ Vector.empty(),
+        /* pushSeq= */ 0,
+        /* flushes= */ TreeSet.empty());
   }
 
   /// Whether an exporter sends this session's client a flush message: the session must be open and

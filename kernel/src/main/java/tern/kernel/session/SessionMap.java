@@ -173,8 +173,12 @@ public record SessionMap(
   /// Returns a copy in which client `c` has an open session and a cap on the file in `d`. It is
   /// used to build the initial state.
   public SessionMap withFirstCap(Dir d, Client c) {
-    return withFirstSession(c).withReclaimed(d, c, new Cap(lastCapId + 1, /* seq= */ 1,
-        /* mseq= */ 0, /* importing= */ false), true);
+    return withFirstSession(c)
+        .withReclaimed(
+            d,
+            c,
+            new Cap(lastCapId + 1, /* seq= */ 1, /* mseq= */ 0, /* importing= */ false),
+            true);
   }
 
   /// Returns a copy that counts one more pin on the file in `d`. An import pins each file whose

@@ -332,8 +332,8 @@ public final class Sessions {
   /// TLA+: `LogEnd`.
   static Step logEnd(Step t, Client c, Session.State state) {
     var left = leave(t, c, state);
-    return left.submit(new Entry.ESession(c, /* open= */ false,
-        left.mds().sessionMap().session(c).stateSeq()));
+    return left.submit(
+        new Entry.ESession(c, /* open= */ false, left.mds().sessionMap().session(c).stateSeq()));
   }
 
   /// Moves a client's session to `state`, and stops all flushes from waiting for that client. TLA+:

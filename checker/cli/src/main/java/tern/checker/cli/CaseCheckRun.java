@@ -42,8 +42,7 @@ record CaseCheckRun(
   List<CaseReport> checkAndPrintTable(Paper paper, List<String> models) {
     var table = new ReportTable(cases);
     var reports =
-        check(
-            /* whenReady= */ report -> command.print(table.next(report)), /* inOrder= */ _ -> {});
+        check(/* whenReady= */ report -> command.print(table.next(report)), /* inOrder= */ _ -> {});
     command.print(ReportText.of(reports, paper, command.detail()));
     reports.stream()
         .filter(report -> !report.violations().isEmpty())

@@ -229,11 +229,9 @@ final class ExploreCommand extends ProtocolCommand {
                 progress.clear();
                 note(warning);
               })
-          : explorer.explore(
-              Guard.of(binding.searched()), binding.questions(), limits, listener);
+          : explorer.explore(Guard.of(binding.searched()), binding.questions(), limits, listener);
     } catch (OutOfMemoryError e) {
-      throw new UserError(
-          "out of memory. " + continuationHint(binding, Stop.MEMORY, limits), e);
+      throw new UserError("out of memory. " + continuationHint(binding, Stop.MEMORY, limits), e);
     }
   }
 

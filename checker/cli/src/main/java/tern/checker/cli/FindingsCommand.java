@@ -155,7 +155,9 @@ final class FindingsCommand extends Subcommand {
       formats.checkTable("name a finding");
       print(
           json
-              ? candidates.stream().map(it -> Advice.json(it, /* isMatch= */ false).toString()).toList()
+              ? candidates.stream()
+                  .map(it -> Advice.json(it, /* isMatch= */ false).toString())
+                  .toList()
               : Advice.candidates(candidates));
     } else if (text.matches("[\\w-]*")) {
       showFinding(findings, text);

@@ -165,7 +165,12 @@ final class FuzzOptions {
   CampaignSettings spread(CampaignSettings settings, int cores) {
     int tasks = threads == null ? Math.min(cores, CampaignSettings.MAX_THREADS) : threads;
     return new CampaignSettings(
-        settings.seed(), settings.events(), settings.time(), tasks, settings.steps(), settings.strategy());
+        settings.seed(),
+        settings.events(),
+        settings.time(),
+        tasks,
+        settings.steps(),
+        settings.strategy());
   }
 
   long events(long otherwise) {

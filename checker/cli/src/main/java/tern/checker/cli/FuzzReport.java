@@ -50,7 +50,8 @@ final class FuzzReport {
   /// Prints the heading and starts the clock.
   ///
   /// @param events returns the number of steps taken so far
-  FuzzReport(Binding<?, ?, ?> binding, CampaignSettings settings, Output output, LongSupplier events) {
+  FuzzReport(
+      Binding<?, ?, ?> binding, CampaignSettings settings, Output output, LongSupplier events) {
     this(String.valueOf(binding.head().model()), binding, settings, output, events);
   }
 

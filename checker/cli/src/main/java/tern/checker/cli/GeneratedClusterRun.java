@@ -56,7 +56,8 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
             .limit(command.options.untilFirst() ? 1 : Long.MAX_VALUE)
             .filter(it -> reported.add(it.getKey()))
             .toList();
-    found.forEach(it -> report.keepUnshrunk(it.getKey(), fileNameWords(it.getKey()), text(it.getValue())));
+    found.forEach(
+        it -> report.keepUnshrunk(it.getKey(), fileNameWords(it.getKey()), text(it.getValue())));
     found.forEach(it -> publish(it.getKey(), it.getValue(), initial, report));
   }
 

@@ -124,10 +124,12 @@ final class RunCommand extends Subcommand {
     try {
       return findingToFollow == null ? runWorkload() : runFindings(findingToFollow);
     } catch (IOException e) {
-      var fallback = directory == null ? System.getProperty("java.io.tmpdir") : directory.toString();
+      var fallback =
+          directory == null ? System.getProperty("java.io.tmpdir") : directory.toString();
       var file = e instanceof FileSystemException failed ? failed.getFile() : null;
       throw new UserError(
-          "cannot write to %s: %s".formatted(file == null ? fallback : file, TextFiles.reason(e)), e);
+          "cannot write to %s: %s".formatted(file == null ? fallback : file, TextFiles.reason(e)),
+          e);
     }
   }
 

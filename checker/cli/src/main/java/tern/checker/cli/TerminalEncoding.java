@@ -31,7 +31,8 @@ final class TerminalEncoding extends OutputStream {
   static PrintStream readable(PrintStream terminal) {
     return terminal.charset().equals(UTF_8)
         ? terminal
-        : new PrintStream(new TerminalEncoding(terminal, terminal.charset()), /* autoFlush= */ true, UTF_8);
+        : new PrintStream(
+            new TerminalEncoding(terminal, terminal.charset()), /* autoFlush= */ true, UTF_8);
   }
 
   @Override

@@ -217,7 +217,8 @@ final class ValidateCommand extends Subcommand {
         : violationWarning;
   }
 
-  private static Optional<RejectedLine> firstRejectedByKernel(Validator validator, CephBinding chosen) {
+  private static Optional<RejectedLine> firstRejectedByKernel(
+      Validator validator, CephBinding chosen) {
     try (var progress = new StatusLine()) {
       return validator.run(
           steps -> progress.show(() -> Text.format("%s: %,d steps", chosen.protocol(), steps)));

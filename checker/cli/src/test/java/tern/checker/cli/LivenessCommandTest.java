@@ -85,7 +85,9 @@ class LivenessCommandTest {
     var times = Map.of(inTime.name(), Duration.ofDays(1), late.name(), Duration.ZERO);
     var unfair = List.of(FairSource.CHANNELS);
     Function<CephBinding, LivenessReport> checker =
-        model -> model.liveness(new TreeSet<>(unfair), Deadline.in(requireNonNull(times.get(model.name()))));
+        model ->
+            model.liveness(
+                new TreeSet<>(unfair), Deadline.in(requireNonNull(times.get(model.name()))));
     var out = new StringWriter();
     var table = new LivenessTable(unfair, /* json= */ false, new PrintWriter(out));
 

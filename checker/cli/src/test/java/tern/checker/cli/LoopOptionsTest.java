@@ -33,7 +33,8 @@ final class LoopOptionsTest {
   @Test
   void replayDescribesTheLoop() {
     assertEquals("", ReplayReport.loopClause(behaviour(OptionalInt.empty())));
-    assertEquals("; no further step follows", ReplayReport.loopClause(behaviour(OptionalInt.of(0))));
+    assertEquals(
+        "; no further step follows", ReplayReport.loopClause(behaviour(OptionalInt.of(0))));
     assertEquals("; step 1 repeats forever", ReplayReport.loopClause(behaviour(OptionalInt.of(1))));
   }
 

@@ -165,7 +165,8 @@ final class SpecAsProtocolTest {
                 .formatted(spec));
     assertPrints(1, "2  Restart.*Small", "fuzz", "--replay", steps.toString());
     try (var tlc = SpecEvaluator.of(Path.of(spec), null, List.of(), TlcJar.bundled())) {
-      var page = new ServedGraph<>(ClassBinding.ofSpec(spec, tlc, new TreeMap<>(), List.of()).system());
+      var page =
+          new ServedGraph<>(ClassBinding.ofSpec(spec, tlc, new TreeMap<>(), List.of()).system());
       assertEquals(List.of("Restart", "Restart"), page.exactTitles(List.of("Add(1)", "Restart")));
     }
   }

@@ -16,7 +16,8 @@ record CheckpointSlot(long end, int number, int sum) {
   static final int SIZE = Long.BYTES + 3 * Integer.BYTES;
 
   /// The placeholder for a header entry that describes no commit.
-  static final CheckpointSlot NONE = new CheckpointSlot(/* end= */ 0, /* number= */ 0, /* sum= */ 0);
+  static final CheckpointSlot NONE =
+      new CheckpointSlot(/* end= */ 0, /* number= */ 0, /* sum= */ 0);
 
   private static final int BUFFER_BYTES = 1 << 16;
 

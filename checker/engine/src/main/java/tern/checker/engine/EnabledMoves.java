@@ -132,7 +132,8 @@ final class EnabledMoves {
         for (int i = 0; i < inbox.deliverables().length; i++) {
           int deliverable = inbox.deliverables()[i];
           var source = new Source(node, link, cache.sender(link, deliverable), inbox.rests()[i]);
-          addAll(walkCache, cache.receive(link, cells[node], deliverable), source, affordable, cells);
+          addAll(
+              walkCache, cache.receive(link, cells[node], deliverable), source, affordable, cells);
         }
       }
     }

@@ -60,7 +60,8 @@ final class LinkContents {
         if (test.test(deliverables[i])) {
           int size = kept.deliverables.length;
           kept =
-              new Inbox(Arrays.copyOf(kept.deliverables, size + 1), Arrays.copyOf(kept.rests, size + 1));
+              new Inbox(
+                  Arrays.copyOf(kept.deliverables, size + 1), Arrays.copyOf(kept.rests, size + 1));
           kept.deliverables[size] = deliverables[i];
           kept.rests[size] = rests[i];
         }
@@ -91,7 +92,8 @@ final class LinkContents {
       int index = inboxes.size();
       var kind = List.of(link.isInbox(), link.skips(), link.kind());
       firstOfKind[index] = first.computeIfAbsent(kind, unused -> index);
-      inboxes.add(firstOfKind[index] == index ? new PagedArray<>() : inboxes.get(firstOfKind[index]));
+      inboxes.add(
+          firstOfKind[index] == index ? new PagedArray<>() : inboxes.get(firstOfKind[index]));
     }
   }
 
@@ -152,7 +154,8 @@ final class LinkContents {
     int[] positions = channels.offered(link, messages);
     var inbox = new Inbox(new int[positions.length], new int[positions.length]);
     for (int i = 0; i < positions.length; i++) {
-      inbox.deliverables[i] = deliverables.intern(messages.get(positions[i]), Channels.place(link, positions[i]));
+      inbox.deliverables[i] =
+          deliverables.intern(messages.get(positions[i]), Channels.place(link, positions[i]));
       inbox.rests[i] = intern(channels.deliver(link, messages, positions[i]));
     }
     return inbox;

@@ -307,7 +307,8 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   @Override
   public long outline() {
     if (current != null && current.outline == NOT_COMPUTED) {
-      current.outline = HashMixer.mix(0, shared.outline.node().apply(current.saved.value).hashCode());
+      current.outline =
+          HashMixer.mix(0, shared.outline.node().apply(current.saved.value).hashCode());
     }
     return current == null ? 0 : current.outline;
   }
@@ -315,7 +316,8 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   /// Returns the same number as a [Walker], because corpora store it.
   @Override
   public long detail(int node) {
-    int detail = current == null ? 0 : shared.outline.detail().apply(current.saved.value).hashCode();
+    int detail =
+        current == null ? 0 : shared.outline.detail().apply(current.saved.value).hashCode();
     int emptyBudget = List.of().hashCode();
     return HashMixer.mix(HashMixer.mix(node, detail), emptyBudget);
   }

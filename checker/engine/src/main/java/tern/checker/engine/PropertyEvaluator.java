@@ -157,7 +157,8 @@ final class PropertyEvaluator<S, N> {
 
   private int computeStepView(int node, int valueId) {
     var views = facts(node, valueId).views();
-    var ofAllQuestions = ofSteps.stream().map(viewQuestion -> views[viewQuestion.projection]).toList();
+    var ofAllQuestions =
+        ofSteps.stream().map(viewQuestion -> views[viewQuestion.projection]).toList();
     int stepView = distinctStepViews.intern(ofAllQuestions);
     stepViews.get(node).setId(valueId, stepView);
     return stepView;
@@ -339,7 +340,9 @@ final class PropertyEvaluator<S, N> {
 
   private NodeFacts facts(int node, int valueId) {
     var known = factsByNode.get(node).get(valueId);
-    return known != null ? known : factsByNode.get(node).get(valueId, () -> computeFacts(node, valueId));
+    return known != null
+        ? known
+        : factsByNode.get(node).get(valueId, () -> computeFacts(node, valueId));
   }
 
   private NodeFacts computeFacts(int node, int valueId) {

@@ -31,6 +31,7 @@ public final class StateGraph<S, E> {
   private final PropertyEvaluator<S, ?> evaluator;
   private final Worker<S, ?, ?, E> worker;
   private final List<? extends Question<S, ?>> questions;
+
   /// The compressed form of each state, in the order of their numbers; see `VectorTree`.
   private final PairTable roots;
 

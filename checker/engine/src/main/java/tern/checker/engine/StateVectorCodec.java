@@ -78,7 +78,11 @@ final class StateVectorCodec<N> {
   ///   this record's constructor or an outer one runs code
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   private record Split(
-      int index, Constructor<?> constructor, FieldReader[] fields, Part[] parts, boolean needsRebuilding)
+      int index,
+      Constructor<?> constructor,
+      FieldReader[] fields,
+      Part[] parts,
+      boolean needsRebuilding)
       implements Part {}
 
   /// The values of each place.

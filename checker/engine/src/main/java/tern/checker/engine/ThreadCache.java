@@ -33,8 +33,8 @@ final class ThreadCache {
     }
   }
 
-  /// Returns the deliverable messages of a channel. It may omit those for which the receiver has
-  /// no move, as is true of most messages that have stayed in a bag or set.
+  /// Returns the deliverable messages of a channel. It may omit those for which the receiver has no
+  /// move, as is true of most messages that have stayed in a bag or set.
   ///
   /// @param id the id of the receiver's value
   Inbox inbox(int link, int id, int content) {

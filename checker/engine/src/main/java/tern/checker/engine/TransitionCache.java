@@ -274,7 +274,8 @@ final class TransitionCache<S, N, M, E> {
   /// Writes the vector of the initial state with index `start` to the beginning of `cells`.
   void initial(int start, int[] cells) {
     if (machineCodec != null) {
-      machineCodec.write(initialStates.get(start).nodes().getFirst(), cells, machineCodec.noParts());
+      machineCodec.write(
+          initialStates.get(start).nodes().getFirst(), cells, machineCodec.noParts());
     } else {
       System.arraycopy(vector(initialStates.get(start)), 0, cells, 0, tree.places);
     }
@@ -393,7 +394,9 @@ final class TransitionCache<S, N, M, E> {
   /// Returns the moves that a node can take without receiving a message.
   PackedMoves moves(int node, int valueId) {
     var known = ownMoves.get(node).get(valueId);
-    return known != null ? known : ownMoves.get(node).get(valueId, () -> computeMoves(node, valueId));
+    return known != null
+        ? known
+        : ownMoves.get(node).get(valueId, () -> computeMoves(node, valueId));
   }
 
   /// Returns the node's spontaneous moves if they are already cached, or else null.

@@ -211,8 +211,8 @@ public final class Walker<S, N, M, E> implements Subject {
     return formerNames.contains(stored) ? formerNames.indexOf(stored) : resolveByEffect(stored);
   }
 
-  /// Returns the index of a step that has the effect of the one that was once called `stored`,
-  /// or [#NO_STEP].
+  /// Returns the index of a step that has the effect of the one that was once called `stored`, or
+  /// [#NO_STEP].
   private int resolveByEffect(String stored) {
     var former = shared.formerWalker.apply(nodes()).orElse(null);
     if (former == null) {

@@ -60,8 +60,7 @@ record PageSearch<S, E>(StateGraph<S, E> graph, Optional<Path<S, E>> path) {
         Stream.concat(
             graph.failures().values().stream(),
             graph.caught().stream().map(StateGraph.Caught::state));
-    var paths =
-        goal.isEmpty() ? Stream.concat(violations, failures.map(graph::path)) : violations;
+    var paths = goal.isEmpty() ? Stream.concat(violations, failures.map(graph::path)) : violations;
     return new PageSearch<>(graph, paths.min(Comparator.comparingInt(Path::length)));
   }
 }

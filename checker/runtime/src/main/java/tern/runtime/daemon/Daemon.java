@@ -63,8 +63,7 @@ public final class Daemon {
   }
 
   private static void runMonitor(Setup setup, Site site, StepLog stepLog) {
-    try (var server =
-        site.monitor(bulletin -> stepLog.add(new StepLogEntry.OfMonitor(bulletin)))) {
+    try (var server = site.monitor(bulletin -> stepLog.add(new StepLogEntry.OfMonitor(bulletin)))) {
       var node = server.node();
       var commands = new ControlQueue(server.requests());
       if (setup.led()) {

@@ -26,7 +26,11 @@ record Level(UUID id, UUID previous, List<Part> parts, List<Value> values, Share
   record Part(String file, long states, long fileBytes, long keyBytes, long indexBytes)
       implements Serializable {
     static final Part EMPTY =
-        new Part(/* file= */ "", /* states= */ 0, /* fileBytes= */ 0, /* keyBytes= */ 0,
+        new Part(
+            /* file= */ "",
+            /* states= */ 0,
+            /* fileBytes= */ 0,
+            /* keyBytes= */ 0,
             /* indexBytes= */ 0);
   }
 

@@ -48,8 +48,8 @@ final class SparkConnection {
     }
     if (!Boolean.getBoolean(DEBUG)) {
       // Without this call, Spark would reset the levels.
-    new SparkConf(/* loadDefaults= */ false)
-        .initializeLogIfNecessary(/* isInterpreter= */ false, /* silent= */ true);
+      new SparkConf(/* loadDefaults= */ false)
+          .initializeLogIfNecessary(/* isInterpreter= */ false, /* silent= */ true);
       Configurator.setAllLevels("", Level.OFF);
     }
     var conf = Master.settings(master);

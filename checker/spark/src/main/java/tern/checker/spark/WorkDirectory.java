@@ -127,8 +127,8 @@ final class WorkDirectory {
     var all = orFail("read", () -> files.globStatus(new Path(levelDirectory(depth), "*")));
     Stream.of(all)
         .filter(it -> !kept.contains(it.getPath().getName()))
-        .forEach(it ->
-            orFail("write to", () -> files.delete(it.getPath(), /* recursive= */ false)));
+        .forEach(
+            it -> orFail("write to", () -> files.delete(it.getPath(), /* recursive= */ false)));
   }
 
   private Path levelDirectory(int depth) {

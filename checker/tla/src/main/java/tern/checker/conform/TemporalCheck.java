@@ -30,8 +30,8 @@ public final class TemporalCheck implements AutoCloseable {
   private final List<String> properties;
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
 
-  /// Completes when every property has an answer, or when the others are given up. Its value
-  /// is not used.
+  /// Completes when every property has an answer, or when the others are given up. Its value is not
+  /// used.
   private final CompletableFuture<Boolean> over = new CompletableFuture<>();
 
   private volatile long maxStates = Long.MAX_VALUE;

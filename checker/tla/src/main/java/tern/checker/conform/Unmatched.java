@@ -10,6 +10,5 @@ record Unmatched(List<TraceStep> spec, List<TraceStep> javaSide, boolean outside
   static final Unmatched NONE = new Unmatched(List.of(), List.of(), /* outside= */ false);
 
   /// The result if the class's own bound excludes an initial state of the spec.
-  static final Unmatched START_OUTSIDE =
-      new Unmatched(List.of(), List.of(), /* outside= */ true);
+  static final Unmatched START_OUTSIDE = new Unmatched(List.of(), List.of(), /* outside= */ true);
 }

@@ -162,8 +162,8 @@ public final class TlcRun implements AutoCloseable {
     return job;
   }
 
-  /// Waits for TLC's next frame. The watchdog times only the calls of the graph listener, which
-  /// run user code, so it is paused meanwhile.
+  /// Waits for TLC's next frame. The watchdog times only the calls of the graph listener, which run
+  /// user code, so it is paused meanwhile.
   private @Nullable ByteReader receive() throws IOException {
     Watchdog.inOwnCode();
     ByteReader frame = child.frames().receive();

@@ -6,7 +6,6 @@ import java.util.function.Predicate;
 import tern.checker.value.SpecState;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
-import tern.tla.UserError;
 
 /// The predicates that a user writes on the states of a class or spec. They may name the state's
 /// variables, the properties of a single state, and a spec's parameterless operators.

@@ -93,7 +93,8 @@ record ProtocolFactory(String name, Class<?> type, Map<String, String> values) {
     for (var component : components) {
       if (!values.containsKey(component.getName())) {
         throw new UserError(
-            "%s needs --set %s=...%s".formatted(name, component.getName(), validNamesClause(components)));
+            "%s needs --set %s=...%s"
+                .formatted(name, component.getName(), validNamesClause(components)));
       }
     }
     if (components.isEmpty() && !type.isRecord()) {

@@ -3,7 +3,6 @@ package tern.checker.binding.userclass;
 import java.util.List;
 import java.util.function.Supplier;
 import tern.checker.conform.LeftOutParts;
-import tern.harness.Check;
 
 /// The form in which the protocol of a [ClassBinding] was given, with all that depends on the form.
 sealed interface ProtocolSource {

@@ -74,7 +74,9 @@ public final class ServedProtocol {
           var graph = kept != null ? kept : watched(titles, this::graph);
           kept = null; // a call that fails leaves the graph unfinished
           var json =
-              watched(titles, () -> graph.part(binding.name(), ClassPage.settings(binding), titles, known));
+              watched(
+                  titles,
+                  () -> graph.part(binding.name(), ClassPage.settings(binding), titles, known));
           kept = graph.size() <= MAX_KEPT_STATES ? graph : null;
           return json;
         });

@@ -1,6 +1,5 @@
 package tern.checker.binding.userclass;
 
-
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,6 +1,5 @@
 package tern.checker.ceph.check;
 
-import static java.util.stream.Collectors.toList;
 import static tern.checker.binding.report.Units.number;
 
 import java.util.ArrayList;

@@ -73,8 +73,7 @@ public final class ModelCodec {
     all.putAll(constants);
     var shape = shape(required(all, SHAPE));
     var kills =
-        kills(all, KILL_EXPORT_AT, Role.EXPORTER)
-            .addAll(kills(all, KILL_IMPORT_AT, Role.IMPORTER));
+        kills(all, KILL_EXPORT_AT, Role.EXPORTER).addAll(kills(all, KILL_IMPORT_AT, Role.IMPORTER));
     var repairs = required(all, REPAIRS);
     var bounds = new TreeMap<String, Value>();
     for (var component : KernelReflection.parts(Budget.class).components()) {

@@ -260,8 +260,7 @@ public enum Correction {
   },
 
   REEF_RECOVERY_SET(
-      /* revision= */ 2,
-      "Reef computes the recovery set when a rank enters resolve.") {
+      /* revision= */ 2, "Reef computes the recovery set when a rank enters resolve.") {
     @Override
     boolean concerns(Model model) {
       return model.bounds().failures() > 0 && model.reef();
@@ -317,9 +316,7 @@ public enum Correction {
     }
   },
 
-  LATE_NOTIFY_ACK(
-      /* revision= */ 3,
-      "IgnoreAckForMissingDir also applies to a bystander's ack.") {
+  LATE_NOTIFY_ACK(/* revision= */ 3, "IgnoreAckForMissingDir also applies to a bystander's ack.") {
     @Override
     boolean concerns(Model model) {
       return model.bounds().restarts() > 0
@@ -464,8 +461,8 @@ public enum Correction {
     return model.bounds().failures() > 0 || !model.kills().isEmpty();
   }
 
-  /// Whether the first false conjunct of an event's guard begins with `guard`. The kernel reports
-  /// a conjunct by its TLA+ text in the spec.
+  /// Whether the first false conjunct of an event's guard begins with `guard`. The kernel reports a
+  /// conjunct by its TLA+ text in the spec.
   private static boolean failsGuard(String guard, Model model, Cluster state, Event event) {
     return state.apply(model, event) instanceof Outcome.Disabled(var conjunct)
         && conjunct.startsWith(guard);

@@ -4,8 +4,8 @@ import java.util.Optional;
 import tern.kernel.Event;
 
 /// The texts that describe an action to a user. In a label or a plain sentence, a placeholder such
-/// as `{r}` stands for the value of the action's parameter `r`. The parameters are `r`, the
-/// acting rank; `p`, its peer; `d` and `x`, directories; `c`, a client; and `n`, a number.
+/// as `{r}` stands for the value of the action's parameter `r`. The parameters are `r`, the acting
+/// rank; `p`, its peer; `d` and `x`, directories; `c`, a client; and `n`, a number.
 ///
 /// Each case of [#of] gives the label, then the reason and, optionally, the plain sentence. The
 /// plain sentences say *server* for a rank, *handover* for a migration and *copy* for a replica.

@@ -39,13 +39,17 @@ final class MigrationChanges extends Changes<Mds> {
 
   /// Whether a step ends an export's wait for its clients to acknowledge a session flush.
   static boolean endsFlush(Mds before, Mds after) {
-    return before.exports().filterValues(MigrationChanges::awaitsFlush).keySet().exists(dir -> {
-      int tid = before.exports().get(dir).get().tid();
-      return after
-          .exports()
-          .get(dir)
-          .exists(now -> now.tid() == tid && now instanceof Export.Warned && !awaitsFlush(now));
-    });
+    return before
+        .exports()
+        .filterValues(MigrationChanges::awaitsFlush)
+        .keySet()
+        .exists(dir -> {
+          int tid = before.exports().get(dir).get().tid();
+          return after
+              .exports()
+              .get(dir)
+              .exists(now -> now.tid() == tid && now instanceof Export.Warned && !awaitsFlush(now));
+        });
   }
 
   /// Whether an export waits for its clients, for which [Rank#NONE] stands among the awaited acks.

@@ -156,8 +156,7 @@ public final class RankChanges extends Changes<Mds> {
     now.splits()
         .filter((id, split) -> !old.splits().get(id).contains(split))
         .values()
-        .forEach(
-            it -> say(it.dir() + " is exported in parts; unfinished parts: " + it.pending()));
+        .forEach(it -> say(it.dir() + " is exported in parts; unfinished parts: " + it.pending()));
     for (var split : old.splits().rejectKeys(now.splits()::containsKey).values()) {
       say("all parts of " + split.dir() + " have ended");
     }

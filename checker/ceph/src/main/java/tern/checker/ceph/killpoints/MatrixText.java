@@ -53,7 +53,8 @@ public record MatrixText(
     matrix
         .cells()
         .forEach(cell ->
-            byExporter.computeIfAbsent(cell.pair().exporter(), _ -> new TreeMap<>())
+            byExporter
+                .computeIfAbsent(cell.pair().exporter(), _ -> new TreeMap<>())
                 .put(cell.pair().importer(), cell));
     var columns = new TreeSet<Integer>();
     byExporter.values().forEach(row -> columns.addAll(row.keySet()));

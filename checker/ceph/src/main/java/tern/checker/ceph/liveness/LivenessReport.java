@@ -205,7 +205,8 @@ public record LivenessReport(
   private void putTermination(ObjectNode json, TerminationResult<Cluster, Event> termination) {
     putAnswer(json, termination.property(), termination.answer());
     json.put("died", termination.failed());
-    termination.lasso()
+    termination
+        .lasso()
         .ifPresent(lasso -> {
           json.put("task", lasso.obligation().what());
           putSteps(json, "stem", story.behaviour(lasso.stem()));

@@ -168,8 +168,7 @@ public final class TraceEnding {
         earlier.isEmpty() ? "" : ", in the same state as " + EndingWords.after(earlier.getAsInt());
     if (inProgress.isEmpty()) {
       return new TraceConclusion(
-          /* bad= */ false,
-          "The trace ends here" + again + "; no property is violated.");
+          /* bad= */ false, "The trace ends here" + again + "; no property is violated.");
     }
     var fairSteps = TraceCycle.of(model, path, STAYS_IN_LAST_STATE).denied(Set.of());
     return new TraceConclusion(

@@ -112,8 +112,7 @@ final class ModelNames {
     for (var token : file.after("PROPERTY", "PROPERTIES")) {
       addIfNew(all, property(token, /* invariant= */ false));
     }
-    boolean needsCompanion =
-        all.stream().anyMatch(it -> specModules().operator(it.name()) == null);
+    boolean needsCompanion = all.stream().anyMatch(it -> specModules().operator(it.name()) == null);
     return new SpecProperties(behaviours, all, needsCompanion ? companion.file() : null);
   }
 

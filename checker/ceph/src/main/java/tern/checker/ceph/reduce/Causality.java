@@ -93,8 +93,7 @@ public final class Causality {
   private int enabling(Event event) {
     return switch (event) {
       case Event.FindIdleSessions(var r, var c) ->
-          ended.getOrDefault(
-              Participant.of(c), closed.getOrDefault(new Session(c, r), NO_STEP));
+          ended.getOrDefault(Participant.of(c), closed.getOrDefault(new Session(c, r), NO_STEP));
       case Event.ApplyBlacklist it -> blacklisted.getOrDefault(Participant.of(it.c()), NO_STEP);
       case Event.PublishStopped it -> asked.getOrDefault(Participant.of(it.r()), NO_STEP);
       case Event.PublishWanted it -> asked.getOrDefault(Participant.of(it.r()), NO_STEP);

@@ -198,8 +198,8 @@ final class Chaos {
     return countedKill(victim, startExports());
   }
 
-  /// Draws whether the next kill comes before the cluster has recovered. That never happens in
-  /// the first cycle, nor to the first kill of a cycle.
+  /// Draws whether the next kill comes before the cluster has recovered. That never happens in the
+  /// first cycle, nor to the first kill of a cycle.
   private boolean drawInterruption() {
     return killsDone > KILLS_PER_CYCLE
         && killsDone % KILLS_PER_CYCLE != 0

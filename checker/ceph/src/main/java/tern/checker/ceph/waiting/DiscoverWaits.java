@@ -57,8 +57,7 @@ record DiscoverWaits(ClusterView view) {
     // The pending discover keeps its message without the stamp that the network adds.
     Predicate<Message.MDiscover> request =
         m ->
-            m.stamped(/* epoch= */ 0, /* sender= */ 0, /* receiver= */ 0)
-                .equals(pending.message());
+            m.stamped(/* epoch= */ 0, /* sender= */ 0, /* receiver= */ 0).equals(pending.message());
     return new Wait(
         activity,
         "r" + from + "'s reply to a discover that starts at " + pending.base(),

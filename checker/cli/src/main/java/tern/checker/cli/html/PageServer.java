@@ -95,7 +95,8 @@ public final class PageServer implements AutoCloseable {
             new Route("POST", "/steps"),
                 service(it -> protocol.steps(requestedSteps(it), it.required("known").intValue())),
             new Route("POST", "/search"),
-                service(it -> protocol.search(requestedSteps(it), it.required("goal").stringValue()))));
+                service(
+                    it -> protocol.search(requestedSteps(it), it.required("goal").stringValue()))));
   }
 
   private static List<String> requestedSteps(JsonNode request) {

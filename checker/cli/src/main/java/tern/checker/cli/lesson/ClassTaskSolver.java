@@ -64,7 +64,9 @@ record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, S
       return work.get();
     } catch (TooLargeForPageException e) {
       throw new UserError(
-          "%s: %s, or start later with begin".formatted(where, ClassPage.tooLargeMessage(binding, e, "set")), e);
+          "%s: %s, or start later with begin"
+              .formatted(where, ClassPage.tooLargeMessage(binding, e, "set")),
+          e);
     }
   }
 }

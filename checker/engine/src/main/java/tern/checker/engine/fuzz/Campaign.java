@@ -131,7 +131,9 @@ public final class Campaign {
       replayMore(FIRST_REPLAY_STEPS, isTimeUp);
     }
     boolean done = reportViolations(onViolations) || hasNoSteps;
-    for (int roundSteps = FIRST_ROUND_STEPS; !done; roundSteps = Math.min(2 * roundSteps, ROUND_STEPS)) {
+    for (int roundSteps = FIRST_ROUND_STEPS;
+        !done;
+        roundSteps = Math.min(2 * roundSteps, ROUND_STEPS)) {
       subject.tidy();
       if (remote == null) {
         runLocalRound(roundSteps, isTimeUp);

@@ -181,7 +181,8 @@ public final class Scheduler {
       }
       drawnInWalk[slot] = walkNumber;
       boolean postponed =
-          swarmSeed != NO_SWARM && HashMixer.mix(swarmSeed, choice.action().hashCode()) % SWARM_ODDS == 0;
+          swarmSeed != NO_SWARM
+              && HashMixer.mix(swarmSeed, choice.action().hashCode()) % SWARM_ODDS == 0;
       // Priorities lie between 0 and 1, so a postponed step comes after all others.
       priorities[slot] = postponed ? priority - 1 : priority;
     }

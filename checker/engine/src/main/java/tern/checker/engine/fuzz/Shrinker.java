@@ -68,7 +68,10 @@ public final class Shrinker {
   /// @param hasSameCause tests whether another schedule that violates the property has the same
   ///   cause
   public Shrinker(
-      Subject subject, String property, List<String> schedule, Predicate<List<String>> hasSameCause) {
+      Subject subject,
+      String property,
+      List<String> schedule,
+      Predicate<List<String>> hasSameCause) {
     this.subject = subject;
     this.property = property;
     this.best = schedule;
@@ -247,7 +250,9 @@ public final class Shrinker {
     var seen = new HashSet<>(Set.of(snapshot()));
     var queue =
         new ArrayDeque<>(
-            List.of(new SearchState(snapshot(), SchedulePrefix.START, budget == null ? List.of() : budget)));
+            List.of(
+                new SearchState(
+                    snapshot(), SchedulePrefix.START, budget == null ? List.of() : budget)));
     int refused = 0;
     while (!queue.isEmpty() && queue.element().prefix.length + 1 < best.size()) {
       if (seen.size() > maxStates || refused > MAX_REFUSALS || Watchdog.isOverdue()) {
@@ -271,7 +276,8 @@ public final class Shrinker {
           }
           refused++;
         } else if (seen.add(snapshot())) {
-          var left = unitIndex < 0 ? from.budget : new Cut(unitIndex, unitIndex + 1).apply(from.budget);
+          var left =
+              unitIndex < 0 ? from.budget : new Cut(unitIndex, unitIndex + 1).apply(from.budget);
           queue.add(new SearchState(snapshot(), prefix, left));
         }
       }

@@ -209,7 +209,8 @@ final class StallSearch {
     }
     var taken = new Taken(current, key, subject.choice(step));
     take(step);
-    if (subject.hasFailed() || Objects.equals(current.position.state, taken.before.position.state)) {
+    if (subject.hasFailed()
+        || Objects.equals(current.position.state, taken.before.position.state)) {
       resume(taken.before);
       return null;
     }

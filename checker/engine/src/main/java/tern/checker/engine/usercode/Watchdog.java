@@ -43,6 +43,7 @@ public final class Watchdog {
   private final class Task {
     private final Watchdog watchdog = Watchdog.this;
     private volatile boolean abandoned;
+
     /// The number of reports so far. A thread makes progress as long as this number grows.
     private long reports;
 

@@ -233,8 +233,8 @@ final class RankLog {
   /// Reads a line that is no step of a printed dirfrag's migration.
   private void readOther(LogEntry entry, String message) {
     if (message.startsWith("handle_export_discover have ")) {
-      var dir = new LoggedDirfrag(word(message, 2), LoggedDirfrag.pathIn(message),
-          /* details= */ "");
+      var dir =
+          new LoggedDirfrag(word(message, 2), LoggedDirfrag.pathIn(message), /* details= */ "");
       step(imports, new DirLine(entry, dir), Phase.DISCOVERED);
     } else if (message.startsWith("handle_export_cancel on ")) {
       imports.find(word(message, 2)).ifPresent(it -> it.cancel(entry, "the exporter gave up"));

@@ -44,8 +44,8 @@ final class TimeZones {
   private static Start readStart(DaemonFiles daemon) {
     var oldest = daemon.files().take(1).filter(it -> Files.isRegularFile(it.path));
     var times = new HashMap<String, Long>();
-    try (var log = new DaemonLog(new DaemonFiles(oldest, Vector.empty(), /* shift= */ 0),
-        _ -> {})) {
+    try (var log =
+        new DaemonLog(new DaemonFiles(oldest, Vector.empty(), /* shift= */ 0), _ -> {})) {
       Predicate<LogLine> isMapOrEnd =
           it -> log.linesRead() > LINES_TO_READ || (it.level() <= 1 && it.contains(NEW_MAP));
       for (var it = log.next(isMapOrEnd);

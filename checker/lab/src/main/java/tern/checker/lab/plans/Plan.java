@@ -31,8 +31,13 @@ public record Plan(
   }
 
   static Plan of(String finding, Script script) {
-    return new Plan(finding, /* order= */ "", /* control= */ "", /* delays= */ List.of(),
-        /* otherMeans= */ "", script);
+    return new Plan(
+        finding,
+        /* order= */ "",
+        /* control= */ "",
+        /* delays= */ List.of(),
+        /* otherMeans= */ "",
+        script);
   }
 
   Plan order(String text) {

@@ -51,7 +51,8 @@ final class IncarnationReader {
     RULES.on("force file system read-only", (it, _) -> it.addEvent(Kind.READ_ONLY));
     RULES.on("request_state down:stopped", (it, _) -> it.askToStop());
     RULES.on("mds has \\d+ queued contexts", (it, _) -> it.span().runsContexts = true);
-    RULES.on("handle_mds_map state change \\S+ --> \\w+:(\\w+)", (it, m) -> it.noteState(m.group(1)));
+    RULES.on(
+        "handle_mds_map state change \\S+ --> \\w+:(\\w+)", (it, m) -> it.noteState(m.group(1)));
     RULES.on(
         "handle_mds_failure(?:_or_stop)? (?:mds\\.)?(\\d{1,3})$",
         (it, m) -> it.noteLoss(rank(m.group(1))));

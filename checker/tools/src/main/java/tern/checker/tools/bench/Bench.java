@@ -49,6 +49,7 @@ public record Bench(Path spec, TlcJar tlc, Consumer<String> progress) {
   /// The model whose growth is measured, as [#GROWING_BOUND] rises step by step.
   private static final BenchModel LADDER =
       new BenchModel("attempts-all", Map.of("MaxPins", 1, "MaxLocks", 1, "MaxTrims", 1));
+
   private static final String GROWING_BOUND = "MaxExports";
   private static final int MIN_BOUND = 1;
   private static final int MAX_BOUND = 6;
@@ -131,8 +132,8 @@ public record Bench(Path spec, TlcJar tlc, Consumer<String> progress) {
   private Sample runTlc(BenchModel model, int workers, Duration limit) {
     progress.accept("running TLC on %s (workers: %s)".formatted(model, workers));
     var config = config(model).checking(names(Kind.INV), names(Kind.PROP));
-    var plain = new PlainTlc(tlc, spec.resolve("Reachability.tla"), /* definitions= */ "",
-        config.text());
+    var plain =
+        new PlainTlc(tlc, spec.resolve("Reachability.tla"), /* definitions= */ "", config.text());
     return plain.search(workers, limit).sample();
   }
 

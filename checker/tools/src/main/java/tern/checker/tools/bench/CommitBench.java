@@ -94,7 +94,8 @@ final class CommitBench {
     int states = timed.result.states;
     var what = "two-phase commit, %s managers, %s".formatted(commit.managers(), label);
     try {
-      return report(new Search(what, states, timed.seconds, (double) (liveHeapBytes() - before) / states));
+      return report(
+          new Search(what, states, timed.seconds, (double) (liveHeapBytes() - before) / states));
     } finally {
       Reference.reachabilityFence(timed.result.paths);
     }

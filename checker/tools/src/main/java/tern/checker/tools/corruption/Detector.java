@@ -92,8 +92,7 @@ public record Detector(List<StateSamples> samples) {
   /// is given a wrong value. Tries at most `tries` wrong values for each component.
   Map<String, SortedSet<String>> of(SortedSet<String> components, int enough, int tries) {
     return components.parallelStream()
-        .collect(
-            toMap(it -> it, it -> detect(it, enough, tries), (one, _) -> one, TreeMap::new));
+        .collect(toMap(it -> it, it -> detect(it, enough, tries), (one, _) -> one, TreeMap::new));
   }
 
   private SortedSet<String> detect(String component, int enough, int tries) {

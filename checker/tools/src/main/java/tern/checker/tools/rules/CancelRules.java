@@ -138,7 +138,8 @@ final class CancelRules extends RuleTable {
         "An export in NOTIFYING has already succeeded and cannot be cancelled.",
         Notifying.class,
         e -> e.losesPeer() && e.isUnchanged());
-    unexercisable("cancel.cancelling", "Cancelling an export that is already in CANCELLING has no effect.");
+    unexercisable(
+        "cancel.cancelling", "Cancelling an export that is already in CANCELLING has no effect.");
     onNewMap.exportRule(
         "cancel.untold.failed",
         "While the cluster is degraded, the exporter sends no cancel to an importer that has"

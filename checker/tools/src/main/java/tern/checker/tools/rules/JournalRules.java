@@ -123,9 +123,9 @@ final class JournalRules extends RuleTable {
         "replay.import-start",
         "Replaying EImportStart makes the subtree an ambiguous import.",
         replays(
-            Entry.EImportStart.class,
-            (step, e) -> hasStanding(step, e.dir(), Standing.AMBIGUOUS)));
-    unexercisable("replay.import-start.metadata", "Replaying EImportStart restores the subtree's contents.");
+            Entry.EImportStart.class, (step, e) -> hasStanding(step, e.dir(), Standing.AMBIGUOUS)));
+    unexercisable(
+        "replay.import-start.metadata", "Replaying EImportStart restores the subtree's contents.");
     onAnyStep.rule(
         "replay.import-start.sessions",
         "Replaying EImportStart restores the sessions of the subtree's clients.",
@@ -201,8 +201,8 @@ final class JournalRules extends RuleTable {
                 step.after()
                     .ambiguousImports()
                     .keySet()
-                    .exists(
-                        d -> Dirfrags.hasAuthority(
+                    .exists(d ->
+                        Dirfrags.hasAuthority(
                             step.after(), d, new DirAuth(step.rank(), step.rank()))))
         .rule(
             "replay.ends.undefined",
@@ -219,7 +219,8 @@ final class JournalRules extends RuleTable {
             "replay.ends.absent",
             "After replay, some directory is not in the rank's cache.",
             step ->
-                startsReplay(step) && step.tree().parent().keySet().exists(d -> !step.after().holds(d)));
+                startsReplay(step)
+                    && step.tree().parent().keySet().exists(d -> !step.after().holds(d)));
   }
 
   private static boolean startsReplay(RankStep step) {

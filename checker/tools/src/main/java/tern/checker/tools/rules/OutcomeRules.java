@@ -142,7 +142,8 @@ final class OutcomeRules extends RuleTable {
             .mds()
             .values()
             .exists(importer ->
-                importer.imports()
+                importer
+                    .imports()
                     .get(entry.dir())
                     .exists(i -> i instanceof Import.Acking && i.peer().equals(r)));
   }
@@ -236,8 +237,8 @@ final class OutcomeRules extends RuleTable {
                     && step.rank(r)
                         .imports()
                         .keysIterator()
-                        .exists(d ->
-                            isInPhases(step, d, exporterOf(step, r, d), r, exports, imports)));
+                        .exists(
+                            d -> isInPhases(step, d, exporterOf(step, r, d), r, exports, imports)));
   }
 
   /// Returns the rank from which `importer` is importing `d`.

@@ -58,14 +58,14 @@ public record RankStep(
         this, d, before.imports().get(d).get(), after.imports().get(d).getOrNull());
   }
 
-  /// Whether the step's effect on some export satisfies the predicate. Only exports that were
-  /// in `phase` before the step are considered.
+  /// Whether the step's effect on some export satisfies the predicate. Only exports that were in
+  /// `phase` before the step are considered.
   boolean anExport(Class<? extends Export> phase, Predicate<ExportStep> test) {
     return exports().exists(e -> phase.isInstance(e.before()) && test.test(e));
   }
 
-  /// Whether the step's effect on some import satisfies the predicate. Only imports that were
-  /// in `phase` before the step are considered.
+  /// Whether the step's effect on some import satisfies the predicate. Only imports that were in
+  /// `phase` before the step are considered.
   boolean anImport(Class<? extends Import> phase, Predicate<ImportStep> test) {
     return imports().exists(e -> phase.isInstance(e.before()) && test.test(e));
   }

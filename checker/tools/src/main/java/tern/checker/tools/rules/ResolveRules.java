@@ -31,7 +31,8 @@ final class ResolveRules extends RuleTable {
             "resolve.heard.early",
             "A rank in replay drops a resolve message.",
             step -> step.state() == State.REPLAY && step.before().equals(step.after()));
-    unexercisable("resolve.heard.slaves", "A resolve message about requests that span ranks is only acked.");
+    unexercisable(
+        "resolve.heard.slaves", "A resolve message about requests that span ranks is only acked.");
     unexercisable(
         "resolve.heard.delayed",
         "A resolve message is deferred until the requests that span ranks are settled.");
@@ -142,8 +143,8 @@ final class ResolveRules extends RuleTable {
   ///   resolve messages are awaited
   private static boolean keepsAny(
       RankStep step, TreeSet<Rank> ranks, Function<Recovery, Set<Rank>> set) {
-    return ranks.exists(q ->
-        set.apply(step.recovery()).contains(q) && set.apply(step.recoveryAfter()).contains(q));
+    return ranks.exists(
+        q -> set.apply(step.recovery()).contains(q) && set.apply(step.recoveryAfter()).contains(q));
   }
 
   /// Returns the roots of the claimed subtrees at or above the imported directory.

@@ -40,7 +40,8 @@ final class ResolveSentRules extends RuleTable {
         step ->
             step.stateAfter() == State.REJOIN
                 && step.failures().exists(q -> step.recoveryAfter().rejoinGather().contains(q)));
-    unexercisable("resolve.gather.delayed", "When a rank fails, its deferred resolve message is dropped.");
+    unexercisable(
+        "resolve.gather.delayed", "When a rank fails, its deferred resolve message is dropped.");
     onNewMap.rule(
         "resolve.start",
         "A rank that enters resolve waits for a resolve message from each rank that was in the"

@@ -44,7 +44,8 @@ final class StartRules extends RuleTable {
                 QueueRules.begun(s)
                     .exists(
                         d -> isPinnedElsewhere(s, new Queued(d, s.after().exportOf(d).peer()))));
-    unexercisable("start.inactive", "An export is dropped if the exporter is neither active nor stopping.");
+    unexercisable(
+        "start.inactive", "An export is dropped if the exporter is neither active nor stopping.");
     on(ExportDirNicely.class)
         .rule(
             "start.readonly",

@@ -86,8 +86,8 @@ final class StopRules extends RuleTable {
             "pass.segment",
             "A stopping rank starts a journal segment with an empty subtree map.",
             s ->
-            s.state() == State.STOPPING
-                && s.before().cache().values().forAll(dirfrag -> !dirfrag.auth()));
+                s.state() == State.STOPPING
+                    && s.before().cache().values().forAll(dirfrag -> !dirfrag.auth()));
     assertion(
         "pass.migration",
         "An assertion fails if a stopping rank has emptied its cache but still has a migration"
