@@ -15,6 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
+import tern.checker.binding.Installation;
 import tern.checker.binding.PageStart;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.Units;
@@ -138,7 +139,7 @@ abstract class AbstractPageCommand extends ProtocolCommand {
   private Binding<?, ?, ?> bindForTask(String model, SortedMap<String, String> set) {
     boolean loadsClass =
         isClass(model)
-            && (ModelFile.isPath(model) || !ModelFile.isThere(ModelOptions.directory(), model));
+            && (ModelFile.isPath(model) || !ModelFile.isThere(Installation.models(), model));
     return loadsClass ? load(model, set) : ModelOptions.with(model, set);
   }
 

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.binding.Installation;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.cli.Topic.Heading;
 import tern.checker.lab.crash.Crash;
@@ -55,7 +56,7 @@ final class CephCrashCommand extends Subcommand {
 
   @Override
   boolean run() {
-    var findings = Findings.of(ModelOptions.spec());
+    var findings = Findings.of(Installation.spec());
     // One failure may have different verdicts in different releases or processes.
     var diagnoses = new HashMap<Crash, Diagnosis>();
     Function<CrashReport, Diagnosis> diagnose =

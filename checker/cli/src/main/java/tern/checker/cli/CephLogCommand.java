@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.binding.Installation;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.cli.Topic.Heading;
 import tern.checker.lab.crash.Symptoms;
@@ -76,7 +77,7 @@ final class CephLogCommand extends Subcommand {
       }
       var report =
           new LogReport(
-              sign -> Symptoms.withSign(Findings.of(ModelOptions.spec()), sign),
+              sign -> Symptoms.withSign(Findings.of(Installation.spec()), sign),
               json,
               line -> {
                 progress.clear();

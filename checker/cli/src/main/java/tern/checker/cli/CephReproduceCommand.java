@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.binding.Installation;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.findings.Finding;
 import tern.checker.ceph.findings.Findings;
@@ -139,7 +140,7 @@ final class CephReproduceCommand extends Subcommand {
   @Override
   boolean run() {
     Units.within("--jobs", jobs, 1, MAX_JOBS);
-    var findings = Findings.of(ModelOptions.spec());
+    var findings = Findings.of(Installation.spec());
     var plans = plans(findings);
     // An incomplete --ceph-root is the result of a failed build, not of a bad command line.
     blamesCeph = isGiven("--ceph-root");

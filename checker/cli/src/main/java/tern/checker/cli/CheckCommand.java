@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.binding.Installation;
 import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.ClassCheck;
 import tern.checker.ceph.check.CaseList;
@@ -188,10 +189,10 @@ final class CheckCommand extends BindingCommand {
     }
     var deadline = time.deadline();
     var wanted = new CaseList.Wanted(models, all, large, protocol, repairs, set.changes);
-    var selected = CaseList.of(ModelOptions.spec(), wanted);
+    var selected = CaseList.of(Installation.spec(), wanted);
     var cases = shard == null ? selected : Shard.parse(shard).of(selected);
     if (all && !kernelOnly) {
-      TimeEstimate.of(ModelOptions.spec(), cases, CORES).ifPresent(err()::println);
+      TimeEstimate.of(Installation.spec(), cases, CORES).ifPresent(err()::println);
     }
     var run = new CaseCheckRun(this, cases, deadline, tlc.jar(), tlcUse());
     var reports = json ? run.checkAndPrintJson() : run.checkAndPrintTable(formats.paper(), models);

@@ -8,6 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
+import tern.checker.binding.Installation;
 import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.DiffReport;
 import tern.checker.binding.userclass.ClassBinding;
@@ -92,7 +93,7 @@ final class DiffCommand extends BindingCommand {
   private boolean compareSmallModels(List<TraceHeader> heads, List<String> labels) {
     var reports = new ArrayList<DiffReport<?, ?>>();
     try {
-      for (var name : ModelOptions.smallModels()) {
+      for (var name : KnownModels.small()) {
         var left = models.choose(name, heads.getFirst());
         var right = models.choose(name, heads.getLast());
         refuseTraceFormats();
@@ -111,7 +112,7 @@ final class DiffCommand extends BindingCommand {
   }
 
   private TraceHeader head(String protocol) {
-    if (ModelFile.isThere(ModelOptions.directory(), protocol)) {
+    if (ModelFile.isThere(Installation.models(), protocol)) {
       throw new UserError(
           "%s is a model, not a protocol; put the model before the two protocols, as in tern diff %1$s seed sound (see tern diff --help)"
               .formatted(protocol));

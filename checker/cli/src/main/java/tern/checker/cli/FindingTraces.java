@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import tern.checker.binding.Detail;
 import tern.checker.binding.GoalSearch;
+import tern.checker.binding.Installation;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.CephTrace;
@@ -120,6 +121,6 @@ final class FindingTraces {
   }
 
   private static Path directory() {
-    return ModelOptions.spec().resolve("findings");
+    return Installation.spec().resolve("findings");
   }
 }

@@ -81,7 +81,7 @@ final class FindingsCommand extends Subcommand {
   @Override
   boolean run() {
     checkOptions();
-    var findings = Findings.of(ModelOptions.spec());
+    var findings = Findings.of(Installation.spec());
     if (write) {
       regenerate(name == null ? findings.all() : List.of(findings.named(name, this::note)));
       return true;
@@ -128,7 +128,7 @@ final class FindingsCommand extends Subcommand {
     var model = FindingTraces.model(finding);
     var replayed = FindingTraces.replay(finding, model);
     if (report) {
-      formats.print(_ -> BugReport.of(ModelOptions.spec(), findings, replayed), out());
+      formats.print(_ -> BugReport.of(Installation.spec(), findings, replayed), out());
     } else if (json) {
       print(FindingsText.json(replayed));
     } else if (formats.format() == TraceFormat.TERMINAL && detail() == Detail.BRIEF) {
@@ -180,7 +180,7 @@ final class FindingsCommand extends Subcommand {
   private List<ReplayedFinding> replayAll(Findings findings) {
     var replayed =
         StatusLine.during(
-            "replaying the traces", () -> ReplayedFinding.all(ModelOptions.spec(), findings));
+            "replaying the traces", () -> ReplayedFinding.all(Installation.spec(), findings));
     if (json) {
       print(replayed.stream().map(FindingsText::json).toList());
     }
@@ -191,7 +191,7 @@ final class FindingsCommand extends Subcommand {
   private boolean checkRepairs(Findings findings, List<ReplayedFinding> replayed) {
     var unconfirmed =
         findings.needs().stream()
-            .filter(need -> replayed.stream().noneMatch(it -> it.shows(need, ModelOptions.spec())))
+            .filter(need -> replayed.stream().noneMatch(it -> it.shows(need, Installation.spec())))
             .filter(need -> !FindingTraces.isConfirmedBySearch(need))
             .toList();
     for (var need : unconfirmed) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import tern.checker.binding.Installation;
 import tern.checker.ceph.findings.Finding;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.findings.ReplayedFinding;
@@ -24,7 +25,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 record FindingsRun(TreeSet<Repair> repairs, boolean reef, boolean json, Consumer<String> print) {
   /// Returns the named finding, or every finding if `name` is `all`.
   static List<Finding> chosen(String name, Consumer<String> notice) {
-    var findings = Findings.of(ModelOptions.spec());
+    var findings = Findings.of(Installation.spec());
     return name.equals("all") ? findings.all() : List.of(findings.named(name, notice));
   }
 
@@ -33,7 +34,7 @@ record FindingsRun(TreeSet<Repair> repairs, boolean reef, boolean json, Consumer
   /// the bug must occur if and only if its repair is switched off.
   boolean run(List<Finding> findings, Path home) throws IOException {
     var jvm = WarmStart.of(Jvm.of(true), 4 * findings.size());
-    var spec = ModelOptions.spec();
+    var spec = Installation.spec();
     boolean expected = true;
     int reproducedCount = 0;
     for (var finding : findings) {

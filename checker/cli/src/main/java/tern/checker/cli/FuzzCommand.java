@@ -16,6 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
+import tern.checker.binding.Installation;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.fuzz.FindingBenchmark;
@@ -200,7 +201,7 @@ final class FuzzCommand extends ProtocolCommand {
   /// every bug, most of these searches found it.
   private boolean benchmark() {
     var strategy = options.settings(/* models= */ 1, CampaignSettings.DEFAULT_STEPS).strategy();
-    var known = Findings.of(ModelOptions.spec());
+    var known = Findings.of(Installation.spec());
     var named = words.stream().map(name -> known.named(name, this::note)).toList();
     if (!json) {
       print(FindingBenchmarkReport.head());
@@ -210,7 +211,7 @@ final class FuzzCommand extends ProtocolCommand {
       if (named.isEmpty() || named.contains(finding)) {
         var trial =
             FindingBenchmark.of(
-                ModelOptions.spec(), finding, options.events(FindingBenchmark.EVENTS), strategy);
+                Installation.spec(), finding, options.events(FindingBenchmark.EVENTS), strategy);
         trials.add(trial);
         print(json ? FindingBenchmarkReport.json(trial) : FindingBenchmarkReport.row(trial));
       }
@@ -241,7 +242,7 @@ final class FuzzCommand extends ProtocolCommand {
     allowOnly("--ranks", WITH_RANKS);
     options.prepareOutput();
     return new GeneratedClusterRun(
-            models.generate(size, TraceHeader.UNKNOWN), cluster.checkEvery(), this)
+            GeneratedModel.of(models, size, TraceHeader.UNKNOWN), cluster.checkEvery(), this)
         .run(log);
   }
 
@@ -336,7 +337,7 @@ final class FuzzCommand extends ProtocolCommand {
           "no model given; name a model, such as cancel (see tern models), or give --ranks or --findings");
     }
     int end = words.size();
-    while (end > 1 && !ModelFile.isThere(ModelOptions.directory(), words.get(end - 1))) {
+    while (end > 1 && !ModelFile.isThere(Installation.models(), words.get(end - 1))) {
       end--;
     }
     return PREDICATE.matcher(wordsFrom(end)).matches() ? words.subList(0, end) : words;

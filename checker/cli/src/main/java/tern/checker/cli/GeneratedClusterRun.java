@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tern.checker.binding.Installation;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.fuzz.EventLog;
@@ -74,7 +75,7 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
     var details = Text.format("(shrunk from %,d)", trace.events().size());
     trace.reduce();
     var events = trace.events();
-    var repair = trace.repair(Findings.of(ModelOptions.spec()).all());
+    var repair = trace.repair(Findings.of(Installation.spec()).all());
     Supplier<List<ObjectNode>> steps = () -> NdjsonTrace.steps(EventLog.stateless(events));
     var file =
         report.publish(

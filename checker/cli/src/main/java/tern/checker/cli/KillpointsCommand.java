@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tern.checker.binding.Installation;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.killpoints.ExpectedKillResults;
@@ -141,7 +142,7 @@ final class KillpointsCommand extends Subcommand {
     return changed || !name.equals(MODEL)
         ? ExpectedKillResults.NONE
         : ExpectedKillResults.read(
-            ModelOptions.spec().resolve("killpoints.json"),
+            Installation.spec().resolve("killpoints.json"),
             String.valueOf(chosen.head().protocol()));
   }
 }

@@ -94,7 +94,7 @@ final class LivenessCommand extends BindingCommand {
     }
     boolean variantGiven = isGiven("--protocol") || isGiven("--repair");
     var protocols = variantGiven ? List.of(Protocol.SEED) : Protocol.USUAL;
-    return ModelOptions.smallModels().stream()
+    return KnownModels.small().stream()
         .flatMap(name ->
             protocols.stream().map(it -> models.choose(name, TraceHeader.of(it.toString()))))
         .toList();

@@ -41,7 +41,7 @@ final class ModelsCommand extends ListCommand {
       list(entries());
     } else {
       print(List.of("", "Small models of Ceph"));
-      print(Paper.wrap(String.join(", ", ModelOptions.smallModels()), Paper.LEAST, 0));
+      print(Paper.wrap(String.join(", ", KnownModels.small()), Paper.LEAST, 0));
       var more = "--verbose describes all %s models of Ceph, and the examples' constants.";
       print(more.formatted(entries().count()));
     }

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.regex.Pattern;
+import tern.checker.binding.Installation;
 import tern.checker.binding.TraceView;
 import tern.checker.tlc.ModuleNames;
 import tern.tla.UserError;
@@ -35,7 +36,7 @@ record ModuleFile(Path module, String name) {
               .formatted(file, name));
     }
     var module = new ModuleFile(file, name);
-    if (ModuleNames.taken(ModelOptions.spec()).contains(name) && !module.isTrace()) {
+    if (ModuleNames.taken(Installation.spec()).contains(name) && !module.isTrace()) {
       throw new UserError(
           "cannot write %s: it would hide the module %s of the spec or of TLC; choose another name"
               .formatted(file, name));

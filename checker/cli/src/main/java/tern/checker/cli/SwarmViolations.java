@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import tern.checker.binding.Installation;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.findings.Finding;
 import tern.checker.ceph.findings.Findings;
@@ -26,7 +27,7 @@ final class SwarmViolations {
   private record Signature(String property, String repair, SortedSet<String> needs) {}
 
   private final FuzzReport report;
-  private final List<Finding> findings = Findings.of(ModelOptions.spec()).all();
+  private final List<Finding> findings = Findings.of(Installation.spec()).all();
   private final Set<Signature> found = new HashSet<>();
 
   /// For each property, the wide half's violations since the last one with a new signature.

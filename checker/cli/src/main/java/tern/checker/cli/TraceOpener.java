@@ -63,6 +63,6 @@ record TraceOpener(BindingCommand command, ModelOptions models, @Nullable String
     var name = model != null ? model : trace.head().model();
     return name == null
         ? new OpenTrace.WithoutModel(trace)
-        : new OpenTrace.Bound(trace, models.chooseCompatible(name, trace));
+        : new OpenTrace.Bound(trace, new TraceModel(models).bestFitting(name, trace));
   }
 }

@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.binding.Installation;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.generated.ClusterSize;
@@ -178,8 +179,8 @@ final class ValidateCommand extends Subcommand {
     var mode = generatedSize.isPresent() ? Mode.GENERATED : requestedMode;
     var chosen =
         generatedSize
-            .map(it -> models.generate(it, header.head()))
-            .orElseGet(() -> models.chooseForTrace(name, header));
+            .map(it -> GeneratedModel.of(models, it, header.head()))
+            .orElseGet(() -> new TraceModel(models).asRecorded(name, header));
     var validator = new Validator(chosen.model(), log, mode);
     var rejected = firstRejectedByKernel(validator, chosen);
     var warning =
@@ -228,7 +229,7 @@ final class ValidateCommand extends Subcommand {
   private static LogReport checkWithTlc(
       String file, Validator validator, CephBinding chosen, TlcJar jar) {
     var config = chosen.config();
-    var root = RootModule.of(ModelOptions.spec(), /* beside= */ null, config.definitions());
+    var root = RootModule.of(Installation.spec(), /* beside= */ null, config.definitions());
     try (var service = SpecService.open(jar, root.with(config.text()), CORES)) {
       var warnings = service.warnings().stream().map(Object::toString).toList();
       var mismatch = SpecValidator.run(service, chosen.model(), validator.explanation());

@@ -19,12 +19,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tern.checker.binding.Installation;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The stored crashes are excerpts from runs of `tern ceph reproduce` and `tern ceph record`.
 final class CephCrashCommandTest {
   private static final Path STORED =
-      ModelOptions.spec().resolveSibling("checker/lab/src/test/resources/crashes");
+      Installation.spec().resolveSibling("checker/lab/src/test/resources/crashes");
   private static final List<String> LISTED =
       List.of(
           "2 match alone-in-doubt rejoins-twice",

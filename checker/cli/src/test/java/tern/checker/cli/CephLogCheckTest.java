@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tern.checker.binding.Installation;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.format.ExplainedTrace;
 import tern.tla.trace.TraceHeader;
@@ -16,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 final class CephLogCheckTest {
   private static final Path RECORDED =
-      ModelOptions.spec().resolveSibling("checker/lab/src/test/resources/recorded");
+      Installation.spec().resolveSibling("checker/lab/src/test/resources/recorded");
 
   @TempDir private Path directory = Path.of("");
 

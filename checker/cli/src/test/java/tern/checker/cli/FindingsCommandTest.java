@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tern.checker.binding.Installation;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.findings.ReplayedFinding;
 import tern.kernel.Repair;
@@ -20,8 +21,8 @@ final class FindingsCommandTest {
   @Tag("exhaustive")
   void everyFindingIsDrawnAndTheStoredDiagramsAreCurrent() throws IOException {
     int stored = 0;
-    for (var finding : Findings.of(ModelOptions.spec()).all()) {
-      var file = ReplayedFinding.text(ModelOptions.spec().resolve("findings"), finding);
+    for (var finding : Findings.of(Installation.spec()).all()) {
+      var file = ReplayedFinding.text(Installation.spec().resolve("findings"), finding);
       var told = MainTest.tern("findings", finding.name(), "--verbose");
       assertEquals(0, told.status(), told.err());
       assertTrue(told.out().contains("Finding " + finding.name()), told.out());
@@ -37,14 +38,14 @@ final class FindingsCommandTest {
 
   @Test
   void aTraceThatIsNotTheShortestIsExplainedWithItsOwnRepair() {
-    var out = MainTest.tern("explain", ModelOptions.spec() + "/findings/late-cap.ndjson").out();
+    var out = MainTest.tern("explain", Installation.spec() + "/findings/late-cap.ndjson").out();
     assertTrue(out.contains("Repair MatchCapExport"), out);
   }
 
   @Test
   void everyStoredFileBelongsToAFinding() throws IOException {
-    var names = Findings.of(ModelOptions.spec()).all().stream().map(f -> f.name()).toList();
-    try (var files = Files.list(ModelOptions.spec().resolve("findings"))) {
+    var names = Findings.of(Installation.spec()).all().stream().map(f -> f.name()).toList();
+    try (var files = Files.list(Installation.spec().resolve("findings"))) {
       var gone =
           files
               .map(Path::getFileName)
@@ -60,7 +61,7 @@ final class FindingsCommandTest {
   void withoutItsRepairEachViolationComesBack() {
     var told = MainTest.tern("findings");
     assertEquals(0, told.status(), told.err());
-    var findings = Findings.of(ModelOptions.spec()).all();
+    var findings = Findings.of(Installation.spec()).all();
     findings.forEach(it -> assertTrue(told.out().contains(it.name()), it.name()));
     var counts = "%d findings, %d repairs\n".formatted(findings.size(), Repair.values().length);
     assertTrue(told.out().endsWith(counts), told.out());

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tern.checker.binding.Installation;
 import tern.checker.cli.MainTest.Outcome;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -103,7 +104,7 @@ final class FuzzCommandTest {
 
   @Test
   void aLogMayHaveAByteOrderMarkAndCrLf() throws IOException {
-    var text = Files.readString(ModelOptions.spec().resolve("findings/unknown-cancel.ndjson"));
+    var text = Files.readString(Installation.spec().resolve("findings/unknown-cancel.ndjson"));
     Files.writeString(directory.resolve("log"), "\uFEFF" + text.replace("\n", "\r\n"));
     says("aborts on assertion HandleExportCancelUnknown", 0, "validate TMP/log --kernel-only");
   }

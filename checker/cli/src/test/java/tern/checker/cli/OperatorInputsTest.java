@@ -15,12 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tern.checker.binding.Installation;
 import tern.checker.lab.log.Logs;
 
 /// Runs the operator's commands on invented inputs, in the forms that operators really have.
 final class OperatorInputsTest {
   private static final Path STORED =
-      ModelOptions.spec().resolveSibling("checker/lab/src/test/resources");
+      Installation.spec().resolveSibling("checker/lab/src/test/resources");
   private static final Path INPUTS = STORED.resolve("inputs");
 
   @TempDir private Path directory = Path.of("");

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.binding.Installation;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.cli.MainTest.Outcome;
 import tern.kernel.cluster.Shapes;
@@ -221,7 +222,7 @@ final class OwnModuleTest {
   @Test
   void anEditedCopyOfAModuleOfTheSpecIsRefused() throws IOException {
     home.replace("Home.cfg", "Shape <- HomeTree", "Shape = \"one\"");
-    var text = Files.readString(ModelOptions.spec().resolve("Migration.tla"));
+    var text = Files.readString(Installation.spec().resolve("Migration.tla"));
     home.write("Migration.tla", text.replace("\nSpec ==", "\n(* a comment *)\nSpec =="));
     assertEquals(0, tern("find", "r0 owns /a").status());
     home.write("Migration.tla", text.replace("\nSpec ==", "\nSpec == FALSE /\\"));

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.binding.Installation;
 import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.cli.MainTest.Outcome;
 import tern.tla.trace.TraceHeader;
@@ -69,7 +70,7 @@ final class ValidateCommandTest {
   }
 
   private static String finding(String name) throws IOException {
-    return Files.readString(ModelOptions.spec().resolve("findings/" + name + ".ndjson"));
+    return Files.readString(Installation.spec().resolve("findings/" + name + ".ndjson"));
   }
 
   @ParameterizedTest

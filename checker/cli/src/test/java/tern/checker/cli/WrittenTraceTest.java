@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tern.checker.binding.Installation;
 import tern.checker.cli.MainTest.Outcome;
 
 /// Checks that the traces and pages that the commands write can be opened again.
@@ -34,7 +35,7 @@ final class WrittenTraceTest {
   }
 
   private Path model(String name) throws IOException {
-    return write(name, Files.readString(ModelOptions.directory().resolve("cancel.cfg")));
+    return write(name, Files.readString(Installation.models().resolve("cancel.cfg")));
   }
 
   @Test
@@ -75,7 +76,7 @@ final class WrittenTraceTest {
   @Test
   void anOldTraceFindsItsModelInADirectoryAboveIt() throws IOException {
     model("models/own.cfg");
-    var trace = Files.readString(ModelOptions.spec().resolve("findings/unknown-cancel.ndjson"));
+    var trace = Files.readString(Installation.spec().resolve("findings/unknown-cancel.ndjson"));
     write("found/trace", trace.replace("\"cancel\"", "\"models/own.cfg\""));
     tern(0, "replay TMP/found/trace");
     write("own.cfg", Files.readString(directory.resolve("models/own.cfg")));
@@ -100,7 +101,7 @@ final class WrittenTraceTest {
 
   @Test
   void aConvertedTraceDoesNotClaimAViolationThatARepairRemoves() {
-    var trace = ModelOptions.spec().resolve("findings/unknown-cancel.ndjson");
+    var trace = Installation.spec().resolve("findings/unknown-cancel.ndjson");
     assertContains(tern(0, "explain '" + trace + "' --format ndjson").out(), "\"violates\"");
     tern(0, "explain '" + trace + "' --repair IgnoreUnknownCancel --format ndjson --output TMP/t");
     tern(0, "replay TMP/t");

@@ -17,6 +17,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tern.checker.binding.Installation;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.cli.ModelOptions;
@@ -113,7 +114,7 @@ final class ShippedBindingTest {
   @Test
   void everyModelIsRebuiltWithoutItsFile() {
     var context = SparkConnection.of("local[2]").context();
-    for (var file : ModelFile.all(ModelOptions.directory())) {
+    for (var file : ModelFile.all(Installation.models())) {
       var binding = ModelOptions.with(file.name(), new TreeMap<>(Map.of("MaxPins", "2")));
       var rebuilt = (CephBinding) ShippedBinding.of(binding, context).get();
       assertEquals(binding.model(), rebuilt.model(), file.name());

@@ -7,8 +7,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tern.checker.binding.Installation;
 import tern.checker.cli.Main;
-import tern.checker.cli.ModelOptions;
 import tern.checker.cli.TlcOption;
 import tern.checker.cli.ToolCommand;
 import tern.checker.cli.Topic;
@@ -59,19 +59,19 @@ public final class BenchCommand implements ToolCommand {
   @Override
   public Integer call() {
     OutputFile.checkAny(file);
-    FilesInUse.reading(ModelOptions.spec(), ".tla");
+    FilesInUse.reading(Installation.spec(), ".tla");
     var out = spec.commandLine().getOut();
     if (fuzz && stateMachine) {
       throw new UserError("--fuzz and --state-machine select different benchmarks; give only one");
     }
     var userBench =
-        new UserBench(ModelOptions.spec().resolve("..").normalize(), tlc.jar(), out::println);
+        new UserBench(Installation.spec().resolve("..").normalize(), tlc.jar(), out::println);
     if (stateMachine) {
       write(userBench.run());
       return Main.HOLDS;
     }
     if (fuzz) {
-      write(FuzzBench.run(ModelOptions.spec(), tlc.jar(), out::println));
+      write(FuzzBench.run(Installation.spec(), tlc.jar(), out::println));
       return Main.HOLDS;
     }
     var results = measure();
@@ -91,7 +91,7 @@ public final class BenchCommand implements ToolCommand {
 
   private Results measure() {
     try (var progress = new StatusLine()) {
-      return new Bench(ModelOptions.spec(), tlc.jar(), line -> progress.show(() -> line)).run();
+      return new Bench(Installation.spec(), tlc.jar(), line -> progress.show(() -> line)).run();
     }
   }
 }

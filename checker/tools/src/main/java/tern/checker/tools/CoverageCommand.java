@@ -13,7 +13,6 @@ import tern.checker.ceph.model.Manifest.Size;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.cli.KnownModels;
 import tern.checker.cli.Main;
-import tern.checker.cli.ModelOptions;
 import tern.checker.cli.ToolCommand;
 import tern.checker.cli.Topic;
 import tern.checker.cli.Topic.Heading;
@@ -92,7 +91,7 @@ public final class CoverageCommand implements ToolCommand {
       throw new UserError(
           "--write requires --state and accepts no MODEL: run tern coverage --state --write");
     }
-    var directory = ModelOptions.directory();
+    var directory = Installation.models();
     if (state) {
       return showState(directory);
     }
