@@ -30,9 +30,10 @@ function readTrace(name, text, constants = '') {
 
 /** Opens a trace in any format. @param {string} name @param {string} text */
 function openTrace(name, text) {
+  const cannot = (/** @type {string} */ detail) => refuse(`${name} cannot be opened.`, detail);
+  if (/^\s*\{"ternSteps"/.test(text)) return cannot('It lists steps with network faults, without their effects. Replay it with tern fuzz --replay.');
   const saved = savedTrace(text);
   if (!saved) return show(name, readTrace(name, text));
-  const cannot = (/** @type {string} */ detail) => refuse(`${name} cannot be opened.`, detail);
   if (saved.version > SAVED_VERSION) return cannot('A later release of Tern has written it. Open it with that release.');
   if (state.place.view !== 'start') keep();
   return viewChain(saved.packed).catch(() => cannot('It is damaged or incomplete. Run its test again.'));

@@ -135,6 +135,8 @@ test('the traces that released tests and commands saved open, and a damaged or l
   await says(page, '.notice', 'damaged or incomplete');
   await drop(page, released('8bbea781/page/rpc.json').replace('"ternPage":1', '"ternPage":2'));
   await says(page, '.notice', 'A later release');
+  await drop(page, released('8bbea781/steps/ceph.steps'));
+  await says(page, '.notice', 'tern fuzz --replay');
 }));
 
 test('a trace that a later repair forbids opens whole', () => visit(browser, FILE, async page => {

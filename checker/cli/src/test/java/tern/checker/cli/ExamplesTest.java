@@ -45,6 +45,12 @@ final class ExamplesTest {
   }
 
   @Test
+  void aRefusalQuotesAFileNameWithAPercentSign() {
+    var outcome = tern("explore", "a%b.java", "--protocol", "sound");
+    assertTrue(outcome.err().endsWith("a%b.java is a class\n"), outcome.toString());
+  }
+
+  @Test
   void theListOfModelsFitsAScreen() {
     var list = tern("models").out();
     assertTrue(list.lines().count() < 24 && list.lines().allMatch(it -> it.length() <= 80), list);
