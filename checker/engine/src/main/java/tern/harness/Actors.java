@@ -21,7 +21,8 @@ import tern.harness.ActorState.Status;
 
 /// The declarations of an [ActorSystem]: its actors, network, faults, properties and TLA+
 /// variables. Unless declared otherwise, the network is unordered, and there are no faults. Each
-/// method throws an [InvalidProtocolException] for a declaration that makes no sense.
+/// method throws an [tern.checker.engine.InvalidProtocolException] for a declaration that makes no
+/// sense.
 ///
 /// @param <M> a message
 public final class Actors<M> {

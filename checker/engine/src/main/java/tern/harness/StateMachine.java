@@ -16,7 +16,7 @@ import tern.checker.engine.Step;
 ///
 /// Both methods must be pure and thread-safe. States and events must be immutable values, such as
 /// records, enums, strings and unmodifiable collections of them. A search or walk throws an
-/// [InvalidProtocolException] if one of them is changed in place.
+/// [tern.checker.engine.InvalidProtocolException] if one of them is changed in place.
 ///
 /// @param <S> a state
 /// @param <E> an event: an action with its parameters

@@ -170,7 +170,7 @@ public final class Walk<S, N, M, E> {
     return Guard.runsUserCode(system) ? Details.key(parts) : parts;
   }
 
-  /// Whether the current state is within the protocol's [bounds][Bounded].
+  /// Whether the current state is within the protocol's [bounds][tern.checker.engine.Bounded].
   public boolean isWithinBound() {
     return interpreter.isWithinBound(current);
   }
