@@ -42,8 +42,9 @@ final class ModelsCommand extends ListCommand {
     } else {
       print(List.of("", "Small models of Ceph"));
       print(Paper.wrap(String.join(", ", KnownModels.small()), Paper.LEAST, 0));
-      var more = "--verbose describes all %s models of Ceph, and the examples' constants.";
-      print(more.formatted(entries().count()));
+      print(
+          "--verbose describes all %s models of Ceph, and the examples' constants."
+              .formatted(entries().count()));
     }
     return true;
   }

@@ -48,8 +48,9 @@ final class PlainVerdict {
     long equal = reports.stream().filter(CaseReport::equal).count();
     var scope =
         equal == reports.size() ? "" : " in %s of %s cases".formatted(equal, reports.size());
-    var sentence = "The TLA+ spec and the Java code agree%s: they have the same states and steps.";
-    return equal == 0 ? Optional.empty() : Optional.of(sentence.formatted(scope));
+    var sentence =
+        "The TLA+ spec and the Java code agree" + scope + ": they have the same states and steps.";
+    return equal == 0 ? Optional.empty() : Optional.of(sentence);
   }
 
   private static String subject(Model model) {
