@@ -70,8 +70,9 @@ function keys(event) {
   if (event.key === 'Enter' && event.repeat) event.preventDefault();
 }
 
-function openAddress() {
-  const place = read(location.hash, data.lessons);
+/** @param {string} hash */
+function openAddress(hash) {
+  const place = read(hash, data.lessons);
   if (place.view === 'trace') reopen(place.at);
   else if (place.view === 'start' && !data.lessons.length) openDefault();
   else open(place);
@@ -108,11 +109,12 @@ function begin() {
   onChange(draw);
   explain();
   if (isThere()) listen();
-  addEventListener('hashchange', openAddress);
+  // A redraw may have put the old address back before this event arrives.
+  addEventListener('hashchange', event => openAddress(new URL(event.newURL).hash));
   document.addEventListener('keydown', keys);
   for (const type of ['click', 'keydown']) document.addEventListener(type, closeMenu);
   addEventListener('resize', () => { enlarge(); fit(); });
-  if (location.hash.length > 1) openAddress();
+  if (location.hash.length > 1) openAddress(location.hash);
   else openDefault();
 }
 
