@@ -38,7 +38,7 @@ public final class Unreliable<S, N, M, E>
   /// The protocol as it was given, which may declare properties and fairness.
   private final NodeSystem<S, N, M, E> unguarded;
 
-  /// The same protocol behind its [Guard], through which its steps are listed.
+  /// The wrapped protocol, behind the [Guard] that checks each call of it.
   private final NodeSystem<S, N, M, E> protocol;
 
   private final List<Link> links;
