@@ -19,6 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -286,6 +287,33 @@ class InsertionOrderTest {
     assertTrue(result.holds());
     assertEquals(128, result.states());
     assertTrue(result.warnings().getFirst().startsWith("equal values differ in State.waiting,"));
+  }
+
+  @Test
+  void theWarningNamesNoFieldOfTernsOwnWrapperAroundAState() {
+    // The initial state is split into components. The sets are of another class, and are wrapped.
+    var machine =
+        new Machine<Object>(
+            new State<>(0, 0),
+            state -> {
+              var waiting = state instanceof Set<?> set ? set : Set.of();
+              return IntStream.range(0, 7)
+                  .filter(it -> !waiting.contains(it))
+                  .mapToObj(it -> new Step<Object, Object>("Join" + it, appended(waiting, it)))
+                  .toList();
+            });
+
+    var warning =
+        Check.of(machine).always("Any", it -> true).maxStates(500).run().warnings().getFirst();
+
+    assertTrue(warning.startsWith("equal values differ in"), warning);
+    assertFalse(warning.contains("Whole"), warning);
+  }
+
+  private static Set<Object> appended(Set<?> set, int element) {
+    var next = new LinkedHashSet<Object>(set);
+    next.add(element);
+    return next;
   }
 
   @Test
