@@ -16,7 +16,6 @@ import tern.harness.SequenceDiagram.Status;
 /// @param changes the changes to the actor's state, one per line
 /// @param sent the messages that the step sent, one per line
 /// @param fate whether the actor is still running after the step, and if not, why
-
 public record StepDescription(
     int number,
     String title,
@@ -37,7 +36,12 @@ public record StepDescription(
   /// words, and then gives the action's label. The label is omitted if the action only handles that
   /// message.
   public String caption() {
-    var action = title.contains("Handle") || label.isEmpty() ? "" : ": " + label;
+    var action = isHandler() || label.isEmpty() ? "" : ": " + label;
     return arrival == null ? label : "“" + arrival.says() + "”" + action;
+  }
+
+  /// Whether the action's name, without its parameters, is that of a message handler.
+  private boolean isHandler() {
+    return title.split("\\(", 2)[0].contains("Handle");
   }
 }
