@@ -21,8 +21,16 @@ public final class Fields {
   public static final class Misshapen extends TraceFormatException {
     private static final long serialVersionUID = 1;
 
-    Misshapen(String message) {
-      super("not a state of Migration: " + message);
+    private final String problem;
+
+    Misshapen(String problem) {
+      super("not a state of the spec: " + problem);
+      this.problem = problem;
+    }
+
+    /// Returns what is wrong with the value, for a caller that knows the spec's name.
+    public String problem() {
+      return problem;
     }
   }
 

@@ -56,7 +56,7 @@ final class TlcRecords {
   private static RecordedStep step(String file, int line, Value value, TraceSpec spec) {
     if (!(value instanceof Fn record) || !record.isRecord()) {
       throw new TraceFormatException(
-          file, line, "expected a state as a record: [mds |-> ..., ...]");
+          file, line, "expected a state as a record: [variable |-> value, ...]");
     }
     Map<String, Value> variables = new TreeMap<>();
     for (Value name : record.keys()) {

@@ -84,17 +84,21 @@ public final class TraceFile {
       Set<String> foreign = Fields.names(state);
       VARIABLES.forEach(foreign::remove);
       if (!missing.isEmpty() || !foreign.isEmpty()) {
-        throw new TraceFormatException(
-            trace.file(),
-            step.line(),
-            "not a state of Migration: "
-                + (missing.isEmpty()
-                    ? "unknown variables: " + String.join(", ", foreign)
-                    : "missing variables: " + String.join(", ", missing)));
+        throw notAState(
+            trace,
+            step,
+            missing.isEmpty()
+                ? "unknown variables: " + String.join(", ", foreign)
+                : "missing variables: " + String.join(", ", missing));
       }
     } catch (Fields.Misshapen e) {
-      throw new TraceFormatException(trace.file(), step.line(), String.valueOf(e.getMessage()));
+      throw notAState(trace, step, e.problem());
     }
+  }
+
+  private static TraceFormatException notAState(Trace trace, RecordedStep step, String problem) {
+    return new TraceFormatException(
+        trace.file(), step.line(), "not a state of Migration: " + problem);
   }
 
   /// Throws [TraceFormatException] at the first state whose variable `mds` does not map ranks to
@@ -106,7 +110,7 @@ public final class TraceFile {
           var _ = Fields.mappings(Fields.field(step.state(), "mds"));
         }
       } catch (Fields.Misshapen e) {
-        throw new TraceFormatException(trace.file(), step.line(), String.valueOf(e.getMessage()));
+        throw notAState(trace, step, e.problem());
       }
     }
   }
