@@ -4,6 +4,7 @@ import io.vavr.collection.Vector;
 import io.vavr.control.Option;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import tern.checker.lab.crash.Crash;
 import tern.checker.lab.log.LogEntry;
 import tern.kernel.Assertion;
@@ -14,6 +15,9 @@ import tern.kernel.Rank;
 ///
 /// @param at the line that reports the crash
 record CrashMatcher(LogEntry at, Crash crash) {
+  /// The versions of Ceph from 10 to 17. Reef is version 18.
+  private static final Pattern BEFORE_REEF = Pattern.compile("1[0-7]\\..*");
+
   /// Reads the crash from the lines of its report.
   static CrashMatcher of(LogEntry at, List<String> report) {
     return new CrashMatcher(at, Crash.parse(String.join("\n", report)));
@@ -28,8 +32,8 @@ record CrashMatcher(LogEntry at, Crash crash) {
   List<CandidateRun> select(List<CandidateRun> runs, Rank r, Predicate<KillPoint> isReached) {
     var live = runs.stream().filter(run -> run.cluster().isAlive()).toList();
     var points = Vector.of(KillPoint.values());
-    var named = points.find(this::names);
-    var possible = named.isDefined() ? named.toVector() : points.filter(this::suggests);
+    var named = points.find(this::hasConditionOf);
+    var possible = named.isDefined() ? named.toVector() : points.filter(this::mayBeAt);
     if (!live.isEmpty() && possible.exists(isReached)) {
       return live;
     } else if (named.isDefined()) {
@@ -37,7 +41,9 @@ record CrashMatcher(LogEntry at, Crash crash) {
           at, "the kernel does not reach this kill point with the same messages sent");
     }
     var aborted =
-        runs.stream().filter(it -> Option.of(it.mds(r).assertion()).exists(this::fails)).toList();
+        runs.stream()
+            .filter(it -> Option.of(it.mds(r).assertion()).exists(this::isFailureOf))
+            .toList();
     if (!aborted.isEmpty()) {
       return aborted;
     } else if (live.isEmpty()) {
@@ -49,21 +55,21 @@ record CrashMatcher(LogEntry at, Crash crash) {
   }
 
   /// Whether the failed condition is that of a kill point.
-  boolean names(KillPoint point) {
+  boolean hasConditionOf(KillPoint point) {
     var role = point.role() == KillPoint.Role.EXPORTER ? "export" : "import";
     return at.text().contains("mds_kill_%s_at != %s)".formatted(role, point.number()));
   }
 
   /// Whether the crash may be at a kill point that logs no condition. Before Reef, many use the C
   /// library's `assert`, which only the stack shows.
-  boolean suggests(KillPoint point) {
-    return at.log().version().matches("1[0-7]\\..*")
+  boolean mayBeAt(KillPoint point) {
+    return BEFORE_REEF.matcher(at.log().version()).matches()
         && List.of(point.ceph().split(", ", -1)).stream()
             .anyMatch(function -> isPlainAssertIn("Migrator::" + function));
   }
 
   /// Whether the crash is an abort, other than at a kill point, in the function of an assertion.
-  boolean fails(Assertion assertion) {
+  boolean isFailureOf(Assertion assertion) {
     if (assertion.isException()) {
       return isAbortWithoutAssertion() && crash.stack().contains(assertion.ceph());
     }

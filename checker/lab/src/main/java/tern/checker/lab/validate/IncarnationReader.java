@@ -197,8 +197,8 @@ final class IncarnationReader {
   }
 
   private void readSend(String to, String text) {
-    if (text.startsWith("client_session(flushmsg") && step != null && step.kind == Kind.FROZEN) {
-      span().flushes.add(step.ino);
+    if (text.startsWith("client_session(flushmsg")) {
+      noteSessionFlush();
     } else if (MessageSummariser.isModelled(text) && !to.equals(incarnation.address)) {
       beginReceive(); // The server of the snapshot table logs only its reply.
       var message = new LoggedMessage(incarnation.address, to, text, line());
@@ -210,6 +210,13 @@ final class IncarnationReader {
       } else if (text.startsWith("export_discover(")) {
         exports.contactPeer();
       }
+    }
+  }
+
+  /// Records a request to flush a client's session, if this thread has just frozen an export.
+  private void noteSessionFlush() {
+    if (continuesSpan() && step != null && step.kind == Kind.FROZEN) {
+      span().flushes.add(step.ino);
     }
   }
 

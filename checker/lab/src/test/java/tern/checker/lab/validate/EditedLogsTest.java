@@ -66,6 +66,20 @@ final class EditedLogsTest extends LogCheckCase {
 
   @Test
   @Tag("exhaustive")
+  void aSessionFlushByAnotherThreadIsNoPartOfAnExport() {
+    var flush = "^(\\S+ (\\w+)  1 -- .* --> .* client_session\\(flushmsg seq 17\\).*)";
+    var logs = named("reef-load");
+    var lines = lines(logs, "a");
+    var line = lines.stream().filter(it -> it.matches(flush)).findFirst().orElseThrow();
+    var thread = line.replaceFirst(flush, "$2");
+
+    lines.add(lines.indexOf(line), line.replace(thread, "7f0000000001"));
+
+    assertEquals(named("reef-load").check(directory).verdict(), logs.check(directory).verdict());
+  }
+
+  @Test
+  @Tag("exhaustive")
   void anAbortWithoutAConditionIsNoKillPointInReef() {
     assertIsNoKillPoint(named("reef-kill").blankLinesWith("FAILED"));
     assertIsNoKillPoint(named(PLAIN_ASSERT_RUN).replaceText("16.2.15", "18.2.7"));
@@ -105,15 +119,15 @@ final class EditedLogsTest extends LogCheckCase {
   void aCrashMatchesOnlyTheAssertionsOfItsFunction() {
     var assertion = Assertion.ExportGoSyncedRoot;
     var failed = death(named("reef-kill").replaceText(KILL_CONDITION, "frozen"));
-    assertTrue(failed.fails(assertion));
-    assertFalse(failed.fails(Assertion.ExportFrozenRoot));
-    assertFalse(failed.fails(Assertion.IsStaleMessageAddress));
-    assertFalse(death(named("reef-kill")).fails(assertion));
+    assertTrue(failed.isFailureOf(assertion));
+    assertFalse(failed.isFailureOf(Assertion.ExportFrozenRoot));
+    assertFalse(failed.isFailureOf(Assertion.IsStaleMessageAddress));
+    assertFalse(death(named("reef-kill")).isFailureOf(assertion));
     var segfault =
         named("reef-kill")
             .blankLinesWith("FAILED", "In function", "__ceph_assert_fail")
             .replaceText("Aborted", "Segmentation fault");
-    assertFalse(death(segfault).fails(assertion));
+    assertFalse(death(segfault).isFailureOf(assertion));
   }
 
   @Test
