@@ -6,19 +6,36 @@ import tern.checker.ceph.findings.Bug;
 import tern.checker.ceph.findings.Evidence.Result;
 
 /// Compares a crash with those of the recorded runs of the findings.
-record CrashEvidence(Crash crash) {
+final class CrashEvidence {
+  private final Crash crash;
+
+  // The parts of the crash's assertion. Each is empty if the crash does not show it.
+  private final String function;
+  private final String condition;
+  private final String file;
+
+  CrashEvidence(Crash crash) {
+    this.crash = crash;
+    this.function = crash.assertingFunction();
+    this.condition = crash.condition();
+    this.file = crash.line().matches("\\w+\\.\\w+:.*") ? crash.line().split(":", 2)[0] : "";
+  }
+
   /// Whether a run of a finding died in the same way, as far as the crash shows it.
   boolean resembles(Bug finding) {
-    boolean isAssertion = !crash.condition().isEmpty() || !crash.assertingFunction().isEmpty();
-    return finding.evidence().results().stream()
-        .anyMatch(
-            run -> isAssertion ? assertsAsIn(run) || assertsAsOtherCrash(finding) : diesAsIn(run));
+    boolean isAssertion = !condition.isEmpty() || !function.isEmpty();
+    var runs = finding.evidence().results();
+    if (!isAssertion) {
+      return runs.stream().anyMatch(this::diesAsIn);
+    }
+    return runs.stream().anyMatch(this::assertsAsIn)
+        || (!runs.isEmpty() && assertsAsOtherCrash(finding));
   }
 
   /// Returns words for the input if it is not a whole assertion, with function and condition.
   Optional<String> incompleteness() {
-    boolean hasFunction = !crash.assertingFunction().isEmpty();
-    boolean hasCondition = !crash.condition().isEmpty();
+    boolean hasFunction = !function.isEmpty();
+    boolean hasCondition = !condition.isEmpty();
     if (hasFunction && hasCondition) {
       return Optional.empty();
     } else if (hasFunction || hasCondition) {
@@ -32,7 +49,7 @@ record CrashEvidence(Crash crash) {
   boolean hasOtherCallerThan(Bug finding) {
     var known =
         finding.evidence().results().stream()
-            .filter(run -> run.function().equals(crash.assertingFunction()))
+            .filter(run -> run.function().equals(function))
             .map(Result::caller)
             .filter(caller -> !caller.isEmpty())
             .toList();
@@ -55,11 +72,9 @@ record CrashEvidence(Crash crash) {
 
   /// Whether the parts that the crash has of its assertion agree with a recorded one. Without a
   /// function, any source file must agree.
-  private boolean assertsAlike(String function, String line) {
-    var file = crash.line().matches("\\w+\\.\\w+:.*") ? crash.line().split(":", 2)[0] : "";
-    var asserting = crash.assertingFunction();
-    return (asserting.isEmpty() ? line.startsWith(file) : asserting.equals(function))
-        && (crash.condition().isEmpty() || crash.condition().equals(Crash.conditionIn(line)));
+  private boolean assertsAlike(String recordedFunction, String recordedLine) {
+    return (function.isEmpty() ? recordedLine.startsWith(file) : function.equals(recordedFunction))
+        && (condition.isEmpty() || condition.equals(Crash.conditionIn(recordedLine)));
   }
 
   /// Whether a run died of the same exception or signal.

@@ -50,9 +50,10 @@ public record Diagnosis(Verdict verdict, String reason, List<Bug> findings) {
   /// Diagnoses a crash by the findings whose runs have died in the same way.
   private static Diagnosis byEvidence(Crash crash, Findings findings) {
     var evidence = new CrashEvidence(crash);
+    boolean mayBeOfClient = !crash.isOfMds();
     var alike =
         findings.bugs().stream()
-            .filter(it -> !crash.isOfMds() || it.source().component() != Component.Client)
+            .filter(it -> mayBeOfClient || it.source().component() != Component.Client)
             .filter(evidence::resembles)
             .sorted(Bug.BY_IMPORTANCE)
             .toList();
