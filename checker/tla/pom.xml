@@ -17,6 +17,7 @@
     <!-- A user's project may still be on Java 21. -->
     <maven.compiler.release>21</maven.compiler.release>
     <tests.jvm>${java21}</tests.jvm>
+    <tests.classes>concurrent</tests.classes>
   </properties>
 
   <dependencies>

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import tern.kernel.invariant.Guarantee;
@@ -171,21 +173,24 @@ final class SpecNamesTest {
     assertEquals(Vector.empty(), missing.map(Property::name));
   }
 
-  /// Returns a module and all that it extends.
-  private static TreeSet<String> extended(String module) {
-    if (!Files.exists(SPEC.resolve(module + ".tla"))) {
-      return TreeSet.empty(); // a standard module
+  /// Returns some modules and all that they extend, except for the standard modules.
+  private static TreeSet<String> extended(String... modules) {
+    var all = TreeSet.<String>empty();
+    var pending = new ArrayDeque<>(List.of(modules));
+    while (!pending.isEmpty()) {
+      var module = pending.pop();
+      if (!all.contains(module) && Files.exists(SPEC.resolve(module + ".tla"))) {
+        all = all.add(module);
+        found("(?m)^EXTENDS ((?:\\w+,\\s+)*\\w+)", text(module))
+            .forEach(list -> pending.addAll(List.of(list.split(",\\s+", -1))));
+      }
     }
-    return found("(?m)^EXTENDS ((?:\\w+,\\s+)*\\w+)", text(module))
-        .flatMap(list -> Vector.of(list.split(",\\s+", -1)))
-        .flatMap(SpecNamesTest::extended)
-        .add(module);
+    return all;
   }
 
   private static Vector<String> defined(String prefix) {
     var definition = Pattern.compile("(?m)^" + prefix + "(\\w+)(?:\\(.*\\))? ==(?! INSTANCE)");
-    return extended("Liveness")
-        .union(extended("Refinement"))
+    return extended("Liveness", "Refinement")
         .toVector()
         .flatMap(it -> definition.matcher(text(it)).results().map(r -> r.group(1)).toList());
   }

@@ -23,13 +23,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import tern.checker.tlc.child.ChildMain;
 import tern.checker.tlc.wire.Fault.Kind;
 import tern.tla.support.JavaLauncher;
 
+@Isolated // takes any new child JVM for its own
 final class ChildProcessTest {
   private static final TlcSpec LARGE = Specs.grid(3000, "INIT Init\nNEXT Next");
   private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /// The processes that other tests have left running.
+  private final List<ProcessHandle> earlier = ProcessHandle.current().descendants().toList();
 
   private static boolean isChild(ProcessHandle process) {
     return process
@@ -39,8 +44,12 @@ final class ChildProcessTest {
         .orElse(false);
   }
 
-  private static ProcessHandle child(ProcessHandle parent) {
-    return parent.descendants().filter(ChildProcessTest::isChild).findFirst().orElseThrow();
+  private ProcessHandle child(ProcessHandle parent) {
+    return parent
+        .descendants()
+        .filter(it -> isChild(it) && !earlier.contains(it))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static Path directory(ProcessHandle child) {

@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Isolated // changes the options of all child JVMs
 final class TlcPoolTest {
   private static final String OPTIONS = "tern.tlc.options";
   private static final String RING =
