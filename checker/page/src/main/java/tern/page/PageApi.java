@@ -169,7 +169,7 @@ public final class PageApi {
   public static String holds(String situation) {
     return answer(() -> {
       var run = current().run();
-      return new JsonObject().with("holds", run.setting().situation(situation).test(run.last()));
+      return new JsonObject().with("holds", run.rules().situation(situation).test(run.last()));
     });
   }
 
@@ -178,7 +178,7 @@ public final class PageApi {
   @JSExport
   public static String complete(String text) {
     return answer(() -> {
-      var completion = Completion.of(text, Vocabulary.of(current().run().setting().model()));
+      var completion = Completion.of(text, Vocabulary.of(current().run().rules().model()));
       return new JsonObject().with("from", completion.from()).with("words", completion.words());
     });
   }
@@ -192,7 +192,7 @@ public final class PageApi {
     return answer(() -> {
       long startMillis = System.currentTimeMillis();
       var run = current().run();
-      var rules = run.setting();
+      var rules = run.rules();
       var result =
           HintSearch.find(rules, run.last(), rules.situation(situation), limit, PageApi::progress);
       return new JsonObject()

@@ -68,7 +68,7 @@ final class PageSession {
   }
 
   void back(int steps) {
-    description.back(steps);
+    description.truncate(steps);
   }
 
   /// Returns everything that the page shows: all steps of the run, and the state after `at` of

@@ -45,8 +45,8 @@ final class RunDescription {
   }
 
   /// Truncates the run and its description to the first `steps` steps.
-  void back(int steps) {
-    run.back(steps);
+  void truncate(int steps) {
+    run.truncate(steps);
     if (steps < descriptions.size()) {
       // A describer cannot go back, so the remaining steps are described again.
       descriptions.clear();
@@ -143,7 +143,7 @@ final class RunDescription {
   /// Returns the moves that the user can choose after the given number of steps.
   List<JsonObject> choices(int steps) {
     var choices = new ArrayList<JsonObject>();
-    for (var move : run.next(steps)) {
+    for (var move : run.possibleSteps(steps)) {
       choices.add(choice(move, inFlight(steps)));
     }
     return choices;

@@ -80,7 +80,7 @@ final class CourseTest {
           var run = hinted(task);
           int forced = 0;
           for (int i = task.begin().size(); i < run.moves().size(); i++) {
-            forced = run.next(i).size() == 1 ? forced + 1 : 0;
+            forced = run.possibleSteps(i).size() == 1 ? forced + 1 : 0;
             assertTrue(forced <= 3, run.moves().get(i).title());
           }
         });

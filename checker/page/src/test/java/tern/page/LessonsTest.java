@@ -58,7 +58,7 @@ final class LessonsTest {
   }
 
   private static HintSearch.Result search(PageSession session, String goal) {
-    var setting = session.run().setting();
+    var setting = session.run().rules();
     return HintSearch.find(
         setting, session.run().last(), setting.situation(goal), HintSearch.LIMIT, (_, _) -> {});
   }

@@ -28,6 +28,7 @@ import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.format.Dot;
 import tern.checker.ceph.format.EnabledRepairs;
+import tern.checker.ceph.format.PageLength;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.liveness.LivenessReport;
@@ -236,7 +237,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
 
   @Override
   public void requireFitsPage(Trace trace) {
-    CephTrace.requirePageLength(trace);
+    PageLength.require(trace);
   }
 
   @Override
@@ -267,7 +268,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
       boolean first) {
     var trace = explainer().explainChange(change, (CephBinding) other, labels);
     // Only the first of several diagrams has a legend.
-    return first ? trace : new CephTrace(trace.account().withLegend(List.of()));
+    return first ? trace : new CephTrace(trace.explained().withLegend(List.of()));
   }
 
   @Override

@@ -126,7 +126,7 @@ final class CephFuzzTarget implements FuzzTarget {
             behaviour.last(), faulty.violations(schedule), TraceConclusions.Repairs.NONE);
     var conclusion =
         violated.bad() ? violated : new TraceConclusion(/* bad= */ false, fallbackHeadline);
-    var explained = ceph.explainer().explain(behaviour, conclusion).account();
+    var explained = ceph.explainer().explain(behaviour, conclusion).explained();
     var description = faulty.describe(schedule);
     return new CephTrace(explained, () -> description);
   }

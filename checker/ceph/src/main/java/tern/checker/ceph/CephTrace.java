@@ -2,10 +2,8 @@ package tern.checker.ceph;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
@@ -15,15 +13,13 @@ import tern.checker.ceph.describe.TraceDescription;
 import tern.checker.ceph.format.Diagram;
 import tern.checker.ceph.format.ExplainedTrace;
 import tern.checker.ceph.format.Legend;
+import tern.checker.ceph.format.PageLength;
 import tern.checker.ceph.format.TraceFormat;
 import tern.checker.ceph.format.TraceModule;
 import tern.checker.ceph.model.ModelPath;
 import tern.checker.ceph.reduce.KernelViolation;
-import tern.checker.engine.Text;
 import tern.harness.Paper;
-import tern.tla.UserError;
 import tern.tla.trace.NdjsonTrace;
-import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -31,35 +27,35 @@ import tools.jackson.databind.node.ObjectNode;
 /// A trace of Ceph's protocol with its explanation.
 ///
 /// @param description describes the steps for the sequence diagram
-public record CephTrace(ExplainedTrace account, Supplier<TraceDescription> description)
+public record CephTrace(ExplainedTrace explained, Supplier<TraceDescription> description)
     implements TraceView {
   /// Creates a trace that is drawn with the steps of its behaviour.
-  public CephTrace(ExplainedTrace account) {
-    this(account, () -> TraceDescription.of(account.behaviour()));
+  public CephTrace(ExplainedTrace explained) {
+    this(explained, () -> TraceDescription.of(explained.behaviour()));
   }
 
   @Override
   public boolean violates() {
-    return account.ending().bad();
+    return explained.ending().bad();
   }
 
   @Override
   public int length() {
-    return account.behaviour().moves().size();
+    return explained.behaviour().moves().size();
   }
 
   @Override
   public List<ObjectNode> steps() {
-    return NdjsonTrace.steps(account.behaviour());
+    return NdjsonTrace.steps(explained.behaviour());
   }
 
   @Override
   public String diagram(Paper paper, Detail detail) {
     var legend =
-        detail == Detail.FULL || account.legend().isEmpty()
-            ? account.legend()
-            : Legend.brief(account.head(), account.behaviour());
-    return Diagram.of(description.get(), legend, account.ending(), paper, detail);
+        detail == Detail.FULL || explained.legend().isEmpty()
+            ? explained.legend()
+            : Legend.brief(explained.head(), explained.behaviour());
+    return Diagram.of(description.get(), legend, explained.ending(), paper, detail);
   }
 
   @Override
@@ -71,8 +67,8 @@ public record CephTrace(ExplainedTrace account, Supplier<TraceDescription> descr
   /// the trace still ends in it.
   @Override
   public CephTrace storedIn(@Nullable Path file) {
-    var head = ModelPath.stored(account.head(), file);
-    var ending = account.ending();
+    var head = ModelPath.stored(explained.head(), file);
+    var ending = explained.ending();
     boolean violates = ending.violated().stream().anyMatch(it -> isNamedBy(head, it));
     var stored =
         new TraceHeader(
@@ -83,7 +79,8 @@ public record CephTrace(ExplainedTrace account, Supplier<TraceDescription> descr
             violates ? head.violates() : null,
             head.revision());
     return new CephTrace(
-        new ExplainedTrace(stored, account.config(), account.behaviour(), account.legend(), ending),
+        new ExplainedTrace(
+            stored, explained.config(), explained.behaviour(), explained.legend(), ending),
         description);
   }
 
@@ -111,51 +108,28 @@ public record CephTrace(ExplainedTrace account, Supplier<TraceDescription> descr
 
   @Override
   public Optional<TlaModule> module(String name) {
-    return Optional.ofNullable(account.config())
+    return Optional.ofNullable(explained.config())
         .map(config ->
             new TlaModule(
-                TraceFormat.TLA.text(account, name, Paper.PLAIN),
-                TraceModule.configuration(config, account)));
+                TraceFormat.TLA.text(explained, name, Paper.PLAIN),
+                TraceModule.configuration(config, explained)));
   }
 
   /// Returns the trace as text in the given format. The layout is fixed, and does not adapt to the
   /// user's terminal.
   public String text(TraceFormat format) {
-    return format.text(account, /* name= */ "", Paper.PLAIN);
-  }
-
-  /// Throws a [UserError] if a trace of Ceph's protocol has too many steps for the page.
-  public static void requirePageLength(Trace trace) {
-    requireAtMostPageSteps(trace.hasStates() ? changesOfState(trace) : trace.steps().size());
-  }
-
-  /// Counts the steps of a trace with states, apart from stuttering steps.
-  private static int changesOfState(Trace trace) {
-    var steps = trace.steps();
-    return (int)
-        IntStream.range(1, steps.size())
-            .filter(i -> !Objects.equals(steps.get(i - 1).state(), steps.get(i).state()))
-            .count();
-  }
-
-  private static void requireAtMostPageSteps(int steps) {
-    if (steps > TraceFormat.MAX_PAGE_STEPS) {
-      throw new UserError(
-          Text.format(
-              "the trace has %,d steps, but the page opens at most %,d; choose another format, or shorten the trace with tern explain --reduce",
-              steps, TraceFormat.MAX_PAGE_STEPS));
-    }
+    return format.text(explained, /* name= */ "", Paper.PLAIN);
   }
 
   @Override
   public ObjectNode page() {
-    requireAtMostPageSteps(length());
+    PageLength.requireSteps(length());
     var page = JsonNodeFactory.instance.objectNode();
-    page.put("name", account.name().orElse("The trace"));
-    page.put("headline", account.ending().headline());
-    account.ending().lines().forEach(page.putArray("lines")::add);
+    page.put("name", explained.name().orElse("The trace"));
+    page.put("headline", explained.ending().headline());
+    explained.ending().lines().forEach(page.putArray("lines")::add);
     page.put("text", text(TraceFormat.HTML));
-    var config = account.config();
+    var config = explained.config();
     return config == null
         ? page
         : page.put("constants", ConstantLines.write(config.constants(), ModelCodec.DEFAULTS));

@@ -17,6 +17,7 @@ import tern.checker.ceph.CephTrace;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.format.ExplainedTrace;
 import tern.checker.ceph.format.Legend;
+import tern.checker.ceph.format.PageLength;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.format.TraceFormat;
 import tern.checker.ceph.liveness.FairSource;
@@ -200,7 +201,7 @@ final class ExplainCommand extends ProtocolCommand {
   private CephTrace viewWithoutModel(Trace trace) {
     TraceFile.requireRanks(trace);
     if (formats.isPage() && !reduce) {
-      CephTrace.requirePageLength(trace);
+      PageLength.require(trace);
     }
     if (needsModel() || !trace.hasStates()) {
       throw TraceOpener.missingModel(file);

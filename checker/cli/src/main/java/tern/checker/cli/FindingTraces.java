@@ -89,17 +89,17 @@ final class FindingTraces {
             Optional.of(finding.repair().toString())
                 .filter(_ -> violated.equals(finding.property()));
     var ending = TraceConclusions.of(model.model(), behaviour, repairs, finding.consequence());
-    var account =
-        model.explainer().explain(behaviour, ending.with(FindingsText.notes(finding))).account();
+    var explained =
+        model.explainer().explain(behaviour, ending.with(FindingsText.notes(finding))).explained();
     var legend = new ArrayList<>(FindingsText.evidence(finding));
     legend.add("");
-    legend.addAll(account.legend());
-    return new CephTrace(account.withLegend(legend));
+    legend.addAll(explained.legend());
+    return new CephTrace(explained.withLegend(legend));
   }
 
   /// Explains the trace of a finding, with only the finding's summary.
   static CephTrace briefView(CephBinding model, ReplayedFinding replayed) {
-    var ending = fullView(model, replayed).account().ending();
+    var ending = fullView(model, replayed).explained().ending();
     var summary = FindingsText.summary(replayed.finding());
     return model
         .explainer()

@@ -23,6 +23,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /// @param json whether to print each outcome as a JSON object
 /// @param print receives each line of the report
 record FindingsRun(TreeSet<Repair> repairs, boolean reef, boolean json, Consumer<String> print) {
+  /// An estimate of the processes that one finding starts, including those that restart.
+  private static final int STARTS_PER_FINDING = 4;
+
   /// Returns the named finding, or every finding if `name` is `all`.
   static List<Finding> chosen(String name, Consumer<String> notice) {
     var findings = Findings.of(Installation.spec());
@@ -33,29 +36,16 @@ record FindingsRun(TreeSet<Repair> repairs, boolean reef, boolean json, Consumer
   /// Returns whether every run went as expected: the processes must behave as the model does, and
   /// the bug must occur if and only if its repair is switched off.
   boolean run(List<Finding> findings, Path home) throws IOException {
-    var jvm = WarmStart.of(Jvm.of(true), 4 * findings.size());
-    var spec = Installation.spec();
+    var jvm = WarmStart.of(Jvm.of(/* small= */ true), STARTS_PER_FINDING * findings.size());
+    Consumer<String> progress = findings.size() == 1 && !json ? print : _ -> {};
     boolean expected = true;
     int reproducedCount = 0;
     for (var finding : findings) {
-      var model = ReplayedFinding.model(spec, finding);
-      var events =
-          ReplayedFinding.read(spec.resolve("findings"), finding, model).steps().stream()
-              .map(it -> it.event())
-              .toList();
-      var ending =
-          TraceDriver.along(
-              model.repairedBy(model.repairs().addAll(repairs)).withReef(reef || model.reef()),
-              events,
-              home.resolve(finding.name()),
-              jvm,
-              findings.size() == 1 && !json ? print : _ -> {});
+      var ending = follow(finding, home.resolve(finding.name()), jvm, progress);
       boolean reproduced = ending.violated().contains(finding.property());
       reproducedCount += reproduced ? 1 : 0;
       expected &= ending.faithful() && (reproduced ? mayOccur(finding) : !mustOccur(finding));
-      var object = JsonNodeFactory.instance.objectNode().put("finding", finding.name());
-      object.put("cameTrue", reproduced).put("ending", ending.words());
-      print.accept(json ? object.toString() : finding.name() + ": " + ending.words());
+      print.accept(outcome(finding, reproduced, ending.words()));
     }
     if (!json) {
       print.accept(
@@ -64,6 +54,30 @@ record FindingsRun(TreeSet<Repair> repairs, boolean reef, boolean json, Consumer
                   reproducedCount, findings.size(), expected ? "as expected" : "NOT AS EXPECTED"));
     }
     return expected;
+  }
+
+  /// Makes processes, whose files are in `home`, take the steps of a finding's stored trace.
+  private TraceDriver.Ending follow(Finding finding, Path home, Jvm jvm, Consumer<String> progress)
+      throws IOException {
+    var spec = Installation.spec();
+    var stored = ReplayedFinding.model(spec, finding);
+    var steps = ReplayedFinding.read(spec.resolve("findings"), finding, stored).steps();
+    var events = steps.stream().map(it -> it.event()).toList();
+    var model = stored.repairedBy(stored.repairs().addAll(repairs)).withReef(reef || stored.reef());
+    return TraceDriver.along(model, events, home, jvm, progress);
+  }
+
+  /// Returns a finding's line of the report.
+  private String outcome(Finding finding, boolean reproduced, String ending) {
+    if (!json) {
+      return finding.name() + ": " + ending;
+    }
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("finding", finding.name())
+        .put("cameTrue", reproduced)
+        .put("ending", ending)
+        .toString();
   }
 
   private boolean mayOccur(Finding finding) {

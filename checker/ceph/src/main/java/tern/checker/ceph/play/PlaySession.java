@@ -23,7 +23,7 @@ public final class PlaySession {
     states.add(Cluster.initial(rules.model()));
   }
 
-  public PlayRules setting() {
+  public PlayRules rules() {
     return rules;
   }
 
@@ -42,7 +42,7 @@ public final class PlaySession {
   }
 
   /// Returns the steps that are possible after the given number of steps.
-  public List<PlayStep> next(int steps) {
+  public List<PlayStep> possibleSteps(int steps) {
     return possible.computeIfAbsent(steps, it -> List.copyOf(rules.moves(state(it))));
   }
 
@@ -51,7 +51,7 @@ public final class PlaySession {
   /// @return whether the step was possible
   public boolean take(String title) {
     var wanted = withoutSpaces(title);
-    for (var move : next(moves.size())) {
+    for (var move : possibleSteps(moves.size())) {
       if (withoutSpaces(move.title()).equals(wanted)) {
         moves.add(move);
         states.add(move.next());
@@ -66,7 +66,7 @@ public final class PlaySession {
   }
 
   /// Truncates the run to its first `steps` steps.
-  public void back(int steps) {
+  public void truncate(int steps) {
     while (moves.size() > steps) {
       possible.remove(moves.size());
       moves.removeLast();

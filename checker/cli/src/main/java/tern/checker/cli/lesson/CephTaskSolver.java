@@ -62,7 +62,7 @@ record CephTaskSolver(Task.Setup setup, PlaySession run) implements TaskSolver {
     for (var step : task.list("begin")) {
       int at = run.moves().size();
       if (!run.take(step.value().replaceAll("\\s", ""))) {
-        var enabled = String.join("; ", titles(run.next(at)));
+        var enabled = String.join("; ", titles(run.possibleSteps(at)));
         throw step.error(
             "step %s, %s, is not enabled; enabled steps: %s"
                 .formatted(at + 1, step.value(), enabled.isEmpty() ? "none" : enabled));
@@ -74,8 +74,8 @@ record CephTaskSolver(Task.Setup setup, PlaySession run) implements TaskSolver {
   @Override
   public Optional<List<String>> shortestPath(UncheckedTask task, List<String> begin) {
     var goal = task.get("goal");
-    var test = goal.attempt(() -> run.setting().situation(goal.value()));
-    var result = HintSearch.find(run.setting(), run.last(), test, HintSearch.LIMIT, (_, _) -> {});
+    var test = goal.attempt(() -> run.rules().situation(goal.value()));
+    var result = HintSearch.find(run.rules(), run.last(), test, HintSearch.LIMIT, (_, _) -> {});
     if (!result.found() && !result.complete()) {
       throw goal.error(
           Text.format(

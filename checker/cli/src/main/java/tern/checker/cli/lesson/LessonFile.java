@@ -65,7 +65,7 @@ record LessonFile(
         var hint = Suggestions.suggestionOr(name, HEADINGS, valid);
         throw new UserError("%s: no section %s%s".formatted(place, Excerpt.of(name), hint));
       } else if (name.matches("[^:]*:\\s*\\S.*")) {
-        concept = new Lesson.Concept(name.split(":", 2)[1].strip(), MarkdownTree.of(blocks));
+        concept = new Lesson.Concept(name.split(":", 2)[1].strip(), MarkdownTree.ofNodes(blocks));
       } else {
         throw new UserError(place + ": name the concept, as in ## Concept: commit point");
       }
@@ -77,7 +77,7 @@ record LessonFile(
     PARTS.stream().filter(found::containsKey).forEach(key -> parts.put(key, found.get(key)));
     var top = sections.getFirst();
     return new LessonFile(
-        id(path), MarkdownTree.plain(top.removeFirst()), MarkdownTree.of(top), parts, concept);
+        id(path), MarkdownTree.plain(top.removeFirst()), MarkdownTree.ofNodes(top), parts, concept);
   }
 
   /// Returns the heading of the part with this key.
@@ -121,7 +121,10 @@ record LessonFile(
         blocks.stream().skip(end).flatMap(quote -> MarkdownTree.children(quote).stream()).toList();
     var section =
         new UncheckedTask(
-            place, entries, MarkdownTree.of(blocks.subList(0, end)), MarkdownTree.of(done));
+            place,
+            entries,
+            MarkdownTree.ofNodes(blocks.subList(0, end)),
+            MarkdownTree.ofNodes(done));
     if (section.get("goal").value().isEmpty()) {
       throw new UserError(place + ": no goal; add - goal: PREDICATE directly under this heading");
     }

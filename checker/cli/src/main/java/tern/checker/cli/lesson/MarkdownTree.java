@@ -49,7 +49,7 @@ public final class MarkdownTree {
 
   /// Returns the trees of a Markdown text.
   public static List<Object> of(String markdown) {
-    return of(blocks(markdown));
+    return ofNodes(blocks(markdown));
   }
 
   static List<Node> blocks(String markdown) {
@@ -61,7 +61,7 @@ public final class MarkdownTree {
   }
 
   /// Returns the trees of some nodes, with adjacent strings joined.
-  static List<Object> of(List<Node> nodes) {
+  static List<Object> ofNodes(List<Node> nodes) {
     var trees = new ArrayList<Object>();
     for (var tree : nodes.stream().flatMap(node -> trees(node).stream()).toList()) {
       boolean joins =
@@ -80,6 +80,7 @@ public final class MarkdownTree {
     };
   }
 
+  /// Returns the tree of a node, or the trees of its children if the page has no tag for it.
   private static List<Object> trees(Node node) {
     return switch (node) {
       case Text text -> List.of(text.getLiteral());
@@ -98,11 +99,12 @@ public final class MarkdownTree {
       case BlockQuote _ -> element(node, "quote");
       case ListBlock _ -> element(node, node instanceof BulletList ? "ul" : "ol");
       case ListItem _ -> element(node, "li");
-      default -> of(children(node));
+      default -> ofNodes(children(node));
     };
   }
 
+  /// Returns a single tree: the tag and attributes in `head`, and then the trees of the children.
   private static List<Object> element(Node node, String... head) {
-    return List.of(Stream.concat(Stream.of(head), of(children(node)).stream()).toList());
+    return List.of(Stream.concat(Stream.of(head), ofNodes(children(node)).stream()).toList());
   }
 }

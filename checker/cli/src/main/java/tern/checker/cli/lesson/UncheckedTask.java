@@ -157,7 +157,8 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
       throw steps.error("expected %s, because %s".formatted(expectedSteps, fact));
     }
     var rule = entry("rule").stream().flatMap(it -> MarkdownTree.blocks(it.value()).stream());
-    var sentence = MarkdownTree.of(rule.flatMap(it -> MarkdownTree.children(it).stream()).toList());
+    var sentence =
+        MarkdownTree.ofNodes(rule.flatMap(it -> MarkdownTree.children(it).stream()).toList());
     return new Task(solver.setup(), sentence, begin, get("goal").value(), length, text, done);
   }
 }

@@ -29,10 +29,13 @@ final class LassoFinder<S, E> {
   /// The properties whose obligations must end for good.
   private final Set<String> lasting;
 
-  // By property: its search if it is a leads-to property, or else its trap nearest to the initial
-  // states and the number of failed states in which it has an obligation.
-  private final Map<String, LeadsToSearch<S, E>> responses = new HashMap<>();
+  /// The search of each leads-to property, by the property's name.
+  private final Map<String, LeadsToSearch<S, E>> leadsToSearches = new HashMap<>();
+
+  /// For each other property, the trap that is nearest to the initial states.
   private final Map<String, Trap<S, E>> nearestTraps = new HashMap<>();
+
+  /// For each other property, the number of failed states in which it has an obligation.
   private final Map<String, Integer> failedStates = new HashMap<>();
 
   /// A single state, or a fair strongly connected component, in which an obligation can stay in
@@ -54,7 +57,8 @@ final class LassoFinder<S, E> {
     this.obligations = problem.obligations();
     this.lasting = problem.lasting();
     for (var it : problem.responses()) {
-      responses.put(it.obligation().property(), new LeadsToSearch<>(it, graph, cursor, fairness));
+      leadsToSearches.put(
+          it.obligation().property(), new LeadsToSearch<>(it, graph, cursor, fairness));
     }
   }
 
@@ -62,12 +66,12 @@ final class LassoFinder<S, E> {
   /// end. Each such obligation is a counterexample, unless `hasFailed` is true: a state with a
   /// fatal failure is only counted. Call this only if no fair step is enabled in `state`, and while
   /// this object's graph cursor is at `state`.
-  void stopsAtCursor(int state, boolean hasFailed) {
+  void addStop(int state, boolean hasFailed) {
     var counted = new HashSet<String>();
-    for (var obligation : obligations()) {
-      var response = responses.get(obligation.property());
-      if (response != null) {
-        response.addStop(state, hasFailed);
+    for (var obligation : obligationsAtCursor()) {
+      var leadsTo = leadsToSearches.get(obligation.property());
+      if (leadsTo != null) {
+        leadsTo.addStop(state, hasFailed);
       } else if (!hasFailed) {
         addTrap(new Trap<>(obligation, state, List::of));
       } else if (counted.add(obligation.property())) {
@@ -78,13 +82,13 @@ final class LassoFinder<S, E> {
 
   /// Searches a strongly connected component for fair cycles on which an obligation stays in
   /// progress or recurs.
-  void component(int[] members) {
+  void searchComponent(int[] members) {
     var inProgress = new LinkedHashMap<Obligation, BitSet>();
     var withAllSteps = new BitSet();
     IntConsumer readObligations =
         node -> {
           withAllSteps.set(node, !cursor.lacksSteps());
-          obligations()
+          obligationsAtCursor()
               .forEach(it -> inProgress.computeIfAbsent(it, key -> new BitSet()).set(node));
         };
     var subgraph = Subgraph.of(members, cursor, fairness, readObligations);
@@ -103,14 +107,14 @@ final class LassoFinder<S, E> {
 
   /// Returns the obligations in the cursor's state. A state whose steps are not all known has none,
   /// as a behaviour that stays there cannot be called fair.
-  private List<Obligation> obligations() {
+  private List<Obligation> obligationsAtCursor() {
     return cursor.lacksSteps() ? List.of() : obligations.apply(cursor.state());
   }
 
   private void addCycle(Obligation obligation, Subgraph part, int state) {
-    var response = responses.get(obligation.property());
-    if (response != null) {
-      response.addCycle(part);
+    var leadsTo = leadsToSearches.get(obligation.property());
+    if (leadsTo != null) {
+      leadsTo.addCycle(part);
     } else {
       addTrap(new Trap<>(obligation, state, () -> FairCycle.of(part, state, graph, cursor)));
     }
@@ -125,9 +129,9 @@ final class LassoFinder<S, E> {
 
   /// Returns the result for one liveness property.
   TerminationResult<S, E> result(String property) {
-    var response = responses.get(property);
-    return response != null
-        ? response.result()
+    var leadsTo = leadsToSearches.get(property);
+    return leadsTo != null
+        ? leadsTo.result()
         : new TerminationResult<>(
             property,
             failedStates.getOrDefault(property, 0),

@@ -65,7 +65,7 @@ final class LivenessPass<S, E>
       reachability.addWaiting(state);
     }
     if (!successors.enablesCondition) {
-      lassos.stopsAtCursor(state, failed);
+      lassos.addStop(state, failed);
     }
   }
 
@@ -105,7 +105,7 @@ final class LivenessPass<S, E>
   public void component(int[] members) {
     if (members.length > 1) {
       reachability.component(members);
-      lassos.component(members);
+      lassos.searchComponent(members);
     }
   }
 }

@@ -28,26 +28,32 @@ record MessageComparison(SpanContext context) {
       var summary = message.summary.get();
       var channel =
           unsent.filter(it -> isOwn(it) && it.to().equals(message.peer) && isCurrent(it, mds));
-      var same = channel.filter(it -> MessageSummary.of(it.message()).equals(summary));
-      same =
-          summary instanceof MessageSummary.Expire
-              ? same.filter(it -> isTrimmedBefore(it, message))
-              : same.take(1);
-      if (same.isEmpty()) {
+      var paired = counterparts(message, summary, channel);
+      if (paired.isEmpty()) {
         var current = run.mds(context.rank());
-        same = channel.filter(it -> lacksWantedDirfrag(it, summary, current)).take(1);
-        if (!same.isEmpty() && same.head().message() instanceof Message.MDiscoverReply reply) {
+        paired = channel.filter(it -> lacksWantedDirfrag(it, summary, current)).take(1);
+        if (!paired.isEmpty() && paired.head().message() instanceof Message.MDiscoverReply reply) {
           run = replicateDirfrag(run, reply.want(), message);
         }
       }
-      if (!same.isEmpty()) {
-        unsent = same.foldLeft(unsent, Vector::remove);
-        inFlight = inFlight.put(message, same.map(Mail::message));
+      if (!paired.isEmpty()) {
+        unsent = paired.foldLeft(unsent, Vector::remove);
+        inFlight = inFlight.put(message, paired.map(Mail::message));
       } else if (!mayBeOnlyInCeph(summary)) {
         throw onlyInCeph(message, summary, channel);
       }
     }
     return run.withMail(unsent, inFlight);
+  }
+
+  /// Returns the kernel's messages in `channel` that correspond to one of Ceph's. That is the first
+  /// with the same summary, except that one of Ceph's expires stands for several of the kernel's.
+  private Vector<Mail> counterparts(
+      LoggedMessage message, MessageSummary summary, Vector<Mail> channel) {
+    var equal = channel.filter(it -> MessageSummary.of(it.message()).equals(summary));
+    return summary instanceof MessageSummary.Expire
+        ? equal.filter(it -> isTrimmedBefore(it, message))
+        : equal.take(1);
   }
 
   /// Forgets the rank's unpaired messages, because Ceph has died before it could send them.
