@@ -43,4 +43,13 @@ class Member {
   int votes() {
     return election.getVotes().numberOfValidResponses();
   }
+
+  /**
+   * Returns whether this server has counted its own vote of a term. The term alone does not show
+   * that a round has begun, since the library raises it before it discards the last round's votes.
+   */
+  boolean hasCountedOwnVote(long term) {
+    var vote = election.getVotes().getResults().get(raft.getAddress());
+    return vote != null && vote.currTerm() == term;
+  }
 }

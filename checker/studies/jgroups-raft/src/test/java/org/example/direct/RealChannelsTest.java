@@ -70,7 +70,7 @@ class RealChannelsTest {
     long term = a.term() + 1;
     Await.until(() -> a.link.holdsVoteOf(term) && b.term() == term);
     cutOffA();
-    Await.until(() -> a.term() == term + 1 && a.votes() == 1);
+    Await.until(() -> a.hasCountedOwnVote(term + 1));
     a.link.releaseVotes();
     Await.until(a::leads);
 

@@ -57,7 +57,7 @@ class ScriptedTest {
     network.install(a, b, c);
     network.deliver(a, b); // B votes in term 1, and its vote is slow
     Await.until(() -> a.term() == 2);
-    network.deliverUntil(() -> a.votes() == 1, a);
+    network.deliverUntil(() -> a.hasCountedOwnVote(2), a);
     network.deliver(b, a);
     Await.until(a::leads);
 
