@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import tern.checker.cli.Main;
-import tern.tla.UserError;
 import tern.tla.support.Cleanup;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,8 +27,7 @@ record TernProcess(JsonNode json, TimedProcess ended) {
     var ended = TimedProcess.run(builder);
     if (!Set.of(Main.HOLDS, Main.VIOLATED).contains(ended.exitCode())
         && !ended.output().contains("\"complete\":false")) {
-      throw new UserError(
-          "tern " + String.join(" ", arguments) + " failed with exit code " + ended.exitCode());
+      throw ended.failure("tern " + String.join(" ", arguments));
     }
     return new TernProcess(JsonMapper.shared().readTree(ended.output()), ended);
   }

@@ -11,10 +11,10 @@ import tern.tla.UserError;
 import tern.tla.support.Cleanup;
 import tern.tla.support.TextFiles;
 
-/// A process that has ended, with its standard output and the seconds that it took.
+/// A process that has ended, with its standard output and error, and the seconds that it took.
 ///
 /// @param processor the processor time of the process and of all that it started
-record TimedProcess(int exitCode, String output, double wall, double processor) {
+record TimedProcess(int exitCode, String output, String errors, double wall, double processor) {
   /// The processor time of an ended process is unknown, so it is read at this interval.
   private static final Duration INTERVAL = Duration.ofMillis(50);
 
@@ -22,13 +22,15 @@ record TimedProcess(int exitCode, String output, double wall, double processor) 
   static TimedProcess run(ProcessBuilder command) {
     Path directory = Cleanup.temporaryDirectory();
     Path output = directory.resolve("output");
-    command.redirectOutput(output.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT);
+    Path errors = directory.resolve("errors");
+    command.redirectOutput(output.toFile()).redirectError(errors.toFile());
     try {
       long begin = System.nanoTime();
       var process = Cleanup.start(command);
       double processor = await(process);
       double wall = (System.nanoTime() - begin) / 1e9;
-      return new TimedProcess(process.exitValue(), TextFiles.read(output), wall, processor);
+      return new TimedProcess(
+          process.exitValue(), TextFiles.read(output), TextFiles.read(errors), wall, processor);
     } catch (IOException e) {
       throw new UserError(
           "cannot start " + command.command().getFirst() + ": " + e.getMessage(), e);
@@ -44,11 +46,15 @@ record TimedProcess(int exitCode, String output, double wall, double processor) 
   static TimedProcess succeed(Path directory, List<String> command) {
     var ended = run(new ProcessBuilder(command).directory(directory.toFile()));
     if (ended.exitCode != 0) {
-      throw new UserError(
-          "%s failed with exit code %s: %s"
-              .formatted(command.getFirst(), ended.exitCode, ended.output.strip()));
+      throw ended.failure(command.getFirst());
     }
     return ended;
+  }
+
+  /// Returns the error that reports this process as failed, with all that it has printed.
+  UserError failure(String command) {
+    return new UserError(
+        "%s failed with exit code %s: %s".formatted(command, exitCode, (errors + output).strip()));
   }
 
   /// Waits for a process, and returns its processor seconds.
