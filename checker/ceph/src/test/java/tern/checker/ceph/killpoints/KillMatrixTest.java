@@ -157,4 +157,11 @@ final class KillMatrixTest {
     assertEquals(List.of(KillRun.NOT_BACK), cell.complaints());
     assertFalse(KillRun.cell(model, new KillPointPair(11, 10), 1, (_, _, _, _) -> {}).isReached());
   }
+
+  @Test
+  void aFailedAssertionAfterTheCrashIsAComplaint() {
+    var model = ModelFile.find(SmallModel.SPEC.resolve("models"), "renamed").model(Protocol.SEED);
+    var cell = KillRun.cell(model, new KillPointPair(0, 2), 1, (_, _, _, _) -> {});
+    assertTrue(cell.complaints().contains("HandleExportDiscoverAckDir"), cell.toString());
+  }
 }
