@@ -46,7 +46,7 @@
     <page.skip>true</page.skip>
     <browser.skip>true</browser.skip>
     <distribution.skip>true</distribution.skip>
-    <!-- The only tags to run in the three slowest modules. .ci/run sets it, as it has run their other tests before. -->
+    <!-- The only tags to run in the modules that pass it on as `groups`. .ci/run sets it, as it has run their other tests before. -->
     <tests.rest/>
     <!-- The phase in which old class files are deleted. Maven would take them for up to date, and skip the lint. -->
     <relint.phase>none</relint.phase>

@@ -11,6 +11,10 @@
   <artifactId>kernel</artifactId>
   <name>Tern kernel</name>
 
+  <properties>
+    <groups>${tests.rest}</groups>
+  </properties>
+
   <dependencies>
     <!-- Persistent collections. -->
     <dependency>

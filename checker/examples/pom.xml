@@ -13,6 +13,10 @@
   <name>Tern examples</name>
   <description>Textbook protocols in Java and TLA+, and an example server built on the runtime</description>
 
+  <properties>
+    <groups>${tests.rest}</groups>
+  </properties>
+
   <dependencies>
     <!-- The harness in which the protocols are written. -->
     <dependency>

@@ -13,6 +13,10 @@
   <name>Tern lab</name>
   <description>Installs real Ceph, and reproduces the findings on a throw-away cluster</description>
 
+  <properties>
+    <groups>${tests.rest}</groups>
+  </properties>
+
   <dependencies>
     <!-- The findings and their traces; brings Jackson, which reads Ceph's JSON. -->
     <dependency>
