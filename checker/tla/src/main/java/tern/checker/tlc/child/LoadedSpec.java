@@ -2,7 +2,9 @@ package tern.checker.tlc.child;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -67,9 +69,11 @@ final class LoadedSpec {
   List<Fault.Spot> requireAssumptions() {
     List<Fault.Spot> skipped = new ArrayList<>();
     ExprNode[] assumptions = tool.getAssumptions();
+    // SANY lists an assumption once for each path of EXTENDS that leads to its module.
+    Set<ExprNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     for (int i = 0; i < assumptions.length; i++) {
       ExprNode assumption = assumptions[i];
-      if (tool.getAssumptionIsAxiom()[i]) {
+      if (tool.getAssumptionIsAxiom()[i] || !seen.add(assumption)) {
         continue;
       }
       var spot = TlcErrors.spot(assumption.getLocation());
