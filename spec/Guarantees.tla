@@ -24,12 +24,15 @@ OneOwner ==
 
 (* No acknowledged update is lost, and neither are the updates that a live *)
 (* client has cached. The model has no data, so these properties check the *)
-(* conditions for that; module Updates checks it on a counter.             *)
+(* conditions for that; module Updates checks it on a counter. The first   *)
+(* condition is one owner: a directory's updates are lost with its owner,  *)
+(* and a second owner overwrites them.                                     *)
 (*                                                                         *)
 (* FrozenUntouchedInv exempts an importer that finishes before a failed    *)
 (* exporter does, since the export is durable by then. FencingInv exempts  *)
 (* a session whose end the rank announces: the client drops its caps.      *)
 NoLostUpdate ==
+    /\ OneOwner
     /\ []JournalAuthInv
     /\ []FrozenUntouchedInv
     /\ []CommittedExportInv

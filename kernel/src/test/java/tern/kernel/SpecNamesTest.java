@@ -158,10 +158,16 @@ final class SpecNamesTest {
   @Test
   void theSpecAndTheKernelHaveTheSameGuarantees() {
     var names = Vector.of("OneOwner", "NoLostUpdate", "NoAbort", "NoHang");
-    var definitions = names.map(it -> text("Guarantees").split(it + " ==\n", 2)[1]);
     assertEquals(
         Vector.of(Guarantee.values()).map(it -> TreeSet.ofAll(it.properties())),
-        definitions.map(it -> found("(\\w+(?:Inv|Prop))", it.split("\n\n|\n=", 2)[0])));
+        names.map(SpecNamesTest::propertiesOf));
+  }
+
+  /// Returns the properties of a guarantee of the spec, with those of the guarantees that it names.
+  private static TreeSet<String> propertiesOf(String guarantee) {
+    var definition = text("Guarantees").split(guarantee + " ==\n", 2)[1].split("\n\n|\n=", 2)[0];
+    return found("(\\w+)", definition)
+        .flatMap(it -> it.matches(".*(Inv|Prop)") ? TreeSet.of(it) : propertiesOf(it));
   }
 
   @Test

@@ -21,6 +21,7 @@ public enum Guarantee {
       "HandoverProp"),
   NO_LOST_UPDATE(
       "no lost update",
+      ONE_OWNER,
       "JournalAuthInv",
       "FrozenUntouchedInv",
       "CommittedExportInv",
@@ -60,12 +61,18 @@ public enum Guarantee {
     this.properties = Vector.of(properties);
   }
 
-  /// Returns the names of the properties that check this guarantee.
+  /// Creates a guarantee that holds only if `needed` does.
+  Guarantee(String label, Guarantee needed, String... properties) {
+    this.label = label;
+    this.properties = needed.properties.appendAll(Vector.of(properties));
+  }
+
+  /// Returns the names of the properties that check this guarantee, or a guarantee that it needs.
   public Vector<String> properties() {
     return properties;
   }
 
-  /// Returns the guarantee that a property checks, or none if it checks bookkeeping.
+  /// Returns the first guarantee that a property checks, or none if it checks bookkeeping.
   public static Option<Guarantee> of(String property) {
     return Vector.of(values()).find(it -> it.properties.contains(property));
   }

@@ -68,8 +68,10 @@ final class BrokenTest {
   @Test
   void everyGuaranteeNamesPropertiesThatExist() {
     var names = Invariants.mustHold().map(Property::name);
-    var guaranteed = Vector.of(Guarantee.values()).flatMap(Guarantee::properties);
-    assertEquals(guaranteed, guaranteed.distinct().filter(names::contains));
+    for (var guarantee : Guarantee.values()) {
+      var properties = guarantee.properties();
+      assertEquals(properties, properties.distinct().filter(names::contains));
+    }
     assertEquals("one owner", Guarantee.describe("HandoverProp"));
     assertEquals("bookkeeping", Guarantee.describe("CapsInv"));
   }

@@ -44,6 +44,13 @@ final class ExamplesTest {
     assertTrue(full.contains("SingleOwnerInv"), full);
   }
 
+  /// `DurabilityTest` shows the lost update on this model.
+  @Test
+  void aModelThatViolatesOneOwnerAlsoViolatesNoLostUpdate() {
+    var brief = tern("check", "recovers-again", "--protocol", "seed", "--kernel-only").out();
+    assertTrue(brief.contains("violated: \"one owner\", \"no lost update\""), brief);
+  }
+
   @Test
   void aRefusalQuotesAFileNameWithAPercentSign() {
     var outcome = tern("explore", "a%b.java", "--protocol", "sound");
