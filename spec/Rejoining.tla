@@ -130,7 +130,7 @@ LOCAL CheckSubtrees(t) ==
     IN Check(second, \A d \in Held(m) : m.cache[d].dirAuth # Undef, "RejoinSendRejoinsOwner")
 
 LOCAL Rejoin(m, q, strong) ==
-    LET theirs == {d \in Held(m) \ Own(m) : AuthorityOf(m, d) = Sole(q)}
+    LET theirs == {d \in Held(m) : AuthorityOf(m, d) = Sole(q)}
     IN Msg!MMDSCacheRejoin(strong, [d \in theirs |-> IF strong THEN m.cache[d].nonce ELSE 0],
                            IF strong THEN Empty ELSE CapExports(m, theirs \cup FoundAt(m, q)))
 

@@ -34,7 +34,7 @@ final class ContinuationTest {
   private static final long SEED = Long.getLong("continuation.seed", 1);
 
   static Stream<Path> traces() {
-    return Stream.of(StoredTraces.findings(), StoredTraces.repaired(), StoredTraces.open())
+    return Stream.of(StoredTraces.findings(), StoredTraces.repaired(), StoredTraces.tolerated())
         .flatMap(List::stream);
   }
 

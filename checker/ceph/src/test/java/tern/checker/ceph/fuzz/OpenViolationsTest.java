@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -19,15 +20,12 @@ import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.kernel.Repair;
-import tern.kernel.invariant.Guarantee;
 import tern.tla.trace.TraceReplay;
 
 /// Pins the violations that the repaired protocol still has at larger bounds. Repairing one makes
 /// this test fail; the violation then becomes a finding.
 final class OpenViolationsTest {
   private static final Path HOME = Path.of(System.getProperty("tern.home", ".."));
-  private static final List<Guarantee> NEVER_OPEN =
-      List.of(Guarantee.ONE_OWNER, Guarantee.NO_LOST_UPDATE);
 
   @Test
   @Tag("exhaustive")
@@ -43,10 +41,12 @@ final class OpenViolationsTest {
   }
 
   @Test
-  void noOpenViolationConcernsOwnershipOrUpdates() {
-    for (var violated : StoredTraces.openViolations()) {
-      assertFalse(Guarantee.of(violated).exists(NEVER_OPEN::contains), violated);
-    }
+  void onlyTwoOwnersConcernsOwnershipOrUpdates() {
+    var serious = new ArrayList<>(StoredTraces.open());
+    serious.removeAll(StoredTraces.tolerated());
+    assertEquals(
+        List.of("two-owners.ndjson"),
+        serious.stream().map(it -> it.getFileName().toString()).toList());
   }
 
   /// Follows a trace that once violated the repaired protocol for as long as its steps are allowed.

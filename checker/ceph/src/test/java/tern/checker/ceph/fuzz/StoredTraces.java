@@ -14,6 +14,7 @@ import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Model;
+import tern.kernel.invariant.Guarantee;
 import tern.tla.trace.TraceHeader;
 
 /// The stored counterexamples: findings, open violations, and violations that have been repaired.
@@ -39,9 +40,18 @@ final class StoredTraces {
         .toList();
   }
 
-  /// Returns the properties and assertions that have an open violation.
-  static Set<String> openViolations() {
+  /// Returns the open traces whose violation a search may ignore. It may ignore no violation of
+  /// ownership or durability.
+  static List<Path> tolerated() {
+    var durability = Guarantee.NO_LOST_UPDATE.properties();
     return open().stream()
+        .filter(it -> !durability.contains(TraceFile.read(it).head().violates()))
+        .toList();
+  }
+
+  /// Returns the properties and assertions that the [#tolerated] traces violate.
+  static Set<String> openViolations() {
+    return tolerated().stream()
         .map(it -> String.valueOf(TraceFile.read(it).head().violates()))
         .collect(Collectors.toSet());
   }
