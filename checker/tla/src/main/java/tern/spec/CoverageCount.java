@@ -121,6 +121,10 @@ final class CoverageCount {
     return new SpecCoverage.Counts(states.size(), offeredCalls, offeredOutcomes);
   }
 
+  int actionsRun() {
+    return ran.size();
+  }
+
   /// Returns the actions that are listed, offered or have a method, but have not run.
   List<String> neverRan(DriverClass driver, Set<String> listed) {
     var names = new TreeSet<>(listed);

@@ -24,11 +24,15 @@ public final class SpecCoverage {
 
   /// The parts of the spec and of the driver that a test has left unchecked.
   ///
+  /// @param listsActions whether the spec lists its actions; if not, only the enabled ones are known
+  /// @param actionsRun the number of actions that have run
   /// @param leftToPerform the actions that lack a method of their own, if others have one
   /// @param omissions a sentence for each method or action that has not been tested
   /// @param doubts a sentence for each other reason why the test may have missed a fault
   record Gaps(
       List<String> neverRan,
+      boolean listsActions,
+      int actionsRun,
       List<String> leftToPerform,
       List<String> omissions,
       List<String> doubts) {}
@@ -132,11 +136,18 @@ public final class SpecCoverage {
             Text.count(traces, "trace"),
             Text.count(steps, "step"),
             counts,
-            neverRan().isEmpty()
-                ? "Every action ran"
-                : "Never ran: " + String.join(", ", neverRan()),
+            actions(),
             gaps.leftToPerform().isEmpty()
                 ? ""
                 : " Left to perform(): " + String.join(", ", gaps.leftToPerform()) + ".");
+  }
+
+  private String actions() {
+    if (!neverRan().isEmpty()) {
+      return "Never ran: " + String.join(", ", neverRan());
+    }
+    return gaps.listsActions()
+        ? "Every action ran"
+        : Text.count(gaps.actionsRun(), "action") + " ran, but the spec may have others";
   }
 }

@@ -68,7 +68,7 @@ final class CoverageCountTest {
         }
       }
       assertEquals(
-          "Ring: 20 traces with 600 steps covered %d states, %d of their %d edges and %2$d of %3$d outcomes. Every action ran."
+          "Ring: 20 traces with 600 steps covered %d states, %d of their %d edges and %2$d of %3$d outcomes. 1 action ran, but the spec may have others."
               .formatted(states.size(), edges.size(), 3 * states.size()),
           series.coverage().toString());
       assertEquals(cacheBytes < Long.MAX_VALUE, expansions.get() > STATES);
