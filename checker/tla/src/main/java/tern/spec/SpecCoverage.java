@@ -24,7 +24,8 @@ public final class SpecCoverage {
 
   /// The parts of the spec and of the driver that a test has left unchecked.
   ///
-  /// @param listsActions whether the spec lists its actions; if not, only the enabled ones are known
+  /// @param listsActions whether the spec lists its actions; if not, only the enabled ones are
+  ///   known
   /// @param actionsRun the number of actions that have run
   /// @param leftToPerform the actions that lack a method of their own, if others have one
   /// @param omissions a sentence for each method or action that has not been tested

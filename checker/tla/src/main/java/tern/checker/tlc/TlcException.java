@@ -5,7 +5,7 @@ import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
 
 /// Thrown when TLC cannot read or evaluate a spec. The message begins with the position in the
-/// spec, if it is known.
+/// spec, if it is known. If TLC itself has failed in some state, the message ends with that state.
 public final class TlcException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -13,7 +13,10 @@ public final class TlcException extends RuntimeException {
   private final transient @Nullable Value state;
 
   public TlcException(Fault fault, @Nullable Value state) {
-    super(fault.toString());
+    super(
+        state != null && fault.kind() == Fault.Kind.SYSTEM
+            ? fault + " in the state " + state
+            : fault.toString());
     this.fault = fault;
     this.state = state;
   }

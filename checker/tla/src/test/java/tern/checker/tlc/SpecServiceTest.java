@@ -163,6 +163,81 @@ final class SpecServiceTest {
     }
   }
 
+  /// The action meets TLC's issue 1302.
+  @Test
+  void anExceptionInsideTlcNamesTheActionAndTheState(@TempDir Path directory) throws IOException {
+    var definitions =
+        """
+        Updated == [[s \\in SUBSET {x} |-> <<0>>] EXCEPT ![{}][1] = 1]
+        Twice(f) == <<[f EXCEPT ![{x}] = <<2>>], [f EXCEPT ![{x}] = <<3>>]>>
+        Move(n) == x' = Twice(Updated)
+        Spec == x = 0 /\\ [][\\E n \\in {7} : Move(n)]_x
+        """;
+    try (var service = SpecService.open(Specs.TLC, Specs.own(directory, definitions, ""), 1)) {
+      var start = service.initialStates();
+      var failure = assertThrows(TlcException.class, () -> service.expand(start));
+      assertEquals(start.getFirst(), failure.state());
+      assertTrue(
+          String.valueOf(failure.getMessage())
+              .matches(
+                  ".*TLC threw java.* while evaluating Move\\(7\\) in the state \\[x \\|-> 0]"),
+          failure::toString);
+    }
+  }
+
+  @Test
+  void oneActionIsEvaluatedWithoutTheOthers() {
+    var steps = grid.expand(List.of(at(1, 2))).getFirst();
+    for (var action : grid.actions()) {
+      assertEquals(
+          steps.stream().filter(it -> it.action().equals(action)).map(TraceStep::state).toList(),
+          grid.successors(at(1, 2), action));
+    }
+    assertEquals(List.of(), grid.successors(at(1, 2), new ActionCall("Fly", List.of())));
+  }
+
+  @Test
+  void newConstantsChangeDefinitionsActionsAndStepProperties(@TempDir Path directory)
+      throws IOException {
+    var definitions =
+        """
+        CONSTANT Max
+        ASSUME Max > 0
+        First == 0
+        LOCAL Steps == 1..Max
+        Add(n) == x' = x + n
+        Spec == x = First /\\ [][\\E n \\in Steps : Add(n)]_x
+        Grows == [][x' > x]_x
+        Small == [][x' - x \\in Steps]_x
+        """;
+    var spec =
+        Specs.own(directory, definitions, "CONSTANTS Max = 1 First = 0 PROPERTIES Small Grows");
+    try (var service = SpecService.open(Specs.TLC, spec, 1)) {
+      assertEquals(1, service.namedSteps(List.of(x(0))).getFirst().size());
+      assertEquals(List.of(false, true), service.stepPropertiesAllow(x(0), x(3)));
+
+      service.setConstants(Map.of("Max", Value.of(3), "First", Value.of(5)));
+
+      assertEquals(List.of(x(5)), service.initialStates());
+      assertEquals(3, service.namedSteps(List.of(x(0))).getFirst().size());
+      assertEquals(List.of(true, true), service.stepPropertiesAllow(x(0), x(3)));
+      assertEquals(List.of(false, false), service.stepPropertiesAllow(x(3), x(0)));
+      assertEquals(Kind.ASSUMPTION, refusal(service, "Max"));
+      assertEquals(Kind.CONFIG, refusal(service, "Steps"));
+    }
+  }
+
+  private static Value x(int value) {
+    return Value.record(Map.of("x", Value.of(value)));
+  }
+
+  private static Kind refusal(SpecService service, String constant) {
+    return assertThrows(
+            TlcException.class, () -> service.setConstants(Map.of(constant, Value.of(0))))
+        .fault()
+        .kind();
+  }
+
   @Test
   void aSpecThatCannotBeReadIsReported() {
     TlcException parse = assertThrows(TlcException.class, () -> open("Broken").close());

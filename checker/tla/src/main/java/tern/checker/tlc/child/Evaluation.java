@@ -15,13 +15,18 @@ final class Evaluation {
   /// @param stateIndex the index of the evaluated state among those that the parent JVM sent, or
   ///   [ReplyKind#NO_STATE]
   static <T> T guarded(ITool tool, int stateIndex, Function<ITool, T> evaluation) {
+    return guarded(tool, stateIndex, "the spec", evaluation);
+  }
+
+  /// Like [#guarded(ITool, int, Function)], but names `subject` if TLC itself fails.
+  static <T> T guarded(ITool tool, int stateIndex, Object subject, Function<ITool, T> evaluation) {
     try {
       return evaluation.apply(tool);
     } catch (FaultException failure) {
       throw new FaultException(failure.fault(), stateIndex, failure);
     } catch (RuntimeException | StackOverflowError failure) {
       List<Fault.Spot> stack = TlcErrors.stackOf(tool, evaluation);
-      throw new FaultException(TlcErrors.evaluating(failure, stack), stateIndex, failure);
+      throw new FaultException(TlcErrors.evaluating(failure, subject, stack), stateIndex, failure);
     }
   }
 }

@@ -1,5 +1,7 @@
 package tern.checker.tlc.child;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.List;
 import tern.checker.value.ByteWriter;
 import tlc2.tool.Action;
@@ -16,5 +18,12 @@ record NamedAction(String name, List<IValue> parameters, Action action, List<Str
     out.writeString(name);
     out.writeCount(parameters.size());
     parameters.forEach(encoder::write);
+  }
+
+  @Override
+  public String toString() {
+    return parameters.isEmpty()
+        ? name
+        : parameters.stream().map(IValue::toString).collect(joining(", ", name + "(", ")"));
   }
 }

@@ -57,6 +57,18 @@ final class TlcErrors {
     return new Fault(kind, message, places);
   }
 
+  /// Like [#evaluating(Throwable, List)], but tells an exception inside TLC from an error in the
+  /// spec, and then names the action or operator `subject`.
+  static Fault evaluating(Throwable failure, Object subject, List<Spot> spots) {
+    Throwable cause = failure instanceof FingerprintException it ? it.getRootCause() : failure;
+    boolean insideTlc =
+        cause instanceof RuntimeException && cause.getClass().getPackageName().startsWith("java.");
+    return insideTlc
+        ? new Fault(
+            Kind.SYSTEM, "TLC threw %s while evaluating %s".formatted(cause, subject), spots)
+        : evaluating(failure, spots);
+  }
+
   /// Returns the positions in the spec at which the evaluation `failing` throws, outermost first.
   /// To find them, runs the evaluation again while recording TLC's call stack.
   static List<Spot> stackOf(ITool tool, Function<ITool, ?> failing) {
@@ -66,7 +78,7 @@ final class TlcErrors {
       return List.of();
     } catch (FingerprintException failure) { // knows only where the misused value comes from
       return spots(failure.getTrace());
-    } catch (TLCRuntimeException | EvalException | StackOverflowError ignored) {
+    } catch (RuntimeException | StackOverflowError ignored) {
       // The failure is expected; the recorded call stack is the result.
     }
     return spots(recorder.toString());
