@@ -75,7 +75,7 @@ TrySubtreeMerge(t, d) ==
 (***************************************************************************)
 AdjustBoundedSubtreeAuth(t, d, bounds, auth) ==
     LET m == t.mds
-        kept == [b \in bounds |-> AuthorityOf(m, b)]
+        kept == TLCEval([b \in bounds |-> AuthorityOf(m, b)])
         beyond(x) == \E b \in bounds : b \in Path[x]
         extra == {x \in Below[d] \cap Held(m) : IsSubtreeRoot(m, x) /\ ~beyond(x)}
         stuck == {x \in extra : IsAmbiguous(auth) \/ m.cache[x].state \cap {"EXPORTBOUND", "AUXSUBTREE"} # {}}

@@ -32,7 +32,7 @@ LOCAL CacheAfterReplay(m) ==
         dirfrag(d) ==
             LET dirAuth == DirAuthAfterReplay(m, d)
             IN IF d \in own THEN AuthDirfrag(dirAuth, Empty) ELSE ReplicaDirfrag(dirAuth, 0)
-    IN [d \in held |-> dirfrag(d)]
+    IN TLCEval([d \in held |-> dirfrag(d)])
 
 ---------------------------------------------------------------------------
 (***************************************************************************)
@@ -54,8 +54,8 @@ LOCAL AfterReplay(m, map) ==
             !.incarnation = map.incarnation[m.rank],
             !.journal = <<>>,
             !.cache = cache,
-            !.inodes = [d \in DOMAIN cache \cup {Root} |-> {}],
-            !.ambiguousImports = [d \in m.durableImports |-> BoundsInDoubt(m, d)],
+            !.inodes = TLCEval([d \in DOMAIN cache \cup {Root} |-> {}]),
+            !.ambiguousImports = TLCEval([d \in m.durableImports |-> BoundsInDoubt(m, d)]),
             !.recovery.recoverySet = Others(map, m.rank),
             !.sessionMap = ReplayedSessions(m.sessionMap.durable)]
 
@@ -68,7 +68,8 @@ LOCAL Replaying(m, map) ==
 
 LOCAL Starting(m, map) ==
     LET begun == Begin([Blank(m.rank) EXCEPT
-                           !.map = map, !.incarnation = map.incarnation[m.rank], !.inodes = [d \in {Root} |-> {}],
+                           !.map = map, !.incarnation = map.incarnation[m.rank],
+                           !.inodes = TLCEval([d \in {Root} |-> {}]),
                            !.exportQueue.maxSize = m.exportQueue.maxSize])
     IN AskFor(IF AwaitInstance THEN ReconnectClients(begun) ELSE begun, "active")
 

@@ -39,7 +39,8 @@ LOCAL AwaitCapExports == "AwaitCapExports" \in Repairs
 (* `importing` of its caps from their export to the answer.                *)
 LOCAL InTransit(t, d, flag) ==
     LET caps == CapsOn(t.mds, d)
-    IN IF AwaitCapExports THEN WithCaps(t, d, [c \in DOMAIN caps |-> [caps[c] EXCEPT !.importing = flag]]) ELSE t
+        marked == TLCEval([c \in DOMAIN caps |-> [caps[c] EXCEPT !.importing = flag]])
+    IN IF AwaitCapExports THEN WithCaps(t, d, marked) ELSE t
 
 LOCAL IsInTransit(m, d) == AwaitCapExports /\ \E c \in DOMAIN CapsOn(m, d) : CapsOn(m, d)[c].importing
 
@@ -125,7 +126,8 @@ LOCAL LoggedCaps(t, entry) ==
             [capId |-> cap.capId, issueSeq |-> cap.seq, mseq |-> cap.mseq, instance |-> t.mds.incarnation]
         answer(c) == IF c \in DOMAIN entry.sessions THEN imported(CapsOn(taken.mds, d)[c])
                      ELSE NoImportedCap(t.mds)
-        ack == Msg!MExportCapsAck(d, [c \in unmet |-> answer(c)], [c \in unmet |-> entry.caps[c].capId])
+        ack == Msg!MExportCapsAck(d, TLCEval([c \in unmet |-> answer(c)]),
+                                  TLCEval([c \in unmet |-> entry.caps[c].capId]))
     IN AuthUnpinOn(IF unmet = {} /\ ~AwaitCapExports THEN taken ELSE Send(taken, entry.from, ack), d)
 
 LoggedImportCaps(r) == /\ Complete(r, {"ESessions"}, LoggedCaps)

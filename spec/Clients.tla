@@ -235,12 +235,12 @@ ClientReconnect(c, r) ==
         dirs == {d \in DOMAIN k.caps : r \in DOMAIN k.caps[d]}
         anew(d) == [k.caps[d] EXCEPT ![r].seq = 0, ![r].mseq = 0]
         says == IF r \in DOMAIN k.sessions
-                THEN Msg!ClientReconnect([d \in dirs |-> k.caps[d][r].capId])
+                THEN Msg!ClientReconnect(TLCEval([d \in dirs |-> k.caps[d][r].capId]))
                 ELSE Msg!Silence
     IN /\ Takes(c, r, {"Reconnect"})
        /\ clients' = [clients EXCEPT ![c] =
               [WithPushes(k, r, 0) EXCEPT
-                  !.caps = [d \in DOMAIN @ |-> IF d \in dirs THEN anew(d) ELSE @[d]],
+                  !.caps = TLCEval([d \in DOMAIN @ |-> IF d \in dirs THEN anew(d) ELSE @[d]]),
                   !.instances = Put(@, r, Head(calls[c][r].down).instance)]]
        /\ calls' = IF says.type = "Silence" /\ IsBlacklisted(k) THEN Take(c, r)
                    ELSE Speak(Take(c, r), c, r, says)

@@ -146,7 +146,7 @@ LOCAL HandleDiscoverMessage(t, from, message) ==
         add(x, d) ==
             ReplicateDir(Check(x, ~IsAmbiguous(AuthorityOf(m, d)), "HandleDiscoverAmbiguous"), d, from)
         replicated == FoldDown(add, t, answer.dirs)
-        nonces == [d \in answer.dirs |-> replicated.mds.cache[d].replicas[from]]
+        nonces == TLCEval([d \in answer.dirs |-> replicated.mds.cache[d].replicas[from]])
         again == [kind |-> "RetryDiscover", from |-> from, message |-> message]
     IN IF State(m) \in {"starting", "replay", "resolve", "reconnect"} THEN t
        ELSE IF State(m) = "rejoin" THEN WaitFor(t, "Active", {Root}, again)

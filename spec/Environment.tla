@@ -235,6 +235,6 @@ StartSegment(r) ==
         standing(d) == IF SubtreeRoot(m, d) \in unsure THEN "ambiguous" ELSE "owned"
     IN /\ Spend("segments")
        /\ ServesClients(r) /\ ~IsCapped(m)
-       /\ Act(r, Submit(Begin(m), [kind |-> "ESubtreeMap", dirs |-> [d \in mine |-> standing(d)],
+       /\ Act(r, Submit(Begin(m), [kind |-> "ESubtreeMap", dirs |-> TLCEval([d \in mine |-> standing(d)]),
                                    imports |-> {SubtreeRoot(m, d) : d \in mine} \cap unsure]))
 =============================================================================

@@ -38,7 +38,7 @@ LOCAL FreezeNow(t, d) ==
         split == FoldDown(own, Check(t, ~IsAmbiguous(auth), "FreezeTreeAmbiguous"), outside)
         rooted == AdjustSubtreeAuth(split, d, <<auth[1], auth[1]>>)
     IN Then(rooted, LAMBDA x : [x EXCEPT !.mds.cache =
-            [y \in DOMAIN @ |-> IF @[y].freeze = d THEN [@[y] EXCEPT !.frozen = TRUE] ELSE @[y]]])
+            TLCEval([y \in DOMAIN @ |-> IF @[y].freeze = d THEN [@[y] EXCEPT !.frozen = TRUE] ELSE @[y]])])
 
 (* Completes the freeze of d if only the freeze's own auth pin is left     *)
 (* (CDir::maybe_finish_freeze). If d is not a subtree root, its inode is   *)
@@ -63,8 +63,8 @@ LOCAL Walk(m, d, Free(_)) ==
     {x \in Region(m, d) : x = d \/ \A y \in Path[x] \cap Below[d] : Free(y)}
 
 LOCAL Mark(cache, S, root, frozen) ==
-    [y \in DOMAIN cache |->
-        IF y \in S THEN [cache[y] EXCEPT !.freeze = root, !.frozen = frozen] ELSE cache[y]]
+    TLCEval([y \in DOMAIN cache |->
+        IF y \in S THEN [cache[y] EXCEPT !.freeze = root, !.frozen = frozen] ELSE cache[y]])
 
 (* Starts to freeze d: takes an auth pin on d, then waits until all other  *)
 (* auth pins are released (CDir::freeze_tree).                             *)

@@ -17,7 +17,7 @@ LOCAL Covered(dir, bounds) ==
     {x \in {dir} \cup Below[dir] : bounds \cap Path[x] = {}}
 
 LOCAL Set(durable, S, what) ==
-    [x \in DOMAIN durable \cup S |-> IF x \in S THEN what ELSE durable[x]]
+    TLCEval([x \in DOMAIN durable \cup S |-> IF x \in S THEN what ELSE durable[x]])
 
 LOCAL ReplayStart(m, entry) ==
     IF entry.dir \in m.durableImports THEN [m EXCEPT !.durableError = "EImportStartReplay"]
@@ -45,8 +45,8 @@ LOCAL ReplayEntry(m, entry) ==
 LOCAL ReplaySessions(m, entry) ==
     LET durable == m.sessionMap.durable
         known(c) == IF c \in DOMAIN durable THEN durable[c] ELSE entry.sessions[c] > 0
-        opened == [c \in DOMAIN durable \cup DOMAIN entry.sessions |->
-                      IF c \in DOMAIN entry.sessions THEN known(c) ELSE durable[c]]
+        opened == TLCEval([c \in DOMAIN durable \cup DOMAIN entry.sessions |->
+                      IF c \in DOMAIN entry.sessions THEN known(c) ELSE durable[c]])
         changed == IF entry.open THEN Put(durable, entry.client, FALSE) ELSE Drop(durable, {entry.client})
     IN CASE entry.kind \in {"EImportStart", "ESessions", "ERejoinSessions"} -> [m EXCEPT !.sessionMap.durable = opened]
          [] entry.kind = "ESession" -> [m EXCEPT !.sessionMap.durable = changed]

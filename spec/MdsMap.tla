@@ -91,7 +91,7 @@ HandleMdsFailureOrStop(t, who) ==
 LOCAL ForgetCapExports(t, who) ==
     LET m == t.mds
         theirs == {d \in DOMAIN m.sessionMap.caps \cap Held(m) : ~m.cache[d].auth /\ AuthorityOf(m, d)[1] = who}
-        cleared(caps) == [c \in DOMAIN caps |-> [caps[c] EXCEPT !.importing = FALSE]]
+        cleared(caps) == TLCEval([c \in DOMAIN caps |-> [caps[c] EXCEPT !.importing = FALSE]])
         keep(x, d) == WithCaps(x, d, cleared(CapsOn(m, d)))
     IN IF "AwaitCapExports" \in Repairs THEN FoldDown(keep, t, theirs) ELSE t
 
@@ -256,7 +256,7 @@ LOCAL DropStopped(t, old) ==
         left == {q \in Ranks : \/ new.state[q] = "stopped"
                                \/ Replaced(old, new, q) /\ new.state[q] \in {"starting"} \cup Serving}
     IN IF ~DropStoppedReplicas \/ left = {} THEN t
-       ELSE [t EXCEPT !.mds.cache = [d \in DOMAIN @ |-> [@[d] EXCEPT !.replicas = Drop(@, left)]]]
+       ELSE [t EXCEPT !.mds.cache = TLCEval([d \in DOMAIN @ |-> [@[d] EXCEPT !.replicas = Drop(@, left)]])]
 
 (* Processes the export queue when the cluster is no longer degraded       *)
 (* (repair ResumeAfterCancel).                                             *)

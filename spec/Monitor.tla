@@ -17,7 +17,7 @@ PublishTo(ranks, map) ==
     LET next == [map EXCEPT !.epoch = @ + 1]
         over == {r \in Ranks : map.state[r] # monitor.map.state[r] \/ map.state[r] = "failed" \/ mds[r].halted}
     IN /\ monitor' = [map |-> next, asked |-> Drop(monitor.asked, over)]
-       /\ maps' = [r \in Ranks |-> IF r \in ranks THEN Append(maps[r], next) ELSE maps[r]]
+       /\ maps' = TLCEval([r \in Ranks |-> IF r \in ranks THEN Append(maps[r], next) ELSE maps[r]])
 
 (* Whether the monitor hears rank r request this state. A rank repeats its *)
 (* request in every beacon, with the epoch of its map, and the monitor     *)

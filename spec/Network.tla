@@ -30,7 +30,7 @@ LOCAL Deliver(n, from, out) ==
     LET send(x, o) == [x EXCEPT ![from][o.to] = Append(@, o.message)] IN FoldSeq(send, n, out)
 
 (* The channels n without the messages in flight to r. *)
-LoseMail(n, r) == [p \in Ranks |-> [n[p] EXCEPT ![r] = <<>>]]
+LoseMail(n, r) == TLCEval([p \in Ranks |-> [n[p] EXCEPT ![r] = <<>>]])
 
 (* Appends the messages `said` of rank r to the client connections k. When *)
 (* a new incarnation asks a client to reconnect, the connection to its     *)
@@ -42,7 +42,7 @@ LOCAL Say(k, r, said) ==
     IN FoldSeq(say, k, said)
 
 (* The client connections k without the messages in flight to r. *)
-LoseCalls(k, r) == [c \in Clients |-> [k[c] EXCEPT ![r].up = <<>>]]
+LoseCalls(k, r) == TLCEval([c \in Clients |-> [k[c] EXCEPT ![r].up = <<>>]])
 
 HasCap(k, d, r) == d \in DOMAIN k.caps /\ r \in DOMAIN k.caps[d]
 

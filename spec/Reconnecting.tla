@@ -14,7 +14,7 @@ LOCAL Msg == INSTANCE MdsMessages
 (* whether or not its client knows of it.                                  *)
 ReplayedSessions(durable) ==
     LET session == [NewSession EXCEPT !.state = "open", !.stateSeq = 1]
-    IN [NoSessions EXCEPT !.durable = durable, !.sessions = [c \in DOMAIN durable |-> session]]
+    IN [NoSessions EXCEPT !.durable = durable, !.sessions = TLCEval([c \in DOMAIN durable |-> session])]
 
 (* Asks all clients to reconnect (Server::reconnect_clients). In Ceph the  *)
 (* clients learn this from the map.                                        *)
@@ -161,7 +161,7 @@ ReissueCaps(r) ==
 (* The reconnected caps on the dirfrags `theirs` of another rank, which    *)
 (* the rejoin to that rank carries.                                        *)
 CapExports(m, theirs) ==
-    [d \in DOMAIN m.sessionMap.reconnected \cap theirs |-> m.sessionMap.reconnected[d]]
+    TLCEval([d \in DOMAIN m.sessionMap.reconnected \cap theirs |-> m.sessionMap.reconnected[d]])
 
 ---------------------------------------------------------------------------
 (* Adds the caps in the rejoin of rank `from` to `imports`, which maps     *)
@@ -170,15 +170,15 @@ NoteCapImports(imports, from, caps) ==
     LET at(f, k) == IF k \in DOMAIN f THEN f[k] ELSE Empty
         noted(d, c) == IF c \in DOMAIN at(caps, d) THEN Put(at(at(imports, d), c), from, caps[d][c])
                        ELSE imports[d][c]
-    IN [d \in DOMAIN imports \cup DOMAIN caps |->
-           [c \in DOMAIN at(imports, d) \cup DOMAIN at(caps, d) |-> noted(d, c)]]
+    IN TLCEval([d \in DOMAIN imports \cup DOMAIN caps |->
+           TLCEval([c \in DOMAIN at(imports, d) \cup DOMAIN at(caps, d) |-> noted(d, c)])])
 
 (* Removes the caps that came from a failed rank. *)
 ForgetCapImports(imports, who) ==
     LET others(d, c) == DOMAIN imports[d][c] \ {who}
         left(d) == {c \in DOMAIN imports[d] : others(d, c) # {}}
-    IN [d \in {d \in DOMAIN imports : left(d) # {}} |->
-           [c \in left(d) |-> Drop(imports[d][c], {who})]]
+    IN TLCEval([d \in {d \in DOMAIN imports : left(d) # {}} |->
+           TLCEval([c \in left(d) |-> Drop(imports[d][c], {who})])])
 
 (* Imports a cap that arrived with a rejoin                                *)
 (* (MDCache::process_imported_caps, rejoin_import_cap). The client is sent *)
@@ -207,7 +207,8 @@ RejoinedCaps(m, imports, from, met) ==
             THEN [capId |-> CapsOn(m, d)[c].capId, issueSeq |-> CapsOn(m, d)[c].seq,
                   mseq |-> CapsOn(m, d)[c].mseq, instance |-> m.incarnation]
             ELSE NoImportedCap(m)
-    IN [d \in {d \in DOMAIN imports : clients_(d) # {}} |-> [c \in clients_(d) |-> imported(d, c)]]
+    IN TLCEval([d \in {d \in DOMAIN imports : clients_(d) # {}} |->
+           TLCEval([c \in clients_(d) |-> imported(d, c)])])
 
 (* Journals that sessions open for the clients whose caps have arrived. *)
 OpenRejoinedSessions(t) ==

@@ -71,7 +71,7 @@ LOCAL RejoinMaybeDone(t) ==
 (* get a cap.                                                              *)
 LOCAL SendAcks(t, to, imports, met) ==
     LET imported == ImportRejoinedCaps(t, imports, met)
-        ack(q) == Msg!MMDSCacheRejoinAck([d \in ReplicatedAt(t.mds, q) |-> t.mds.cache[d].replicas[q]],
+        ack(q) == Msg!MMDSCacheRejoinAck(TLCEval([d \in ReplicatedAt(t.mds, q) |-> t.mds.cache[d].replicas[q]]),
                                          RejoinedCaps(imported.mds, imports, q, met))
         send(x, q) == Send(x, q, ack(q))
     IN FoldRanks(send, imported, to)
@@ -131,7 +131,7 @@ LOCAL CheckSubtrees(t) ==
 
 LOCAL Rejoin(m, q, strong) ==
     LET theirs == {d \in Held(m) : AuthorityOf(m, d) = Sole(q)}
-    IN Msg!MMDSCacheRejoin(strong, [d \in theirs |-> IF strong THEN m.cache[d].nonce ELSE 0],
+    IN Msg!MMDSCacheRejoin(strong, TLCEval([d \in theirs |-> IF strong THEN m.cache[d].nonce ELSE 0]),
                            IF strong THEN Empty ELSE CapExports(m, theirs \cup FoundAt(m, q)))
 
 LOCAL SendRejoin(t, q) ==

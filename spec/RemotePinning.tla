@@ -127,7 +127,7 @@ ForgetSlave(t, who) ==
     LET without(r) == [r EXCEPT !.remote.waitingOnSlave = @ \ {who},
                                 !.awaited = IF r.remote.waitingOnSlave = {who} THEN who ELSE @]
         forget(r) == IF who \in r.remote.waitingOnSlave THEN without(r) ELSE r
-    IN [t EXCEPT !.mds.remoteRequests.aborted = [tid \in DOMAIN @ |-> forget(@[tid])]]
+    IN [t EXCEPT !.mds.remoteRequests.aborted = TLCEval([tid \in DOMAIN @ |-> forget(@[tid])])]
 
 (* Retries the aborted requests that waited for `ranks`, which are active  *)
 (* again (MDSRank::handle_mds_recovery).                                   *)

@@ -19,7 +19,7 @@ LOCAL ClaimBounds(m, d) ==
         ~Owns(m, b) /\ \A y \in (Path[b] \cap Below[d]) \ {b} : Owns(m, y)}
 
 LOCAL Resolve(m) ==
-    Msg!MMDSResolve([d \in ClaimRoots(m) |-> ClaimBounds(m, d)], m.ambiguousImports)
+    Msg!MMDSResolve(TLCEval([d \in ClaimRoots(m) |-> ClaimBounds(m, d)]), m.ambiguousImports)
 
 (***************************************************************************)
 (* Sends the resolves, or delays them during a migration                   *)

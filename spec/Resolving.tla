@@ -35,7 +35,7 @@ LOCAL RecalcAuthBits(t) ==
         inside == {d \in Held(m) \ {Root} : Parent[d] \in own}
         kept == inside \cup UNION {Path[d] : d \in own}
         gone == Dirs \ kept
-    IN [t EXCEPT !.mds.cache = [d \in DOMAIN @ \ gone |-> [@[d] EXCEPT !.auth = d \in own]],
+    IN [t EXCEPT !.mds.cache = TLCEval([d \in DOMAIN @ \ gone |-> [@[d] EXCEPT !.auth = d \in own]]),
                  !.mds.inodes = Drop(@, gone \ {Root})]
 
 (* Continues the recovery once no resolve is missing                       *)
@@ -87,8 +87,8 @@ LOCAL NoteClaims(t, from, subtrees) ==
 LOCAL NoteAmbiguousImports(t, from, imports) ==
     LET others == t.mds.recovery.otherAmbiguousImports
         already == IF from \in DOMAIN others THEN others[from] ELSE Empty
-        more == [d \in DOMAIN already \cup DOMAIN imports |->
-                    IF d \in DOMAIN imports THEN imports[d] ELSE already[d]]
+        more == TLCEval([d \in DOMAIN already \cup DOMAIN imports |->
+                    IF d \in DOMAIN imports THEN imports[d] ELSE already[d]])
     IN IF imports = Empty THEN t
        ELSE [t EXCEPT !.mds.recovery.otherAmbiguousImports = Put(@, from, more)]
 

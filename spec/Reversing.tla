@@ -108,14 +108,14 @@ LOCAL DeferLookUps(t, d) ==
         moved(w) == IF w.on # "Dir" THEN w
                     ELSE IF w.dirs \subseteq taken THEN [w EXCEPT !.on = "Unfreeze", !.dirs = {d}]
                     ELSE [w EXCEPT !.dirs = @ \ taken]
-    IN Then(t, LAMBDA x : [x EXCEPT !.mds.waiting = [i \in DOMAIN @ |-> moved(@[i])]])
+    IN Then(t, LAMBDA x : [x EXCEPT !.mds.waiting = TLCEval([i \in DOMAIN @ |-> moved(@[i])])])
 
 (* Turns the imported dirfrags back into replicas (CDir::abort_import). *)
 LOCAL AbortImport(t, d) ==
     LET cache == t.mds.cache
         tree == Region(t.mds, d)
         replica(x) == [cache[x] EXCEPT !.auth = FALSE, !.replicas = Empty, !.nonce = 1, !.state = @ \ {"EMPTY"}]
-    IN [t EXCEPT !.mds.cache = [x \in DOMAIN cache |-> IF x \in tree THEN replica(x) ELSE cache[x]]]
+    IN [t EXCEPT !.mds.cache = TLCEval([x \in DOMAIN cache |-> IF x \in tree THEN replica(x) ELSE cache[x]])]
 
 (***************************************************************************)
 (* Reverses an import in LOGGINGSTART or ACKING (import_reverse). The      *)

@@ -122,7 +122,7 @@ LOCAL Opens == {"opening", "open", "stale"}
 LOCAL Known(m, c) == IF HasSession(m, c) THEN Sessions(m)[c] ELSE NewSession
 
 Expected(m, S) ==
-    [c \in S \ Blacklist(m) |-> IF Known(m, c).state \in Opens THEN 0 ELSE Known(m, c).stateSeq + 1]
+    TLCEval([c \in S \ Blacklist(m) |-> IF Known(m, c).state \in Opens THEN 0 ELSE Known(m, c).stateSeq + 1])
 
 PrepareForceOpenSessions(t, S) ==
     LET open(session) == IF session.state \in Opens THEN session ELSE Enter(session, "opening")
@@ -174,7 +174,7 @@ ExportedCaps(m, S) ==
     LET exported(cap) == [capId |-> cap.capId, seq |-> cap.seq, mseq |-> cap.mseq + 1,
                           instance |-> m.incarnation]
         on(d) == CapsOn(m, d)
-    IN [d \in {d \in S : on(d) # Empty} |-> [c \in DOMAIN on(d) |-> exported(on(d)[c])]]
+    IN TLCEval([d \in {d \in S : on(d) # Empty} |-> TLCEval([c \in DOMAIN on(d) |-> exported(on(d)[c])])])
 
 (* Pins the inodes whose caps are being imported                           *)
 (* (decode_import_inode_caps).                                             *)
@@ -190,7 +190,7 @@ UnpinImportingCaps(t, S) ==
 
 (* The exported caps of the clients for which sessions were opened. *)
 Admitted(exports, sessions) ==
-    [d \in DOMAIN exports |-> Drop(exports[d], DOMAIN exports[d] \ DOMAIN sessions)]
+    TLCEval([d \in DOMAIN exports |-> Drop(exports[d], DOMAIN exports[d] \ DOMAIN sessions)])
 
 (* The reply to a cap's former issuer if the client has no session here. *)
 NoImportedCap(m) == [capId |-> 0, issueSeq |-> 0, mseq |-> 0, instance |-> m.incarnation]
@@ -208,8 +208,8 @@ AddImportedCaps(t, exports) ==
 ImportedCaps(m, exports, sessions) ==
     LET imported(d, c) == [capId |-> CapsOn(m, d)[c].capId, issueSeq |-> CapsOn(m, d)[c].seq + 1,
                            mseq |-> exports[d][c].mseq, instance |-> m.incarnation]
-    IN [d \in DOMAIN exports |->
-           [c \in DOMAIN exports[d] |-> IF c \in DOMAIN sessions THEN imported(d, c) ELSE NoImportedCap(m)]]
+    IN TLCEval([d \in DOMAIN exports |->
+           TLCEval([c \in DOMAIN exports[d] |-> IF c \in DOMAIN sessions THEN imported(d, c) ELSE NoImportedCap(m)])])
 
 (* Takes over the imported caps, and tells the clients which rank had      *)
 (* issued them (import_finish).                                            *)

@@ -62,10 +62,15 @@ VARIABLES
 
 vars == <<mds, net, maps, monitor, clients, calls, budget>>
 
-(* Functions used as maps, with a changing domain. *)
+(* Functions used as maps, with a changing domain.                         *)
+(*                                                                         *)
+(* TLC may leave a function [x \in S |-> e] unevaluated, and can then fail *)
+(* on a second EXCEPT (its issue 1302). So every operator that an action   *)
+(* calls passes such a function to TLCEval, which is the identity. Never   *)
+(* pass it a tuple: EXCEPT would then update the wrong element.            *)
 
-Put(f, k, v) == [x \in DOMAIN f \cup {k} |-> IF x = k THEN v ELSE f[x]]
-Drop(f, S) == [x \in DOMAIN f \ S |-> f[x]]
+Put(f, k, v) == (k :> v) @@ f
+Drop(f, S) == TLCEval([x \in DOMAIN f \ S |-> f[x]])
 Empty == <<>>
 
 (* Reads an optional field. A record omits such a field while it has the   *)
@@ -92,7 +97,7 @@ Precedes(a, b) ==
       [] OTHER -> \/ Code(a) < Code(b)
                   \/ Code(a) = Code(b) /\ Precedes(Tail(a), Tail(b))
 
-LOCAL Numbered(names) == [x \in names |-> Cardinality({y \in names : Precedes(y, x)})]
+LOCAL Numbered(names) == TLCEval([x \in names |-> Cardinality({y \in names : Precedes(y, x)})])
 
 ---------------------------------------------------------------------------
 (* The topology, which is constant in a model. Module Shapes describes its *)

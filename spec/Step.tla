@@ -108,12 +108,12 @@ Waits(m, on, d) == \E i \in DOMAIN m.waiting : m.waiting[i].on = on /\ d \in m.w
 (* of each waiter that has no dirfrag left.                                *)
 LOCAL Signal(t, Met(_)) ==
     LET struck(w) == [w EXCEPT !.dirs = @ \ Met(w)]
-        after == [i \in DOMAIN t.mds.waiting |-> struck(t.mds.waiting[i])]
+        after == TLCEval([i \in DOMAIN t.mds.waiting |-> struck(t.mds.waiting[i])])
         ready == SelectSeq(after, LAMBDA w : w.dirs = {})
         rest == SelectSeq(after, LAMBDA w : w.dirs # {})
     IN Then(t, LAMBDA x :
             [x EXCEPT !.mds.waiting = rest,
-                      !.mds.contexts = @ \o [i \in DOMAIN ready |-> ready[i].context]])
+                      !.mds.contexts = @ \o TLCEval([i \in DOMAIN ready |-> ready[i].context])])
 
 (* Signals the event `on` at d. *)
 Wake(t, on, d) == Signal(t, LAMBDA w : IF w.on = on THEN {d} ELSE {})
@@ -130,7 +130,7 @@ Site(on, d) == IF on \in {"Dentry", "Dir", "Lock", "Scatter"} THEN Parent[d] ELS
 DeferToUnfreeze(t, d) ==
     LET moved(w) == IF w.on \in {"Dentry", "SingleAuth"} /\ \E x \in w.dirs : Site(w.on, x) = d
                     THEN [w EXCEPT !.on = "Unfreeze", !.dirs = {d}] ELSE w
-    IN Then(t, LAMBDA x : [x EXCEPT !.mds.waiting = [i \in DOMAIN @ |-> moved(@[i])]])
+    IN Then(t, LAMBDA x : [x EXCEPT !.mds.waiting = TLCEval([i \in DOMAIN @ |-> moved(@[i])])])
 
 (* Wakes all waiters on d and on the inodes in it (CDir::take_waiting with *)
 (* all flags).                                                             *)

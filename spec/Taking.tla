@@ -147,7 +147,7 @@ ImportFinish(t, d, notify, last) ==
         capped == FinishImportedCaps(mine, e.peer, Admitted(e.peerExports, e.sessions))
         released == IF acking THEN Unmark(capped, e.sessions) ELSE mine
         finishing == [state |-> "FINISHING", peer |-> e.peer, tid |-> e.tid, bounds |-> e.bounds,
-                      bystanders |-> e.bystanders, peerExports |-> [y \in DOMAIN e.peerExports |-> Empty]]
+                      bystanders |-> e.bystanders, peerExports |-> TLCEval([y \in DOMAIN e.peerExports |-> Empty])]
         early == Then(Check(released, acking, "ImportFinishEarly"), LAMBDA x :
                     [x EXCEPT !.mds.imports[d] = finishing])
     IN IF last THEN Then(released, LAMBDA x : Conclude(x, d, notify)) ELSE early

@@ -1,6 +1,7 @@
 package tern.kernel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vavr.collection.Array;
 import io.vavr.collection.TreeSet;
@@ -205,6 +206,22 @@ final class SpecNamesTest {
   void noNameOfTheSpecHasTwoDefinitions() {
     var counts = defined("(?:LOCAL )?").groupBy(name -> name);
     assertEquals(TreeSet.empty(), TreeSet.ofAll(counts.filterValues(it -> it.size() > 1).keySet()));
+  }
+
+  /// Module `State` gives the reason. TLC evaluates the topologies and the initial state, and any
+  /// constant without parameters, once and in full.
+  @Test
+  void everyFunctionThatAnActionConstructsIsPassedToTlcEval() {
+    var lazy = Pattern.compile("(?<!TLCEval\\()\\[\\w+(, \\w+)* \\\\in ");
+    var operators =
+        extended("Migration")
+            .removeAll(List.of("Migration", "Shapes"))
+            .toVector()
+            .map(module -> text(module).replaceAll("\\(\\*.*\\*\\)", ""))
+            .flatMap(text -> List.of(text.split("\n(?=\\w)", -1)))
+            .filter(definition -> definition.matches("(?s)(LOCAL )?\\w+\\(.*"));
+    assertTrue(operators.size() > 500);
+    assertEquals(Vector.empty(), operators.filter(it -> lazy.matcher(it).find()));
   }
 
   /// A user's module that extends the spec breaks if a name disappears, and may clash with a new
