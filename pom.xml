@@ -263,6 +263,22 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Adds checker/seeds, the seed of random tests, to the tests of every module. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <id>seeds</id>
+            <goals><goal>add-test-source</goal><goal>add-test-resource</goal></goals>
+            <configuration>
+              <sources><source>${maven.multiModuleProjectDirectory}/checker/seeds/java</source></sources>
+              <resources><resource><directory>${maven.multiModuleProjectDirectory}/checker/seeds/resources</directory></resource></resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Writes the version into the installed POMs, which Maven 3 would leave with the placeholder. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -362,6 +378,8 @@
           <properties>
             <configurationParameters>
               jqwik.database = target/jqwik-database
+              jqwik.reporting.onlyfailures = true
+              junit.jupiter.extensions.autodetection.enabled = true
               junit.jupiter.execution.timeout.default = ${tests.timeout}
               junit.jupiter.execution.timeout.thread.mode.default = separate_thread
               junit.jupiter.execution.timeout.mode = disabled_on_debug
@@ -509,6 +527,12 @@
             <version>3.11.0</version>
             <configuration>
               <java>
+                <includes>
+                  <include>src/main/java/**/*.java</include>
+                  <include>src/test/java/**/*.java</include>
+                  <include>src/test/shared/**/*.java</include>
+                  <include>checker/seeds/**/*.java</include>
+                </includes>
                 <googleJavaFormat><version>2.0.0</version></googleJavaFormat>
                 <removeUnusedImports/>
               </java>
@@ -533,7 +557,7 @@
     <profile>
       <id>replay</id>
       <properties>
-        <test>TraceReplayProperties</test>
+        <test>*ReplayProperties</test>
         <excludedGroups/>
         <maven.test.skip>false</maven.test.skip>
         <tests.required>false</tests.required>

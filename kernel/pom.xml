@@ -31,6 +31,18 @@
 
   <build>
     <plugins>
+      <!-- Adds the violating states and steps, which the tests of checker/ceph show to TLC. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shared</id>
+            <goals><goal>add-test-source</goal></goals>
+            <configuration><sources><source>src/test/shared</source></sources></configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>

@@ -48,16 +48,21 @@
 
   <build>
     <plugins>
-      <!-- The engine's test fixtures, and those that this module shares with cli. -->
+      <!-- The test fixtures of the kernel and the engine, and those that this module shares with cli. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
         <executions>
           <execution>
             <id>shared</id>
             <goals><goal>add-test-source</goal></goals>
-            <configuration><sources><source>../engine/src/test/shared</source><source>src/test/shared</source></sources></configuration>
+            <configuration>
+              <sources>
+                <source>../../kernel/src/test/shared</source>
+                <source>../engine/src/test/shared</source>
+                <source>src/test/shared</source>
+              </sources>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -8,6 +8,8 @@ import static tern.kernel.invariant.Broken.B;
 import static tern.kernel.invariant.Broken.MODEL;
 import static tern.kernel.invariant.Broken.START;
 import static tern.kernel.invariant.Broken.rank;
+import static tern.kernel.invariant.BrokenStep.forgets;
+import static tern.kernel.invariant.BrokenStep.says;
 
 import io.vavr.collection.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -21,14 +23,6 @@ import tern.kernel.journal.Replay.Standing;
 final class OwnershipTest {
   private static final Property PROP = Invariants.named("OwnershipProp");
   private static final Property ORDER = Invariants.named("HandoverProp");
-
-  private static Cluster says(Cluster cluster, int r, Dir d, Standing standing) {
-    return Broken.edit(cluster, r, m -> m.withDurable(m.durable().put(d, standing)));
-  }
-
-  private static Cluster forgets(Cluster cluster, int r, Dir d) {
-    return Broken.edit(cluster, r, m -> m.withDurable(m.durable().remove(d)));
-  }
 
   private static Rank ownerOfA(Cluster cluster) {
     return Ownership.ownerByJournal(MODEL, cluster.mds().mapValues(Mds::durable)).get(A).get();

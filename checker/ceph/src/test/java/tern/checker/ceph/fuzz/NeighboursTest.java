@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -26,6 +25,7 @@ import tern.checker.explore.ClusterSystem;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Model;
+import tern.testing.TestSeed;
 
 /// Explores the small models under the repaired protocol, each with one budget raised by one. A run
 /// takes a random shard of the cases; `-Dneighbours.shards=1` takes all, and `-Dneighbours.shard=K`
@@ -61,7 +61,7 @@ final class NeighboursTest {
             .forEach(kind -> all.add(new Neighbour(entry.name(), kind)));
       }
     }
-    int first = Integer.getInteger("neighbours.shard", new Random().nextInt(SHARDS));
+    int first = Integer.getInteger("neighbours.shard", TestSeed.shard(SHARDS));
     return IntStream.iterate(first, i -> i < all.size(), i -> i + SHARDS).mapToObj(all::get);
   }
 

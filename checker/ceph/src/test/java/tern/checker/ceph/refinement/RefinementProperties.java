@@ -16,6 +16,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Model;
+import tern.testing.TestSeed;
 
 /// Tests that the repaired kernel refines `ManyMigrations`. For a long run, `-Drefinement.shards=1`
 /// takes all small models, and `-Drefinement.steps=COUNT` sets the steps of the random walks.
@@ -58,7 +59,7 @@ class RefinementProperties {
   void everyStepOfAShardOfTheSmallModelsRefines() {
     var names = Models.smallerThan(100_000);
     long steps =
-        IntStream.iterate(new Random().nextInt(SHARDS), i -> i < names.size(), i -> i + SHARDS)
+        IntStream.iterate(TestSeed.shard(SHARDS), i -> i < names.size(), i -> i + SHARDS)
             .mapToObj(names::get)
             .mapToLong(it -> new Refinement(it, Models.named(it)).checkAllSteps())
             .sum();

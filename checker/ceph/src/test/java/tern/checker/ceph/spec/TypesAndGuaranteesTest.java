@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +19,7 @@ import tern.checker.tlc.TlcOptions;
 import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.Verdict;
+import tern.testing.TestSeed;
 import tern.tla.config.Config;
 
 /// Checks the modules `MigrationTypes` and `Guarantees` with TLC. A run checks the types on a
@@ -39,7 +39,7 @@ final class TypesAndGuaranteesTest {
                 it -> Objects.requireNonNull(it.protocols().get(Protocol.SOUND)).distinct() < SMALL)
             .map(Manifest.Entry::name)
             .toList();
-    return IntStream.iterate(new Random().nextInt(SHARDS), i -> i < small.size(), i -> i + SHARDS)
+    return IntStream.iterate(TestSeed.shard(SHARDS), i -> i < small.size(), i -> i + SHARDS)
         .mapToObj(small::get);
   }
 

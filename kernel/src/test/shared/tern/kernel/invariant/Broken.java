@@ -36,7 +36,7 @@ import tern.kernel.session.SessionMap;
 /// @param how a description of the defect
 /// @param model the model
 /// @param cluster the state
-record Broken(String invariant, String how, Model model, Cluster cluster) {
+public record Broken(String invariant, String how, Model model, Cluster cluster) {
   /// Creates a case in the model without clients.
   Broken(String invariant, String how, Cluster cluster) {
     this(invariant, how, MODEL, cluster);
@@ -50,7 +50,7 @@ record Broken(String invariant, String how, Model model, Cluster cluster) {
   private static final TreeSet<Rank> NOBODY = TreeSet.empty();
   private static final TreeSet<Dir> NOTHING = TreeSet.empty();
 
-  static Vector<Broken> all() {
+  public static Vector<Broken> all() {
     return atOneRank()
         .appendAll(inOnePhase())
         .appendAll(ofPins())

@@ -21,9 +21,9 @@ import tern.kernel.session.SessionMap;
 
 /// States that violate the invariants on clients. Rank 0 owns `/a`, in which a client has a cap.
 final class BrokenClients {
-  private static final Model MODEL = Model.of(Shapes.named("client"), Budget.NONE, TreeSet.empty());
-  private static final Cluster START = Cluster.initial(MODEL);
-  private static final Client C1 = new Client("c1");
+  static final Model MODEL = Model.of(Shapes.named("client"), Budget.NONE, TreeSet.empty());
+  static final Cluster START = Cluster.initial(MODEL);
+  static final Client C1 = new Client("c1");
 
   private BrokenClients() {}
 
@@ -53,7 +53,7 @@ final class BrokenClients {
             "FencingInv",
             "a rank closes the session of an unconnected client that has a cap",
             0,
-            BrokenClients::closing),
+            map -> inState(Session.State.CLOSING, map)),
         new Broken(
             "SessionOpensInv",
             "a client's request to open a session was dropped",
@@ -190,16 +190,10 @@ final class BrokenClients {
                     map.sessions(), map.caps(), map.lastCapId(), TreeMap.of(Broken.A, 1))));
   }
 
-  private static SessionMap closing(SessionMap map) {
+  /// Returns the sessions with that of the client in this state, and without a connection.
+  static SessionMap inState(Session.State state, SessionMap map) {
     var session =
-        new Session(
-            Session.State.CLOSING,
-            2,
-            0,
-            /* connected= */ false,
-            Vector.empty(),
-            0,
-            TreeSet.empty());
+        new Session(state, 2, 0, /* connected= */ false, Vector.empty(), 0, TreeSet.empty());
     return new SessionMap(TreeMap.of(C1, session), map.caps(), map.lastCapId(), TreeMap.empty());
   }
 
