@@ -37,7 +37,7 @@
         <include>checker/lab/src/test/resources/logs/warned-stopped/*</include>
         <include>checker/lab/src/test/resources/recorded/nautilus-stop/*</include>
         <include>checker/page/src/main/lessons/**</include>
-        <include>checker/ceph/src/test/java/tern/checker/ceph/spec/**</include>
+        <include>checker/ceph/src/test/java/tern/checker/ceph/replay/**</include>
         <include>checker/ceph/src/test/resources/traces/cancel-*.ndjson</include>
         <include>checker/tools/bench.json</include>
         <include>checker/tools/src/test/resources/surviving-mutants.json</include>

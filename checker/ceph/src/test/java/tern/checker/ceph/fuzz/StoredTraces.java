@@ -18,21 +18,21 @@ import tern.kernel.invariant.Guarantee;
 import tern.tla.trace.TraceHeader;
 
 /// The stored counterexamples: findings, open violations, and violations that have been repaired.
-final class StoredTraces {
+public final class StoredTraces {
   static final Path MODELS = SmallModel.SPEC.resolve("models");
   static final Path TESTS = Path.of("src/test/resources/traces");
 
   private StoredTraces() {}
 
-  static List<Path> findings() {
+  public static List<Path> findings() {
     return in(SmallModel.SPEC.resolve("findings"));
   }
 
-  static List<Path> open() {
+  public static List<Path> open() {
     return in(SmallModel.SPEC.resolve("open"));
   }
 
-  static List<Path> repaired() {
+  public static List<Path> repaired() {
     var lostOwner = Stream.of("two-candidates", "stale-owner", "no-owner-late-start");
     return Stream.concat(
             in(TESTS.resolve("repaired")).stream(),

@@ -1,0 +1,84 @@
+package tern.checker.ceph.replay;
+
+import static net.jqwik.api.GenerationMode.EXHAUSTIVE;
+import static net.jqwik.api.lifecycle.PropagationMode.ALL_DESCENDANTS;
+
+import java.util.List;
+import java.util.Random;
+import java.util.stream.LongStream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
+import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.codec.SmallModel;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.replay.ReplayPath.Kind;
+import tern.checker.tlc.TlcJar;
+import tern.checker.tlc.TlcSpec;
+import tern.spec.Spec;
+import tern.testing.TestSeed;
+
+/// Extends [TraceReplayProperties] to more continuations, counterexamples and random models.
+/// `-Dreplay.models=COUNT` sets the number of those models.
+@Tag("exhaustive")
+@AddLifecycleHook(value = Replay.class, propagateTo = ALL_DESCENDANTS)
+class ExhaustiveReplayProperties {
+  private static final EventCodec EVENTS = new EventCodec();
+
+  private final Random random = new Random(TestSeed.VALUE);
+
+  @Property(generation = EXHAUSTIVE)
+  void theKernelGoesOnFromEveryStoredPath(@ForAll("storedPaths") ReplayPath path) {
+    Replay.compare(path.continued(random.nextLong(), 40));
+  }
+
+  @Property(generation = EXHAUSTIVE)
+  void theKernelReplaysEveryCounterexampleAndGoesOn(@ForAll("counterexamples") ReplayPath path) {
+    Replay.compare(path);
+    Replay.compare(path.continued(random.nextLong(), 40));
+  }
+
+  @Property(generation = EXHAUSTIVE)
+  void eachSideReplaysRandomBehavioursOfTheOther(@ForAll("randomModels") ReplayPath start) {
+    var ofSpec = Replay.TLC.on(start.model()).simulate(1, 60, random.nextLong()).getFirst();
+    var steps = ofSpec.stream().skip(1).map(it -> EVENTS.decode(it.action())).toList();
+    Replay.compare(start.with(steps, Kind.STRICT));
+    Replay.compare(start.continued(random.nextLong(), 200));
+    Replay.compare(start.continued(random.nextLong(), 200));
+  }
+
+  /// Opens the spec as a user would, with a TLC of its own.
+  @Example
+  void theKernelTakesEveryEdgeOfALargerModel() {
+    var model = ReplayModel.named("cancel", Protocol.SEED);
+    var module = new TlcSpec(SmallModel.SPEC.resolve("Migration.tla"), model.config().text());
+    Replay.cover(Spec.of(module, TlcJar.bundled()), model);
+  }
+
+  @Provide
+  Arbitrary<ReplayPath> storedPaths() {
+    return Arbitraries.of(PathFile.corpus());
+  }
+
+  @Provide
+  Arbitrary<ReplayPath> counterexamples() {
+    return Arbitraries.of(Counterexamples.all());
+  }
+
+  /// Returns a path without steps for each model.
+  @Provide
+  Arbitrary<ReplayPath> randomModels() {
+    return Arbitraries.of(
+        LongStream.range(0, Integer.getInteger("replay.models", 24))
+            .map(i -> TestSeed.VALUE + i)
+            .mapToObj(seed ->
+                new ReplayPath(
+                    "random model " + seed, ReplayModel.random(seed), List.of(), Kind.STRICT))
+            .toList());
+  }
+}

@@ -1,0 +1,53 @@
+package tern.checker.ceph.replay;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import tern.checker.binding.Detail;
+import tern.checker.binding.report.TraceConclusion;
+import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.describe.TraceDescription;
+import tern.checker.ceph.format.Diagram;
+import tern.harness.Paper;
+import tern.tla.trace.ValuePath;
+
+/// The report of a [Mismatch].
+record FailureReport(SharedTlc tlc, Mismatch mismatch) {
+  /// Returns the step, the fields that differ, and the places of the action or property.
+  String beginning() {
+    var subject = mismatch.subject;
+    if (subject.equals(Mismatch.NO_SUBJECT)) {
+      return String.valueOf(mismatch.getMessage());
+    }
+    var outline = tlc.on(mismatch.path.model()).outline();
+    return "%s\n  spec:   %s\n  kernel: %s"
+        .formatted(
+            mismatch.getMessage(), Places.inSpec(outline, subject), Places.inKernel(subject));
+  }
+
+  /// Returns a sequence diagram of the path, after saving it as `target/NAME.paths`.
+  String diagram(String name) {
+    var trace = mismatch.trace;
+    var moves =
+        trace.stream()
+            .skip(1)
+            .map(it ->
+                new ValuePath.Move(
+                    Actions.call(it.action().name(), it.action().parameters()), it.state()))
+            .toList();
+    var story = TraceDescription.of(new ValuePath(trace.getFirst().state(), moves));
+    var legend = List.of("Shrunk from " + mismatch.path.origin(), "Saved as " + save(name));
+    var conclusion = new TraceConclusion(true, "✗ Spec and kernel differ here.");
+    return Diagram.of(story, legend, conclusion, Paper.PLAIN, Detail.BRIEF);
+  }
+
+  private Path save(String name) {
+    try {
+      return Files.writeString(Path.of("target", name + ".paths"), PathFile.text(mismatch.path));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

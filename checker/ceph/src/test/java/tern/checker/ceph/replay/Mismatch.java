@@ -1,0 +1,28 @@
+package tern.checker.ceph.replay;
+
+import java.util.List;
+import tern.checker.tlc.TraceStep;
+
+/// A difference between spec and kernel. Its message names the step and what differs.
+final class Mismatch extends AssertionError {
+  private static final long serialVersionUID = 1;
+
+  /// The subject of an error of TLC, whose message names its own place.
+  static final String NO_SUBJECT = "";
+
+  /// The name of the action or property that differs.
+  final String subject;
+
+  /// The steps that show the difference, without any after it.
+  final transient ReplayPath path;
+
+  /// The states of the path, from the initial one on.
+  final transient List<TraceStep> trace;
+
+  Mismatch(String message, String subject, ReplayPath path, List<TraceStep> trace) {
+    super(message);
+    this.subject = subject;
+    this.path = path;
+    this.trace = List.copyOf(trace);
+  }
+}

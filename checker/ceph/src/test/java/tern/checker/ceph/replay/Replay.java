@@ -1,0 +1,165 @@
+package tern.checker.ceph.replay;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Reporter;
+import net.jqwik.api.lifecycle.AfterContainerHook;
+import net.jqwik.api.lifecycle.AroundPropertyHook;
+import net.jqwik.api.lifecycle.ContainerLifecycleContext;
+import net.jqwik.api.lifecycle.PerProperty;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+import net.jqwik.api.lifecycle.PropertyExecutor;
+import net.jqwik.api.lifecycle.PropertyLifecycleContext;
+import tern.checker.ceph.codec.EventCodec;
+import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.Limits;
+import tern.checker.engine.Text;
+import tern.checker.explore.ClusterSystem;
+import tern.spec.Spec;
+import tern.testing.TestSeed;
+
+/// Connects the replay to jqwik, which runs one property at a time. As a hook, it prints what a
+/// property has covered, and replaces jqwik's report of a failure.
+final class Replay implements AroundPropertyHook, AfterContainerHook {
+  static final SharedTlc TLC = new SharedTlc();
+  private static final Set<String> ACTIONS = new EventCodec().names().keySet();
+  private static Run run = new Run();
+
+  /// The progress of one property.
+  private static final class Run {
+    final Queue<KernelDriver> drivers = new ConcurrentLinkedQueue<>();
+    final Set<String> actions = new TreeSet<>();
+    long traces;
+    long steps;
+  }
+
+  /// Drops jqwik's own report, which would repeat a failure before and after shrinking.
+  private static final class SilentReporter implements Reporter {
+    @Override
+    public void publishValue(String key, String value) {}
+
+    @Override
+    public void publishReport(String key, Object report) {}
+
+    @Override
+    public void publishReports(String key, Map<String, Object> reports) {}
+  }
+
+  /// Fails a property unless it has compared a step of every action.
+  static final class EveryActionRuns implements PerProperty.Lifecycle {
+    @Override
+    public void onSuccess() {
+      var missing = new TreeSet<>(ACTIONS);
+      missing.removeAll(run.actions);
+      assertEquals(Set.of(), missing, "Add a path for each action that never ran.");
+    }
+  }
+
+  /// Returns a generator that draws one of these paths, and adds up to `length` random steps.
+  static Arbitrary<ReplayPath> continuations(List<ReplayPath> paths, int length) {
+    return Arbitraries.fromGenerator(random -> {
+      var path = paths.get(random.nextInt(paths.size()));
+      return new ShrinkablePath(TLC, path.continued(random.nextLong(), length));
+    });
+  }
+
+  /// Compares spec and kernel on a path.
+  static void compare(ReplayPath path) {
+    var sides = SideBySide.replay(TLC, path);
+    run.traces++;
+    run.steps += sides.steps();
+    run.actions.addAll(sides.actions());
+  }
+
+  /// Returns the spec of a model for Tern's public API, evaluated by the shared TLC.
+  static Spec spec(ReplayModel model) {
+    return Spec.of(
+        "Migration.tla",
+        List.of(TLC.initialState(model)),
+        state -> TLC.on(model).expand(List.of(state)).getFirst());
+  }
+
+  static KernelDriver driver(ReplayModel model) {
+    var driver = new KernelDriver(model);
+    run.drivers.add(driver);
+    return driver;
+  }
+
+  /// Has the kernel take every edge of a spec. The explorer's counts show that it has no others.
+  static void cover(Spec spec, ReplayModel model) {
+    var coverage = spec.cover(() -> driver(model), TestSeed.VALUE);
+    var system = new ClusterSystem(model.kernel());
+    var graph = new Explorer(1).explore(system, List.of(), Limits.NONE, ExploreProgress.NONE);
+    assertEquals(coverage.states(), graph.size(), "states of the spec and of the kernel");
+    assertEquals(coverage.edges(), graph.transitions(), "steps of the spec and of the kernel");
+  }
+
+  @Override
+  public PropertyExecutionResult aroundProperty(
+      PropertyLifecycleContext context, PropertyExecutor property) {
+    run = new Run();
+    context.wrapReporter(_ -> new SilentReporter());
+    var result = property.execute();
+    var failure = result.throwable();
+    if (failure.isPresent()) {
+      return result.mapToFailed(report(failure.get(), context));
+    }
+    if (run.traces > 0) {
+      System.out.println(
+          Text.format(
+              "Spec and kernel agree on %,d traces with %,d steps, which cover %d of %d actions.",
+              run.traces, run.steps, run.actions.size(), ACTIONS.size()));
+    }
+    return result;
+  }
+
+  /// Runs outside [EveryActionRuns].
+  @Override
+  public int aroundPropertyProximity() {
+    return -20;
+  }
+
+  /// Prints the whole report of a failure, and returns an error with its beginning and its end.
+  private static AssertionError report(Throwable failure, PropertyLifecycleContext context) {
+    var method = context.targetMethod().getName();
+    var test = context.containerClass().getSimpleName() + "#" + method;
+    var repeat =
+        "Repeat it: mvn -Preplay -Dquick test -Dtest='%s' %s".formatted(test, TestSeed.OPTION);
+    var mismatch = failure instanceof Mismatch it ? Optional.of(it) : mismatchOfDrivers();
+    if (mismatch.isEmpty()) {
+      return new AssertionError(failure.getMessage() + "\n" + repeat, failure);
+    }
+    // jqwik shrinks only the samples that it has drawn at random.
+    var report = new FailureReport(TLC, ShrinkablePath.shrunk(TLC, mismatch.get()));
+    System.out.println(report.beginning() + "\n" + report.diagram(method) + repeat);
+    var error = new AssertionError(report.beginning() + "\n" + repeat);
+    error.setStackTrace(new StackTraceElement[0]);
+    return error;
+  }
+
+  /// Returns the shortest mismatch that a driver has met. The public API calls the kernel "the
+  /// code", and knows no places in it.
+  private static Optional<Mismatch> mismatchOfDrivers() {
+    return run.drivers.stream()
+        .map(KernelDriver::pathOf)
+        .sorted(Comparator.comparingInt(it -> it.steps().size()))
+        .flatMap(it -> ShrinkablePath.mismatch(TLC, it).stream())
+        .findFirst();
+  }
+
+  @Override
+  public void afterContainer(ContainerLifecycleContext context) {
+    TLC.close();
+  }
+}

@@ -1,0 +1,136 @@
+package tern.checker.ceph.replay;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vavr.collection.TreeSet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.replay.ReplayPath.Kind;
+import tern.kernel.Repair;
+import tern.kernel.cluster.Budget;
+import tern.kernel.cluster.Model;
+import tern.kernel.cluster.Shape;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
+import tern.tla.UserError;
+
+/// Tests that the replay finds, shrinks and reports a mismatch. The kernel gets another repair or
+/// budget than the spec.
+final class ReplayFailureTest {
+  private static final ReplayModel CANCEL = ReplayModel.named("cancel", Protocol.SEED);
+
+  @AutoClose private static final SharedTlc TLC = new SharedTlc();
+
+  private static ReplayPath start(Model kernel) {
+    return new ReplayPath(
+        "a test", new ReplayModel(CANCEL.config(), kernel), List.of(), Kind.STRICT);
+  }
+
+  private static Model withExports(int exports) {
+    var model = CANCEL.kernel();
+    var budget = model.bounds().with(Budget.Kind.EXPORTS, exports);
+    return Model.of(model.shape(), budget, model.repairs());
+  }
+
+  @Test
+  void aLongFailingPathShrinksAndIsReportedWithItsFieldsAndPlaces() {
+    var start = start(CANCEL.kernel().repairedBy(TreeSet.of(Repair.IgnoreUnknownCancel)));
+    var failing =
+        LongStream.range(0, 5_000)
+            .mapToObj(seed -> start.continued(seed, 30))
+            .flatMap(path -> ShrinkablePath.mismatch(TLC, path).stream())
+            .filter(it -> it.trace.size() > 10)
+            .findFirst()
+            .orElseThrow();
+
+    var mismatch = ShrinkablePath.shrunk(TLC, failing);
+
+    var report = new FailureReport(TLC, mismatch);
+    var lines = report.beginning().lines().toList();
+    assertEquals(
+        "Step 7, HandleExportCancel(r1, r0), leads to different states:", lines.getFirst());
+    assertEquals(
+        "  mds[1].assertion: \"HandleExportCancelUnknown\" in the spec, \"\" in the kernel",
+        lines.get(1));
+    assertTrue(
+        report
+            .beginning()
+            .matches(
+                "(?s).*\n  spec:   HandleExportCancel, spec/\\w+.tla:\\d+"
+                    + "\n  kernel: handleExportCancel, importing/Abandon.java:\\d+"),
+        report.beginning());
+    var diagram = report.diagram("ReplayFailureTest");
+    assertTrue(diagram.contains("●") && diagram.contains("ExportDir(r0, /a, r1)"), diagram);
+    var saved = PathFile.read(Path.of("target/ReplayFailureTest.paths")).getFirst();
+    assertEquals(mismatch.path.steps(), saved.steps());
+    assertEquals(CANCEL.kernel(), saved.model().kernel());
+  }
+
+  @Test
+  void differentInitialStatesAreAMismatch() {
+    var failure = assertThrows(Mismatch.class, () -> SideBySide.replay(TLC, start(withExports(9))));
+    assertTrue(
+        String.valueOf(failure.getMessage()).contains("budget.exports: "), failure::getMessage);
+  }
+
+  @Test
+  void aStepThatOnlyOneSideAllowsIsFoundAtTheEndOfAPath() {
+    var model = CANCEL.kernel();
+    var shape = model.shape();
+    var withoutExports =
+        Shape.plain(shape.ranks(), shape.parent(), shape.owner(), shape.holds(), TreeSet.empty())
+            .withCaps(shape.caps());
+    var mayNotExport = Model.of(withoutExports, model.bounds(), model.repairs());
+    var failure = assertThrows(Mismatch.class, () -> SideBySide.replay(TLC, start(mayNotExport)));
+    assertTrue(
+        String.valueOf(failure.getMessage())
+            .startsWith("Step 1, ExportDir(r0, /a, r1), is enabled "),
+        failure::getMessage);
+  }
+
+  @Test
+  void aStoredStepThatIsNoLongerEnabledFailsWithItsLine(@TempDir Path directory)
+      throws IOException {
+    var constants = String.join("\n", CANCEL.assignments());
+    var file =
+        Files.writeString(
+            directory.resolve("a.paths"), "ExportDir(r0, /a, r1) ExportFrozen(r0)\n" + constants);
+    var failure =
+        assertThrows(
+            AssertionError.class, () -> SideBySide.replay(TLC, PathFile.read(file).getFirst()));
+    assertEquals(
+        "Step 2, ExportFrozen(r0), is enabled neither in the spec nor in the kernel."
+            + " Correct or replace the path at %s:1.".formatted(file),
+        failure.getMessage());
+  }
+
+  @Test
+  void anUnknownActionIsRefusedWithItsLine(@TempDir Path directory) throws IOException {
+    var file = Files.writeString(directory.resolve("a.paths"), "# A comment\nExplode(r0)\n");
+    var failure = assertThrows(UserError.class, () -> PathFile.read(file));
+    assertEquals(file + ":2: Explode(r0): no such event: Explode", failure.getMessage());
+  }
+
+  @Test
+  void everyActionAndPropertyHasAPlaceOnBothSides() {
+    var outline = TLC.on(CANCEL).outline();
+    var actions = new EventCodec().names().keySet().stream();
+    var properties = Invariants.all().map(Property::name).toJavaStream();
+    for (var name : Stream.concat(actions, Stream.concat(properties, Stream.of("Init"))).toList()) {
+      assertTrue(Places.inSpec(outline, name).contains(".tla:"), name);
+      assertFalse(Places.inKernel(name).isEmpty(), name);
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package tern.checker.ceph.replay;
+
+import java.util.Collection;
+import java.util.List;
+import tern.checker.ceph.codec.ModelCodec;
+import tern.checker.ceph.codec.SmallModel;
+import tern.checker.ceph.fuzz.RandomModel;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.model.ModelFile;
+import tern.kernel.cluster.Model;
+import tern.tla.config.Config;
+
+/// One model, as TLC and the kernel each need it.
+///
+/// @param config the constants of the spec
+/// @param kernel the kernel's model, which differs from `config` only in tests of the replay itself
+record ReplayModel(Config config, Model kernel) {
+  private static final ModelFile BASE = file(RandomModel.BASE);
+
+  ReplayModel(Config config) {
+    this(config, ModelCodec.decode(config.constants()));
+  }
+
+  /// Returns a model of the manifest.
+  static ReplayModel named(String name, Protocol protocol) {
+    return new ReplayModel(file(name).changed(List.of(), protocol, List.of()));
+  }
+
+  /// Returns the model whose constants have their defaults, apart from these `NAME = VALUE`.
+  static ReplayModel of(Collection<String> assignments) {
+    var config = BASE.config();
+    for (var constant : ModelCodec.DEFAULTS.entrySet()) {
+      config = config.with(constant.getKey(), constant.getValue());
+    }
+    for (var assignment : assignments) {
+      config = config.set(assignment);
+    }
+    return new ReplayModel(config);
+  }
+
+  /// Returns a model as `tern fuzz --swarm` draws them. Consecutive seeds take each protocol in
+  /// turn, with many exports or with several failures.
+  static ReplayModel random(long seed) {
+    var drawn = seed % 2 == 0 ? RandomModel.deep(seed) : RandomModel.wide(seed);
+    var assignments = drawn.constants().entrySet().stream().map(String::valueOf).toList();
+    var protocol = Protocol.values()[Math.floorMod(seed, Protocol.values().length)];
+    return new ReplayModel(BASE.changed(assignments, protocol, List.of()));
+  }
+
+  static ModelFile file(String name) {
+    return ModelFile.find(SmallModel.SPEC.resolve("models"), name);
+  }
+
+  /// Returns the constants that differ from their defaults, as [#of] takes them.
+  List<String> assignments() {
+    return config.withoutDefaults(ModelCodec.DEFAULTS).constants().entrySet().stream()
+        .map(it -> it.getKey() + " = " + it.getValue())
+        .toList();
+  }
+}

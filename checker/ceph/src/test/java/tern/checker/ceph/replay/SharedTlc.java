@@ -1,0 +1,78 @@
+package tern.checker.ceph.replay;
+
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.codec.SmallModel;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.SpecService;
+import tern.checker.tlc.TlcJar;
+import tern.checker.tlc.TlcSpec;
+import tern.checker.value.Value;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
+
+/// One TLC process that evaluates the spec for one model after another. Not thread-safe.
+final class SharedTlc implements AutoCloseable {
+  /// The properties about which [SpecService#stepPropertiesAllow] answers, in that order.
+  static final List<Property> STEP_PROPERTIES =
+      Invariants.all().filter(it -> it.kind() == Property.Kind.PROP).toJavaList();
+
+  private @Nullable SpecService service;
+  private @Nullable ReplayModel loaded;
+  private @Nullable Value initial;
+
+  /// The known steps of the loaded model, by the state object that TLC has returned.
+  private final IdentityHashMap<Value, Map<ActionCall, List<Value>>> steps =
+      new IdentityHashMap<>();
+
+  /// Returns TLC with the constants of this model.
+  SpecService on(ReplayModel model) {
+    if (service == null) {
+      service = open();
+    }
+    if (!model.equals(loaded)) {
+      loaded = null;
+      initial = null;
+      steps.clear();
+      service.setConstants(model.config().constants());
+      loaded = model;
+    }
+    return service;
+  }
+
+  private static SpecService open() {
+    var properties = STEP_PROPERTIES.stream().map(Property::name).toList();
+    var config = ReplayModel.of(List.of()).config().checking(List.of(), properties);
+    var spec = new TlcSpec(SmallModel.SPEC.resolve("Reachability.tla"), config.text());
+    return SpecService.open(TlcJar.bundled(), spec, 1);
+  }
+
+  Value initialState(ReplayModel model) {
+    var tlc = on(model);
+    if (initial == null) {
+      initial = tlc.initialStates().getFirst();
+    }
+    return initial;
+  }
+
+  /// Returns the states to which an action leads. Paths with a common prefix share the answers.
+  List<Value> successors(ReplayModel model, Value state, ActionCall action) {
+    var tlc = on(model);
+    return steps
+        .computeIfAbsent(state, _ -> new HashMap<>())
+        .computeIfAbsent(action, _ -> tlc.successors(state, action));
+  }
+
+  /// Stops the process. The next use starts another.
+  @Override
+  public void close() {
+    if (service != null) {
+      service.close();
+      service = null;
+      loaded = null;
+    }
+  }
+}

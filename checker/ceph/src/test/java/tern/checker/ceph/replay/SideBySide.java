@@ -1,0 +1,225 @@
+package tern.checker.ceph.replay;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.codec.ClusterCodec;
+import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.replay.ReplayPath.Kind;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.TlcException;
+import tern.checker.tlc.TraceStep;
+import tern.checker.value.Value;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Cluster.Outcome;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
+
+/// Takes the steps of one path in the spec and in the kernel, and throws a [Mismatch] at the first
+/// difference. Each side computes a state from its own previous state.
+final class SideBySide {
+  private static final EventCodec EVENTS = new EventCodec();
+  private static final List<Property> STATE_PROPERTIES =
+      Invariants.all().filter(it -> it.kind() != Property.Kind.PROP).toJavaList();
+
+  private final SharedTlc tlc;
+  private final ReplayPath path;
+  private final ReplayModel model;
+  private final ClusterCodec codec = ClusterCodec.remembering();
+  private final List<Event> taken = new ArrayList<>();
+  private final List<TraceStep> inSpec = new ArrayList<>();
+  private final List<Cluster> inKernel = new ArrayList<>();
+  private final Set<String> actions = new TreeSet<>();
+
+  /// Compares the initial states of a path's model.
+  SideBySide(SharedTlc tlc, ReplayPath path) {
+    this.tlc = tlc;
+    this.path = path;
+    this.model = path.model();
+    inSpec.add(new TraceStep(ActionCall.INIT, tlc.initialState(model)));
+    inKernel.add(Cluster.initial(model.kernel()));
+    var initial = codec.encode(cluster());
+    if (!initial.equals(state())) {
+      throw inLastState("Init", "The initial states differ:" + Differences.of(state(), initial));
+    }
+  }
+
+  /// Compares the two sides on a whole path, as its [Kind] demands.
+  static SideBySide replay(SharedTlc tlc, ReplayPath path) {
+    var sides = new SideBySide(tlc, path);
+    path.steps().forEach(sides::take);
+    if (path.kind() != Kind.STEPS_ONLY) {
+      sides.compareSuccessors();
+      sides.compareProperties();
+    }
+    return sides;
+  }
+
+  /// Returns the number of steps that both sides have taken.
+  int steps() {
+    return taken.size();
+  }
+
+  /// Returns the names of the actions whose outcome has been compared.
+  Set<String> actions() {
+    return actions;
+  }
+
+  private Value state() {
+    return inSpec.getLast().state();
+  }
+
+  private Cluster cluster() {
+    return inKernel.getLast();
+  }
+
+  /// Takes a step on both sides, unless both refuse it.
+  void take(Event event) {
+    var call = EVENTS.encode(event);
+    List<Value> successors;
+    try {
+      successors = tlc.successors(model, state(), call);
+    } catch (TlcException e) {
+      throw inStep(event, "cannot be evaluated in the spec:\n  " + e.getMessage(), null);
+    }
+    if (compare(event, successors) instanceof Outcome.Happened(var next)) {
+      taken.add(event);
+      inSpec.add(new TraceStep(call, successors.getFirst()));
+      inKernel.add(next);
+    } else if (path.kind() == Kind.STRICT) {
+      throw new AssertionError(
+          "%s is enabled neither in the spec nor in the kernel. Correct or replace the path at %s."
+              .formatted(nextStep(event), path.origin()));
+    }
+  }
+
+  /// Applies an event to the kernel, and compares the outcome with the spec's `successors`.
+  private Outcome compare(Event event, List<Value> successors) {
+    var first = successors.isEmpty() ? null : successors.getFirst();
+    Outcome outcome;
+    try {
+      outcome = cluster().apply(model.kernel(), event);
+    } catch (RuntimeException e) {
+      throw inStep(event, "throws in the kernel:" + Differences.of(e), first);
+    }
+    switch (outcome) {
+      case Outcome.Happened(var next) -> compareStates(event, successors, codec.encode(next));
+      case Outcome.Disabled(var guard) when first != null ->
+          throw inStep(event, "is enabled only in the spec. The kernel requires " + guard, first);
+      case Outcome.Disabled _ -> {}
+    }
+    return outcome;
+  }
+
+  private void compareStates(Event event, List<Value> successors, Value next) {
+    if (successors.isEmpty()) {
+      throw inStep(event, "is enabled only in the kernel.", next);
+    }
+    for (var successor : successors) {
+      if (!successor.equals(next)) {
+        var problem = "leads to different states:" + Differences.of(successor, next);
+        throw inStep(event, problem, successor);
+      }
+    }
+    actions.add(EventCodec.name(event));
+  }
+
+  /// Compares all steps from the last state, in both directions.
+  void compareSuccessors() {
+    var ofSpec =
+        ask(() -> tlc.on(model).expand(List.of(state())).getFirst()).stream()
+            .collect(
+                groupingBy(
+                    it -> EVENTS.decode(it.action()),
+                    LinkedHashMap::new,
+                    mapping(TraceStep::state, toList())));
+    var candidates =
+        new LinkedHashSet<>(Enabled.candidates(model.kernel().rules(), cluster()).asJava());
+    candidates.forEach(event -> compare(event, ofSpec.getOrDefault(event, List.of())));
+    for (var event : ofSpec.keySet()) {
+      if (!candidates.contains(event)) {
+        throw inLastState(
+            EventCodec.name(event),
+            nextStep(event)
+                + " is enabled in the spec, but the kernel's Enabled does not list it.");
+      }
+    }
+  }
+
+  /// Compares every invariant and goal in the last state, and every step property in the last step.
+  void compareProperties() {
+    var kernel = model.kernel();
+    var names = STATE_PROPERTIES.stream().map(Property::name).toList();
+    var truths = ask(() -> tlc.on(model).values(names, state())).iterator();
+    for (var property : STATE_PROPERTIES) {
+      boolean truth = truths.next().equals(Value.of(true));
+      compareTruth(property, truth, () -> property.holds(kernel, cluster()));
+    }
+    if (!taken.isEmpty()) {
+      var before = inSpec.get(steps() - 1).state();
+      var allowed = ask(() -> tlc.on(model).stepPropertiesAllow(before, state())).iterator();
+      for (var property : SharedTlc.STEP_PROPERTIES) {
+        compareTruth(
+            property,
+            allowed.next(),
+            () -> property.allows(kernel, inKernel.get(steps() - 1), cluster()));
+      }
+    }
+  }
+
+  private void compareTruth(Property property, boolean ofSpec, BooleanSupplier ofKernel) {
+    var subject = "After step %d, %s".formatted(steps(), property.name());
+    try {
+      if (ofKernel.getAsBoolean() != ofSpec) {
+        var text =
+            "%s is %s in the spec, and %s in the kernel.".formatted(subject, ofSpec, !ofSpec);
+        throw inLastState(property.name(), text);
+      }
+    } catch (RuntimeException e) {
+      throw inLastState(property.name(), subject + " throws in the kernel:" + Differences.of(e));
+    }
+  }
+
+  /// Returns TLC's answer about the last state.
+  private <T> T ask(Supplier<T> request) {
+    try {
+      return request.get();
+    } catch (TlcException e) {
+      var text = "After step %d, the spec cannot be evaluated:\n  %s";
+      throw inLastState(Mismatch.NO_SUBJECT, text.formatted(steps(), e.getMessage()));
+    }
+  }
+
+  private String nextStep(Event event) {
+    return "Step %d, %s,".formatted(steps() + 1, Actions.call(event));
+  }
+
+  /// Returns the mismatch of the next step. `next` is the state to draw after it, if it has one.
+  private Mismatch inStep(Event event, String problem, @Nullable Value next) {
+    var steps = new ArrayList<>(taken);
+    steps.add(event);
+    var trace = new ArrayList<>(inSpec);
+    if (next != null) {
+      trace.add(new TraceStep(EVENTS.encode(event), next));
+    }
+    var message = nextStep(event) + " " + problem;
+    return new Mismatch(message, EventCodec.name(event), path.with(steps, Kind.STEPS_ONLY), trace);
+  }
+
+  private Mismatch inLastState(String subject, String message) {
+    return new Mismatch(message, subject, path.with(taken, Kind.LENIENT), inSpec);
+  }
+}

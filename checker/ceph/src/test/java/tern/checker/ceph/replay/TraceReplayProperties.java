@@ -1,0 +1,69 @@
+package tern.checker.ceph.replay;
+
+import static net.jqwik.api.GenerationMode.EXHAUSTIVE;
+import static net.jqwik.api.lifecycle.PropagationMode.ALL_DESCENDANTS;
+
+import java.util.List;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.PropertyDefaults;
+import net.jqwik.api.Provide;
+import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
+import net.jqwik.api.lifecycle.PerProperty;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.jqwik.Behaviours;
+import tern.spec.Behaviour;
+import tern.testing.TestSeed;
+
+/// Replays TLC's traces on the kernel. TLC computes every state from the spec, and the kernel must
+/// reach the same one. At the end of a path, both must also have the same successors, and agree on
+/// every property. Run these tests alone with `mvn -Preplay -Dquick test`.
+@Tag("larger-when-exhaustive")
+@AddLifecycleHook(value = Replay.class, propagateTo = ALL_DESCENDANTS)
+@PropertyDefaults(shrinking = ShrinkingMode.FULL)
+class TraceReplayProperties {
+  private static final List<ReplayPath> CORPUS = PathFile.corpus();
+  private static final ReplayModel RANDOM_MODEL = ReplayModel.random(TestSeed.VALUE);
+
+  @Property(generation = EXHAUSTIVE)
+  @PerProperty(Replay.EveryActionRuns.class)
+  void theKernelReplaysEveryStoredPath(@ForAll("storedPaths") ReplayPath path) {
+    Replay.compare(path);
+  }
+
+  @Property(tries = 30)
+  void theKernelReplaysRandomContinuations(@ForAll("continuations") ReplayPath path) {
+    Replay.compare(path);
+  }
+
+  @Property(tries = 10)
+  void theKernelReplaysBehavioursOfARandomModel(@ForAll("behaviours") Behaviour behaviour) {
+    behaviour.replayOn(Replay.driver(RANDOM_MODEL));
+  }
+
+  @Example
+  void theKernelTakesEveryEdgeOfOneModel() {
+    var model = ReplayModel.named("handover", Protocol.SEED);
+    Replay.cover(Replay.spec(model), model);
+  }
+
+  @Provide
+  Arbitrary<ReplayPath> storedPaths() {
+    return Arbitraries.of(CORPUS);
+  }
+
+  @Provide
+  Arbitrary<ReplayPath> continuations() {
+    return Replay.continuations(CORPUS, 40);
+  }
+
+  @Provide
+  Arbitrary<Behaviour> behaviours() {
+    return Behaviours.of(Replay.spec(RANDOM_MODEL), 60);
+  }
+}
