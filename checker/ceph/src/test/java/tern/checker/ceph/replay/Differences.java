@@ -36,11 +36,18 @@ final class Differences {
   }
 
   private static String text(Difference it) {
-    return it.concernsSets()
-        ? "%s: %s only in the spec, %s only in the kernel"
-            .formatted(it.pathOfSets(), text(it.left()), text(it.right()))
-        : "%s: %s in the spec, %s in the kernel"
-            .formatted(it.path(), text(it.left()), text(it.right()));
+    if (!it.concernsSets()) {
+      return "%s: %s in the spec, %s in the kernel"
+          .formatted(it.path(), text(it.left()), text(it.right()));
+    }
+    return Stream.concat(surplus("spec", it.left()), surplus("kernel", it.right()))
+        .collect(joining(", ", it.pathOfSets() + ": ", ""));
+  }
+
+  private static Stream<String> surplus(String side, @Nullable Value elements) {
+    return Value.set().equals(elements)
+        ? Stream.of()
+        : Stream.of("only the " + side + " has " + text(elements));
   }
 
   private static String text(@Nullable Value value) {

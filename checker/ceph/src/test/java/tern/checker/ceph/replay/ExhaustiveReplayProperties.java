@@ -2,6 +2,7 @@ package tern.checker.ceph.replay;
 
 import static net.jqwik.api.GenerationMode.EXHAUSTIVE;
 import static net.jqwik.api.lifecycle.PropagationMode.ALL_DESCENDANTS;
+import static tern.checker.ceph.replay.SharedTlc.TLC;
 
 import java.util.List;
 import java.util.Random;
@@ -14,12 +15,12 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
+import tern.checker.TLC.TlcJar;
+import tern.checker.TLC.TlcSpec;
 import tern.checker.ceph.codec.EventCodec;
 import tern.checker.ceph.codec.SmallModel;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.replay.ReplayPath.Kind;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcSpec;
 import tern.spec.Spec;
 import tern.testing.TestSeed;
 
@@ -45,7 +46,7 @@ class ExhaustiveReplayProperties {
 
   @Property(generation = EXHAUSTIVE)
   void eachSideReplaysRandomBehavioursOfTheOther(@ForAll("randomModels") ReplayPath start) {
-    var ofSpec = Replay.TLC.on(start.model()).simulate(1, 60, random.nextLong()).getFirst();
+    var ofSpec = TLC.on(start.model()).simulate(1, 60, random.nextLong()).getFirst();
     var steps = ofSpec.stream().skip(1).map(it -> EVENTS.decode(it.action())).toList();
     Replay.compare(start.with(steps, Kind.STRICT));
     Replay.compare(start.continued(random.nextLong(), 200));

@@ -1,5 +1,7 @@
 package tern.checker.ceph.replay;
 
+import static tern.checker.ceph.replay.SharedTlc.TLC;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,14 +16,14 @@ import tern.harness.Paper;
 import tern.tla.trace.ValuePath;
 
 /// The report of a [Mismatch].
-record FailureReport(SharedTlc tlc, Mismatch mismatch) {
+record FailureReport(Mismatch mismatch) {
   /// Returns the step, the fields that differ, and the places of the action or property.
   String beginning() {
     var subject = mismatch.subject;
     if (subject.equals(Mismatch.NO_SUBJECT)) {
       return String.valueOf(mismatch.getMessage());
     }
-    var outline = tlc.on(mismatch.path.model()).outline();
+    var outline = TLC.on(mismatch.path.model()).outline();
     return "%s\n  spec:   %s\n  kernel: %s"
         .formatted(
             mismatch.getMessage(), Places.inSpec(outline, subject), Places.inKernel(subject));

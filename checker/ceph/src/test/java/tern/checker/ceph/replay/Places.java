@@ -31,23 +31,23 @@ final class Places {
   /// Returns the methods of this name. If there is none, returns the places that mention the name.
   static String inKernel(String name) {
     var method = Character.toLowerCase(name.charAt(0)) + name.substring(1);
-    var declarations = find("\n  (?:\\w+ )*[\\w.<>]+ " + method + "\\(");
+    var declarations = find(method, "\n  (?:\\w+ )*[\\w.<>]+ %s\\(");
     if (!declarations.isEmpty()) {
       return method + ", " + String.join(" or ", declarations);
     }
-    var mentions = find("case Event.%1$s\\b|TLA\\+: `%1$s`|\"%1$s\"".formatted(name));
+    var mentions = find(name, "case Event.%s\\b|TLA\\+: `%s`|\"%s\"");
     return mentions.isEmpty() && name.startsWith("Reach")
         ? "invariant/ReachClaims.java"
         : String.join(" or ", mentions);
   }
 
-  /// Returns the first match in each source file, as `file:line`.
-  private static List<String> find(String regex) {
-    var pattern = Pattern.compile(regex);
+  /// Returns the first match in each source file, as `file:line`. In `regex`, `%s` is the word.
+  private static List<String> find(String word, String regex) {
+    var pattern = Pattern.compile(regex.replace("%s", word));
     var places = new ArrayList<String>();
     SOURCES.forEach((file, text) -> {
       var match = pattern.matcher(text);
-      if (match.find()) {
+      if (text.contains(word) && match.find()) {
         places.add(file + ":" + text.substring(0, match.end()).lines().count());
       }
     });

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.ceph.fuzz.LazyWalk;
@@ -15,11 +15,10 @@ import tern.kernel.cluster.Cluster;
 /// Compares spec and kernel on the branches of repairs that the manifest's models seldom or never
 /// take. It follows the trace of each violation under the repaired protocol, and goes on until the
 /// cluster is at rest.
+@ResourceLock(SharedTlc.LOCK)
 final class RepairedStepsTest {
   private static final Path HOME = Path.of(System.getProperty("tern.home"));
   private static final String REPAIRED = "checker/ceph/src/test/resources/traces/repaired/";
-
-  @AutoClose private static final SharedTlc TLC = new SharedTlc();
 
   @ParameterizedTest
   @ValueSource(
@@ -45,7 +44,7 @@ final class RepairedStepsTest {
       moves = walk.takeFair();
     }
 
-    var sides = new SideBySide(TLC, path);
+    var sides = new SideBySide(path);
     sides.compareSuccessors();
     for (var step : walk.events()) {
       sides.take(step);

@@ -1,6 +1,7 @@
 package tern.checker.ceph.replay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static tern.checker.ceph.replay.SharedTlc.TLC;
 
 import java.util.Comparator;
 import java.util.List;
@@ -13,9 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Reporter;
-import net.jqwik.api.lifecycle.AfterContainerHook;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
-import net.jqwik.api.lifecycle.ContainerLifecycleContext;
 import net.jqwik.api.lifecycle.PerProperty;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
@@ -31,8 +30,7 @@ import tern.testing.TestSeed;
 
 /// Connects the replay to jqwik, which runs one property at a time. As a hook, it prints what a
 /// property has covered, and replaces jqwik's report of a failure.
-final class Replay implements AroundPropertyHook, AfterContainerHook {
-  static final SharedTlc TLC = new SharedTlc();
+final class Replay implements AroundPropertyHook {
   private static final Set<String> ACTIONS = new EventCodec().names().keySet();
   private static Run run = new Run();
 
@@ -70,13 +68,13 @@ final class Replay implements AroundPropertyHook, AfterContainerHook {
   static Arbitrary<ReplayPath> continuations(List<ReplayPath> paths, int length) {
     return Arbitraries.fromGenerator(random -> {
       var path = paths.get(random.nextInt(paths.size()));
-      return new ShrinkablePath(TLC, path.continued(random.nextLong(), length));
+      return new ShrinkablePath(path.continued(random.nextLong(), length));
     });
   }
 
   /// Compares spec and kernel on a path.
   static void compare(ReplayPath path) {
-    var sides = SideBySide.replay(TLC, path);
+    var sides = SideBySide.replay(path);
     run.traces++;
     run.steps += sides.steps();
     run.actions.addAll(sides.actions());
@@ -141,7 +139,7 @@ final class Replay implements AroundPropertyHook, AfterContainerHook {
       return new AssertionError(failure.getMessage() + "\n" + repeat, failure);
     }
     // jqwik shrinks only the samples that it has drawn at random.
-    var report = new FailureReport(TLC, ShrinkablePath.shrunk(TLC, mismatch.get()));
+    var report = new FailureReport(ShrinkablePath.shrunk(mismatch.get()));
     System.out.println(report.beginning() + "\n" + report.diagram(method) + repeat);
     var error = new AssertionError(report.beginning() + "\n" + repeat);
     error.setStackTrace(new StackTraceElement[0]);
@@ -154,12 +152,7 @@ final class Replay implements AroundPropertyHook, AfterContainerHook {
     return run.drivers.stream()
         .map(KernelDriver::pathOf)
         .sorted(Comparator.comparingInt(it -> it.steps().size()))
-        .flatMap(it -> ShrinkablePath.mismatch(TLC, it).stream())
+        .flatMap(it -> ShrinkablePath.mismatch(it).stream())
         .findFirst();
-  }
-
-  @Override
-  public void afterContainer(ContainerLifecycleContext context) {
-    TLC.close();
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static tern.checker.ceph.replay.SharedTlc.TLC;
 
 import io.vavr.collection.TreeSet;
 import java.io.IOException;
@@ -12,12 +13,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import tern.checker.ceph.codec.EventCodec;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.replay.ReplayPath.Kind;
+import tern.kernel.Event;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Model;
@@ -28,10 +30,9 @@ import tern.tla.UserError;
 
 /// Tests that the replay finds, shrinks and reports a mismatch. The kernel gets another repair or
 /// budget than the spec.
+@ResourceLock(SharedTlc.LOCK)
 final class ReplayFailureTest {
   private static final ReplayModel CANCEL = ReplayModel.named("cancel", Protocol.SEED);
-
-  @AutoClose private static final SharedTlc TLC = new SharedTlc();
 
   private static ReplayPath start(Model kernel) {
     return new ReplayPath(
@@ -46,18 +47,18 @@ final class ReplayFailureTest {
 
   @Test
   void aLongFailingPathShrinksAndIsReportedWithItsFieldsAndPlaces() {
-    var start = start(CANCEL.kernel().repairedBy(TreeSet.of(Repair.IgnoreUnknownCancel)));
+    var repaired = start(CANCEL.kernel().repairedBy(TreeSet.of(Repair.IgnoreUnknownCancel)));
     var failing =
         LongStream.range(0, 5_000)
-            .mapToObj(seed -> start.continued(seed, 30))
-            .flatMap(path -> ShrinkablePath.mismatch(TLC, path).stream())
-            .filter(it -> it.trace.size() > 10)
+            .mapToObj(seed -> start(CANCEL.kernel()).continued(seed, 30).steps())
+            .filter(it -> it.size() > 9 && it.getLast() instanceof Event.HandleExportCancel)
+            .flatMap(it -> ShrinkablePath.mismatch(repaired.with(it, Kind.STEPS_ONLY)).stream())
             .findFirst()
             .orElseThrow();
 
-    var mismatch = ShrinkablePath.shrunk(TLC, failing);
+    var mismatch = ShrinkablePath.shrunk(failing);
 
-    var report = new FailureReport(TLC, mismatch);
+    var report = new FailureReport(mismatch);
     var lines = report.beginning().lines().toList();
     assertEquals(
         "Step 7, HandleExportCancel(r1, r0), leads to different states:", lines.getFirst());
@@ -80,7 +81,7 @@ final class ReplayFailureTest {
 
   @Test
   void differentInitialStatesAreAMismatch() {
-    var failure = assertThrows(Mismatch.class, () -> SideBySide.replay(TLC, start(withExports(9))));
+    var failure = assertThrows(Mismatch.class, () -> SideBySide.replay(start(withExports(9))));
     assertTrue(
         String.valueOf(failure.getMessage()).contains("budget.exports: "), failure::getMessage);
   }
@@ -93,7 +94,7 @@ final class ReplayFailureTest {
         Shape.plain(shape.ranks(), shape.parent(), shape.owner(), shape.holds(), TreeSet.empty())
             .withCaps(shape.caps());
     var mayNotExport = Model.of(withoutExports, model.bounds(), model.repairs());
-    var failure = assertThrows(Mismatch.class, () -> SideBySide.replay(TLC, start(mayNotExport)));
+    var failure = assertThrows(Mismatch.class, () -> SideBySide.replay(start(mayNotExport)));
     assertTrue(
         String.valueOf(failure.getMessage())
             .startsWith("Step 1, ExportDir(r0, /a, r1), is enabled "),
@@ -108,8 +109,7 @@ final class ReplayFailureTest {
         Files.writeString(
             directory.resolve("a.paths"), "ExportDir(r0, /a, r1) ExportFrozen(r0)\n" + constants);
     var failure =
-        assertThrows(
-            AssertionError.class, () -> SideBySide.replay(TLC, PathFile.read(file).getFirst()));
+        assertThrows(AssertionError.class, () -> SideBySide.replay(PathFile.read(file).getFirst()));
     assertEquals(
         "Step 2, ExportFrozen(r0), is enabled neither in the spec nor in the kernel."
             + " Correct or replace the path at %s:1.".formatted(file),

@@ -14,8 +14,12 @@ import tern.checker.value.Value;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 
-/// One TLC process that evaluates the spec for one model after another. Not thread-safe.
-final class SharedTlc implements AutoCloseable {
+/// One TLC process that evaluates the spec for one model after another. It ends with this JVM. It
+/// is not thread-safe, so a JUnit test needs the resource lock [#LOCK].
+final class SharedTlc {
+  static final String LOCK = "SharedTlc";
+  static final SharedTlc TLC = new SharedTlc();
+
   /// The properties about which [SpecService#stepPropertiesAllow] answers, in that order.
   static final List<Property> STEP_PROPERTIES =
       Invariants.all().filter(it -> it.kind() == Property.Kind.PROP).toJavaList();
@@ -27,6 +31,8 @@ final class SharedTlc implements AutoCloseable {
   /// The known steps of the loaded model, by the state object that TLC has returned.
   private final IdentityHashMap<Value, Map<ActionCall, List<Value>>> steps =
       new IdentityHashMap<>();
+
+  private SharedTlc() {}
 
   /// Returns TLC with the constants of this model.
   SpecService on(ReplayModel model) {
@@ -64,15 +70,5 @@ final class SharedTlc implements AutoCloseable {
     return steps
         .computeIfAbsent(state, _ -> new HashMap<>())
         .computeIfAbsent(action, _ -> tlc.successors(state, action));
-  }
-
-  /// Stops the process. The next use starts another.
-  @Override
-  public void close() {
-    if (service != null) {
-      service.close();
-      service = null;
-      loaded = null;
-    }
   }
 }

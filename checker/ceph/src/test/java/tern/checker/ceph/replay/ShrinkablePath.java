@@ -15,9 +15,9 @@ import tern.kernel.cluster.Cluster;
 ///
 /// @param kept the number of steps at the end that shrinking has already tried to remove; it tries
 ///   them again only after the others
-record ShrinkablePath(SharedTlc tlc, ReplayPath value, int kept) implements Shrinkable<ReplayPath> {
-  ShrinkablePath(SharedTlc tlc, ReplayPath value) {
-    this(tlc, value, 0);
+record ShrinkablePath(ReplayPath value, int kept) implements Shrinkable<ReplayPath> {
+  ShrinkablePath(ReplayPath value) {
+    this(value, 0);
   }
 
   /// Counts an inspection as two steps, so that a path shrinks to the step that it has found.
@@ -28,12 +28,12 @@ record ShrinkablePath(SharedTlc tlc, ReplayPath value, int kept) implements Shri
 
   @Override
   public Stream<Shrinkable<ReplayPath>> shrink() {
-    return mismatch(tlc, value).stream().flatMap(found -> shorter(found).stream());
+    return mismatch(value).stream().flatMap(found -> shorter(found).stream());
   }
 
   /// Returns the path up to its mismatch, or else that path without one of its steps.
   private Optional<Shrinkable<ReplayPath>> shorter(Mismatch found) {
-    var cut = new ShrinkablePath(tlc, found.path);
+    var cut = new ShrinkablePath(found.path);
     if (cut.distance().compareTo(distance()) < 0) {
       return Optional.of(cut);
     }
@@ -52,9 +52,9 @@ record ShrinkablePath(SharedTlc tlc, ReplayPath value, int kept) implements Shri
     if (endsInKernel(all) && !endsInKernel(steps) && found.path.kind() == Kind.STEPS_ONLY) {
       return Optional.empty(); // saves TLC most attempts
     }
-    return mismatch(tlc, found.path.with(steps, found.path.kind()))
+    return mismatch(found.path.with(steps, found.path.kind()))
         .filter(it -> it.subject.equals(found.subject))
-        .map(it -> new ShrinkablePath(tlc, it.path, later));
+        .map(it -> new ShrinkablePath(it.path, later));
   }
 
   /// Whether the kernel takes the last step, after those others that it does not refuse.
@@ -77,10 +77,10 @@ record ShrinkablePath(SharedTlc tlc, ReplayPath value, int kept) implements Shri
   }
 
   /// Returns the first difference between spec and kernel on a path.
-  static Optional<Mismatch> mismatch(SharedTlc tlc, ReplayPath path) {
+  static Optional<Mismatch> mismatch(ReplayPath path) {
     try {
       var kind = path.kind() == Kind.STRICT ? Kind.LENIENT : path.kind();
-      SideBySide.replay(tlc, path.with(path.steps(), kind));
+      SideBySide.replay(path.with(path.steps(), kind));
       return Optional.empty();
     } catch (Mismatch found) {
       return Optional.of(found);
@@ -88,11 +88,11 @@ record ShrinkablePath(SharedTlc tlc, ReplayPath value, int kept) implements Shri
   }
 
   /// Shrinks the path of a mismatch as jqwik would, and returns the mismatch that remains.
-  static Mismatch shrunk(SharedTlc tlc, Mismatch found) {
-    Shrinkable<ReplayPath> shortest = new ShrinkablePath(tlc, found.path);
+  static Mismatch shrunk(Mismatch found) {
+    Shrinkable<ReplayPath> shortest = new ShrinkablePath(found.path);
     for (var next = Optional.of(shortest); next.isPresent(); next = shortest.shrink().findFirst()) {
       shortest = next.get();
     }
-    return mismatch(tlc, shortest.value()).orElse(found);
+    return mismatch(shortest.value()).orElse(found);
   }
 }

@@ -3,6 +3,7 @@ package tern.checker.ceph.replay;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
+import static tern.checker.ceph.replay.SharedTlc.TLC;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,13 +14,13 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tern.checker.TLC.ActionCall;
+import tern.checker.TLC.TlcException;
+import tern.checker.TLC.TraceStep;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.codec.EventCodec;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.replay.ReplayPath.Kind;
-import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.TlcException;
-import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
@@ -35,7 +36,6 @@ final class SideBySide {
   private static final List<Property> STATE_PROPERTIES =
       Invariants.all().filter(it -> it.kind() != Property.Kind.PROP).toJavaList();
 
-  private final SharedTlc tlc;
   private final ReplayPath path;
   private final ReplayModel model;
   private final ClusterCodec codec = ClusterCodec.remembering();
@@ -45,11 +45,10 @@ final class SideBySide {
   private final Set<String> actions = new TreeSet<>();
 
   /// Compares the initial states of a path's model.
-  SideBySide(SharedTlc tlc, ReplayPath path) {
-    this.tlc = tlc;
+  SideBySide(ReplayPath path) {
     this.path = path;
     this.model = path.model();
-    inSpec.add(new TraceStep(ActionCall.INIT, tlc.initialState(model)));
+    inSpec.add(new TraceStep(ActionCall.INIT, TLC.initialState(model)));
     inKernel.add(Cluster.initial(model.kernel()));
     var initial = codec.encode(cluster());
     if (!initial.equals(state())) {
@@ -58,8 +57,8 @@ final class SideBySide {
   }
 
   /// Compares the two sides on a whole path, as its [Kind] demands.
-  static SideBySide replay(SharedTlc tlc, ReplayPath path) {
-    var sides = new SideBySide(tlc, path);
+  static SideBySide replay(ReplayPath path) {
+    var sides = new SideBySide(path);
     path.steps().forEach(sides::take);
     if (path.kind() != Kind.STEPS_ONLY) {
       sides.compareSuccessors();
@@ -91,7 +90,7 @@ final class SideBySide {
     var call = EVENTS.encode(event);
     List<Value> successors;
     try {
-      successors = tlc.successors(model, state(), call);
+      successors = TLC.successors(model, state(), call);
     } catch (TlcException e) {
       throw inStep(event, "cannot be evaluated in the spec:\n  " + e.getMessage(), null);
     }
@@ -140,7 +139,7 @@ final class SideBySide {
   /// Compares all steps from the last state, in both directions.
   void compareSuccessors() {
     var ofSpec =
-        ask(() -> tlc.on(model).expand(List.of(state())).getFirst()).stream()
+        ask(() -> TLC.on(model).expand(List.of(state())).getFirst()).stream()
             .collect(
                 groupingBy(
                     it -> EVENTS.decode(it.action()),
@@ -163,14 +162,14 @@ final class SideBySide {
   void compareProperties() {
     var kernel = model.kernel();
     var names = STATE_PROPERTIES.stream().map(Property::name).toList();
-    var truths = ask(() -> tlc.on(model).values(names, state())).iterator();
+    var truths = ask(() -> TLC.on(model).values(names, state())).iterator();
     for (var property : STATE_PROPERTIES) {
       boolean truth = truths.next().equals(Value.of(true));
       compareTruth(property, truth, () -> property.holds(kernel, cluster()));
     }
     if (!taken.isEmpty()) {
       var before = inSpec.get(steps() - 1).state();
-      var allowed = ask(() -> tlc.on(model).stepPropertiesAllow(before, state())).iterator();
+      var allowed = ask(() -> TLC.on(model).stepPropertiesAllow(before, state())).iterator();
       for (var property : SharedTlc.STEP_PROPERTIES) {
         compareTruth(
             property,

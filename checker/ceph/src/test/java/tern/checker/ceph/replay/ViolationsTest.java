@@ -2,17 +2,18 @@ package tern.checker.ceph.replay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static tern.checker.ceph.replay.SharedTlc.TLC;
 
 import io.vavr.collection.Vector;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import tern.checker.TLC.SpecService;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.codec.ModelCodec;
-import tern.checker.tlc.SpecService;
 import tern.checker.value.Value;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Broken;
@@ -22,19 +23,19 @@ import tern.kernel.invariant.Property;
 
 /// Compares the properties of spec and kernel where they are false. Most are true in every
 /// reachable state, so no other comparison would notice if the spec's were trivially true.
+@ResourceLock(SharedTlc.LOCK)
 final class ViolationsTest {
   private static final ClusterCodec CLUSTERS = new ClusterCodec();
   private static final List<Property> INVARIANTS =
       Invariants.mustHold().filter(it -> it.kind() == Property.Kind.INV).toJavaList();
 
-  @AutoClose private final SharedTlc tlc = new SharedTlc();
   private final Set<String> falseOnBothSides = new TreeSet<>();
 
   @Test
   void specAndKernelBothFindEachPropertyFalseSomewhere() {
     var models = Broken.all().map(Broken::model).appendAll(BrokenStep.all().map(BrokenStep::model));
     for (var model : models.distinct()) {
-      var spec = tlc.on(replayed(model));
+      var spec = TLC.on(replayed(model));
       Broken.all().filter(it -> it.model().equals(model)).forEach(it -> compare(spec, it));
       BrokenStep.all().filter(it -> it.model().equals(model)).forEach(it -> compare(spec, it));
     }
