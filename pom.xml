@@ -61,6 +61,8 @@
     <surefire.timeout>2400</surefire.timeout>
     <!-- Whether a module fails if none of its tests runs. The profiles that run a single class switch this off. -->
     <tests.required>true</tests.required>
+    <!-- Whether the tests' own output goes to target/surefire-reports. The profiles with drawn seeds or with measurements show it. -->
+    <tests.quiet>true</tests.quiet>
     <!-- Whether the test classes of a module run concurrently. -->
     <tests.classes>same_thread</tests.classes>
     <!-- `-Djava21=JDK/bin/java` runs the tests of the modules for Java 21 on that JVM, as .ci/run does. -->
@@ -168,6 +170,10 @@
   </dependencies>
 
   <build>
+    <testResources>
+      <testResource><directory>src/test/resources</directory></testResource>
+      <testResource><directory>${maven.multiModuleProjectDirectory}/checker/seeds/resources</directory></testResource>
+    </testResources>
     <pluginManagement>
       <!-- The versions that every Maven uses, whatever its own defaults are. -->
       <plugins>
@@ -271,10 +277,9 @@
         <executions>
           <execution>
             <id>seeds</id>
-            <goals><goal>add-test-source</goal><goal>add-test-resource</goal></goals>
+            <goals><goal>add-test-source</goal></goals>
             <configuration>
               <sources><source>${maven.multiModuleProjectDirectory}/checker/seeds/java</source></sources>
-              <resources><resource><directory>${maven.multiModuleProjectDirectory}/checker/seeds/resources</directory></resource></resources>
             </configuration>
           </execution>
         </executions>
@@ -362,6 +367,9 @@
           </includes>
           <failIfNoTests>${tests.required}</failIfNoTests>
           <jvm>${tests.jvm}</jvm>
+          <!-- Only failures and each module's total are printed. -->
+          <printSummary>false</printSummary>
+          <redirectTestOutputToFile>${tests.quiet}</redirectTestOutputToFile>
           <!-- One fork: with more, Surefire loads the tests into Maven's own JVM, which may be too old. -->
           <argLine>-Xmx4g -XX:+UseParallelGC ${tests.compiler}</argLine>
           <!-- As in checker/tern: Java can name a file with any letter only in a UTF-8 locale. -->
@@ -405,6 +413,7 @@
       <properties>
         <relint.phase>initialize</relint.phase>
         <excludedGroups/>
+        <tests.quiet>false</tests.quiet>
         <tests.long-compiler>-XX:InlineSmallCode=1000</tests.long-compiler>
         <page.skip>false</page.skip>
         <browser.skip>false</browser.skip>
@@ -456,6 +465,7 @@
       </modules>
       <properties>
         <excludedGroups/>
+        <tests.quiet>false</tests.quiet>
         <tests.long-compiler>-XX:InlineSmallCode=1000</tests.long-compiler>
         <page.skip>false</page.skip>
       </properties>
@@ -547,6 +557,7 @@
       <properties>
         <test>MutationAnalysis</test>
         <tests.long-compiler>-XX:InlineSmallCode=1000</tests.long-compiler>
+        <tests.quiet>false</tests.quiet>
         <tests.timeout>7d</tests.timeout>
         <surefire.timeout>0</surefire.timeout>
         <tests.required>false</tests.required>
@@ -559,6 +570,7 @@
       <properties>
         <test>*ReplayProperties</test>
         <excludedGroups/>
+        <tests.quiet>false</tests.quiet>
         <maven.test.skip>false</maven.test.skip>
         <tests.required>false</tests.required>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -570,6 +582,7 @@
       <properties>
         <test>FieldTrials</test>
         <tests.long-compiler>-XX:InlineSmallCode=1000</tests.long-compiler>
+        <tests.quiet>false</tests.quiet>
         <tests.timeout>7d</tests.timeout>
         <surefire.timeout>0</surefire.timeout>
         <tests.required>false</tests.required>

@@ -16,6 +16,8 @@
   <properties>
     <tests.compiler>${tests.long-compiler}</tests.compiler>
     <tests.classes>concurrent</tests.classes>
+    <!-- The replay prints what it has covered, and the diagram of a failure. -->
+    <tests.quiet>false</tests.quiet>
     <groups>${tests.rest}</groups>
   </properties>
 
