@@ -27,8 +27,9 @@ import tern.checker.cli.lesson.Lesson;
 import tern.checker.cli.lesson.Task;
 
 /// Checks the words of the built-in lessons against the screen, the hints and the findings.
+@Tag("exhaustive")
 final class CourseTest {
-  private static final List<Lesson> LESSONS = LessonsTest.LESSONS;
+  private static final List<Lesson> LESSONS = LessonsTest.built("lessons", Lesson.class);
 
   @Test
   void eachLessonHasThreePartsAShortIntroductionAndAConcept() {
@@ -60,7 +61,6 @@ final class CourseTest {
   }
 
   @TestFactory
-  @Tag("exhaustive")
   Stream<DynamicTest> theHintsEndInACrashOnlyIfTheConclusionSaysSo() {
     return each(
         CourseTest::hasHintsOnCeph,
@@ -72,7 +72,6 @@ final class CourseTest {
   }
 
   @TestFactory
-  @Tag("exhaustive")
   Stream<DynamicTest> theHintsHaveAtMostThreeStepsInARowWithoutAChoice() {
     return each(
         CourseTest::hasHintsOnCeph,

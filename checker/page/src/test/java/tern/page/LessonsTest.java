@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,9 @@ import org.junit.jupiter.api.TestFactory;
 import tern.checker.binding.userclass.Examples;
 import tern.checker.ceph.play.HintSearch;
 import tern.checker.ceph.play.PlayRules;
+import tern.checker.cli.ModelOptions;
 import tern.checker.cli.html.PageFile;
+import tern.checker.cli.lesson.Course;
 import tern.checker.cli.lesson.Lesson;
 import tern.checker.cli.lesson.Task;
 import tern.kernel.Repair;
@@ -28,11 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Tests the built-in course for the properties that the check of a lesson file does not cover.
 final class LessonsTest {
-  static final List<Lesson> LESSONS =
-      read(PageData.course(Clone.HOME).data(), "lessons", Lesson.class);
-
   /// Reads a list from the built page, which only the exhaustive tests have.
-  private static <T> List<T> built(String key, Class<T> type) {
+  static <T> List<T> built(String key, Class<T> type) {
     return read(PageFile.dataOf(PageFile.lessons()), key, type);
   }
 
@@ -41,6 +42,18 @@ final class LessonsTest {
         .valueStream()
         .map(it -> JsonMapper.shared().treeToValue(it, type))
         .toList();
+  }
+
+  /// Reads and checks the lessons on Ceph. Checking those of the textbook takes far longer.
+  private static List<Lesson> lessonsOnCeph() throws IOException {
+    var course = new Course(null, ModelOptions::with);
+    try (var files = Files.list(Clone.HOME.resolve("checker/page/src/main/lessons"))) {
+      return files
+          .filter(it -> it.toString().endsWith(".md"))
+          .sorted()
+          .map(it -> course.add(it, ""))
+          .toList();
+    }
   }
 
   private static boolean isOnCeph(Task task) {
@@ -67,7 +80,7 @@ final class LessonsTest {
   @Tag("exhaustive")
   void thePageCanShowEachStepOfEachSolution() {
     Stream.concat(
-            LESSONS.stream().flatMap(it -> it.parts().values().stream()),
+            built("lessons", Lesson.class).stream().flatMap(it -> it.parts().values().stream()),
             built("findings", Exercise.class).stream().map(Exercise::task))
         .filter(task -> isOnCeph(task) && task.steps() != Task.NEVER)
         .forEach(task -> {
@@ -85,10 +98,9 @@ final class LessonsTest {
   /// Checks each "Break it" task. The page can detect every dead end only if its search can exhaust
   /// the states.
   @TestFactory
-  Stream<DynamicTest> nothingBreaksWithTheRuleBackAndEveryStateCanBeSearched() {
-    return LESSONS.stream()
+  Stream<DynamicTest> nothingBreaksWithTheRuleBackAndEveryStateCanBeSearched() throws IOException {
+    return lessonsOnCeph().stream()
         .map(lesson -> Map.entry(lesson.id(), Objects.requireNonNull(lesson.parts().get("break"))))
-        .filter(it -> isOnCeph(it.getValue()))
         .map(it ->
             DynamicTest.dynamicTest(
                 it.getKey(),
@@ -106,11 +118,13 @@ final class LessonsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theTextbookComesFirstAndCephKeepsItsNumbers() {
+    var lessons = built("lessons", Lesson.class);
     assertEquals(
         "A B C D E 1 2 3 4 5 6 7 8 9 10 11",
-        LESSONS.stream().map(Lesson::label).collect(joining(" ")));
-    assertEquals("freeze", LESSONS.get(7).id());
+        lessons.stream().map(Lesson::label).collect(joining(" ")));
+    assertEquals("freeze", lessons.get(7).id());
   }
 
   @Test
@@ -131,6 +145,7 @@ final class LessonsTest {
   @Test
   @Tag("exhaustive")
   void theBuiltPageHasTheLessons() {
-    assertEquals(LESSONS, built("lessons", Lesson.class));
+    var course = PageData.course(Clone.HOME).data();
+    assertEquals(read(course, "lessons", Lesson.class), built("lessons", Lesson.class));
   }
 }

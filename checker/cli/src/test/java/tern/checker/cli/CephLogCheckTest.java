@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.binding.Installation;
@@ -22,6 +23,7 @@ final class CephLogCheckTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
+  @Tag("exhaustive")
   void theAcceptedStepsReplayWithoutTheLogs() {
     for (var name : new String[] {"reef-kill", "reef-load"}) {
       var trace = directory.resolve(name + ".ndjson").toString();

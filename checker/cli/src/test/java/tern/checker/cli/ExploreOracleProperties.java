@@ -47,7 +47,7 @@ class ExploreOracleProperties {
 
   @Data
   Iterable<Tuple1<Long>> seeds() {
-    return Seeds.of(2, 8);
+    return Seeds.of(1, 8);
   }
 
   @Property

@@ -28,6 +28,7 @@ final class LivenessModuleTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void tlcConfirmsAStutteringCounterexample() throws Exception {
     String report = tlc("client", "--without", "channels");
     assertTrue(report.contains("Temporal properties were violated"), report);

@@ -3,6 +3,7 @@ package tern.checker.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,6 +15,7 @@ final class LostOwnerTest {
     "no-owner-late-start, DurableOwnerInv is violated",
     "stale-owner, QuietViewInv is violated",
   })
+  @Tag("exhaustive")
   void aTraceShowsItsBugAndTheRepairRefusesIt(String name, String violation) {
     var file = "../ceph/src/test/resources/traces/" + name + ".ndjson";
     var explained = MainTest.tern("explain", file);

@@ -210,6 +210,7 @@ final class OwnModuleTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anOperatorCannotDependOnAConstantThatTheModelChanges() {
     home.replace("Home.tla", "Number == 7", "Half == MaxWaiters \\div 2\nNumber == Half + 1");
     home.replace("Home.cfg", "Shape <- HomeTree", "Shape = \"one\" MaxStops <- Number");

@@ -83,6 +83,7 @@ final class SpecAsProtocolTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void eachPropertyIsCheckedAndADeadlockIsAWarning() throws IOException {
     configure("SPECIFICATION Spec PROPERTIES Ends Stays Returns");
     assertPrints(

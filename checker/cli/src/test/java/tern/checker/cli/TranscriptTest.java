@@ -31,7 +31,14 @@ final class TranscriptTest {
   private static final Path TRACES = HOME.resolve("checker/ceph/src/test/resources/traces");
   private static final Path FINDINGS = HOME.resolve("spec/findings");
   private static final List<String> SLOW =
-      List.of("diff.txt", "own.txt", "own-spec.txt", "own-options.txt", "own-mistakes.txt");
+      List.of(
+          "diff.txt",
+          "killpoints.txt",
+          "own.txt",
+          "own-names.txt",
+          "own-spec.txt",
+          "own-options.txt",
+          "own-mistakes.txt");
   private static final boolean REWRITE = Boolean.getBoolean("rewrite");
   private static final String PROMPT = "$ tern ";
   private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");

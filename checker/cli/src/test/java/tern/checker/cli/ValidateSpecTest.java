@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.cli.MainTest.Outcome;
@@ -51,6 +52,7 @@ final class ValidateSpecTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anUndecidedLogExitsWith2() throws IOException {
     var outcome = validate("{'action':'Spin'}\n{'action':'Up','state':{'x':0}}", "--json");
     assertEquals(2, outcome.status());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.codec.ModelIdentifiers;
@@ -27,6 +28,7 @@ final class HeaderValidationTest {
 
   /// Checks every finding, including those with failures, clients and stopped ranks.
   @Test
+  @Tag("exhaustive")
   void eachFindingsTraceHasValidNamesAndViolatesItsProperty() {
     for (Finding finding : Findings.of(SmallModel.SPEC).all()) {
       Model model = model(finding);

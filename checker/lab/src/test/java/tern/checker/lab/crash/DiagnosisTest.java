@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.findings.Bug;
@@ -54,6 +55,7 @@ final class DiagnosisTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void eachRecordedAssertionKeepsItsVerdictInAMailOfAnyWidth() {
     for (var bug : FINDINGS.bugs()) {
       for (var run : bug.evidence().results()) {
