@@ -40,7 +40,11 @@ record FailureReport(Mismatch mismatch) {
                     Actions.call(it.action().name(), it.action().parameters()), it.state()))
             .toList();
     var story = TraceDescription.of(new ValuePath(trace.getFirst().state(), moves));
-    var legend = List.of("Shrunk from " + mismatch.path.origin(), "Saved as " + save(name));
+    var legend =
+        List.of(
+            "Shrunk from " + mismatch.path.origin(),
+            "Saved as " + save(name),
+            "The diagram shows the spec's outcome of each step that the spec allows.");
     var conclusion = new TraceConclusion(true, "✗ Spec and kernel differ here.");
     return Diagram.of(story, legend, conclusion, Paper.PLAIN, Detail.BRIEF);
   }
