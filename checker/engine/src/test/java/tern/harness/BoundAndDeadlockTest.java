@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
 import tern.checker.engine.Step;
+import tern.testing.TestSeed;
 
 /// Tests that searches, walks and the fuzzer agree on bounds and deadlocks.
 class BoundAndDeadlockTest {
@@ -117,7 +118,7 @@ class BoundAndDeadlockTest {
   void aStepThatChangesNothingIsNoDeadlock() {
     var idle = new Machine<>(0, Machine::go);
     assertTrue(Check.of(idle).noDeadlock().run().holds());
-    assertTrue(Fuzz.of(idle).check(noDeadlock()).events(100).run().holds());
+    assertTrue(Fuzz.of(idle).seed(TestSeed.VALUE).check(noDeadlock()).events(100).run().holds());
   }
 
   @Test
@@ -129,7 +130,7 @@ class BoundAndDeadlockTest {
             (node, n) -> List.of(new Move<>("Spend", n, List.of(), 0, false)),
             message -> List.of());
     assertEquals(1, Check.of(spending).noDeadlock().run().violations().getFirst().path().length());
-    var fuzzed = Fuzz.of(spending).check(noDeadlock()).events(100).run();
+    var fuzzed = Fuzz.of(spending).seed(TestSeed.VALUE).check(noDeadlock()).events(100).run();
     assertEquals(Set.of("NoDeadlock"), fuzzed.violations().keySet());
   }
 
@@ -158,7 +159,7 @@ class BoundAndDeadlockTest {
   @Test
   void theFuzzerStopsAtTheBoundAndLeavesLivenessUndecided() {
     var result =
-        Fuzz.of(CUT)
+        Fuzz.of(CUT).seed(TestSeed.VALUE)
             .check(noDeadlock(), Property.leadsTo("On", n -> true, n -> false))
             .check(Property.always("Small", n -> n < 4), Property.always("Tiny", n -> n < 5))
             .events(200)
@@ -170,12 +171,12 @@ class BoundAndDeadlockTest {
 
   @Test
   void theFuzzerAndItsSamplerFindADeadlock() {
-    var fuzz = Fuzz.of(STUCK).check(noDeadlock()).events(200);
+    var fuzz = Fuzz.of(STUCK).seed(TestSeed.VALUE).check(noDeadlock()).events(200);
     assertEquals(
         List.of(List.of("Count", "Count")),
         fuzz.run().violations().values().stream().map(Schedule::steps).toList());
     assertEquals(List.of("NoDeadlock"), fuzz.sampler().draw(1, 10).violated());
-    assertTrue(Fuzz.of(STUCK).check(noDeadlock(n -> n == 2)).events(200).run().holds());
+    assertTrue(Fuzz.of(STUCK).seed(TestSeed.VALUE).check(noDeadlock(n -> n == 2)).events(200).run().holds());
   }
 
   @Test
@@ -193,7 +194,7 @@ class BoundAndDeadlockTest {
         done = true;
       }
     }
-    assertTrue(Fuzz.of(Once::new).check(noDeadlock(it -> it.done)).events(20).run().holds());
-    assertFalse(Fuzz.of(Once::new).check(noDeadlock()).events(20).run().holds());
+    assertTrue(Fuzz.of(Once::new).seed(TestSeed.VALUE).check(noDeadlock(it -> it.done)).events(20).run().holds());
+    assertFalse(Fuzz.of(Once::new).seed(TestSeed.VALUE).check(noDeadlock()).events(20).run().holds());
   }
 }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
 import tern.checker.engine.Strategy;
+import tern.testing.TestSeed;
 
 class FuzzTest {
   @TempDir private Path directory = Path.of("");
@@ -47,7 +48,7 @@ class FuzzTest {
   @Test
   void aGoalIsNoViolationWhetherOrNotItIsReached() {
     var result =
-        Fuzz.of(new Pipe(1))
+        Fuzz.of(new Pipe(1)).seed(TestSeed.VALUE)
             .check(sometimes("All", "123"::equals), sometimes("Never", "4"::equals))
             .events(100)
             .run();

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Step;
+import tern.testing.TestSeed;
 
 /// A fuzzing run passes only what it has checked, and says when it could not fail.
 class FuzzVerdictsTest {
@@ -67,10 +68,10 @@ class FuzzVerdictsTest {
             return n == 3 ? Optional.of("Full") : Optional.empty();
           }
         };
-    var result = Fuzz.of(failing).sometimes("Full", n -> n > 0).events(50).run();
+    var result = Fuzz.of(failing).seed(TestSeed.VALUE).sometimes("Full", n -> n > 0).events(50).run();
     assertEquals(Set.of("Full"), result.violations().keySet());
     assertEquals(List.of(), result.unreached());
-    var never = Fuzz.of(failing).sometimes("Full", n -> false).events(50).run();
+    var never = Fuzz.of(failing).seed(TestSeed.VALUE).sometimes("Full", n -> false).events(50).run();
     assertEquals(List.of("Full"), never.unreached());
   }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
+import tern.testing.TestSeed;
 
 /// A protocol that keeps a value outside its states does not pass in silence.
 class HiddenStateTest {
@@ -44,7 +45,7 @@ class HiddenStateTest {
   void aMachineThatChangesItsOwnFieldGetsAWarning() {
     assertWarns("Remembering has changed a field", new Remembering());
     assertEquals(1, Check.of(new Remembering()).onlyLiveness().run().warnings().size());
-    var fuzzed = Fuzz.of(new Remembering()).events(100).threads(1).run().warnings();
+    var fuzzed = Fuzz.of(new Remembering()).seed(TestSeed.VALUE).events(100).threads(1).run().warnings();
     assertTrue(fuzzed.toString().contains("Remembering has changed a field"), fuzzed::toString);
     assertEquals(List.of(), Check.of(new Counter()).always("Any", it -> true).run().warnings());
   }

@@ -20,6 +20,7 @@ import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
 import tern.checker.engine.Step;
+import tern.testing.TestSeed;
 
 class PitfallsTest {
   /// An actor that tells the actor `counter` of its vote.
@@ -172,8 +173,8 @@ class PitfallsTest {
 
   @Test
   void theFuzzerWarnsOfAHistoryInWhichNoOperationCompletes() {
-    assertEquals(List.of(History.NO_RESULT), Fuzz.of(reader(false)).events(50).run().warnings());
-    assertEquals(List.of(), Fuzz.of(reader(true)).events(50).run().warnings());
+    assertEquals(List.of(History.NO_RESULT), Fuzz.of(reader(false)).seed(TestSeed.VALUE).events(50).run().warnings());
+    assertEquals(List.of(), Fuzz.of(reader(true)).seed(TestSeed.VALUE).events(50).run().warnings());
   }
 
   @Test
@@ -331,7 +332,7 @@ class PitfallsTest {
     var warning = "properties() is ignored, because Unpromising does not implement Promises";
     assertWarns(warning, Check.of(system).run());
     assertEquals(
-        List.of(warning), Fuzz.of(system).always("True", n -> true).events(50).run().warnings());
+        List.of(warning), Fuzz.of(system).seed(TestSeed.VALUE).always("True", n -> true).events(50).run().warnings());
     assertEquals(
         List.of(), Check.of(system).check(new Unpromising().properties()).run().warnings());
   }

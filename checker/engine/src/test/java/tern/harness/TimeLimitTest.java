@@ -18,6 +18,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.Isolated;
 import tern.checker.engine.Step;
 import tern.checker.engine.usercode.HangException;
+import tern.testing.TestSeed;
 
 /// A time limit holds wherever a user's code blocks, and loses no violation.
 @Isolated("sets a system property")
@@ -93,14 +94,14 @@ class TimeLimitTest {
   @Test
   void theFuzzerNamesThePathToAStepThatBlocks() {
     within(limit -> {
-      assertHangs("steps so far: To1, To2", Fuzz.of(blockingAt(2)).threads(2).time(limit)::run);
+      assertHangs("steps so far: To1, To2", Fuzz.of(blockingAt(2)).seed(TestSeed.VALUE).threads(2).time(limit)::run);
     });
   }
 
   @Test
   void theFuzzerGivesUpOnAPropertyThatBlocksAtOnce() {
     within(limit -> {
-      var fuzz = Fuzz.of(blockingAt(-1)).always("Stuck", n -> blocksIf(true)).time(limit);
+      var fuzz = Fuzz.of(blockingAt(-1)).seed(TestSeed.VALUE).always("Stuck", n -> blocksIf(true)).time(limit);
       assertHangs("steps so far: none", fuzz::run);
     });
   }
@@ -108,7 +109,7 @@ class TimeLimitTest {
   @Test
   void theFuzzerGivesUpOnSimulatedCodeThatHangs() {
     within(limit -> {
-      var fuzz = Fuzz.simulate(sim -> sim.node("a").step("Block", () -> blocksIf(true)));
+      var fuzz = Fuzz.simulate(sim -> sim.node("a").step("Block", () -> blocksIf(true))).seed(TestSeed.VALUE);
       assertHangs("steps so far: Block at a", fuzz.time(limit)::run);
     });
   }
@@ -116,7 +117,7 @@ class TimeLimitTest {
   @Test
   void theFuzzerKeepsTheViolationsBeforeAHang() {
     within(limit -> {
-      var result = Fuzz.of(blockingAt(30)).always("Small", n -> n < 2).time(limit).run();
+      var result = Fuzz.of(blockingAt(30)).seed(TestSeed.VALUE).always("Small", n -> n < 2).time(limit).run();
       assertEquals(Set.of("Small"), result.violations().keySet());
       assertNames("To30", result.warnings().getFirst());
     });
@@ -225,7 +226,7 @@ class TimeLimitTest {
             sleep(Duration.ofMillis(2));
             sim.node("a").step("Count", () -> count[0]++);
             return count;
-          });
+          }).seed(TestSeed.VALUE);
       var result = fuzz.always("Small", it -> it[0] < 10).untilFirst().time(limit).run();
       assertTrue(begun.get() < 3_000, "a whole reduction tries more schedules");
       assertEquals(Set.of("Small"), result.violations().keySet());
@@ -267,7 +268,7 @@ class TimeLimitTest {
           Fuzz.simulate(sim -> {
             sim.node("a").step("Dawdle", () -> dawdles(limit, calls));
             return calls.get();
-          });
+          }).seed(TestSeed.VALUE);
       var result = fuzz.always("Idle", before -> calls.get() < before + 3).time(limit).run();
       assertEquals(Set.of("Idle"), result.violations().keySet());
       assertTrue(calls.get() < 20, calls::toString);

@@ -168,9 +168,8 @@ final class SpecServiceTest {
   void anExceptionInsideTlcNamesTheActionAndTheState(@TempDir Path directory) throws IOException {
     var definitions =
         """
-        Updated == [[s \\in SUBSET {x} |-> <<0>>] EXCEPT ![{}][1] = 1]
-        Twice(f) == <<[f EXCEPT ![{x}] = <<2>>], [f EXCEPT ![{x}] = <<3>>]>>
-        Move(n) == x' = Twice(Updated)
+        Read(f) == IF DOMAIN TLCEval([f EXCEPT ![{x}] = 2]) = {} THEN 0 ELSE f[{}]
+        Move(n) == x' = Read([[s \\in SUBSET {x} |-> 0] EXCEPT ![{}] = n])
         Spec == x = 0 /\\ [][\\E n \\in {7} : Move(n)]_x
         """;
     try (var service = SpecService.open(Specs.TLC, Specs.own(directory, definitions, ""), 1)) {

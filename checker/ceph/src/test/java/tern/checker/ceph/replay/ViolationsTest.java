@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
-import tern.checker.TLC.SpecService;
+import tern.checker.tlc.SpecService;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.value.Value;
