@@ -31,7 +31,7 @@ import tern.testing.TestSeed;
 /// Connects the replay to jqwik, which runs one property at a time. As a hook, it prints what a
 /// property has covered, and replaces jqwik's report of a failure.
 final class Replay implements AroundPropertyHook {
-  private static final Set<String> ACTIONS = new EventCodec().names().keySet();
+  static final Set<String> ACTIONS = new EventCodec().names().keySet();
   private static Run run = new Run();
 
   /// The progress of one property.
@@ -114,12 +114,15 @@ final class Replay implements AroundPropertyHook {
       return result.mapToFailed(report(failure.get(), context));
     }
     if (run.traces > 0) {
-      System.out.println(
-          Text.format(
-              "Spec and kernel agree on %,d traces with %,d steps, which cover %d of %d actions.",
-              run.traces, run.steps, run.actions.size(), ACTIONS.size()));
+      System.out.println(summary(run.traces, run.steps, run.actions.size()));
     }
     return result;
+  }
+
+  static String summary(long traces, long steps, int actions) {
+    return Text.format(
+        "Spec and kernel agree on %,d traces with %,d steps, which cover %d of %d actions.",
+        traces, steps, actions, ACTIONS.size());
   }
 
   /// Runs outside [EveryActionRuns].
