@@ -17,5 +17,5 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: checker/tern explore paxos
+      - run: checker/tern check cancel
       - run: mvn -B verify

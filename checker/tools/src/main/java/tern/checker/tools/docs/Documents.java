@@ -25,6 +25,7 @@ public final class Documents {
     var findings = Findings.of(spec);
     var edges = coverage.edges(SEED);
     var contents = new TreeMap<String, Map<String, String>>();
+    contents.put("README.md", Map.of("phases", StateDiagram.overview(edges)));
     contents.put(
         "docs/findings.md",
         Map.of(

@@ -86,6 +86,10 @@ final class SamplesTest {
       }
       previous = word;
     }
+    if (arguments.size() == 2 && arguments.getFirst().equals("assignment")) {
+      // The default directory would be in the test's working directory.
+      arguments.add(directory.resolve(arguments.getLast()).toString());
+    }
     var result = InProcess.run(arguments);
     assertNotEquals(Main.BROKEN, result.exitCode(), command + ": " + result.output());
     return result.output().replace(directory + "/", "").replace(HOME + "/", "");
