@@ -1,8 +1,12 @@
 package tern.checker.spark;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.spark.HashPartitioner;
@@ -86,22 +90,8 @@ final class DistributedSearch<S, E> {
     return stored.levels().size() > 1 && last().sum(Level.Part::states) == 0;
   }
 
-  private Level addLevel() {
-    var tasks =
-        new LevelTasks(
-            shipped, stored.directory.address(), hadoop, stored.levels().size(), last().id());
-    var partitions = partitions();
-    var successors =
-        partitions
-            .flatMapToPair(tasks::expand)
-            .partitionBy(new HashPartitioner(stored.partitions()));
-    var results =
-        partitions
-            .zipPartitions(
-                successors,
-                (own, received) -> List.of(tasks.absorb(own.next(), received)).iterator())
-            .collect();
-    successors.rdd().cleanShuffleDependencies(false);
+  private Level addLevel() throws ExecutionException, InterruptedException {
+    var results = runLevel(executors().stream().limit(stored.partitions()).toList());
     var counts = last().counts();
     var values = new ArrayList<Value>();
     for (var result : results) {
@@ -112,17 +102,55 @@ final class DistributedSearch<S, E> {
     return last();
   }
 
+  /// Runs the next level's job on the given executors, or on any if none is given.
+  ///
+  /// Spark lets a task wait even for an executor that is lost, and cannot change a task's
+  /// preference. So a loss cancels the job, and a second job runs on any executors. Spark itself
+  /// handles the losses during that one, and limits the attempts of each task.
+  private List<LevelTasks.Result> runLevel(List<String> executors)
+      throws ExecutionException, InterruptedException {
+    var tasks =
+        new LevelTasks(
+            shipped, stored.directory.address(), hadoop, stored.levels().size(), last().id());
+    var partitions = partitions(executors);
+    var successors =
+        partitions
+            .flatMapToPair(tasks::expand)
+            .partitionBy(new HashPartitioner(stored.partitions()));
+    var job =
+        partitions
+            .zipPartitions(
+                successors,
+                (own, received) -> List.of(tasks.absorb(own.next(), received)).iterator())
+            .collectAsync();
+    while (true) {
+      try {
+        var results = job.get(1, SECONDS);
+        successors.rdd().cleanShuffleDependencies(false);
+        return results;
+      } catch (TimeoutException _) {
+        if (!executors().containsAll(executors)) {
+          job.cancel(/* mayInterruptIfRunning= */ true);
+          return runLevel(List.of());
+        }
+      }
+    }
+  }
+
+  /// Returns the live executors, in the form of Spark's preferred locations.
+  private List<String> executors() {
+    var managers = session.context().env().blockManager().master().getMemoryStatus().keySet();
+    return CollectionConverters.asJava(managers).stream()
+        .filter(it -> !it.isDriver())
+        .map(it -> "executor_" + it.host() + "_" + it.executorId())
+        .sorted()
+        .toList();
+  }
+
   /// Returns the numbers of the partitions. Each prefers one executor for as long as the executors
   /// stay the same, so that it finds its visited set in memory.
-  private JavaRDD<Integer> partitions() {
+  private JavaRDD<Integer> partitions(List<String> executors) {
     var spark = session.context().sc();
-    var managers = spark.env().blockManager().master().getMemoryStatus().keySet();
-    var executors =
-        CollectionConverters.asJava(managers).stream()
-            .filter(it -> !it.isDriver())
-            .map(it -> "executor_" + it.host() + "_" + it.executorId())
-            .sorted()
-            .toList();
     var placed =
         IntStream.range(0, stored.partitions())
             .mapToObj(partition ->

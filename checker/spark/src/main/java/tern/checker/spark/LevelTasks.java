@@ -10,6 +10,8 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.apache.spark.TaskContext;
+import org.apache.spark.TaskKilledException;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.util.SerializableConfiguration;
 import org.jspecify.annotations.Nullable;
@@ -125,6 +127,9 @@ record LevelTasks(
 
     @Override
     public boolean hasNext() {
+      if (TaskContext.get().isInterrupted()) { // Spark does not stop a cancelled task by itself
+        throw new TaskKilledException();
+      }
       return binding.apply(_ -> fill());
     }
 

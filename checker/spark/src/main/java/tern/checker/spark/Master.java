@@ -71,7 +71,7 @@ final class Master {
     return conf.setMaster(master)
         .set("spark.serializer", JavaSerializer.class.getName()) // Kryo cannot send Tern's values
         .setIfMissing("spark.app.name", "tern")
-        .setIfMissing("spark.locality.wait", "1h") // a moved task must read its visited set again
+        .setIfMissing("spark.locality.wait.process", "1h") // a moved task rereads its visited set
         .setIfMissing("spark.ui.enabled", "false")
         .setIfMissing(PATIENCE, master.startsWith("spark://") ? "30s" : "5min");
   }

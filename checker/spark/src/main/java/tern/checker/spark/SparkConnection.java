@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.hadoop.util.ShutdownHookManager;
 import org.apache.logging.log4j.Level;
@@ -100,10 +100,10 @@ final class SparkConnection {
   }
 
   /// Runs Spark jobs, and turns the failure of one into a [UserError].
-  <T> T run(Supplier<T> jobs) {
+  <T> T run(Callable<T> jobs) {
     try {
-      return ((Callable<T>) jobs::get).call(); // Scala does not declare its checked exceptions
-    } catch (SparkException e) {
+      return jobs.call();
+    } catch (SparkException | ExecutionException e) {
       throw explain("a Spark job failed", e);
     } catch (Exception e) {
       if (e instanceof RuntimeException own && !context.sc().isStopped()) {
