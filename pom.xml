@@ -219,7 +219,7 @@
         <version>3.2.0</version>
         <executions>
           <execution>
-            <id>Tern needs a JDK 25 or later, please install one</id>
+            <id>Tern needs a JDK 25 or later, please install one or set JAVA_HOME to it</id>
             <goals><goal>select-jdk-toolchain</goal></goals>
             <configuration><version>[25,)</version></configuration>
           </execution>
