@@ -24,6 +24,19 @@
       <artifactId>tools</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Only for the distribution's lib. No command loads it, so its users supply jqwik itself. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>jqwik</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- TeaVM's libraries for Java in a browser: the JDK's classes, JavaScript interop, and class substitution. -->
     <dependency>
       <groupId>org.teavm</groupId>
