@@ -5,6 +5,8 @@
 # The artifacts that Tern runs from.
 parts=("$home"/{kernel,checker/{runtime,engine,tla,examples,binding,ceph,lab,cli,tools}})
 spark=$home/checker/spark/target
+# Without flock, the file by which this launcher claims the lock. Its name is the launcher's process id.
+claim=''
 
 # Builds the target $1, which is tern, page or spark, unless it is up to date. The functions below read these variables:
 # a build that succeeds writes `stamp` last, and `inputs` tells `find` what to compare with it, besides Tern's sources.
@@ -86,6 +88,11 @@ discard_tern() {
 }
 
 maven() {
+  if [[ -n $claim ]]; then
+    # Maven may outlive a killed launcher, so the claim names it, too. Bash 3.2 does not tell a subshell its own id.
+    sh -c 'echo "$PPID"' >>"$claim"
+    is_running $$ || exit 2 # another build may have found the claim without that id
+  fi
   JAVA_HOME=$jdk exec mvn -B -q -Dstyle.color=never -Dquick -f "$home/pom.xml" "${goals[@]}" >"$log" 2>&1
 }
 
@@ -110,7 +117,9 @@ complaint() {
     grep . "$log" | tail -n 1 || echo 'it is empty, is the disk full?'
 }
 
-# Runs the function $1 under a lock, so that two first uses at the same time do not meet.
+# Runs the function $1 under a lock, so that two first uses at the same time do not meet. The lock is free once the
+# launcher and its Maven have ended, even by `kill -9`. macOS has no flock; elsewhere flock is the better choice, because
+# containers that share a clone do not share process ids.
 with_lock() {
   local folder=$home/checker/target lock=$home/checker/target/build.lock
   { mkdir -p "$folder" && [[ -w $folder ]] && : >>"$lock"; } 2>/dev/null ||
@@ -121,12 +130,40 @@ with_lock() {
     "$1"
     exec 9>&-
   else
-    [[ ! -d $lock.d ]] || printf 'waiting for another build (if there is none, delete %s) ...\n' "$lock.d" >&2
-    until mkdir "$lock.d" 2>/dev/null; do run sleep 0.2; done
-    # shellcheck disable=SC2064 # `lock` is gone when the trap runs
-    trap "rmdir $(printf %q "$lock.d")" EXIT
+    mkdir -p "$lock.d"
+    claim=$lock.d/$$
+    trap 'rm -f "$claim"' EXIT
+    await_sole_claim
     "$1"
+    rm -f "$claim"
     trap - EXIT
-    rmdir "$lock.d"
   fi
+}
+
+# Returns once this launcher has the only claim. Each launcher creates its claim before it looks for others, so of two
+# launchers at least one sees the other, and withdraws for a random time.
+await_sole_claim() {
+  local rival told=''
+  while : >"$claim" && find_rival; do
+    rm -f "$claim"
+    [[ -n $told ]] || printf 'waiting for another build (if there is none, delete %s) ...\n' "$rival" >&2
+    told=yes
+    run sleep "0.$((RANDOM % 300 + 100))"
+  done
+  [[ -f $claim ]] || fail "cannot write to ${claim%/*}, where Tern is to be built"
+}
+
+# Whether another claim has a running launcher or Maven. Sets `rival` to that claim, and deletes abandoned claims.
+find_rival() {
+  for rival in "${claim%/*}"/*; do
+    [[ $rival != "$claim" ]] || continue
+    if is_running "${rival##*/}" || is_running "$(cat "$rival" 2>/dev/null)"; then return 0; fi
+    rm -f "$rival"
+  done
+  return 1
+}
+
+# Whether the process $1 exists, and is not a zombie.
+is_running() {
+  [[ -n $1 ]] && kill -0 "$1" 2>/dev/null && [[ $(ps -o stat= -p "$1" 2>/dev/null) != *Z* ]]
 }

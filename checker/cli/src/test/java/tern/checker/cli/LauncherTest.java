@@ -12,6 +12,8 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the launcher script `checker/tern` and its `build.sh` in a temporary clone, with stub
-/// scripts in place of the JDK and Maven.
+/// scripts in place of the JDK and Maven. Both scripts must also run on macOS, which has bash 3.2
+/// and no `flock`.
 final class LauncherTest {
   private static final Path SCRIPT =
       Path.of(System.getProperty("tern.home", ".."), "checker", "tern");
@@ -39,7 +42,14 @@ final class LauncherTest {
           "checker/cli",
           "checker/tools");
 
+  /// The programs that the scripts and the stubs may use on a system without `flock`.
+  private static final String PROGRAMS =
+      "bash cat cksum env find grep mkdir mv ps readlink rm sh sleep sort tail touch wc";
+
   @TempDir private Path directory = Path.of("");
+
+  /// The launcher's `PATH`, after the directory of the stubs.
+  private String path = System.getenv().getOrDefault("PATH", "");
 
   private record Outcome(int status, String out, String err) {}
 
@@ -84,7 +94,8 @@ final class LauncherTest {
     var builder = new ProcessBuilder(command);
     var environment = builder.environment();
     environment.put("JAVA_HOME", directory.resolve("jdk").toString());
-    environment.put("PATH", directory.resolve("bin") + ":" + environment.get("PATH"));
+    environment.put("PATH", directory.resolve("bin") + ":" + path);
+    environment.put("BASH_COMPAT", "3.2");
     environment.put("LC_ALL", "C");
     return builder;
   }
@@ -195,8 +206,100 @@ final class LauncherTest {
         shell(unpack + "bin/tern --build-page && bin/tern version"));
   }
 
+  /// Replaces the `PATH` by a directory that has only the `PROGRAMS`. They are scripts, because
+  /// JUnit warns about links that lead out of a temporary directory.
+  private void hideFlock() throws IOException {
+    var programs = Files.createDirectory(directory.resolve("programs"));
+    for (var name : PROGRAMS.split(" ", -1)) {
+      var program =
+          Stream.of(path.split(":", -1))
+              .map(folder -> Path.of(folder, name).toAbsolutePath())
+              .filter(Files::isExecutable)
+              .findFirst();
+      if (program.isPresent()) {
+        var text = "#!/bin/sh\nexec '%s' \"$@\"\n".formatted(program.get());
+        assertTrue(Files.writeString(programs.resolve(name), text).toFile().setExecutable(true));
+      }
+    }
+    path = programs.toString();
+  }
+
+  private Path claims() {
+    return home().resolve("checker/target/build.lock.d");
+  }
+
+  private void assertNoClaimIsLeft() throws IOException {
+    try (var files = Files.list(claims())) {
+      assertEquals(List.of(), files.toList());
+    }
+  }
+
   @Test
-  void aKilledBuildIsRepeated() throws Exception {
+  void withoutFlockABuildWaitsForTheMavenOfAKilledLauncher() throws Exception {
+    hideFlock();
+    var resume = directory.resolve("resume");
+    script(
+        "bin/mvn",
+        "kill -9 $PPID; while [[ -d '%s' && ! -e '%s' ]]; do sleep 0.05; done"
+            .formatted(directory, resume));
+    var killed = start("version");
+    assertTrue(killed.waitFor(20, SECONDS));
+    Files.delete(directory.resolve("bin/mvn")); // the running stub keeps its text
+    script("bin/mvn", "[[ -e '%s' ]]".formatted(resume));
+    var next = start("version");
+    assertEquals(
+        "waiting for another build (if there is none, delete %s/%s) ..."
+            .formatted(claims(), killed.pid()),
+        next.errorReader().readLine());
+    Files.createFile(resume);
+    assertEquals(0, outcome(next).status());
+    assertNoClaimIsLeft();
+  }
+
+  @Test
+  void withoutFlockOnlyOneOfSeveralLaunchersBuildsAfterAKilledOne() throws Exception {
+    hideFlock();
+    script("bin/mvn", "kill -9 $PPID");
+    assertEquals(137, run().status());
+    var builds = directory.resolve("builds");
+    script("bin/mvn", "echo build >>'%s'; sleep 0.2".formatted(builds));
+    for (var launcher : List.of(start("version"), start("version"), start("version"))) {
+      assertEquals(0, outcome(launcher).status());
+    }
+    assertEquals("build\n", Files.readString(builds));
+    assertNoClaimIsLeft();
+  }
+
+  @Test
+  void withoutFlockAFailedBuildReleasesTheLock() throws Exception {
+    hideFlock();
+    script("bin/mvn", "echo '[ERROR] no'; exit 1");
+    assertEquals(new Outcome(2, "", failed("[ERROR] no")), run());
+    assertNoClaimIsLeft();
+  }
+
+  /// `BASH_COMPAT` restores old behaviour, but does not switch off newer features.
+  @ParameterizedTest
+  @ValueSource(strings = {"tern", "build.sh"})
+  void theScriptsUseNoCommonFeatureOfBash4(String name) throws IOException {
+    var newer =
+        Pattern.compile(
+            String.join(
+                "|",
+                "\\b(mapfile|readarray|coproc|globstar|lastpipe|BASHPID|EPOCH\\w+|SRANDOM)\\b",
+                "\\b(declare|local|typeset) -\\w*[Aglnu]",
+                "\\bwait -[fnp]|\\[\\[ (! )?-v |\\|&|&>>|;&|\\{\\w+}[<>]",
+                "\\$\\{\\w+(\\[[^]]*])?[,^@]|\\$\\{\\w+\\[-"));
+    var lines = Files.readAllLines(SCRIPT.resolveSibling(name));
+    assertEquals(List.of(), lines.stream().filter(newer.asPredicate()).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aKilledBuildIsRepeated(boolean withoutFlock) throws Exception {
+    if (withoutFlock) {
+      hideFlock();
+    }
     var half = home().resolve("kernel/target/classes/A.class");
     script(
         "bin/mvn",
@@ -204,9 +307,12 @@ final class LauncherTest {
             .formatted(half.getParent(), home(), half));
     assertEquals(137, run().status());
     script("bin/mvn", "mkdir -p '%s' '%s/checker/target/lib'".formatted(half.getParent(), home()));
+    var next = run();
+    // The killed launcher's Maven may not have ended yet.
+    var err = next.err().replaceFirst("^waiting for another build.*\n", "");
     assertEquals(
         new Outcome(0, "C.UTF-8\nversion\n", "building Tern (the last build is not whole) ...\n"),
-        run());
+        new Outcome(next.status(), next.out(), err));
     assertFalse(Files.exists(half));
   }
 
@@ -334,7 +440,8 @@ final class LauncherTest {
         "cp checker/tern checker/renamed; checker/renamed",
         "PATH=checker:$PATH tern",
         "env -u HOME checker/tern",
-        "env SHELLOPTS=noclobber:noglob POSIXLY_CORRECT=1 checker/tern",
+        "set -Cf; export SHELLOPTS; checker/tern",
+        "env POSIXLY_CORRECT=1 checker/tern",
       })
   void theLauncherFindsItsHomeHoweverItIsCalled(String call) throws Exception {
     script("jdk/bin/java", "printf '%s\\n' \"$@\" | grep tern.home");
