@@ -51,7 +51,7 @@ class ExploreCheckpointTest {
   private static String findings(Outcome outcome) {
     return outcome
         .out()
-        .replaceFirst("(?s)Memory\n.*?peak resident set[^\n]*\n", "")
+        .replaceFirst("(?s)Memory\n.*?heap in use[^\n]*\n", "")
         .lines()
         .filter(line ->
             !line.contains(" states per second")

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tools.coverage.AllModels;
 import tern.examples.TwoPhaseCommit;
@@ -23,6 +24,8 @@ final class PlainTlcTest {
     assertEquals(graph.size(), search.sample().states());
     assertEquals(graph.size(), search.expanded());
     assertEquals(graph.transitions(), search.sample().transitions());
-    assertTrue(search.sample().processor() > 0);
+    if (!OS.MAC.isCurrentOs()) { // there, Java cannot read another process's processor time
+      assertTrue(search.sample().processor() > 0);
+    }
   }
 }
