@@ -16,8 +16,21 @@ public final class Launcher {
           .getMethod("main", String[].class)
           .invoke(null, (Object) args);
     } catch (ReflectiveOperationException | LinkageError e) {
-      fail("tern.jar needs the whole directory lib beside it; unpack the distribution again");
+      fail(explain(e));
     }
+  }
+
+  /** Describes the innermost cause, since reflection and class initialisation wrap exceptions. */
+  private static String explain(Throwable failure) {
+    if (failure instanceof ClassNotFoundException) {
+      return "tern.jar needs the whole directory lib beside it, but the class "
+          + failure.getMessage()
+          + " is missing; unpack the distribution again";
+    }
+    Throwable cause = failure.getCause();
+    return cause == null
+        ? "cannot start: " + failure.toString().replaceAll("\\s*\\R\\s*", " ")
+        : explain(cause);
   }
 
   private static void fail(String message) {
