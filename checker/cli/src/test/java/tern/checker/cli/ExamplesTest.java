@@ -24,7 +24,7 @@ final class ExamplesTest {
   void everyExampleLoadsByItsShortNameAndIsListed() {
     var list = tern("models").out();
     for (var name : Examples.NAMES) {
-      var outcome = tern("fuzz", name, "--events", "100");
+      var outcome = tern("fuzz", name, "--events", "100", "--random-seed", "1");
       assertEquals(0, outcome.status(), outcome.toString());
       assertTrue(list.contains("\n" + name + " "), list);
       assertFalse(Files.exists(Installation.models().resolve(name + ".cfg")), name);

@@ -94,7 +94,7 @@ final class FuzzCommandTest {
   @Test
   @Tag("exhaustive")
   void logsAreValid() {
-    tern(0, "fuzz client --protocol sound --events 500 --log TMP/small");
+    tern(0, "fuzz client --protocol sound --events 500 --random-seed 1 --log TMP/small");
     says("all allowed by kernel and spec", 0, "validate TMP/small");
     tern(
         0,
@@ -140,7 +140,7 @@ final class FuzzCommandTest {
   @Test
   void theReportOfAClassListsUncheckedAndUnreachedProperties() {
     var command =
-        "fuzz org.example.Lock --set manner=PATIENT --set giving=true --events 50 --set clients=";
+        "fuzz org.example.Lock --set manner=PATIENT --set giving=true --events 50 --random-seed 1 --set clients=";
     says("novel states\nLiveness is not checked: Free\n", 0, command + 2);
     says("Not reached: Taken\n", 0, command + 0);
     says("\"unreached\":[\"Taken\"]", 0, command + "0 --json");

@@ -158,7 +158,7 @@ final class PageCommandTest {
 
   @Test
   void aFailedFuzzerOrScheduleSavesItsTrace() {
-    var fuzz = Fuzz.of(COUNTER).always("Low", n -> n < 2).sometimes("One", n -> n == 1).events(20);
+    var fuzz = Fuzz.of(COUNTER).seed(1).always("Low", n -> n < 2).sometimes("One", n -> n == 1).events(20);
     for (var graph :
         List.of(failure(fuzz::requireHolds), failure(fuzz.replay("Up", "Up")::requireHolds))) {
       assertEquals("[true,true]", graph.facts(1).get("properties").toString());

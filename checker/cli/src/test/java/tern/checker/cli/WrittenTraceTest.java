@@ -95,7 +95,7 @@ final class WrittenTraceTest {
   @Test
   void aTraceWithoutStepsIsRead() {
     tern(0, "find cancel r0 owns /a --trace TMP/found");
-    tern(1, "fuzz cancel 'r0 owns /a' --events 1 --output TMP");
+    tern(1, "fuzz cancel 'r0 owns /a' --events 1 --random-seed 1 --output TMP");
     tern(0, "replay TMP/found TMP/cancel-situation.ndjson");
   }
 
@@ -141,7 +141,7 @@ final class WrittenTraceTest {
 
   @Test
   void aTraceOfAGeneratedClusterIsReferredToValidate() {
-    tern(0, "fuzz --ranks 2 --directories 5 --protocol sound --events 9 --log TMP/log");
+    tern(0, "fuzz --ranks 2 --directories 5 --protocol sound --events 9 --random-seed 1 --log TMP/log");
     assertContains(tern(2, "explain TMP/log").err(), "tern validate");
   }
 

@@ -65,9 +65,13 @@ final class ConstantValues {
         throw new FaultException(Kind.CONFIG, "the configuration has no constant " + name);
       }
     }
-    Stream.<SymbolNode>concat(Stream.of(root.getConstantDecls()), Stream.of(root.getOpDefs()))
-        .filter(symbol -> values.containsKey(symbol.getName().toString()))
-        .forEach(symbol -> store(symbol, values.get(symbol.getName().toString())));
+    var symbols = Stream.<SymbolNode>concat(Stream.of(root.getConstantDecls()), Stream.of(root.getOpDefs()));
+    for (SymbolNode symbol : symbols.toList()) {
+      Value value = values.get(symbol.getName().toString());
+      if (value != null) {
+        store(symbol, value);
+      }
+    }
     derived.forEach(definition -> definition.setToolObject(toolId, null));
     derived.forEach(this::evaluate);
   }
