@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import rpc.Solution.Mistake;
 import tern.harness.Actor;
@@ -30,6 +31,7 @@ class RpcAssignmentTest extends RpcTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void eachMistakeIsExplained() {
     rejects(Mistake.EXECUTES_EACH_COPY, RpcTest::makesUpForLostReplies, "more often than");
     rejects(Mistake.EXECUTES_OLD_COPIES, RpcTest::toleratesLateAndDuplicateMessages, "more often");

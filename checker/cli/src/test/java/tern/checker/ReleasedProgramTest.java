@@ -66,6 +66,7 @@ final class ReleasedProgramTest {
     "Uses, states 27 violated Honest simulation [Once] replay [Once] same graph 9 12",
     "Patterns, result Honest voter Vote fuzzed [Once] local Buy link FIFO",
   })
+  @Tag("exhaustive")
   void aProgramWithActorsCompilesForJava21AndRuns(String name, String expected) throws Exception {
     var release = RELEASED.resolve("3c3f7c36");
     var sources = release.resolve("program");

@@ -159,7 +159,8 @@ class BoundAndDeadlockTest {
   @Test
   void theFuzzerStopsAtTheBoundAndLeavesLivenessUndecided() {
     var result =
-        Fuzz.of(CUT).seed(TestSeed.VALUE)
+        Fuzz.of(CUT)
+            .seed(TestSeed.VALUE)
             .check(noDeadlock(), Property.leadsTo("On", n -> true, n -> false))
             .check(Property.always("Small", n -> n < 4), Property.always("Tiny", n -> n < 5))
             .events(200)
@@ -176,7 +177,13 @@ class BoundAndDeadlockTest {
         List.of(List.of("Count", "Count")),
         fuzz.run().violations().values().stream().map(Schedule::steps).toList());
     assertEquals(List.of("NoDeadlock"), fuzz.sampler().draw(1, 10).violated());
-    assertTrue(Fuzz.of(STUCK).seed(TestSeed.VALUE).check(noDeadlock(n -> n == 2)).events(200).run().holds());
+    assertTrue(
+        Fuzz.of(STUCK)
+            .seed(TestSeed.VALUE)
+            .check(noDeadlock(n -> n == 2))
+            .events(200)
+            .run()
+            .holds());
   }
 
   @Test
@@ -194,7 +201,14 @@ class BoundAndDeadlockTest {
         done = true;
       }
     }
-    assertTrue(Fuzz.of(Once::new).seed(TestSeed.VALUE).check(noDeadlock(it -> it.done)).events(20).run().holds());
-    assertFalse(Fuzz.of(Once::new).seed(TestSeed.VALUE).check(noDeadlock()).events(20).run().holds());
+    assertTrue(
+        Fuzz.of(Once::new)
+            .seed(TestSeed.VALUE)
+            .check(noDeadlock(it -> it.done))
+            .events(20)
+            .run()
+            .holds());
+    assertFalse(
+        Fuzz.of(Once::new).seed(TestSeed.VALUE).check(noDeadlock()).events(20).run().holds());
   }
 }

@@ -48,7 +48,8 @@ class FuzzTest {
   @Test
   void aGoalIsNoViolationWhetherOrNotItIsReached() {
     var result =
-        Fuzz.of(new Pipe(1)).seed(TestSeed.VALUE)
+        Fuzz.of(new Pipe(1))
+            .seed(TestSeed.VALUE)
             .check(sometimes("All", "123"::equals), sometimes("Never", "4"::equals))
             .events(100)
             .run();

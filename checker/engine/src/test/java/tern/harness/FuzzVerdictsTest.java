@@ -68,10 +68,12 @@ class FuzzVerdictsTest {
             return n == 3 ? Optional.of("Full") : Optional.empty();
           }
         };
-    var result = Fuzz.of(failing).seed(TestSeed.VALUE).sometimes("Full", n -> n > 0).events(50).run();
+    var result =
+        Fuzz.of(failing).seed(TestSeed.VALUE).sometimes("Full", n -> n > 0).events(50).run();
     assertEquals(Set.of("Full"), result.violations().keySet());
     assertEquals(List.of(), result.unreached());
-    var never = Fuzz.of(failing).seed(TestSeed.VALUE).sometimes("Full", n -> false).events(50).run();
+    var never =
+        Fuzz.of(failing).seed(TestSeed.VALUE).sometimes("Full", n -> false).events(50).run();
     assertEquals(List.of("Full"), never.unreached());
   }
 

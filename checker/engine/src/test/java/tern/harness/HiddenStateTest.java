@@ -45,7 +45,8 @@ class HiddenStateTest {
   void aMachineThatChangesItsOwnFieldGetsAWarning() {
     assertWarns("Remembering has changed a field", new Remembering());
     assertEquals(1, Check.of(new Remembering()).onlyLiveness().run().warnings().size());
-    var fuzzed = Fuzz.of(new Remembering()).seed(TestSeed.VALUE).events(100).threads(1).run().warnings();
+    var fuzzed =
+        Fuzz.of(new Remembering()).seed(TestSeed.VALUE).events(100).threads(1).run().warnings();
     assertTrue(fuzzed.toString().contains("Remembering has changed a field"), fuzzed::toString);
     assertEquals(List.of(), Check.of(new Counter()).always("Any", it -> true).run().warnings());
   }

@@ -173,7 +173,9 @@ class PitfallsTest {
 
   @Test
   void theFuzzerWarnsOfAHistoryInWhichNoOperationCompletes() {
-    assertEquals(List.of(History.NO_RESULT), Fuzz.of(reader(false)).seed(TestSeed.VALUE).events(50).run().warnings());
+    assertEquals(
+        List.of(History.NO_RESULT),
+        Fuzz.of(reader(false)).seed(TestSeed.VALUE).events(50).run().warnings());
     assertEquals(List.of(), Fuzz.of(reader(true)).seed(TestSeed.VALUE).events(50).run().warnings());
   }
 
@@ -332,7 +334,8 @@ class PitfallsTest {
     var warning = "properties() is ignored, because Unpromising does not implement Promises";
     assertWarns(warning, Check.of(system).run());
     assertEquals(
-        List.of(warning), Fuzz.of(system).seed(TestSeed.VALUE).always("True", n -> true).events(50).run().warnings());
+        List.of(warning),
+        Fuzz.of(system).seed(TestSeed.VALUE).always("True", n -> true).events(50).run().warnings());
     assertEquals(
         List.of(), Check.of(system).check(new Unpromising().properties()).run().warnings());
   }

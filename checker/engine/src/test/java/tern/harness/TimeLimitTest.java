@@ -94,14 +94,20 @@ class TimeLimitTest {
   @Test
   void theFuzzerNamesThePathToAStepThatBlocks() {
     within(limit -> {
-      assertHangs("steps so far: To1, To2", Fuzz.of(blockingAt(2)).seed(TestSeed.VALUE).threads(2).time(limit)::run);
+      assertHangs(
+          "steps so far: To1, To2",
+          Fuzz.of(blockingAt(2)).seed(TestSeed.VALUE).threads(2).time(limit)::run);
     });
   }
 
   @Test
   void theFuzzerGivesUpOnAPropertyThatBlocksAtOnce() {
     within(limit -> {
-      var fuzz = Fuzz.of(blockingAt(-1)).seed(TestSeed.VALUE).always("Stuck", n -> blocksIf(true)).time(limit);
+      var fuzz =
+          Fuzz.of(blockingAt(-1))
+              .seed(TestSeed.VALUE)
+              .always("Stuck", n -> blocksIf(true))
+              .time(limit);
       assertHangs("steps so far: none", fuzz::run);
     });
   }
@@ -109,7 +115,9 @@ class TimeLimitTest {
   @Test
   void theFuzzerGivesUpOnSimulatedCodeThatHangs() {
     within(limit -> {
-      var fuzz = Fuzz.simulate(sim -> sim.node("a").step("Block", () -> blocksIf(true))).seed(TestSeed.VALUE);
+      var fuzz =
+          Fuzz.simulate(sim -> sim.node("a").step("Block", () -> blocksIf(true)))
+              .seed(TestSeed.VALUE);
       assertHangs("steps so far: Block at a", fuzz.time(limit)::run);
     });
   }
@@ -117,7 +125,12 @@ class TimeLimitTest {
   @Test
   void theFuzzerKeepsTheViolationsBeforeAHang() {
     within(limit -> {
-      var result = Fuzz.of(blockingAt(30)).seed(TestSeed.VALUE).always("Small", n -> n < 2).time(limit).run();
+      var result =
+          Fuzz.of(blockingAt(30))
+              .seed(TestSeed.VALUE)
+              .always("Small", n -> n < 2)
+              .time(limit)
+              .run();
       assertEquals(Set.of("Small"), result.violations().keySet());
       assertNames("To30", result.warnings().getFirst());
     });
@@ -220,13 +233,15 @@ class TimeLimitTest {
     within(limit -> {
       var begun = new AtomicInteger();
       var fuzz =
-          Fuzz.simulate(sim -> {
-            int[] count = {0};
-            begun.incrementAndGet();
-            sleep(Duration.ofMillis(2));
-            sim.node("a").step("Count", () -> count[0]++);
-            return count;
-          }).seed(TestSeed.VALUE);
+          Fuzz.simulate(
+                  sim -> {
+                    int[] count = {0};
+                    begun.incrementAndGet();
+                    sleep(Duration.ofMillis(2));
+                    sim.node("a").step("Count", () -> count[0]++);
+                    return count;
+                  })
+              .seed(TestSeed.VALUE);
       var result = fuzz.always("Small", it -> it[0] < 10).untilFirst().time(limit).run();
       assertTrue(begun.get() < 3_000, "a whole reduction tries more schedules");
       assertEquals(Set.of("Small"), result.violations().keySet());
@@ -265,10 +280,12 @@ class TimeLimitTest {
     within(limit -> {
       var calls = new AtomicInteger();
       var fuzz =
-          Fuzz.simulate(sim -> {
-            sim.node("a").step("Dawdle", () -> dawdles(limit, calls));
-            return calls.get();
-          }).seed(TestSeed.VALUE);
+          Fuzz.simulate(
+                  sim -> {
+                    sim.node("a").step("Dawdle", () -> dawdles(limit, calls));
+                    return calls.get();
+                  })
+              .seed(TestSeed.VALUE);
       var result = fuzz.always("Idle", before -> calls.get() < before + 3).time(limit).run();
       assertEquals(Set.of("Idle"), result.violations().keySet());
       assertTrue(calls.get() < 20, calls::toString);

@@ -68,6 +68,7 @@ final class SameWordsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anOlderTraceIsUncheckedFromItsCorrectionOn() throws Exception {
     var older = RELEASED.resolve("393ba0aa");
     assertEquals(3, read(older.resolve("discover.itf.json")).required("steps").size());

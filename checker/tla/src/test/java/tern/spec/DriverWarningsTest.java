@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -113,6 +114,7 @@ final class DriverWarningsTest {
         "Get(r) == r = n /\\ UNCHANGED n \n Next == Flip",
         "Get(r) == r = n \n Next == Flip \\/ \\E r \\in 0..1 : Get(r) /\\ UNCHANGED n"
       })
+  @Tag("exhaustive")
   void aMethodWhoseOperatorIsNoActionOfNextIsNamed(String definitions, @TempDir Path directory)
       throws IOException {
     class Wrong extends Bit {
@@ -178,6 +180,7 @@ final class DriverWarningsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aKnownBugOfTlcIsReportedByACoverAndByAnAcceptedLog(@TempDir Path directory)
       throws IOException {
     var unused = SmallSpecs.of(directory, Bit.SPEC + "Spec == Init /\\ [][Flip]_n /\\ [](n = 0)\n");

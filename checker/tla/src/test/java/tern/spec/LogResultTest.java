@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,6 +152,7 @@ final class LogResultTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aLineWithTheParametersOfAnActionDoesNotMatchItsNamesakeInAnInstance(@TempDir Path own)
       throws IOException {
     Files.writeString(
@@ -173,6 +175,7 @@ final class LogResultTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theParametersOfAnInstanceAreNotTakenForThoseOfItsAction(@TempDir Path own)
       throws IOException {
     Files.writeString(

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +80,7 @@ final class MessagesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aThirdOfRandomBehavioursDeliverManyMessagesInARowDespiteTimeouts() {
     try (var series = relay.series()) {
       long deep =
@@ -90,6 +92,7 @@ final class MessagesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCoverOfAnEndlessSpecDeliversManyMessagesInARow() {
     var furthest = new AtomicInteger();
     class Counting extends Relay {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.tlc.ActionCall;
@@ -136,6 +137,7 @@ final class SharedHelpersTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aBehaviourThatWasDrawnWithoutHelpersRunsOnADriverThatNeedsThem(@TempDir Path directory)
       throws IOException {
     try (var fresh = SmallSpecs.of(directory, QUEUE).series()) {

@@ -127,6 +127,7 @@ class MigrationConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aFieldThatTheKernelGetsWrongIsNamed() {
     var outcome =
         compare(

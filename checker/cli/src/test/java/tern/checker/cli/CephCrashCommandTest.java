@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +94,7 @@ final class CephCrashCommandTest {
     "moved-path.log, true",
     "moved-path.log, false"
   })
+  @Tag("exhaustive")
   void aMailedCrashKeepsItsVerdict(String name, boolean atSpaces) throws IOException {
     var text = Files.readString(STORED.resolve(name));
     var expected = verdicts(file(text));

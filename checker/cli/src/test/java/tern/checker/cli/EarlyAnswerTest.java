@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ class EarlyAnswerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anInterruptPrintsTheViolationThatTheJsonWouldHaveHad() throws Exception {
     var process = start("check", ENDLESS, "--json");
     try {
@@ -86,6 +88,7 @@ class EarlyAnswerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void assertStatementsOfAClassAreEnabled(@TempDir Path directory) throws Exception {
     var source =
         Files.writeString(

@@ -110,6 +110,7 @@ final class FuzzCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void partitionsAndSlowNodesAreSchedulers() {
     for (var scheduler : List.of("partitions", "slow-nodes")) {
       says(

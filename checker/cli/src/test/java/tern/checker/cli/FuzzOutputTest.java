@@ -233,6 +233,7 @@ final class FuzzOutputTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aDirectoryThatIsNoJavaPackageGetsEverythingButTests() {
     var command = "fuzz cancel --random-seed 1 --output TMP/src/test/java/fuzz-found --events ";
     assertContains(tern(0, command + 1).err(), "fuzz-found, which is not a valid Java name");

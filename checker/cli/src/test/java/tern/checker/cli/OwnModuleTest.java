@@ -221,6 +221,7 @@ final class OwnModuleTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anEditedCopyOfAModuleOfTheSpecIsRefused() throws IOException {
     home.replace("Home.cfg", "Shape <- HomeTree", "Shape = \"one\"");
     var text = Files.readString(Installation.spec().resolve("Migration.tla"));

@@ -14,6 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,6 +125,7 @@ final class PageCommandTest {
         "fuzz --random-seed 1",
         "fuzz --random-seed 1 --network loss"
       })
+  @Tag("exhaustive")
   void aCounterexampleHasOnlyItsOwnStates(String command) {
     var data = data(1, command + " two-phase-commit --set commitsOnMajority=true --format html");
     var graph = new PlayedGraph(data.at("/graphs/0"));
@@ -158,7 +160,8 @@ final class PageCommandTest {
 
   @Test
   void aFailedFuzzerOrScheduleSavesItsTrace() {
-    var fuzz = Fuzz.of(COUNTER).seed(1).always("Low", n -> n < 2).sometimes("One", n -> n == 1).events(20);
+    var fuzz =
+        Fuzz.of(COUNTER).seed(1).always("Low", n -> n < 2).sometimes("One", n -> n == 1).events(20);
     for (var graph :
         List.of(failure(fuzz::requireHolds), failure(fuzz.replay("Up", "Up")::requireHolds))) {
       assertEquals("[true,true]", graph.facts(1).get("properties").toString());

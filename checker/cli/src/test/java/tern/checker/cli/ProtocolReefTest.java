@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.cli.MainTest.Outcome;
@@ -48,6 +49,7 @@ final class ProtocolReefTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCheckpointResumesUnderReef() {
     tern(0, "explore pinned-empty --protocol reef --max-states 20 --checkpoint TMP/c");
     tern(2, "explore --resume TMP/c --protocol seed");

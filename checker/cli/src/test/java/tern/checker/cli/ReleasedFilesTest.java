@@ -145,6 +145,7 @@ final class ReleasedFilesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCorpusReproducesItsViolationsImmediately() {
     var result = json(1, "fuzz cancel --events 1 --random-seed 1 --corpus @cd61b71b/corpus");
     assertEquals(
@@ -199,6 +200,7 @@ final class ReleasedFilesTest {
 
   @ParameterizedTest
   @CsvSource({"terminal", "mermaid"})
+  @Tag("exhaustive")
   void everyStepOfAnOlderTraceIsShown(String format) {
     var name = "cd61b71b/log/client-gather-run.ndjson";
     var text = tern(1, "explain --format " + format + " @" + name).out();
@@ -216,7 +218,8 @@ final class ReleasedFilesTest {
     compile("cd61b71b/own-class/org/example/LockServer.java").close();
     var trace = "@cd61b71b/own-class/LockServer-Exclusive.ndjson";
     assertContains(tern(0, "replay --class-path @classes " + trace).out(), "3 steps");
-    var fuzz = "fuzz org.example.LockServer --set clients=2 --class-path @classes --events 1 --random-seed 1";
+    var fuzz =
+        "fuzz org.example.LockServer --set clients=2 --class-path @classes --events 1 --random-seed 1";
     assertContains(
         tern(1, fuzz + " --random-seed 1 --corpus @cd61b71b/own-class/corpus").out(), "Exclusive");
     assertEquals(List.of("org.example.LockServer-770753dd"), list("cd61b71b/own-class/corpus"));

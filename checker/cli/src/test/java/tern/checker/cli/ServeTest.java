@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.binding.PageStart;
 import tern.checker.binding.userclass.ClassBinding;
@@ -44,6 +45,7 @@ final class ServeTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCallThatHangsIsReportedAndOtherRequestsAreStillAnswered() throws IOException {
     var protocol = served(STALLING, Map.of(), 1);
 

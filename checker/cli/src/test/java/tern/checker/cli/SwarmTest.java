@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.ceph.fuzz.RandomModel;
@@ -40,6 +41,7 @@ final class SwarmTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void bothHalvesWorkWithinTheLimitAndTheResultSaysHowOftenInvariantsAreChecked() {
     var command = "fuzz --swarm --protocol sound --events 4000 --random-seed 1 --threads 2";
     var result =

@@ -304,6 +304,7 @@ final class ValidateCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aLogOfSoundMustHaveAllOfTodaysRepairs() throws IOException {
     var log = Files.readString(Path.of("src/test/resources/released/client-back.ndjson"));
     assertSays(1, "step 26: ExportGoSynced(r1) is not enabled", validate(log));

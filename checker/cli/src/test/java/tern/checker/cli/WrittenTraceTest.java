@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ final class WrittenTraceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aTraceFindsItsModelAfterBothWereCopiedAndTheOriginalChanged() throws IOException {
     model("old/models/own.cfg");
     var traces = Files.createDirectories(directory.resolve("old/traces"));
@@ -141,7 +143,9 @@ final class WrittenTraceTest {
 
   @Test
   void aTraceOfAGeneratedClusterIsReferredToValidate() {
-    tern(0, "fuzz --ranks 2 --directories 5 --protocol sound --events 9 --random-seed 1 --log TMP/log");
+    tern(
+        0,
+        "fuzz --ranks 2 --directories 5 --protocol sound --events 9 --random-seed 1 --log TMP/log");
     assertContains(tern(2, "explain TMP/log").err(), "tern validate");
   }
 

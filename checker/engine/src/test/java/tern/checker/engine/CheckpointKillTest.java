@@ -69,6 +69,7 @@ class CheckpointKillTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aRunWithAFullDiskContinuesAndKeepsTheLastCheckpoint() throws Exception {
     var file = directory.resolve("checkpoint");
     var errors = directory.resolve("errors");

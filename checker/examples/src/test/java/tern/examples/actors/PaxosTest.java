@@ -3,6 +3,7 @@ package tern.examples.actors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.conform.SameGraph;
 import tern.harness.Check;
@@ -20,6 +21,7 @@ class PaxosTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void javaAndTlaHaveTheSameGraph() {
     SameGraph.require(new Paxos(2, 2, false), Path.of("src/main/tla/Paxos.tla"));
   }

@@ -141,6 +141,7 @@ final class BoundsAndMappingsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anErrorInAConstraintIsReportedWithItsCause() throws IOException {
     var comparison = comparison(new Climb(x -> List.of(0, 1, 2)), "CONSTRAINT Broken");
     var message = assertThrows(TlcException.class, comparison::require).getMessage() + "";

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
@@ -48,6 +49,7 @@ final class OrderedSetsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void eachStateKeepsItsOwnOrder(@TempDir Path directory) throws IOException {
     var module = Files.writeString(directory.resolve("Desk.tla"), MODULE);
     assertEquals(5, SameGraph.of(new Desk(), module).withoutNames().require().states());

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
@@ -86,6 +87,7 @@ final class OrderedStateTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aClassThatIgnoresTheOrderKeepsItsCertificate() throws IOException {
     var certificate = compare(it -> it.min().get(), false);
     assertEquals(5, certificate.states());
@@ -93,6 +95,7 @@ final class OrderedStateTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCertificateWarnsOfComparatorsThatMayDiffer() throws IOException {
     var text = compare(Set::head, true).toString();
     assertTrue(text.contains("\nWarning: equal values differ in State.waiting,"), text);

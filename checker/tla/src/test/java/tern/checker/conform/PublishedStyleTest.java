@@ -175,6 +175,7 @@ final class PublishedStyleTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aDifferenceInCaseIsPointedOut() {
     var message = assertThrows(AssertionError.class, comparison(Capital.values(), 0)::require) + "";
     assertTrue(

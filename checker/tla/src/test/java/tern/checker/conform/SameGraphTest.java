@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
@@ -62,12 +63,14 @@ final class SameGraphTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aClassBesideTheModuleIsNotTakenForOperatorsOfTlc() throws IOException {
     Files.writeString(directory.resolve("Counter.class"), "a protocol");
     assertEquals(4, SameGraph.require(new Counter(3), module).states());
   }
 
   @Test
+  @Tag("exhaustive")
   void commentsAndStringsDeclareNothing() throws IOException {
     var noise = "(* (* old *) CONSTANT least *) Text == \"(* CONSTANT other\" \\* CONSTANT x\n";
     Files.writeString(module, COUNTER.replace("CONSTANT", noise + "CONSTANT"));

@@ -102,6 +102,7 @@ final class SpecComparisonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void everyPropertyOfTheClassIsComparedThoughAnotherHasItsName() throws IOException {
     var module = spec(UP_TO_THREE + "Small == x < 3", "");
     Files.delete(directory.resolve("Count.cfg"));
@@ -161,6 +162,7 @@ final class SpecComparisonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aGivenPropertyThatTheSpecLacksIsAnError() throws IOException {
     var module = spec(UP_TO_THREE, "");
     assertEquals(
@@ -172,6 +174,7 @@ final class SpecComparisonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aConstructThatTlcGetsWrongIsWarnedOfThoughTheTestPasses() throws IOException {
     var module =
         spec(
@@ -276,6 +279,7 @@ final class SpecComparisonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aSpecWithoutAnInitialStateDiffers() throws IOException {
     assertEquals(
         """
@@ -297,6 +301,7 @@ final class SpecComparisonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aTranslationMustKeepStatesApart() throws IOException {
     var module = spec("Inc == x' = 1 - x\nSpec == x = 0 /\\ [][Inc]_x", "");
     Files.writeString(module, Files.readString(module).replace("\n", "\r\n"), UTF_16);
@@ -347,6 +352,7 @@ final class SpecComparisonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void noCharacterOfTheConfigurationHidesAnInvariantFromTlc() throws IOException {
     var definitions = UP_TO_THREE + "Any == x < 9\nSmall == x < 2";
     assertEquals(
@@ -356,6 +362,7 @@ final class SpecComparisonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theCertificateWarnsOfFatalFailuresAndRandomChoices() throws IOException {
     var failing =
         new StateMachine<State, Record>() {

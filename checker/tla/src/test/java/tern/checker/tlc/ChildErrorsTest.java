@@ -37,12 +37,14 @@ final class ChildErrorsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aSearchThatTlcAbandonsDoesNotPass() throws IOException {
     String error = error("Spec == x \\in 0..9 /\\ [][x' = x /\\ TLCSet(\"exit\", TRUE)]_x", "", 0);
     assertEquals("TLC stopped before it had explored every state", error);
   }
 
   @Test
+  @Tag("exhaustive")
   void aLivenessPropertyThatCannotBeEvaluatedInTheInitialStateDoesNotPass() throws IOException {
     String error = error("Spec == x = 0 /\\ [][x' = x]_x\nOdd == <>(x[1] = 2)", "PROPERTY Odd", 0);
     assertTrue(error.contains("was applied as a function"), error);

@@ -102,6 +102,7 @@ final class GraphListenerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aStateWithoutStepsIsReportedInTheOrderOfTheSearch() {
     Recorder recorder = all();
     TlcResult result = run(Specs.couriers(false, "SPECIFICATION Spec"), recorder);
@@ -128,6 +129,7 @@ final class GraphListenerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aModelValueIsNotMergedWithTheStringOfItsName(@TempDir Path directory) throws IOException {
     String definitions = "CONSTANT None\nSpec == x = None /\\ [][x' = \"None\"]_x";
     TlcSpec spec = Specs.own(directory, definitions, "CONSTANT None = None");
@@ -138,6 +140,7 @@ final class GraphListenerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aPredicateFollowsTheSubstitutionsOfTheConfiguration(@TempDir Path directory)
       throws IOException {
     String definitions = "Low == x < 1\nHigh == x > 1\nSpec == x = 0 /\\ [][x' = x]_x";
@@ -147,6 +150,7 @@ final class GraphListenerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aSearchThatTheListenerEndsStillHasItsWarnings(@TempDir Path directory) throws IOException {
     String definitions =
         "Spec == x = 0 /\\ [][x' = SubSeq([[n \\in 1..3 |-> 1] EXCEPT ![1] = 2], 1, 2)[1]]_x";
@@ -160,6 +164,7 @@ final class GraphListenerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anInvariantThatTlcChecksIsTrueInEveryReportedState() {
     Recorder recorder = all("LowInv", "DiagonalInv");
     TlcResult result = run(Specs.grid(SIZE, LINES + "\nINVARIANT LowInv"), recorder);
@@ -180,6 +185,7 @@ final class GraphListenerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aListenerCanCancelTheSearch() {
     Recorder recorder = new Recorder(3);
     assertEquals(new Verdict.Cancelled(), run(Specs.grid(2000, LINES), recorder).verdict());
@@ -187,6 +193,7 @@ final class GraphListenerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anErrorInAPredicateIsReportedWithItsPositionAfterTheEarlierStates() {
     Recorder recorder = all("EdgeInv");
     assertEquals(new Verdict.Cancelled(), run(Specs.grid(SIZE, LINES), recorder).verdict());
@@ -198,6 +205,7 @@ final class GraphListenerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anUnknownPredicateIsAFailure() {
     var failed =
         assertInstanceOf(Verdict.Failed.class, run(Specs.grid(2, LINES), all("NoInv")).verdict());

@@ -39,6 +39,7 @@ final class KnownBugsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anotherJarIsProbedForTheBug() throws IOException {
     TlcJar copy = TlcJar.at(Files.copy(Specs.TLC.path(), directory.resolve("tla2tools.jar")));
     assertNotEquals(Specs.TLC, copy);

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ final class ModelValuesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void stringsAndEnumConstantsMatchModelValuesInASpecWithAProofAndAnAlias() throws IOException {
     String definitions =
         """

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ final class PieceSplitterTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
+  @Tag("exhaustive")
   void leavingOutHelpersChangesNoOtherPartOfAStep(long seed) throws IOException {
     try (var spec = open(RandomRelation.definitions(seed))) {
       var states = states(IntStream.range(0, RandomRelation.STATES).toArray());

@@ -72,6 +72,7 @@ final class TlcRunTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anInvariantMayBeViolatedInTheInitialState() {
     var violated =
         verdict(Verdict.InvariantViolated.class, Specs.couriers(true, SPEC + "INVARIANT ReachTwo"));
@@ -79,6 +80,7 @@ final class TlcRunTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aViolatedStepPropertyIsNamed() {
     var violated =
         verdict(
@@ -116,6 +118,7 @@ final class TlcRunTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aFailedAssertionHasItsPlaceAndItsBehaviour() {
     var failed =
         verdict(Verdict.Failed.class, Specs.couriers(true, SPEC + "INVARIANT AssertedInv"));

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.value.Value;
 
@@ -23,6 +24,7 @@ final class PartialValueTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aLargeSetOfRecordsWithSetsIsMatchedWithItsJson() {
     var actual = Value.set(messages(Value.set(Value.of(1))));
     assertTrue(PartialValue.isJsonOf(Value.tuple(messages(Value.tuple(Value.of(1)))), actual));

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.value.Value;
 import tern.tla.trace.NamedCall;
@@ -266,6 +267,7 @@ final class TlcFormsTest {
 
   /// The time limit is far above the time that a linear parser needs.
   @Test
+  @Tag("exhaustive")
   void theCostOfALongTraceIsLinear() {
     StringBuilder text = new StringBuilder();
     String mds = "\"" + "x".repeat(2_000) + "\"";
@@ -279,6 +281,7 @@ final class TlcFormsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anOversizedValueIsRefusedWithAShortMessage() {
     String head = "State 1: <Initial predicate>\n/\\ mds = ";
     for (String value :

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -17,6 +19,12 @@ import tern.tla.trace.ValueReader;
 
 /// Checks that parsing TLC's text for a value returns that value.
 final class ValueReaderProperties {
+  /// jqwik would log that these values have more edge cases than a property has tries.
+  private static final Logger JQWIK = Logger.getLogger("net.jqwik.engine.properties");
+
+  static {
+    JQWIK.setLevel(Level.WARNING);
+  }
 
   @Property(tries = 300)
   void aValuePrintedByTlcIsReadBack(@ForAll("values") Value value) {

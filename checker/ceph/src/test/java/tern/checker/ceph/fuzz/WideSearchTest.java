@@ -73,6 +73,7 @@ final class WideSearchTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void everyReportedViolationReplays() {
     var names = new HashSet<String>();
     for (int seed = 0; seed < 12; seed++) {

@@ -39,6 +39,7 @@ class RefinementProperties {
   }
 
   @Property(tries = TRIES)
+  @Tag("exhaustive")
   void walksOfRandomModelsOfReefRefine(@ForAll("seeds") long seed) {
     walk(seed, true);
   }
@@ -78,6 +79,7 @@ class RefinementProperties {
   }
 
   @Example
+  @Tag("exhaustive")
   void aWalkThatDoesNotRefineShrinksToADiagram() {
     var refinement = withoutAwaitReversal(Models.named("exporter-recovers"));
 

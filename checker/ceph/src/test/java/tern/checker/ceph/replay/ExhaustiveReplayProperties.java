@@ -15,12 +15,12 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcSpec;
 import tern.checker.ceph.codec.EventCodec;
 import tern.checker.ceph.codec.SmallModel;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.replay.ReplayPath.Kind;
+import tern.checker.tlc.TlcJar;
+import tern.checker.tlc.TlcSpec;
 import tern.spec.Spec;
 import tern.testing.TestSeed;
 

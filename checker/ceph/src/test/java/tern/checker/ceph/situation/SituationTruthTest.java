@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tern.checker.ceph.codec.SmallModel;
@@ -46,6 +47,7 @@ final class SituationTruthTest {
 
   @ParameterizedTest
   @MethodSource("models")
+  @Tag("exhaustive")
   void claimsAgreeWithTheKernel(SmallModel small) {
     Model model = small.model();
     Vocabulary vocabulary = Vocabulary.of(model);

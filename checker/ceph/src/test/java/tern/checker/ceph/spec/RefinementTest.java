@@ -28,6 +28,7 @@ final class RefinementTest {
 
   @Test
   @Execution(ExecutionMode.CONCURRENT)
+  @Tag("exhaustive")
   void handoverRefinesOwnership() throws IOException {
     var config = Files.readString(SPEC.resolve("Handover.cfg"));
     var result = run(new TlcSpec(SPEC.resolve("Handover.tla"), config));
@@ -52,6 +53,7 @@ final class RefinementTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theInvariantsOfHandoverAreInductive() throws IOException {
     var config = Files.readString(SPEC.resolve("HandoverInductive.cfg"));
     var result = run(new TlcSpec(SPEC.resolve("Handover.tla"), config));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,7 @@ final class WaitSearchTest {
           lost-flush       | 0 | export | 10 | 10 | STUCK   | c1 never acks the flush
           lost-flush       | 1 | import | 10 | 10 | STUCK   | c1 never acks the flush
           """)
+  @Tag("exhaustive")
   void aWaitIsStuckBeforeTheClusterComesToRest(
       String name, int rank, String kind, int first, int last, Verdict verdict, String reason) {
     var finding = finding(name);

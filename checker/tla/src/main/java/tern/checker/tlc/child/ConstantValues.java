@@ -65,7 +65,8 @@ final class ConstantValues {
         throw new FaultException(Kind.CONFIG, "the configuration has no constant " + name);
       }
     }
-    var symbols = Stream.<SymbolNode>concat(Stream.of(root.getConstantDecls()), Stream.of(root.getOpDefs()));
+    var symbols =
+        Stream.<SymbolNode>concat(Stream.of(root.getConstantDecls()), Stream.of(root.getOpDefs()));
     for (SymbolNode symbol : symbols.toList()) {
       Value value = values.get(symbol.getName().toString());
       if (value != null) {
