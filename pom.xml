@@ -368,7 +368,7 @@
           <failIfNoTests>${tests.required}</failIfNoTests>
           <jvm>${tests.jvm}</jvm>
           <!-- Only failures and each module's total are printed. -->
-          <printSummary>false</printSummary>
+          <statelessTestsetInfoReporter><disable>true</disable></statelessTestsetInfoReporter>
           <redirectTestOutputToFile>${tests.quiet}</redirectTestOutputToFile>
           <!-- One fork: with more, Surefire loads the tests into Maven's own JVM, which may be too old. -->
           <argLine>-Xmx4g -XX:+UseParallelGC ${tests.compiler}</argLine>

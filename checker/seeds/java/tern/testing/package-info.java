@@ -1,2 +1,2 @@
-/// The seed of Tern's own random tests. Every module compiles this package with its tests.
+/// The seed and the shards of Tern's own tests. Every module compiles this package with its tests.
 package tern.testing;

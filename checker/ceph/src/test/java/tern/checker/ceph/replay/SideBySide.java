@@ -197,8 +197,7 @@ final class SideBySide {
     try {
       return request.get();
     } catch (TlcException e) {
-      var text = "After step %d, the spec cannot be evaluated:\n  %s";
-      throw inLastState(Mismatch.NO_SUBJECT, text.formatted(steps(), e.getMessage()));
+      throw inLastState(Mismatch.NO_SUBJECT, "After step %d, the spec cannot be evaluated:\n  %s".formatted(steps(), e.getMessage()));
     }
   }
 
