@@ -18,6 +18,7 @@ import tern.checker.explore.ClusterSystem;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;
 import tern.kernel.KillPoint;
+import tern.testing.Sharded;
 
 /// Tests that the kernel and the spec have the same state graph when a rank crashes at each kill
 /// point.
@@ -46,6 +47,7 @@ class KillPointConformanceTest {
   @Execution(ExecutionMode.CONCURRENT)
   @EnumSource
   @Tag("exhaustive")
+  @Sharded(3)
   void specAndKernelAgreeAfterEachKillPoint(KillPoint point) {
     var model = model(point);
     var graph =

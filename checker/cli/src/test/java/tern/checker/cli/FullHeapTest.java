@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tern.testing.Sharded;
 
 /// Checks that a command reports an error, and no partial result, when a model does not fit in the
 /// heap.
@@ -30,6 +31,7 @@ final class FullHeapTest {
         "check attempts-large --protocol sound",
       })
   @Tag("exhaustive")
+  @Sharded(3)
   void aFullHeapIsReportedInOneLine(String command) throws Exception {
     var words = (command + (command.startsWith("check") ? "" : LARGER)).split(" ");
     var run = TernProcess.start(List.of("-Xmx20m", "-XX:+UseParallelGC"), List.of(words));

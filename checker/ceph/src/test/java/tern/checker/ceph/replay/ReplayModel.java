@@ -43,7 +43,8 @@ record ReplayModel(Config config, Model kernel) {
   static ReplayModel random(long seed) {
     var drawn = seed % 2 == 0 ? RandomModel.deep(seed) : RandomModel.wide(seed);
     var assignments = drawn.constants().entrySet().stream().map(String::valueOf).toList();
-    var protocol = List.of(Protocol.SEED, Protocol.SOUND, Protocol.REEF).get(Math.floorMod(seed, 3));
+    var protocol =
+        List.of(Protocol.SEED, Protocol.SOUND, Protocol.REEF).get(Math.floorMod(seed, 3));
     return new ReplayModel(BASE.changed(assignments, protocol, List.of()));
   }
 

@@ -197,7 +197,9 @@ final class SideBySide {
     try {
       return request.get();
     } catch (TlcException e) {
-      throw inLastState(Mismatch.NO_SUBJECT, "After step %d, the spec cannot be evaluated:\n  %s".formatted(steps(), e.getMessage()));
+      throw inLastState(
+          Mismatch.NO_SUBJECT,
+          "After step %d, the spec cannot be evaluated:\n  %s".formatted(steps(), e.getMessage()));
     }
   }
 

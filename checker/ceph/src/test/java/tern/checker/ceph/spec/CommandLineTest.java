@@ -27,6 +27,7 @@ import tern.checker.tlc.TlcJar;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.invariant.Property.Kind;
+import tern.testing.Sharded;
 import tern.tla.config.Config;
 import tern.tla.support.Cleanup;
 import tern.tla.support.JavaLauncher;
@@ -57,6 +58,7 @@ final class CommandLineTest {
   @Execution(ExecutionMode.CONCURRENT)
   @MethodSource("small")
   @Tag("exhaustive")
+  @Sharded(3)
   void aModelRuns(String model) throws Exception {
     assertHolds(states(model), tlc("-config", model + ".cfg", "MCMigration"));
   }

@@ -20,6 +20,7 @@ import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.Verdict;
+import tern.testing.Sharded;
 import tern.tla.config.Config;
 
 /// Tests with TLC that an acknowledged update survives migrations and crashes (`AcknowledgedInv`).
@@ -55,6 +56,7 @@ final class DurabilityTest {
   @ParameterizedTest
   @MethodSource("models")
   @Tag("exhaustive")
+  @Sharded(3)
   void durabilityHoldsForTheRepairedProtocol(String model) {
     var result = run("Updates", withUpdates(Specs.sound(Specs.model(model))));
     assertEquals(new Verdict.Holds(), result.verdict());

@@ -16,6 +16,7 @@ import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.Verdict;
+import tern.testing.Sharded;
 import tern.tla.config.Config;
 
 /// Tests with TLC that the liveness properties hold on small models, and that each fairness
@@ -35,6 +36,7 @@ class LivenessTest {
   @Execution(ExecutionMode.CONCURRENT)
   @MethodSource("tern.checker.ceph.spec.FairModels#allEnd")
   @Tag("exhaustive")
+  @Sharded(4)
   void everyMigrationEndsWhenEverySourceOfStepsIsFair(String model) {
     assertEquals(new Verdict.Holds(), check(model, "FairSpec", ENDS).verdict());
   }
@@ -43,6 +45,7 @@ class LivenessTest {
   @Execution(ExecutionMode.CONCURRENT)
   @MethodSource("tern.checker.ceph.spec.FairModels#oneUnfairSource")
   @Tag("exhaustive")
+  @Sharded(4)
   void aMigrationNeedNotEndWhenOneSourceOfStepsIsNotFair(
       String model, FairSource without, String property) {
     var verdict = check(model, FairModels.specWithout(without), List.of(property)).verdict();
@@ -53,6 +56,7 @@ class LivenessTest {
   @Execution(ExecutionMode.CONCURRENT)
   @MethodSource("tern.checker.ceph.spec.FairModels#seeds")
   @Tag("exhaustive")
+  @Sharded(4)
   void underSeedAMigrationNeedNotEnd(String model, String property, boolean holds) {
     var config =
         Specs.model(model)

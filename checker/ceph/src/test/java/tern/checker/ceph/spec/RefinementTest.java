@@ -20,6 +20,7 @@ import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.Verdict;
+import tern.testing.Sharded;
 import tern.tla.config.Config;
 
 /// Tests with TLC the refinements that `spec/README.md` lists.
@@ -95,6 +96,7 @@ final class RefinementTest {
         "bystander-dies"
       })
   @Tag("exhaustive")
+  @Sharded(3)
   void oneAttemptOfMigrationRefinesOneMigration(String model) {
     var config = Specs.sound(Specs.model(model)).checking(List.of(), List.of("OneMigrationProp"));
     assertEquals(new Verdict.Holds(), run(Specs.spec("OneAttempt", config)).verdict());

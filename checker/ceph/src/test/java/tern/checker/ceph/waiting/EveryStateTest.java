@@ -41,6 +41,7 @@ import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
+import tern.testing.Sharded;
 
 /// Checks the report in every state of five models and of all findings.
 @Execution(ExecutionMode.CONCURRENT)
@@ -84,6 +85,7 @@ final class EveryStateTest {
   @ParameterizedTest
   @MethodSource("models")
   @Tag("exhaustive")
+  @Sharded(3)
   void everyStateOfAModelIsReportedCorrectly(String name) {
     var allRepairs = Arrays.stream(Repair.values()).map(Repair::toString).toList();
     for (var repairs : List.of(List.<String>of(), allRepairs)) {
@@ -95,6 +97,7 @@ final class EveryStateTest {
   @ParameterizedTest
   @MethodSource("findings")
   @Tag("exhaustive")
+  @Sharded(3)
   void everyStateOfAFindingIsReportedCorrectly(String name) {
     var finding = FINDINGS.get(findings().indexOf(name));
     assertReports(ReplayedFinding.model(SmallModel.SPEC, finding.finding()), states(finding));

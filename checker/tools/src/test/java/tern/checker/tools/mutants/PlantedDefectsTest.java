@@ -27,6 +27,7 @@ import tern.checker.tools.coverage.AllModels;
 import tern.checker.tools.mutants.Outcome.Result;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property.Kind;
+import tern.testing.Sharded;
 
 /// Plants defects in the kernel and in the spec, and tests that each violates the same property on
 /// both sides. Comparing the two state graphs cannot detect a defect that both sides share.
@@ -126,6 +127,7 @@ final class PlantedDefectsTest {
 
   @ParameterizedTest
   @FieldSource("DEFECTS")
+  @Sharded(3)
   void aDefectInTheSpecViolatesItsProperty(Defect defect, @TempDir Path spec) throws IOException {
     plant(defect, spec);
     // A step can violate ExportSucceedsProp and ExportMovesInv at once, and TLC names only the
