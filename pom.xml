@@ -61,7 +61,7 @@
     <surefire.timeout>2400</surefire.timeout>
     <!-- Whether a module fails if none of its tests runs. The profiles that run a single class switch this off. -->
     <tests.required>true</tests.required>
-    <!-- Whether the tests' own output goes to target/surefire-reports. The profiles with drawn seeds or with measurements show it. -->
+    <!-- Whether only failures and each module's total are printed. The tests' output and stack traces are then in target/surefire-reports. -->
     <tests.quiet>true</tests.quiet>
     <!-- Whether the test classes of a module run concurrently. -->
     <tests.classes>same_thread</tests.classes>
@@ -367,8 +367,7 @@
           </includes>
           <failIfNoTests>${tests.required}</failIfNoTests>
           <jvm>${tests.jvm}</jvm>
-          <!-- Only failures and each module's total are printed. -->
-          <statelessTestsetInfoReporter><disable>true</disable></statelessTestsetInfoReporter>
+          <statelessTestsetInfoReporter><disable>${tests.quiet}</disable></statelessTestsetInfoReporter>
           <redirectTestOutputToFile>${tests.quiet}</redirectTestOutputToFile>
           <!-- One fork: with more, Surefire loads the tests into Maven's own JVM, which may be too old. -->
           <argLine>-Xmx4g -XX:+UseParallelGC ${tests.compiler}</argLine>
@@ -570,7 +569,6 @@
       <properties>
         <test>*ReplayProperties</test>
         <excludedGroups/>
-        <tests.quiet>false</tests.quiet>
         <maven.test.skip>false</maven.test.skip>
         <tests.required>false</tests.required>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>

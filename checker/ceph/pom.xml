@@ -16,8 +16,6 @@
   <properties>
     <tests.compiler>${tests.long-compiler}</tests.compiler>
     <tests.classes>concurrent</tests.classes>
-    <!-- The replay prints what it has covered, and the diagram of a failure. -->
-    <tests.quiet>false</tests.quiet>
     <groups>${tests.rest}</groups>
   </properties>
 
@@ -50,6 +48,11 @@
 
   <build>
     <plugins>
+      <!-- The replay prints what it has covered, and the diagram of a failure. -->
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><redirectTestOutputToFile>false</redirectTestOutputToFile></configuration>
+      </plugin>
       <!-- The test fixtures of the kernel and the engine, and those that this module shares with cli. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
