@@ -218,8 +218,7 @@ final class ReleasedFilesTest {
     compile("cd61b71b/own-class/org/example/LockServer.java").close();
     var trace = "@cd61b71b/own-class/LockServer-Exclusive.ndjson";
     assertContains(tern(0, "replay --class-path @classes " + trace).out(), "3 steps");
-    var fuzz =
-        "fuzz org.example.LockServer --set clients=2 --class-path @classes --events 1 --random-seed 1";
+    var fuzz = "fuzz org.example.LockServer --set clients=2 --class-path @classes --events 1";
     assertContains(
         tern(1, fuzz + " --random-seed 1 --corpus @cd61b71b/own-class/corpus").out(), "Exclusive");
     assertEquals(List.of("org.example.LockServer-770753dd"), list("cd61b71b/own-class/corpus"));
@@ -247,8 +246,8 @@ final class ReleasedFilesTest {
     "fuzz --replay steps/source.steps, 1, Once",
     "validate log/rejected.ndjson --spec program/Slots.tla --ignore-key time, 1, rejected.ndjson:5:",
     "fuzz drain --events 1 --random-seed 1 --corpus corpus, 1, StoppedReplicasInv: [^:]*at event 0",
-    "fuzz program/Payments.java --events 1 --random-seed 1 --corpus corpus, 1, Once: [^:]*at event 0",
-    "fuzz program/Slots.tla --set Size=3 --events 1 --random-seed 1 --corpus corpus, 1, Roomy: [^:]*at event 0",
+    "fuzz program/Payments.java --events 1 --corpus corpus, 1, Once: [^:]*at event 0",
+    "fuzz program/Slots.tla --set Size=3 --events 1 --corpus corpus, 1, Roomy: [^:]*at event 0",
     "explore --resume checkpoint/drain.ckpt, 1, 621 states",
   })
   @Tag("exhaustive")
