@@ -6,6 +6,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.fuzz.ClusterTarget;
+import tern.checker.ceph.fuzz.CrashAim;
 import tern.checker.ceph.fuzz.RandomModel;
 import tern.checker.ceph.fuzz.WideSearch;
 import tern.checker.engine.Text;
@@ -17,6 +18,7 @@ import tern.tla.trace.TraceHeader;
 
 /// A run of `tern fuzz --swarm`. It alternates between a *deep* half, which fuzzes one model after
 /// another at length, and a *wide* half, which takes a few cheap walks on each of many models.
+/// Every third of those is a small model whose crashes a [CrashAim] chooses.
 final class SwarmRun {
   /// The number of wide steps that cost about as much as one deep step. The work is divided by this
   /// ratio and not by the clock, so that a seed repeats a run.
@@ -24,6 +26,8 @@ final class SwarmRun {
 
   private static final long STEPS_OF_DEEP_MODEL = 100_000;
   private static final int WALKS_OF_WIDE_MODEL = 4;
+  private static final int WALKS_OF_AIMED_MODEL = 12;
+  private static final int MODELS_PER_AIMED_MODEL = 3;
 
   /// The steps, walks and models of one half.
   private static final class Tally {
@@ -32,7 +36,10 @@ final class SwarmRun {
     int models;
   }
 
-  private record Searched(RandomModel drawn, WideSearch search) {}
+  /// One model of the wide half.
+  ///
+  /// @param aim a fork of the run's aim, which stays unused if the model's crashes are random
+  private record Searched(RandomModel drawn, WideSearch search, int walks, CrashAim aim) {}
 
   private final ModelOptions models;
   private final CephBinding base;
@@ -43,6 +50,7 @@ final class SwarmRun {
   private final SwarmViolations found;
   private final Tally deep = new Tally();
   private final Tally wide = new Tally();
+  private final CrashAim aim = new CrashAim();
   private final SplittableRandom deepSeeds;
   private final SplittableRandom wideSeeds;
 
@@ -150,19 +158,29 @@ final class SwarmRun {
       int count = (int) Math.min(settings.threads(), left);
       var batch = new ArrayList<Searched>();
       for (int i = 0; i < count; i++) {
-        var drawn = RandomModel.wide(wideSeeds.nextLong());
-        var model = drawn.over(base.file(), base.config(), base.head().set().keySet());
-        var search =
-            new WideSearch(model, Cluster.initial(model), wideSeeds.nextLong(), left / count);
-        batch.add(new Searched(drawn, search));
+        batch.add(drawWide(/* number= */ wide.models + i + 1, /* limit= */ left / count));
       }
-      batch.parallelStream().forEach(it -> it.search().walk(WALKS_OF_WIDE_MODEL, settings.steps()));
+      batch.parallelStream().forEach(it -> it.search().walk(it.walks(), settings.steps()));
       batch.forEach(this::tally);
       report.show(() -> found.count() + " found");
     }
   }
 
+  /// Draws the wide half's model with this number, for a search of at most `limit` steps.
+  private Searched drawWide(int number, long limit) {
+    boolean aims = number % MODELS_PER_AIMED_MODEL == 0;
+    long seed = wideSeeds.nextLong();
+    var drawn = aims ? RandomModel.dense(seed) : RandomModel.wide(seed);
+    var model = drawn.over(base.file(), base.config(), base.head().set().keySet());
+    var search = new WideSearch(model, Cluster.initial(model), wideSeeds.nextLong(), limit);
+    var fork = aim.fork();
+    return aims
+        ? new Searched(drawn, search.aimedBy(fork), WALKS_OF_AIMED_MODEL, fork)
+        : new Searched(drawn, search, WALKS_OF_WIDE_MODEL, fork);
+  }
+
   private void tally(Searched searched) {
+    aim.join(searched.aim());
     wide.events += searched.search().steps();
     wide.walks += searched.search().walks();
     wide.models++;

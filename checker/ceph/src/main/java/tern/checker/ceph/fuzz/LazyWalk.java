@@ -1,5 +1,6 @@
 package tern.checker.ceph.fuzz;
 
+import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,7 +12,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tern.kernel.Event;
+import tern.kernel.Rank;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Cluster;
@@ -43,6 +46,12 @@ public final class LazyWalk {
   private static final double FAULT_WITHOUT_IMPORT = 0.04;
   private static final double FAULT_DURING_IMPORT = 0.5;
   private static final double FAULT_DURING_IMPORT_AND_RECOVERY = 0.125;
+
+  /// The most crashes that a walk aims, each of one or more ranks.
+  private static final int AIMED_CRASHES = 2;
+
+  /// The share of aimed walks that put off the journal entries for which nobody waits.
+  private static final double LAZY_JOURNAL_SHARE = 0.6;
 
   private static final Set<Kind> FAULTS =
       EnumSet.of(Kind.FAILURES, Kind.STOPS, Kind.ERRORS, Kind.GONE, Kind.UNMOUNTS, Kind.BLACKLISTS);
@@ -81,13 +90,27 @@ public final class LazyWalk {
 
   private final double usualDelayChance;
   private final double optionalChance;
+  private final @Nullable CrashAim aim;
+  private int crashesToAim;
+
+  /// The ranks that have yet to halt in an aimed crash.
+  private TreeSet<Rank> victims = TreeSet.empty();
+
   private List<Kind> affordableKinds;
   private Cluster state;
   private boolean alive;
 
   /// Creates a walk that begins in `start`.
   public LazyWalk(Model model, Cluster start, SplittableRandom random) {
+    this(model, start, random, /* aim= */ null);
+  }
+
+  /// Creates a walk that begins in `start`.
+  ///
+  /// @param aim chooses all crashes of the walk, or null to leave them to chance
+  public LazyWalk(Model model, Cluster start, SplittableRandom random, @Nullable CrashAim aim) {
     this.model = model;
+    this.aim = aim;
     this.state = start;
     this.affordableKinds = affordable(start.budget());
     this.alive = start.isAlive();
@@ -95,7 +118,15 @@ public final class LazyWalk {
     this.awake = StepSource.all(start);
     // Both probabilities are log-uniform over one order of magnitude.
     this.usualDelayChance = 0.02 * Math.pow(10, random.nextDouble());
-    this.optionalChance = 0.05 * Math.pow(10, random.nextDouble());
+    // An aimed walk has few exports, and lets most of them get far before the next.
+    this.optionalChance = (aim == null ? 0.05 : 0.005) * Math.pow(10, random.nextDouble());
+    if (aim != null) {
+      aim.countWalk();
+      crashesToAim = 1 + random.nextInt(AIMED_CRASHES);
+      if (random.nextDouble() < LAZY_JOURNAL_SHARE) {
+        delayChances.put(Event.JournalSafe.class, 1.0);
+      }
+    }
   }
 
   public Cluster state() {
@@ -115,7 +146,7 @@ public final class LazyWalk {
   /// Takes a step of any kind. Returns false instead if the cluster is at rest, so that only
   /// [#takeOptional] can continue the walk.
   public boolean takeAny() {
-    if (random.nextDouble() < optionalChance && tryOptional()) {
+    if (tryAimedCrash() || (random.nextDouble() < optionalChance && tryOptional())) {
       return true;
     }
     var delayed = new ArrayList<Delayed>();
@@ -259,6 +290,20 @@ public final class LazyWalk {
     return Enabled.andTrim(event).exists(this::take) || take(event);
   }
 
+  /// Halts the next rank of an aimed crash, if one is under way or the aim begins one.
+  private boolean tryAimedCrash() {
+    if (aim != null && victims.isEmpty() && crashesToAim > 0) {
+      victims = aim.victims(model.rules().tree(), state, random);
+      crashesToAim -= victims.isEmpty() ? 0 : 1;
+    }
+    if (victims.isEmpty()) {
+      return false;
+    }
+    var victim = victims.toVector().get(random.nextInt(victims.size()));
+    victims = victims.remove(victim);
+    return take(new Event.Halt(victim));
+  }
+
   private boolean tryOptionalRepeatedly(int attempts) {
     for (int i = 0; i < attempts; i++) {
       if (tryOptional()) {
@@ -272,6 +317,7 @@ public final class LazyWalk {
   private boolean tryOptional() {
     var allowed = affordableKinds.get(random.nextInt(affordableKinds.size()));
     if (tried.contains(allowed)
+        || (allowed == Kind.FAILURES && aim != null)
         || (FAULTS.contains(allowed) && random.nextDouble() > faultChance())) {
       return false;
     }

@@ -30,7 +30,9 @@ public final class RandomModel {
     /// Many exports of nested directories among at least three ranks, and few other features.
     NESTED,
     /// Many features at once.
-    MIXED
+    MIXED,
+    /// Two nested directories that most ranks hold, few exports, and no features.
+    DENSE
   }
 
   private final SplittableRandom random;
@@ -49,12 +51,18 @@ public final class RandomModel {
               case DEEP -> oneOf(1, 1, 2);
               case NESTED -> oneOf(2, 2, 3);
               case MIXED -> oneOf(1, 1, 2, 2, 3, 4);
+              case DENSE -> 2;
             });
     int clients = mixed ? oneOf(0, 0, 1, 1, 2, 3) : oneOf(0, 0, 0, 1);
-    for (int client = clients; client > 0; client--) {
+    for (int client = style == Style.DENSE ? 0 : clients; client > 0; client--) {
       shape = withClient(shape, new Client("c" + client));
     }
-    model = Model.of(style == Style.DEEP ? shape : withFeatures(shape), budget(), TreeSet.empty());
+    model =
+        switch (style) {
+          case DEEP -> Model.of(shape, budget(), TreeSet.empty());
+          case NESTED, MIXED -> Model.of(withFeatures(shape), budget(), TreeSet.empty());
+          case DENSE -> Model.of(shape, denseBudget(), TreeSet.empty());
+        };
   }
 
   /// Draws a model for a few walks, which has many exports.
@@ -66,6 +74,11 @@ public final class RandomModel {
   /// Draws a model for a long search, which has few exports and features, but several failures.
   public static RandomModel deep(long seed) {
     return new RandomModel(new SplittableRandom(seed), Style.DEEP);
+  }
+
+  /// Draws a model for walks whose crashes a [CrashAim] chooses.
+  public static RandomModel dense(long seed) {
+    return new RandomModel(new SplittableRandom(seed), Style.DENSE);
   }
 
   /// Returns the topology and the budgets, as values of `--set` for the model [#BASE].
@@ -95,7 +108,8 @@ public final class RandomModel {
     var roots = owners;
     for (int i = 0; i < size; i++) {
       var candidates = parent.keySet().toVector();
-      var above = style == Style.NESTED && i == 1 ? candidates.last() : any(candidates);
+      boolean nests = style == Style.NESTED || style == Style.DENSE;
+      var above = nests && i == 1 ? candidates.last() : any(candidates);
       // The directories are named a, b, c, ... in the order of their creation.
       var d = new Dir((above.equals(Dir.ROOT) ? "" : above.path()) + "/" + (char) ('a' + i));
       var inherited = owners.get(above).get();
@@ -105,9 +119,10 @@ public final class RandomModel {
       roots = owner.equals(inherited) ? roots : roots.put(d, owner);
     }
     var dirs = parent.keySet().remove(Dir.ROOT).toVector();
+    double held = style == Style.DENSE ? 0.6 : 0.3;
     var holds =
         ranks.foldLeft(
-            TreeMap.<Rank, TreeSet<Dir>>empty(), (all, r) -> all.put(r, some(dirs, 0.3)));
+            TreeMap.<Rank, TreeSet<Dir>>empty(), (all, r) -> all.put(r, some(dirs, held)));
     var exports =
         ranks.flatMap(r -> dirs.flatMap(d -> ranks.remove(r).map(q -> new Rules.Wish(r, d, q))));
     return Shape.plain(ranks.size(), parent, roots, holds, TreeSet.ofAll(exports));
@@ -159,7 +174,7 @@ public final class RandomModel {
     }
     int failures =
         switch (style) {
-          case DEEP -> oneOf(2, 3, 4);
+          case DEEP, DENSE -> oneOf(2, 3, 4);
           case NESTED -> oneOf(0, 1, 2, 3);
           case MIXED -> oneOf(0, 0, 1, 2, 3, 5);
         };
@@ -174,6 +189,20 @@ public final class RandomModel {
         .with(Kind.STOPS, stops)
         .with(Kind.DRAINS, 3 * stops)
         .with(Kind.RESTARTS, chance(0.7) ? stops : 0);
+  }
+
+  /// Draws a few exports and stops, and allows every rank to fail twice.
+  private Budget denseBudget() {
+    int stops = oneOf(0, 0, 1);
+    return Budget.NONE
+        .with(Kind.EXPORTS, oneOf(2, 3, 4))
+        .with(Kind.TRIMS, oneOf(0, 0, 2))
+        .with(Kind.LOOKUPS, oneOf(0, 0, 2))
+        .with(Kind.FAILURES, 2 * ranks.size())
+        .with(Kind.STANDBYS, 2 * ranks.size())
+        .with(Kind.STOPS, stops)
+        .with(Kind.DRAINS, 3 * stops)
+        .with(Kind.RESTARTS, stops);
   }
 
   private boolean chance(double probability) {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.engine.fuzz.Cut;
 import tern.kernel.Event;
@@ -49,6 +50,7 @@ public final class WideSearch {
   private final Cluster start;
   private final SplittableRandom random;
   private final Map<String, Violation> violations = new LinkedHashMap<>();
+  private @Nullable CrashAim aim;
   private long stepsLeft;
   private long steps;
   private int walks;
@@ -73,10 +75,16 @@ public final class WideSearch {
     return Invariants.mustHold().filter(it -> it.kind() == kind);
   }
 
+  /// Lets `next` choose the crashes of all further walks.
+  public WideSearch aimedBy(CrashAim next) {
+    aim = next;
+    return this;
+  }
+
   /// Takes `count` walks. After `length` steps, a walk takes only fair steps until it is at rest.
   public WideSearch walk(int count, int length) {
     for (int i = 0; i < count && stepsLeft > 0; i++) {
-      var walk = new LazyWalk(model, start, random.split());
+      var walk = new LazyWalk(model, start, random.split(), aim);
       boolean endedAtRest = takeAnySteps(walk, length);
       if (!endedAtRest) {
         settle(walk);
