@@ -89,4 +89,20 @@ AdjustBoundedSubtreeAuth(t, d, bounds, auth) ==
 (* (MDCache::verify_subtree_bounds).                                       *)
 VerifySubtreeBounds(t, d, bounds) ==
     Check(t, Bounds(t.mds, d) = bounds, "VerifySubtreeBounds")
+
+(***************************************************************************)
+(* Records that `auth` is the authority from d down to `bounds`, as        *)
+(* another rank has said in a notification, a claim or a report of an      *)
+(* import. Each of these can be out of date when it arrives. With the      *)
+(* repair KeepOwnSubtrees, this neither changes nor creates a pair that    *)
+(* names this rank.                                                        *)
+(***************************************************************************)
+AcceptHearsay(t, d, bounds, auth) ==
+    LET m == t.mds
+        mine(pair) == m.rank \in {pair[1], pair[2]}
+        stops == {x \in Below[d] \cap Held(m) : x \in bounds \/ mine(m.cache[x].dirAuth)}
+        assign(ends) == TrySubtreeMerge(VerifySubtreeBounds(AdjustBoundedSubtreeAuth(t, d, ends, auth), d, ends), d)
+    IN IF "KeepOwnSubtrees" \notin Repairs THEN assign(bounds \cap Held(m))
+       ELSE IF mine(auth) \/ mine(AuthorityOf(m, d)) THEN t
+       ELSE assign({x \in stops : Path[x] \cap stops = {x}})
 =============================================================================

@@ -16,12 +16,9 @@ LOCAL Msg == INSTANCE MdsMessages
 LOCAL Believe(t, message) ==
     LET m == t.mds
         d == message.dir
-        have == message.bounds \cap Held(m)
-        adjusted == AdjustBoundedSubtreeAuth(t, d, have, message.newAuth)
-        verified == VerifySubtreeBounds(adjusted, d, have)
     IN IF d \notin Held(m) THEN t
        ELSE IF AuthorityOf(m, d) # message.oldAuth THEN t
-       ELSE TrySubtreeMerge(verified, d)
+       ELSE AcceptHearsay(t, d, message.bounds, message.newAuth)
 
 LOCAL HandleNotify(t, from, message) ==
     LET ack == Msg!MExportDirNotifyAck(message.dir, message.tid, message.newAuth)

@@ -54,9 +54,10 @@ LOCAL ExportReverse(t, d) ==
 
 LOCAL Revert(t, d, state) ==
     LET merge(x) == IF IsSubtreeRoot(x.mds, d) THEN TrySubtreeMerge(x, d) ELSE x
+        woken == IF FlushUnconnected THEN Wake(t, "Connection", d) ELSE t
     IN CASE state = "LOCKING" -> AuthUnpinOn(CountLocked(t), d)
          [] state = "DISCOVERING" -> AuthUnpinOn(UnfreezeTree(t, d), d)
-         [] state = "FREEZING" -> Then(UnfreezeTree(t, d), merge)
+         [] state = "FREEZING" -> Then(UnfreezeTree(woken, d), merge)
          [] state = "PREPPING" -> Thaw(UnpinBounds(t, d), d)
          [] state \in {"WARNING", "EXPORTING"} -> ExportReverse(t, d)
 

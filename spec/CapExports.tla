@@ -44,17 +44,27 @@ LOCAL InTransit(t, d, flag) ==
 
 LOCAL IsInTransit(m, d) == AwaitCapExports /\ \E c \in DOMAIN CapsOn(m, d) : CapsOn(m, d)[c].importing
 
+LOCAL OfferCapsOnce == "OfferCapsOnce" \in Repairs
+
+(* The clients whose caps on the file in d this rank may export. With the  *)
+(* repair OfferCapsOnce, it must be able to redirect them, since a later   *)
+(* export waits for them. It cannot do so if the session ends first, or if *)
+(* the client has already released the cap.                                *)
+LOCAL OfferedCaps(m, d) ==
+    {c \in DOMAIN CapsOn(m, d) : OfferCapsOnce => MayFindIdle(m, c) /\ "EXPORTINGCAPS" \notin m.cache[d].state}
+
 (* Sends the caps on the file in d to the authority (export_caps).         *)
 (* Nautilus keeps no record of this, so a second MGatherCaps makes it send *)
 (* the same caps again.                                                    *)
 ExportCaps(t, d) ==
     LET m == t.mds
         dest == AuthorityOf(m, d)[1]
-        export == Msg!MExportCaps(d, ExportedCaps(m, {d})[d])
-        capped == Check(t, CapsOn(m, d) # Empty, "ExportCapsNone")
+        export == Msg!MExportCaps(d, Drop(ExportedCaps(m, {d})[d], Clients \ OfferedCaps(m, d)))
+        capped == Check(t, OfferedCaps(m, d) # {}, "ExportCapsNone")
         foreign == Check(capped, ~m.cache[d].auth, "ExportCapsAuth")
         single == Check(foreign, ~IsAmbiguous(AuthorityOf(m, d)), "ExportCapsAmbiguous")
-    IN IF dest \in Ranks THEN Send(InTransit(single, d, TRUE), dest, export) ELSE single
+        offered == IF OfferCapsOnce THEN Flag(single, d, "EXPORTINGCAPS") ELSE single
+    IN IF dest \in Ranks THEN Send(InTransit(offered, d, TRUE), dest, export) ELSE single
 
 (***************************************************************************)
 (* HandleGatherCaps(r, p)      WHO: a replica holder                       *)
@@ -67,7 +77,7 @@ LOCAL HandleGather(t, from, message) ==
     LET m == t.mds
         d == message.dir
     IN IF d \notin Held(m) THEN t
-       ELSE IF CapsOn(m, d) = Empty \/ m.cache[d].auth \/ IsAmbiguous(AuthorityOf(m, d)) THEN t
+       ELSE IF OfferedCaps(m, d) = {} \/ m.cache[d].auth \/ IsAmbiguous(AuthorityOf(m, d)) THEN t
        ELSE IF IsInTransit(m, d) THEN t
        ELSE ExportCaps(t, d)
 
@@ -126,8 +136,9 @@ LOCAL LoggedCaps(t, entry) ==
             [capId |-> cap.capId, issueSeq |-> cap.seq, mseq |-> cap.mseq, instance |-> t.mds.incarnation]
         answer(c) == IF c \in DOMAIN entry.sessions THEN imported(CapsOn(taken.mds, d)[c])
                      ELSE NoImportedCap(t.mds)
+        listed == IF OfferCapsOnce THEN DOMAIN entry.caps ELSE unmet    \* a refusal lists no cap
         ack == Msg!MExportCapsAck(d, TLCEval([c \in unmet |-> answer(c)]),
-                                  TLCEval([c \in unmet |-> entry.caps[c].capId]))
+                                  TLCEval([c \in listed |-> entry.caps[c].capId]))
     IN AuthUnpinOn(IF unmet = {} /\ ~AwaitCapExports THEN taken ELSE Send(taken, entry.from, ack), d)
 
 LoggedImportCaps(r) == /\ Complete(r, {"ESessions"}, LoggedCaps)
@@ -147,9 +158,10 @@ LOCAL HandleCapsAck(t, from, message) ==
             LET caps == CapsOn(x.mds, d)
                 export == Msg!CapExport(d, caps[c].capId, caps[c].mseq, peer(message.imported[c]))
             IN WithCaps(TellCounted(x, c, export), d, Drop(caps, {c}))
+        answered == IF message.capIds = Empty THEN Unflag(t, d, "EXPORTINGCAPS") ELSE t
     IN IF d \notin Held(t.mds) THEN t
        ELSE IF t.mds.cache[d].auth THEN Check(t, IgnoreLateCapsAck, "HandleExportCapsAckAuth")
-       ELSE FoldClients(tell, InTransit(t, d, FALSE), {c \in DOMAIN message.imported : is(c)})
+       ELSE FoldClients(tell, InTransit(answered, d, FALSE), {c \in DOMAIN message.imported : is(c)})
 
 HandleExportCapsAck(r, p) == /\ Receive(r, p, "MExportCapsAck", HandleCapsAck)
 

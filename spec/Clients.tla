@@ -79,7 +79,8 @@ LOCAL Closed(k, r) ==
 ClientHandleSession(c, r) ==
     LET message == Head(calls[c][r].down)
         k == clients[c]
-        type == IF r \in DOMAIN k.sessions THEN message.type ELSE ""
+        mustAnswer == "AlwaysRespond" \in Repairs /\ message.type = "FlushMsg"
+        type == IF r \in DOMAIN k.sessions \/ mustAnswer THEN message.type ELSE ""
         counted == IF k.sessions[r] = "opening" /\ Pushes(k, r) = 0
                    THEN WithPushes(k, r, OptionalField(message, "seq", 0)) ELSE k
         next == CASE type = "SessionOpen" -> [counted EXCEPT !.sessions[r] = "open"]
@@ -106,6 +107,16 @@ ClientHandleSession(c, r) ==
 (***************************************************************************)
 LOCAL Replaced_(k, p) == p.rank \in DOMAIN k.instances /\ p.instance < k.instances[p.rank]
 
+(* Whether the client has the cap that rank r has exported. *)
+LOCAL HasCapOf(k, r, message) == HasCap(k, message.dir, r) /\ k.caps[message.dir][r].capId = message.capId
+
+(* Whether a CapExport sends the client to the cap's new rank. With the    *)
+(* repair AlwaysRespond, it does even if the client has given up the cap.  *)
+LOCAL Redirects(k, r, message) ==
+    /\ message.type = "CapExport" /\ r \in DOMAIN k.sessions /\ message.peer.capId # 0
+    /\ IF HasCapOf(k, r, message) THEN ~(MatchCapExport /\ Replaced_(k, message.peer))
+       ELSE "AlwaysRespond" \in Repairs /\ ~Replaced_(k, message.peer)
+
 LOCAL CapExport(k, r, message) ==
     LET d == message.dir
         p == message.peer
@@ -119,15 +130,14 @@ LOCAL CapExport(k, r, message) ==
                          THEN theirs([cap EXCEPT !.seq = p.seq - 1])
                          ELSE IF ReplaceStaleCap THEN theirs(cap) ELSE k
                  ELSE theirs([capId |-> p.capId, seq |-> p.seq - 1, mseq |-> p.mseq])
-        opened == IF p.rank \in DOMAIN k.sessions THEN moved
-                  ELSE [moved EXCEPT !.sessions = Put(@, p.rank, "opening")]
+        opened(x) == IF p.rank \in DOMAIN k.sessions THEN x
+                     ELSE [x EXCEPT !.sessions = Put(@, p.rank, "opening")]
         left == IF counts /\ HasCap(k, d, p.rank) THEN [k EXCEPT !.authCap[d] = p.rank] ELSE k
-    IN IF ~HasCap(k, d, r) THEN k
-       ELSE IF k.caps[d][r].capId # message.capId THEN k
+    IN IF ~HasCapOf(k, r, message) THEN IF Redirects(k, r, message) THEN opened(k) ELSE k
        ELSE IF MatchCapExport /\ Replaced_(k, p)
        THEN [RemoveCap(left, d, r) EXCEPT !.unheard = @ \cup {d}]
        ELSE IF p.capId = 0 THEN RemoveCap(k, d, r)     \* the other rank has issued no cap
-       ELSE RemoveCap(opened, d, r)
+       ELSE RemoveCap(opened(moved), d, r)
 
 (* Whether the client's cap from the exporting rank was issued by a later  *)
 (* incarnation than the exported cap. A cap that the client has merely     *)
@@ -156,7 +166,8 @@ LOCAL CapImport(k, r, message) ==
                ELSE [capId |-> message.capId, seq |-> message.seq, mseq |-> message.mseq]
         added == AddCap(k, d, r, cap)
         counts == d \notin DOMAIN k.authCap \/ k.caps[d][k.authCap[d]].mseq < cap.mseq
-        auth == IF counts THEN [added EXCEPT !.authCap = Put(@, d, r)] ELSE added
+        inherits == "InheritAuthCap" \in Repairs /\ HasExported(k, message) /\ k.authCap[d] = message.peer.rank
+        auth == IF counts \/ inherits THEN [added EXCEPT !.authCap = Put(@, d, r)] ELSE added
     IN IF HasExported(k, message) THEN RemoveCap(auth, d, message.peer.rank) ELSE auth
 
 LOCAL CapGrant(k, r, message) ==
@@ -211,7 +222,8 @@ ClientHandleCaps(c, r) ==
         dies == AboutOtherCap(k, r, message) \/ (opens /\ HasNoAddress(p) /\ ~OpenWhenUp)
         aborted == IF opens THEN [k EXCEPT !.sessions = Put(@, p, "OpenMdsSessionAddress")]
                    ELSE [k EXCEPT !.sessions = Put(@, r, "AddUpdateCapId")]
-        asked == IF opens THEN Speak(Take(c, r), c, p, Msg!RequestOpen) ELSE Take(c, r)
+        repeats == "AlwaysRespond" \in Repairs /\ Redirects(k, r, message) /\ next.sessions[p] = "opening"
+        asked == IF opens \/ repeats THEN Speak(Take(c, r), c, p, Msg!RequestOpen) ELSE Take(c, r)
     IN /\ Takes(c, r, {"CapExport", "CapImport", "CapGrant"})
        /\ ~Awaits(k, message)
        /\ clients' = [clients EXCEPT ![c] = IF leaves THEN k ELSE IF dies THEN aborted ELSE next]
@@ -244,6 +256,25 @@ ClientReconnect(c, r) ==
                   !.instances = Put(@, r, Head(calls[c][r].down).instance)]]
        /\ calls' = IF says.type = "Silence" /\ IsBlacklisted(k) THEN Take(c, r)
                    ELSE Speak(Take(c, r), c, r, says)
+       /\ UNCHANGED <<mds, net, maps, monitor, budget>>
+
+(***************************************************************************)
+(* ClientHandleMdsMap(c, r)      WHO: client                               *)
+(* CEPH: Client::handle_mds_map                                            *)
+(* The client learns that rank r has stopped, and closes the session that  *)
+(* it still has with r, which discards its messages to r. As with a new    *)
+(* incarnation, the model assumes that the client has handled the rank's   *)
+(* last message by then.                                                   *)
+(***************************************************************************)
+ClientHandleMdsMap(c, r) ==
+    LET next == Closed(clients[c], r)
+    IN /\ monitor.map.state[r] = "stopped"
+       /\ calls[c][r].down = <<>>
+       /\ r \in DOMAIN clients[c].sessions
+       /\ Alive
+       /\ IF IsUnmounting(next) /\ next.sessions = Empty THEN Disappear(c)
+          ELSE /\ clients' = [clients EXCEPT ![c] = next]
+               /\ calls' = [calls EXCEPT ![c][r].up = <<>>]
        /\ UNCHANGED <<mds, net, maps, monitor, budget>>
 
 ---------------------------------------------------------------------------

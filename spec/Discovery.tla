@@ -55,8 +55,9 @@ AddReplicaDir(t, d, nonce, from) ==
         inode == InodeAuthority(m, d)
         added == [t EXCEPT !.mds.cache = Put(@, d, ReplicaDirfrag(Inherit, nonce))]
         rooted == from # inode[1] \/ IsAmbiguous(inode) \/ d = Root
+        renewed == IF m.cache[d].auth THEN t ELSE [t EXCEPT !.mds.cache[d].nonce = nonce]
     IN IF d \in Held(m)
-       THEN IF m.cache[d].auth THEN t ELSE [t EXCEPT !.mds.cache[d].nonce = nonce]
+       THEN IF "WakeOnRenewal" \in Repairs THEN Wake(renewed, "Dir", d) ELSE renewed
        ELSE Wake(IF rooted THEN [added EXCEPT !.mds.cache[d].dirAuth = Sole(from)] ELSE added, "Dir", d)
 
 AddReplicaInode(t, d) ==

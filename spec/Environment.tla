@@ -229,7 +229,7 @@ TrimEmptyImport(r, d) ==
 (***************************************************************************)
 StartSegment(r) ==
     LET m == mds[r]
-        doubtful == {d \in DOMAIN m.imports : m.imports[d].state \in {"LOGGINGSTART", "ACKING", "FINISHING"}}
+        doubtful == {d \in DOMAIN m.imports : m.imports[d].state \in {"LOGGINGSTART", "ACKING", "FINISHING", "ANNOUNCING"}}
         unsure == doubtful \cup DOMAIN m.ambiguousImports
         mine == {d \in Held(m) : AuthorityOf(m, d)[1] = r}
         standing(d) == IF SubtreeRoot(m, d) \in unsure THEN "ambiguous" ELSE "owned"

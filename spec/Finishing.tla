@@ -4,7 +4,7 @@
 (* the export. This module also handles every ack of a bystander, in any   *)
 (* phase.                                                                  *)
 (***************************************************************************)
-EXTENDS Exporting, Reversing, Audit
+EXTENDS Exporting, Taking, Audit
 LOCAL Msg == INSTANCE MdsMessages
 
 (* Turns the exported dirfrags into replicas, and tells the clients that   *)
@@ -55,7 +55,7 @@ ExportLoggedFinish(r) == /\ Complete(r, {"EExport"}, LoggedFinish)
 
 ---------------------------------------------------------------------------
 (***************************************************************************)
-(* HandleExportNotifyAck(r, p)      WHO: exporter, or importer in ABORTING *)
+(* HandleExportNotifyAck(r, p)      WHO: exporter, or importer             *)
 (* CEPH: handle_export_notify_ack                                          *)
 (* A bystander acknowledges the warning, the new owner, or the             *)
 (* cancellation. The handler does not compare the attempt; it only         *)
@@ -74,10 +74,12 @@ HandleNotifyAck(t, from, message) ==
         e == m.exports[d]
         warned == [t EXCEPT !.mds.exports[d].warningAckWaiting = @ \ {from}]
         notified == [t EXCEPT !.mds.exports[d].notifyAckWaiting = @ \ {from}]
+        importing(state) == d \in DOMAIN m.imports /\ m.imports[d].state = state
     IN IF d \notin Held(m) THEN Check(t, IgnoreAckForMissingDir, "HandleExportNotifyAckDir")
        ELSE IF d \notin DOMAIN m.exports
-       THEN IF d \in DOMAIN m.imports /\ m.imports[d].state = "ABORTING"
-            THEN ImportAbortHeard(t, d, from) ELSE t
+       THEN CASE importing("ABORTING") -> ImportAbortHeard(t, d, from)
+              [] importing("ANNOUNCING") -> AnnouncedToBystander(t, d, from)
+              [] OTHER -> t
        ELSE IF e.state = "WARNING" /\ from \in e.warningAckWaiting
        THEN IF warned.mds.exports[d].warningAckWaiting = {} THEN ExportGo(warned, d) ELSE warned
        ELSE IF e.state = "NOTIFYING" /\ from \in e.notifyAckWaiting

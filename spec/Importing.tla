@@ -15,7 +15,8 @@ Import(t, d, entry) == [t EXCEPT !.mds.imports = Put(@, d, entry)]
 LOCAL DiscoverAck(message, success) == Msg!MExportDirDiscoverAck(message.dir, message.tid, success)
 
 LOCAL Decline(t, from, message) ==
-    LET erased == IF EraseDeclinedImport /\ Attempt(t.mds, message.dir, from, message)
+    LET erased == IF /\ EraseDeclinedImport /\ Attempt(t.mds, message.dir, from, message)
+                     /\ "KeepOwnSubtrees" \in Repairs => t.mds.imports[message.dir].state = "DISCOVERING"
                   THEN ImportReverseDiscovering(t, message.dir) ELSE t
     IN Send(erased, from, DiscoverAck(message, FALSE))
 
@@ -125,8 +126,9 @@ LOCAL HandlePrep(t, from, message) ==
         d == message.dir
         based == Check(AddReplicaDir(t, d, message.nonce, from),
                        d \in Held(m) => ~m.cache[d].auth, "HandleExportPrepAuth")
+        bystanders == {q \in message.bystanders : "ForgetDeparted" \in Repairs => m.map.state[q] \in Serving}
         entered == Import(based, d, [state |-> "PREPPING", peer |-> from, tid |-> m.imports[d].tid,
-                                     bounds |-> message.bounds, bystanders |-> message.bystanders])
+                                     bounds |-> message.bounds, bystanders |-> bystanders])
         moved == Flag(Unpin(KillAt(entered, "ImportPrepping"), d, "IMPORTING"), d, "IMPORTING")
     IN IF d \notin DOMAIN m.imports THEN Check(t, FALSE, "HandleExportPrepEntry")
        ELSE IF m.imports[d].state # "DISCOVERED" THEN Check(t, FALSE, "HandleExportPrepState")

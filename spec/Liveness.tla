@@ -55,6 +55,7 @@ LOCAL JournalStep(r) ==
 LOCAL OwesClientStep(r) ==
     \/ OwesFlush(r) \/ OwesClient(r) \/ OwesReconnect(r)
     \/ Alive /\ \E c \in Clients : calls[c][r].down # <<>>
+    \/ Alive /\ monitor.map.state[r] = "stopped" /\ \E c \in Clients : r \in DOMAIN clients[c].sessions
 
 LOCAL ClientStep(r) ==
     \/ \E d \in Dirs : ExportSessionsFlushed(r, d)
@@ -62,6 +63,7 @@ LOCAL ClientStep(r) ==
     \/ \E c \in Clients : FindIdleSessions(r, c) \/ KillSession(r, c) \/ ApplyBlacklist(r, c)
     \/ \E c \in Clients : HandleClientReconnect(r, c) \/ ReconnectTick(r, c) \/ ClientReconnect(c, r)
     \/ \E c \in Clients : ClientHandleSession(c, r) \/ ClientHandleCaps(c, r) \/ DropCall(c, r)
+    \/ \E c \in Clients : ClientHandleMdsMap(c, r)
 
 LOCAL Request(r) ==
     \/ \E d \in Dirs : AuthUnpin(r, d) \/ ReleaseLock(r, d) \/ DirCommitted(r, d)

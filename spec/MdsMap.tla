@@ -20,19 +20,16 @@ LOCAL ForgetBystander(t, d, who) ==
        ELSE IF e.state = "CANCELLING" /\ last THEN CancelHeard(unnotified, d)
        ELSE unnotified
 
-(* Whether the flush of the export of d waits for a client that has not    *)
-(* connected, as it may with the repair FlushUnconnected.                  *)
-LOCAL AwaitsUnconnected(m, d) ==
-    \E c \in DOMAIN Sessions(m) :
-        ~Sessions(m)[c].connected /\ \E f \in Sessions(m)[c].flushes : f.dir = d /\ f.tid = m.exports[d].tid
-
+(* Handles an export after the failure or stop of rank `who`. Cancelling   *)
+(* it after its prep is safe only during a recovery, which waits until the *)
+(* importer has handled the cancel.                                        *)
 LOCAL ExportWithout(t, d, who) ==
     LET e == t.mds.exports[d]
+        continues == "ContinueAfterStop" \in Repairs /\ e.peer # who /\ ~Degraded(t.mds)
     IN IF d \notin DOMAIN t.mds.exports THEN t
+       ELSE IF e.state = "PREPPING" /\ continues THEN t
        ELSE IF e.peer = who \/ e.state \in {"LOCKING", "DISCOVERING", "FREEZING", "PREPPING"}
        THEN ExportTryCancel(t, d, TRUE)     \* does nothing if the export is CANCELLING
-       ELSE IF e.state = "WARNING" /\ AwaitsUnconnected(t.mds, d)
-       THEN ExportTryCancel(ForgetBystander(t, d, who), d, TRUE)
        ELSE ForgetBystander(t, d, who)
 
 LOCAL ImportWithoutBystander(t, d, who) ==
@@ -41,6 +38,7 @@ LOCAL ImportWithoutBystander(t, d, who) ==
         e == forgotten.mds.imports[d]
         held == Check(forgotten, d \in Held(t.mds), "HandleMdsFailureOrStopDir")
     IN IF ~known THEN t
+       ELSE IF e.state = "ANNOUNCING" THEN AnnouncedToBystander(t, d, who)
        ELSE IF e.state # "ABORTING" THEN forgotten
        ELSE IF e.bystanders = {} THEN ImportReverseUnfreeze(held, d) ELSE held
 
@@ -63,7 +61,7 @@ LOCAL ImportWithoutPeer(t, d, who) ==
          [] e.state = "LOGGINGSTART" -> ImportReverse(held, d)
          [] e.state = "ACKING" -> IF over THEN ImportFinish(held, d, TRUE, TRUE) ELSE unsure
          [] e.state = "FINISHING" -> ImportFinish(held, d, TRUE, TRUE)
-         [] e.state = "ABORTING" -> held
+         [] e.state \in {"ANNOUNCING", "ABORTING"} -> held
 
 LOCAL ImportWithout(t, d, who) ==
     IF t.mds.imports[d].peer = who THEN ImportWithoutPeer(t, d, who) ELSE ImportWithoutBystander(t, d, who)
@@ -139,7 +137,8 @@ LOCAL SeeUp(t, old, q) ==
 
 LOCAL SeeFailures(t, old) ==
     LET new == t.mds.map
-        failed == {q \in Ranks : new.state[q] = "failed" /\ UpIn(old, q)}
+        started(q) == "ContinueAfterStop" \in Repairs /\ old.state[q] = "stopped"
+        failed == {q \in Ranks : new.state[q] = "failed" /\ (UpIn(old, q) \/ started(q))}
         up == {q \in Ranks \ {t.mds.rank} : UpIn(new, q)}
         see(x, q) == SeeUp(x, old, q)
     IN FoldRanks(see, FoldRanks(HandleMdsFailure, t, failed), up)
@@ -241,13 +240,14 @@ LOCAL SeePeers(t, old) ==
     ELSE FoldRanks(KickOpenInoPeers, t, AnswerAgain(t.mds, old) \cup Gone(t))
 
 (* Retries the aborted requests that waited for a rank to become active    *)
-(* again.                                                                  *)
+(* again. With the repair ForgetDeparted, the rank may also have stopped.  *)
 LOCAL SeeActive(t, old) ==
     LET new == t.mds.map
         isBack(q) ==
             /\ new.state[q] \in Serving
             /\ old.state[q] \notin Serving \/ new.incarnation[q] # old.incarnation[q]
-    IN IF State(t.mds) \in Serving THEN RetryAborted(t, {q \in Ranks : isBack(q)}) ELSE t
+        hasLeft(q) == "ForgetDeparted" \in Repairs /\ new.state[q] = "stopped"
+    IN IF State(t.mds) \in Serving THEN RetryAborted(t, {q \in Ranks : isBack(q) \/ hasLeft(q)}) ELSE t
 
 (* Removes from all replica maps the ranks that have stopped, even if they *)
 (* have started again since the old map (repair DropStoppedReplicas).      *)
@@ -267,6 +267,24 @@ LOCAL SeeStopped(t, old) ==
     LET stopped == {q \in Ranks : t.mds.map.state[q] = "stopped" /\ old.state[q] # "stopped"}
     IN IF State(t.mds) \in Serving THEN FoldRanks(HandleMdsFailureOrStop, t, stopped) ELSE t
 
+(***************************************************************************)
+(* The repair ForgetDeparted. One map can report several departures, which *)
+(* the rank handles in turn. It first removes all of them from the         *)
+(* bystanders that it has yet to notify of an outcome. It also drops the   *)
+(* imports that were reported by a rank whose recovery has ended.          *)
+(***************************************************************************)
+LOCAL ForgetDepartures(t, old) ==
+    LET new == t.mds.map
+        stayed == {q \in Ranks : UpIn(new, q) /\ new.incarnation[q] = old.incarnation[q]}
+        recovering == {q \in stayed : new.state[q] \in Recovering}
+        export(e) == IF e.state \in {"WARNING", "EXPORTING"} THEN [e EXCEPT !.notifyAckWaiting = @ \cap stayed] ELSE e
+        import(e) == IF e.state \in {"DISCOVERING", "DISCOVERED", "ANNOUNCING", "ABORTING"} THEN e
+                     ELSE [e EXCEPT !.bystanders = @ \cap stayed]
+    IN IF "ForgetDeparted" \notin Repairs THEN t
+       ELSE [t EXCEPT !.mds.recovery.otherAmbiguousImports = Drop(@, Ranks \ recovering),
+                      !.mds.exports = TLCEval([d \in DOMAIN @ |-> export(@[d])]),
+                      !.mds.imports = TLCEval([d \in DOMAIN @ |-> import(@[d])])]
+
 (* Whether the map shows this rank as stopping, although the rank has      *)
 (* skipped the map in which it was active. In Nautilus a starting rank     *)
 (* then fails an assertion, and a rank in rejoin respawns; in Reef both    *)
@@ -285,7 +303,7 @@ LOCAL SkipsActive(m, map) == map.state[m.rank] = "stopping" /\ State(m) \notin S
 (***************************************************************************)
 SeeMap(t, map) ==
     LET old == t.mds.map
-        seen == [t EXCEPT !.mds.map = map]
+        seen == ForgetDepartures([t EXCEPT !.mds.map = map], old)
         failures == RenewRecoverySet(SeeFailures(seen, old), old)
         r == failures.mds.recovery
         gone == Gone(seen)

@@ -267,6 +267,7 @@ Protocol ==
     \/ \E c \in Clients, r \in Ranks : ClientHandleCaps(c, r)
     \/ \E c \in Clients, r \in Ranks : ClientReconnect(c, r)
     \/ \E c \in Clients, r \in Ranks : DropCall(c, r)
+    \/ \E c \in Clients, r \in Ranks : ClientHandleMdsMap(c, r)
 
 (* The environment actions. They may never happen, and the budgets limit   *)
 (* how often they do.                                                      *)

@@ -91,7 +91,7 @@ LOCAL ImportFields ==
     LET prep == {"bounds", "bystanders"}
     IN [DISCOVERING |-> {}, DISCOVERED |-> {}, PREPPING |-> prep, PREPPED |-> prep, ABORTING |-> prep,
         LOGGINGSTART |-> prep \cup {"peerExports"}, ACKING |-> prep \cup {"peerExports", "sessions"},
-        FINISHING |-> prep \cup {"peerExports"}]
+        FINISHING |-> prep \cup {"peerExports"}, ANNOUNCING |-> prep \cup {"peerExports"}]
 
 LOCAL IsImport(e) ==
     /\ e.state \in DOMAIN ImportFields
@@ -124,7 +124,8 @@ LOCAL IsDirfrag(x) ==
     /\ DOMAIN x = DOMAIN ReplicaDirfrag(Inherit, 0)
     /\ x.dirAuth \in AuthPairs /\ {x.auth, x.frozen} \subseteq BOOLEAN /\ MapsTo(x.replicas, Ranks, Nat)
     /\ {x.nonce, x.authPins} \subseteq Nat /\ x.freeze \in Dirs \cup {NoDir}
-    /\ x.state \subseteq {"EXPORTING", "EXPORTBOUND", "IMPORTING", "IMPORTBOUND", "AUXSUBTREE", "EMPTY"}
+    /\ x.state \subseteq {"EXPORTING", "EXPORTBOUND", "IMPORTING", "IMPORTBOUND", "AUXSUBTREE", "EMPTY",
+                          "EXPORTINGCAPS"}
 
 LOCAL IsContext(c) ==
     CASE c.kind \in {"ResumeExportDiscover", "ResumeExportPrep", "RetryDiscover", "RetrySlaveAuthPin",

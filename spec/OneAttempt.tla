@@ -23,7 +23,8 @@ Exporter ==
     ELSE PhaseIn(mds[P].exports)
 
 Importer ==
-    IF PhaseIn(mds[Q].imports) \notin {"none", "ABORTING"} THEN PhaseIn(mds[Q].imports)
+    IF PhaseIn(mds[Q].imports) = "ANNOUNCING" THEN "owner"  \* it waits only for bystanders
+    ELSE IF PhaseIn(mds[Q].imports) \notin {"none", "ABORTING"} THEN PhaseIn(mds[Q].imports)
     ELSE IF LogOf(Q) = "owned" \/ \E e \in Submitted(Q, "EImportFinish") : e.success THEN "owner"
     ELSE IF Submitted(Q, "EImportFinish") # {} THEN "reversed"
     ELSE IF LogOf(Q) = "ambiguous" \/ Submitted(Q, "EImportStart") # {} THEN "unsure"

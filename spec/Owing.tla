@@ -16,7 +16,7 @@ OwesMessage(r, p) ==
        /\ Head(net[p][r]).sender <= mds[r].map.incarnation[p]
        /\ Head(net[p][r]).type = "MMDSCacheRejoin" => ~AwaitsReversal(mds[r])
 OwesJournal(r) == mds[r].journal # <<>> /\ Idle(r)
-OwesMap(r) == (maps[r] # <<>> /\ Idle(r)) \/ (Unbooted(r) /\ Alive)
+OwesMap(r) == maps[r] # <<>> /\ (Idle(r) \/ (Unbooted(r) /\ Alive))
 OwesFlush(r) == mds[r].flushes # {} /\ Idle(r)
 OwesRequest(r) ==
     /\ Idle(r)
@@ -55,9 +55,12 @@ OwesClient(r) ==
            \/ Lapses(r, c) /\ MayFindIdle(mds[r], c)
            \/ StaysAway(r, c) /\ MayKill(mds[r], c)
 
-(* Whether a message is in flight to client c. The client handles it, or   *)
-(* the messenger drops it if the client is gone.                           *)
-OwesCall(c) == Alive /\ \E r \in Ranks : calls[c][r].down # <<>>
+(* Whether a message is in flight to client c, or it has a session with a  *)
+(* stopped rank. The client handles that, or the messenger drops the       *)
+(* message if the client is gone.                                          *)
+OwesCall(c) ==
+    /\ Alive
+    /\ \E r \in Ranks : calls[c][r].down # <<>> \/ (monitor.map.state[r] = "stopped" /\ r \in DOMAIN clients[c].sessions)
 
 OwesPublishing ==
     /\ Alive

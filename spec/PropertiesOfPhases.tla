@@ -32,7 +32,7 @@ DirAuthByPhaseInv ==
            /\ \A d \in ExportsOf(m, {"CANCELLING"}) : of(d, r)
            /\ \A d \in ImportsOf(m, {"PREPPED"}) : is(d, m.imports[d].peer, r)
            /\ \A d \in ImportsOf(m, {"LOGGINGSTART", "ACKING"}) : is(d, r, m.imports[d].peer)
-           /\ \A d \in ImportsOf(m, {"FINISHING"}) : is(d, r, r)
+           /\ \A d \in ImportsOf(m, {"FINISHING", "ANNOUNCING"}) : is(d, r, r)
            /\ \A d \in ImportsOf(m, {"ABORTING"}) : of(d, m.imports[d].peer)
 
 (* A directory that an exporter has frozen is a subtree root, and no rank  *)

@@ -14,7 +14,8 @@ LOCAL Whole ==
 (* Whether the state is quiescent: no rank is down or recovering, except   *)
 (* for cleanly stopped ranks, and nothing is in progress or in flight.     *)
 (* Only client messages to a stopped rank may remain, since no rank will   *)
-(* handle them.                                                            *)
+(* handle them. A client that has a session with such a rank has yet to    *)
+(* see its stop.                                                           *)
 Quiet ==
     /\ \A p \in Ranks, q \in Ranks : net[p][q] = <<>>
     /\ \A r \in Ranks : maps[r] = <<>>
@@ -23,12 +24,13 @@ Quiet ==
     /\ \A r \in Servers(mds) : mds[r].exports = Empty /\ mds[r].imports = Empty /\ mds[r].contexts = <<>>
     /\ \A r \in Servers(mds) : mds[r].remoteRequests = NoRequests
     /\ \A c \in Clients, r \in Ranks :
-           calls[c][r].down = <<>> /\ (calls[c][r].up = <<>> \/ State(mds[r]) = "stopped")
+           /\ calls[c][r].down = <<>> /\ (calls[c][r].up = <<>> \/ State(mds[r]) = "stopped")
+           /\ r \in DOMAIN clients[c].sessions => monitor.map.state[r] # "stopped"
 
 (* Whether a rank has failed or halted permanently, and the other ranks    *)
 (* wait only for that rank.                                                *)
 LOCAL Stranded ==
-    /\ \E r \in Ranks : mds[r].halted \/ monitor.map.state[r] = "failed"
+    /\ \E r \in Ranks : (mds[r].halted /\ ~Unbooted(r)) \/ monitor.map.state[r] = "failed"
     /\ SomeIn(monitor.map, Recovering) => SomeIn(monitor.map, {"failed"})
     /\ \A r \in Servers(mds) :
            mds[r].exports = Empty /\ DOMAIN mds[r].imports \subseteq DOMAIN mds[r].ambiguousImports

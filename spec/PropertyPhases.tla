@@ -16,7 +16,7 @@ Late == {"PREPPING", "WARNING", "EXPORTING", "LOGGINGFINISH", "NOTIFYING"}
 Bare == {"DISCOVERING", "DISCOVERED"}
 
 (* The phases of an import after it has submitted its EImportStart. *)
-Journaled == {"LOGGINGSTART", "ACKING", "FINISHING"}
+Journaled == {"LOGGINGSTART", "ACKING", "FINISHING", "ANNOUNCING"}
 
 (* The roots of the exports, or imports, of m that are in one of `states`. *)
 ExportsOf(m, states) == {d \in DOMAIN m.exports : m.exports[d].state \in states}

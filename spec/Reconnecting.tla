@@ -185,7 +185,7 @@ ForgetCapImports(imports, who) ==
 (* its new cap, which counts as migrated, or the cap that it already had   *)
 (* here. Clients without a session get no cap.                             *)
 LOCAL ImportCap(t, d, c, from, capId) ==
-    LET made == Reclaim(t, d, c, capId)
+    LET made == Reclaim(t, d, c, IF "IssueOwnCapId" \in Repairs THEN t.mds.sessionMap.lastCapId + 1 ELSE capId)
         cap == CapsOn(made.mds, d)[c]
         sent == IF cap.seq = 0 THEN [cap EXCEPT !.seq = 1, !.mseq = @ + 1] ELSE cap
         peer == [capId |-> capId, seq |-> 0, mseq |-> 0, rank |-> from,

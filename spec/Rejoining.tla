@@ -19,6 +19,12 @@ LOCAL Replicate(t, S, from) ==
 (* The ranks whose rejoin has arrived and has not been answered. *)
 LOCAL Owed(m) == m.recovery.recoverySet \ (m.recovery.rejoinAckSent \cup m.recovery.rejoinGather)
 
+(* The ranks whose rejoins have brought caps that are not yet imported. *)
+LOCAL Noted(m) ==
+    LET imports == m.sessionMap.rejoin.capImports
+        ranks(d) == UNION {DOMAIN imports[d][c] : c \in DOMAIN imports[d]}
+    IN UNION {ranks(d) : d \in DOMAIN imports}
+
 (* Whether this rank has sent its rejoins, and has not answered the other  *)
 (* ranks since. Ceph records this as a missing ack from the rank itself.   *)
 (* Reef continues a rejoin only in that case.                              *)
@@ -36,10 +42,10 @@ AwaitsReversal(m) ==
 (* of d is still ambiguous or unknown here.                                *)
 LOCAL Concede(t, w, d, bounds) ==
     LET auth == AuthorityOf(t.mds, d)
-        theirs == AdjustBoundedSubtreeAuth(t, d, bounds \cap Held(t.mds), Sole(w))
+        confirms == "ConfirmImport" \in Repairs /\ auth = Sole(w)
     IN IF d \notin Held(t.mds) THEN t
-       ELSE IF IsAmbiguous(auth) \/ auth = Undef
-       THEN TrySubtreeMerge(theirs, d) ELSE t
+       ELSE IF IsAmbiguous(auth) \/ auth = Undef \/ confirms
+       THEN AcceptHearsay(t, d, bounds, Sole(w)) ELSE t
 
 (* Treats the ambiguous imports that other ranks have reported as          *)
 (* successful (MDCache::disambiguate_other_imports).                       *)
@@ -242,14 +248,15 @@ HandleCacheRejoin(r, p) ==
 (* CEPH: MDCache::handle_cache_rejoin_ack                                  *)
 (* The authority has recorded this rank's replicas, and sends their        *)
 (* nonces. A replica that this rank has trimmed since its rejoin is        *)
-(* created again, since the authority ignores its expire.                  *)
+(* created again, since the authority ignores its expire. The rank asserts *)
+(* that it has none of these dirfrags with the auth bit.                   *)
 (***************************************************************************)
 LOCAL Renew(t, d, nonce, from) ==
     LET m == t.mds
         inherits == d # Root /\ InodeAuthority(m, d)[1] = from
         restored == [t EXCEPT !.mds.inodes = IF d \in DOMAIN @ THEN @ ELSE Put(@, d, {}),
                               !.mds.cache = Put(@, d, ReplicaDirfrag(IF inherits THEN Inherit ELSE Sole(from), nonce))]
-    IN IF d \in Held(m) THEN (IF m.cache[d].auth THEN t ELSE [t EXCEPT !.mds.cache[d].nonce = nonce])
+    IN IF d \in Held(m) THEN Check([t EXCEPT !.mds.cache[d].nonce = nonce], ~m.cache[d].auth, "HandleCacheRejoinAckAuth")
        ELSE IF d # Root /\ Parent[d] \notin Held(m) THEN Check(t, FALSE, "HandleCacheRejoinAckIsolated")
        ELSE restored
 
@@ -275,12 +282,11 @@ HandleCacheRejoinAck(r, p) == /\ Receive(r, p, "MMDSCacheRejoinAck", HandleRejoi
 LOCAL AnswerNoted(t) ==
     LET r == t.mds.recovery
         imports == t.mds.sessionMap.rejoin.capImports
-        ranks(d) == UNION {DOMAIN imports[d][c] : c \in DOMAIN imports[d]}
         owed == IF t.mds.rank \in r.rejoinAckGather THEN Owed(t.mds) ELSE {}
         settled == [t EXCEPT !.mds.recovery.rejoinAckGather = @ \ {t.mds.rank},
                              !.mds.sessionMap.rejoin.capImports = Empty]
     IN IF OpensRejoined(t.mds) THEN t
-       ELSE SendAcks(settled, owed \cup UNION {ranks(d) : d \in DOMAIN imports}, imports, Met(t.mds))
+       ELSE SendAcks(settled, owed \cup Noted(t.mds), imports, Met(t.mds))
 
 LOCAL SessionsOpened(t, entry) ==
     LET opened == OpenedByForce(Write(t, entry), entry.sessions)
@@ -296,13 +302,24 @@ LOCAL SessionsOpened(t, entry) ==
 
 RejoinOpenSessionsFinish(r) == /\ Complete(r, {"ERejoinSessions"}, SessionsOpened)
 
+(* Answers the owed rejoins that bring no caps, and stops counting this    *)
+(* rank's own ack as missing (repair AnswerAtOnce). The other rejoins stay *)
+(* noted with their caps, so AnswerNoted no longer reads sets that the     *)
+(* next recovery replaces.                                                 *)
+LOCAL AnswerWithoutCaps(t) ==
+    LET settled == [t EXCEPT !.mds.recovery.rejoinAckGather = @ \ {t.mds.rank}]
+    IN SendAcks(settled, Owed(t.mds) \ Noted(t.mds), Empty, {})
+
 (* Sends the rejoin acks that a rank has delayed until it became active,   *)
 (* because another rejoin was missing (repair AnswerWhenActive). Nautilus  *)
 (* never sends them.                                                       *)
 AnswerOwed(t) ==
-    LET owing == [t EXCEPT !.mds.recovery.rejoinAckGather = @ \cup {t.mds.rank}]
+    LET atOnce == "AnswerAtOnce" \in Repairs
+        owing == IF atOnce THEN AnswerWithoutCaps(t)
+                 ELSE [t EXCEPT !.mds.recovery.rejoinAckGather = @ \cup {t.mds.rank}]
         opens == OpenRejoinSessions /\ t.mds.sessionMap.rejoin.clients # {}
-    IN IF ~AnswerWhenActive \/ Owed(t.mds) = {} THEN t
+    IN IF ~AnswerWhenActive THEN t
+       ELSE IF Owed(t.mds) = {} THEN IF atOnce THEN owing ELSE t
        ELSE IF opens THEN OpenRejoinedSessions(owing) ELSE AnswerNoted(owing)
 
 (* Discovers the root dirfrag if this rank has just left rejoin without    *)

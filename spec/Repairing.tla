@@ -199,10 +199,9 @@ ReplaceStaleCap == "ReplaceStaleCap" \in Repairs
 (* delayed.                                                                *)
 AnswerWhenActive == "AnswerWhenActive" \in Repairs
 
-(* The flush before an export also waits for a client that has yet to      *)
-(* connect and learn of an earlier import. If a rank fails or stops        *)
-(* meanwhile, the export is cancelled, since the client may be waiting for *)
-(* that rank.                                                              *)
+(* An exporter sends its prep only when each client with a cap in the      *)
+(* subtree has connected and learnt of an earlier import of that cap, so   *)
+(* that the flush reaches it.                                              *)
 FlushUnconnected == "FlushUnconnected" \in Repairs
 
 (* A rank defers a request to close a session that an import marks, until  *)
@@ -280,6 +279,55 @@ KeepFrozenRoot == "KeepFrozenRoot" \in Repairs
 (* RespawnReadonly: A read-only rank that must export a subtree in order   *)
 (* to stop restarts instead, so that a daemon that can write takes over.   *)
 
+(* KeepOwnSubtrees: What a rank hears of other ranks' subtrees never       *)
+(* changes a subtree that it owns or imports. Only a claim of the whole    *)
+(* subtree ends an import that it has replayed.                            *)
+
+(* ForgetDeparted: Before a rank acts on a map or a prep, it drops the     *)
+(* bystanders that have left, and the imports that were reported in a      *)
+(* recovery that has ended. No aborted request waits for a rank that has   *)
+(* stopped.                                                                *)
+
+(* AnnounceImport: An importer whose exporter has failed ends the import   *)
+(* only when every bystander has acknowledged the new authority.           *)
+
+(* ConfirmImport: An import that a rank has reported also settles the      *)
+(* subtrees nested in it, if that rank is already known to own its root.   *)
+
+(* InheritAuthCap: A cap that replaces a client's auth cap becomes its     *)
+(* auth cap, whatever their migration counts are.                          *)
+
+(* ContinueAfterStop: An exporter that has sent its prep does not cancel   *)
+(* the export when a third rank stops, since nothing would wait for the    *)
+(* prep and the cancel. It does if that rank starts again and fails, even  *)
+(* if no map has shown it as running.                                      *)
+
+(* WarnAllHolders: An exporter treats the holders of any dirfrag in the    *)
+(* subtree as bystanders, so that their cache expires arrive before it     *)
+(* sends the data.                                                         *)
+
+(* IssueOwnCapId: A rank gives a cap that arrives with a rejoin its own    *)
+(* next id, not the sender's.                                              *)
+
+(* OfferCapsOnce: The holder of a replica exports only the caps of open    *)
+(* sessions, and exports them again only after a refusal, since it must be *)
+(* able to redirect their clients.                                         *)
+
+(* AnswerAtOnce: A rank that becomes active answers at once the rejoins    *)
+(* that bring no caps, so that no later recovery changes whom it answers.  *)
+
+(* AlwaysRespond: A client acknowledges every flush, and asks for a        *)
+(* session with every rank to which it is redirected until that session is *)
+(* open, even if it has given up the cap. A rank confirms a request to     *)
+(* close a session that it does not have.                                  *)
+
+(* WakeOnRenewal: A discover reply wakes the look-ups of a dirfrag even if *)
+(* the rank has cached it since.                                           *)
+
+(* ReopenEndingSession: A client that connects while a rank is ending its  *)
+(* session is not told of that end, and its request to open starts a new   *)
+(* session, even if the rank is stopping.                                  *)
+
 AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "EraseDeclinedImport",
                "FinishImportOfStopped", "SkipDownBystander", "AwaitMigrations",
                "IgnoreAckForMissingDir", "DeclineWhileDegraded", "SendPendingResolves",
@@ -297,5 +345,8 @@ AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "E
                "IgnoreLateSnapUpdate", "MatchDecline", "EndRejoinOnce", "FinishEmptyResolve",
                "IgnoreRepeatedReply", "SkipOwnDiscover", "AwaitReversal", "DropStoppedReplicas",
                "RedirectDiscovers", "AwaitRejoinAck", "KeepFrozenRoot", "ReadmitClient",
-               "ExpireWhileImporting", "AwaitCapExports", "RespawnReadonly"}
+               "ExpireWhileImporting", "AwaitCapExports", "RespawnReadonly", "KeepOwnSubtrees",
+               "ForgetDeparted", "AnnounceImport", "ConfirmImport", "InheritAuthCap",
+               "ContinueAfterStop", "WarnAllHolders", "IssueOwnCapId", "OfferCapsOnce",
+               "AnswerAtOnce", "AlwaysRespond", "WakeOnRenewal", "ReopenEndingSession"}
 =============================================================================

@@ -60,11 +60,25 @@ LOCAL Claimed(m, d, subtrees) ==
     \E base \in DOMAIN subtrees \cap Held(m) :
         base \in Path[d] /\ subtrees[base] \cap Path[d] \cap Below[base] = {}
 
+(* Asserts that a resolve claims all of an import or none of it, since the *)
+(* import's root decides for all of it (repair KeepOwnSubtrees).           *)
+LOCAL CheckWholeClaim(t, d, subtrees) ==
+    LET whole == \A x \in Region(t.mds, d) : Claimed(t.mds, x, subtrees) = Claimed(t.mds, d, subtrees)
+    IN Check(t, "KeepOwnSubtrees" \in Repairs => whole, "HandleResolvePartialClaim")
+
+(* Gives up a replayed import that the sender claims. Without the repair   *)
+(* KeepOwnSubtrees, this is a side effect of recording the claim.          *)
+LOCAL GiveUpIfClaimed(t, d, from, subtrees) ==
+    LET checked == CheckWholeClaim(t, d, subtrees)
+    IN IF t.mds.cache[d].dirAuth[1] # t.mds.rank THEN t
+       ELSE IF Claimed(t.mds, d, subtrees) THEN AdjustSubtreeAuth(checked, d, Sole(from)) ELSE checked
+
 LOCAL ResolveImport(t, d, subtrees) ==
     LET m == t.mds
         known == Check(Check(t, d \in Held(m), "HandleResolveDir"),
                        m.imports[d].state = "ACKING", "HandleResolveState")
-        erased == Then(known, LAMBDA x : [x EXCEPT !.mds.ambiguousImports = Drop(@, {d})])
+        erased == Then(CheckWholeClaim(known, d, subtrees), LAMBDA x :
+                    [x EXCEPT !.mds.ambiguousImports = Drop(@, {d})])
     IN Then(erased, LAMBDA x :
             IF Claimed(m, d, subtrees) THEN ImportReverse(x, d) ELSE ImportFinish(x, d, TRUE, TRUE))
 
@@ -74,14 +88,13 @@ LOCAL ResolveImports(t, from, subtrees) ==
                 IF d \notin DOMAIN y.mds.imports THEN y
                 ELSE IF y.mds.imports[d].peer # from THEN y
                 ELSE ResolveImport(y, d, subtrees))
-    IN IF State(t.mds) \in Serving THEN FoldDown(resolve, t, DOMAIN t.mds.ambiguousImports) ELSE t
+        giveUp(x, d) == Then(x, LAMBDA y : GiveUpIfClaimed(y, d, from, subtrees))
+    IN IF State(t.mds) \in Serving THEN FoldDown(resolve, t, DOMAIN t.mds.ambiguousImports)
+       ELSE IF "KeepOwnSubtrees" \in Repairs THEN FoldDown(giveUp, t, DOMAIN t.mds.ambiguousImports)
+       ELSE t
 
 LOCAL NoteClaims(t, from, subtrees) ==
-    LET merge(x, d) == IF IsSubtreeRoot(x.mds, d) THEN TrySubtreeMerge(x, d) ELSE x
-        note(x, d) ==
-            Then(AdjustBoundedSubtreeAuth(x, d, subtrees[d] \cap Held(x.mds), Sole(from)),
-                 LAMBDA y : merge(y, d))
-        claim(x, d) == Then(x, LAMBDA y : IF d \in Held(y.mds) THEN note(y, d) ELSE y)
+    LET claim(x, d) == Then(x, LAMBDA y : IF d \in Held(y.mds) THEN AcceptHearsay(y, d, subtrees[d], Sole(from)) ELSE y)
     IN FoldDown(claim, t, DOMAIN subtrees)
 
 LOCAL NoteAmbiguousImports(t, from, imports) ==

@@ -59,11 +59,17 @@ TellCounted(t, c, message) ==
 (* being killed.                                                           *)
 IsToldLater(m, c) == HasSession(m, c) /\ (Sessions(m)[c].outbox # <<>> \/ Sessions(m)[c].state = "killing")
 
+(* Wakes all exports that wait for a client to connect (repair             *)
+(* FlushUnconnected).                                                      *)
+LOCAL WakeWaitingExports(t) ==
+    LET wake(x, d) == Wake(x, "Connection", d)
+    IN IF FlushUnconnected THEN FoldDown(wake, t, DOMAIN t.mds.exports) ELSE t
+
 (* Marks the client as connected, and sends it the queued messages. *)
 Accept(t, c) ==
     LET outbox == Sessions(t.mds)[c].outbox
-        connected == [t EXCEPT !.mds.sessionMap.sessions[c].connected = TRUE,
-                               !.mds.sessionMap.sessions[c].outbox = <<>>]
+        connected == [WakeWaitingExports(t) EXCEPT !.mds.sessionMap.sessions[c].connected = TRUE,
+                                                   !.mds.sessionMap.sessions[c].outbox = <<>>]
         say(x, message) == TellClient(x, c, message)
     IN IF HasSession(t.mds, c) THEN FoldSeq(say, connected, outbox) ELSE t
 
@@ -80,15 +86,7 @@ FlushSession(t, c, d, tid) ==
                        @ \cup {[seq |-> session.pushSeq, dir |-> d, tid |-> tid]}]
     IN TellClient(waiting, c, Msg!FlushMsg(session.pushSeq))
 
-(* Whether a CapImport from a subtree migration is queued for the client.  *)
-(* The exporter has then directed the client here, so it will connect. A   *)
-(* replica holder that exports a cap may fail before it does the same.     *)
-LOCAL QueuesImport(session) ==
-    \E i \in DOMAIN session.outbox : session.outbox[i].type = "CapImport" /\ ~session.outbox[i].release
-
-Flushable(m, c) ==
-    LET session == Sessions(m)[c]
-    IN session.state = "open" /\ (session.connected \/ (FlushUnconnected /\ QueuesImport(session)))
+Flushable(m, c) == Sessions(m)[c].state = "open" /\ Sessions(m)[c].connected
 
 LOCAL FinishFlush(t, c, seq) ==
     LET over == {f \in Sessions(t.mds)[c].flushes : f.seq <= seq}
@@ -98,9 +96,9 @@ LOCAL FinishFlush(t, c, seq) ==
         heard == {f \in over : ~owed(f)}
     IN [left EXCEPT !.mds.flushes = @ \cup {[dir |-> f.dir, tid |-> f.tid] : f \in heard}]
 
-(* Moves a session out of the state open, so that no flush waits for it. *)
+(* Moves a session out of the state open, so that no export waits for it. *)
 LOCAL Leave(t, c, state) ==
-    LET flushed == FinishFlush(t, c, Sessions(t.mds)[c].pushSeq)
+    LET flushed == FinishFlush(WakeWaitingExports(t), c, Sessions(t.mds)[c].pushSeq)
     IN WithSession(flushed, c, Enter(Sessions(flushed.mds)[c], state))
 
 (* Journals the end of a session (Server::journal_close_session). *)
@@ -276,7 +274,9 @@ LOCAL OpenSession(t, c) ==
     LET opening == WithSession(t, c, [Enter(Known(t.mds, c), "opening") EXCEPT !.connected = TRUE])
         entry == [kind |-> "ESession", client |-> c, open |-> TRUE,
                   stateSeq |-> Known(t.mds, c).stateSeq + 1]
-        dropped == Known(t.mds, c).state \in Opens \cup {"killing"} \/ State(t.mds) = "stopping"
+        reopens == "ReopenEndingSession" \in Repairs /\ HasSession(t.mds, c)
+        refuses == Known(t.mds, c).state = "killing" \/ State(t.mds) = "stopping"
+        dropped == Known(t.mds, c).state \in Opens \/ (refuses /\ ~reopens)
     IN IF Known(t.mds, c).state = "stale" THEN WithSession(t, c, Enter(Known(t.mds, c), "open"))
        ELSE IF Reef /\ Known(t.mds, c).state = "open" /\ State(t.mds) # "stopping"
        THEN TellClient(t, c, WithOptionalField(Msg!SessionOpen, "seq", Known(t.mds, c).pushSeq, 0))
@@ -286,7 +286,8 @@ LOCAL OpenSession(t, c) ==
 
 LOCAL CloseSession(t, c, seq) ==
     LET session == Known(t.mds, c)
-    IN IF session.state \notin Opens THEN t
+    IN IF ~HasSession(t.mds, c) /\ "AlwaysRespond" \in Repairs THEN Announce(t, c, Msg!SessionClose)
+       ELSE IF session.state \notin Opens THEN t
        ELSE IF session.importing > 0
        THEN (IF DeferClose THEN WithSession(t, c, Put(session, "closeDeferred", TRUE)) ELSE t)
        ELSE IF seq # session.pushSeq THEN t
@@ -315,7 +316,8 @@ LOCAL FlushAgain(t, c) ==
 
 LOCAL HandleConnection(t, c, message) ==
     LET accepted == Accept(t, c)
-    IN IF ~HasSession(t.mds, c) THEN WakeAll(t, "Connection")
+        ending == "ReopenEndingSession" \in Repairs /\ Known(t.mds, c).state \notin Opens
+    IN IF ~HasSession(t.mds, c) \/ ending THEN WakeAll(t, "Connection")
        ELSE IF ResendFlush THEN FlushAgain(accepted, c) ELSE accepted
 
 HandleAccept(r, c) == /\ ReceiveCall(r, c, {"Accept"}, Serving, HandleConnection)

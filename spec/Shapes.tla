@@ -152,6 +152,14 @@ LOCAL Holds2(dirs) == [c \in {"c1", "c2"} |-> Holding(dirs, {}, <<>>)]
 (* file in /a.                                                             *)
 LOCAL From(S) == [r \in S |-> {"/a"}]
 
+(* A topology in which rank 0 owns everything, every other rank holds      *)
+(* every replica, and any export may be requested.                         *)
+LOCAL AnyExport(ranks, parent) ==
+    LET R == 0..(ranks - 1)
+        D == DOMAIN parent \ {"/"}
+    IN Plain(ranks, parent, RootAt0, [r \in R |-> IF r = 0 THEN {} ELSE D],
+             {x \in R \X D \X R : x[1] # x[3]})
+
 Shapes ==
     [ one          |-> Plain(2, OneDir, RootAt0, Nobody2, {<<0, "/a", 1>>}),
       oneCaps      |-> [Plain(2, OneDir, RootAt0, Nobody2, {<<0, "/a", 1>>}) EXCEPT
@@ -188,6 +196,10 @@ Shapes ==
       apart        |-> Plain(3, Chain, ApartAt(1, 2), Nobody3, {<<2, "/a/b", 0>>, <<1, "/a", 0>>}),
       apartJoins   |-> Plain(3, Chain, ApartAt(2, 0), Replicas(3, {1}), {<<0, "/a/b", 1>>, <<2, "/a", 0>>}),
       apartOwner   |-> Plain(2, Chain, ApartAt(1, 0), Nobody2, {<<0, "/a/b", 1>>}),
+      anyExport    |-> AnyExport(3, Chain),
+      anyExportFour |-> AnyExport(4, Chain),
+      awayNested   |-> Plain(3, Chain, AwayAt(1), Replicas(3, {2}),
+                             {<<1, "/a", 0>>, <<0, "/a/b", 2>>, <<0, "/a", 1>>}),
       nested       |-> Plain(2, Chain, RootAt0, Nobody2, {<<0, "/a", 1>>, <<0, "/a/b", 1>>}),
       nestedApart  |-> Plain(3, Chain, RootAt0, Nobody3, {<<0, "/a", 1>>, <<0, "/a/b", 2>>}),
       enclosing    |-> Plain(2, Chain3, RootAt0, Nobody2, {<<0, "/a", 1>>, <<0, "/a/b", 1>>}),
@@ -270,6 +282,9 @@ Shapes ==
                            !.clients = [c \in {"c1"} |-> Holding({"/a"}, {1}, <<>>)]],
       clientRace   |-> [Plain(2, OneDir, RootAt0, Nobody2, {<<0, "/a", 1>>}) EXCEPT
                            !.clients = Holds1({"/a"}), !.settings.injectSessionRace = TRUE],
+      clientsRace  |-> [Plain(2, OneDir, RootAt0, Nobody2, {<<0, "/a", 1>>}) EXCEPT
+                           !.clients = [c \in {"c1", "c2"} |-> Holding(IF c = "c1" THEN {"/a"} ELSE {}, {}, <<>>)],
+                           !.settings.injectSessionRace = TRUE],
       clientThird  |-> [Plain(3, OneDir, AwayAt(1), Nobody3, {<<1, "/a", 2>>}) EXCEPT
                            !.clients = [c \in {"c1"} |-> Holding({"/a"}, {2}, <<>>)]],
       clientTwice  |-> [Plain(3, OneDir, RootAt0, Replicas(3, {1, 2}), {<<0, "/a", 1>>}) EXCEPT
@@ -289,6 +304,11 @@ Shapes ==
       clientRound  |-> [Plain(3, OneDir, RootAt0, Replicas(3, {1, 2}),
                               {<<0, "/a", 1>>, <<1, "/a", 0>>, <<1, "/a", 2>>, <<2, "/a", 1>>}) EXCEPT
                            !.clients = Holds1({"/a"})],
+      clientAny    |-> [AnyExport(3, OneDir) EXCEPT !.clients = Holds1({"/a"})],
+      clientNested |-> [AnyExport(3, Chain) EXCEPT
+                           !.holds[1] = {"/a/b"},
+                           !.clients = [c \in {"c1"} |->
+                               Holding({"/a", "/a/b"}, {}, [r \in {2} |-> {"/a", "/a/b"}])]],
       clientAside  |-> [Plain(3, OneDir, RootAt0, Replicas(3, {1, 2}), {<<0, "/a", 1>>, <<1, "/a", 0>>}) EXCEPT
                            !.clients = [c \in {"c1"} |-> Holding({"/a"}, {}, From({2}))]] ]
 =============================================================================

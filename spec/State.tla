@@ -201,7 +201,8 @@ FoldSeq(Op(_, _), base, s) ==
 (*   state     flags: EXPORTING, EXPORTBOUND, IMPORTING, IMPORTBOUND;      *)
 (*             AUXSUBTREE, which keeps the dirfrag from merging into its   *)
 (*             parent's subtree; EMPTY, if this rank has the auth bit and  *)
-(*             the dirfrag has no entries                                  *)
+(*             the dirfrag has no entries; EXPORTINGCAPS, if the authority *)
+(*             may have taken the caps on this replica                     *)
 (***************************************************************************)
 AuthDirfrag(dirAuth, replicas) ==
     [dirAuth |-> dirAuth, auth |-> TRUE, replicas |-> replicas, nonce |-> 0, authPins |-> 0,

@@ -1,7 +1,7 @@
 ------------------------------- MODULE Taking -------------------------------
 (***************************************************************************)
-(* The importer in LOGGINGSTART, ACKING and FINISHING: it takes over the   *)
-(* subtree.                                                                *)
+(* The importer in LOGGINGSTART, ACKING, FINISHING and ANNOUNCING: it      *)
+(* takes over the subtree.                                                 *)
 (***************************************************************************)
 EXTENDS Importing, Emptying
 LOCAL Msg == INSTANCE MdsMessages
@@ -136,6 +136,30 @@ LOCAL Conclude(t, d, notify) ==
         vain(x) == IsEmpty(x.mds, d) /\ ~IsInodeAuth(x.mds, d)
     IN Then(resolved, LAMBDA x : IF vain(x) THEN ExportEmptyImport(x, d) ELSE x)
 
+(***************************************************************************)
+(* The phase ANNOUNCING of the repair AnnounceImport. The subtree stays    *)
+(* frozen until every bystander has its new authority, so the bounds in    *)
+(* the notification cannot become outdated. AnnouncedToBystander stops     *)
+(* waiting for a bystander that has acknowledged it, has failed or has     *)
+(* stopped. An exporter that has stopped has notified the bystanders       *)
+(* itself.                                                                 *)
+(***************************************************************************)
+LOCAL ConcludeUnlessAwaited(t, d, e) ==
+    Then(Import(t, d, e), LAMBDA x : IF e.bystanders = {} THEN Conclude(x, d, FALSE) ELSE x)
+
+LOCAL AnnounceOutcome(t, d) ==
+    LET m == t.mds
+        e == m.imports[d]
+        failed == m.map.state[e.peer] \in {"failed"} \cup Recovering
+        told == {q \in e.bystanders : failed /\ m.map.state[q] \in Serving}
+        news == Notify(d, e.tid, TRUE, <<e.peer, m.rank>>, Sole(m.rank), Bounds(m, d))
+    IN ConcludeUnlessAwaited(SendAll(t, told, news), d,
+           [state |-> "ANNOUNCING", peer |-> e.peer, tid |-> e.tid, bounds |-> e.bounds, bystanders |-> told,
+            peerExports |-> TLCEval([y \in DOMAIN e.peerExports |-> Empty])])
+
+AnnouncedToBystander(t, d, who) ==
+    ConcludeUnlessAwaited(t, d, [t.mds.imports[d] EXCEPT !.bystanders = @ \ {who}])
+
 ImportFinish(t, d, notify, last) ==
     LET m == t.mds
         acking == m.imports[d].state = "ACKING"
@@ -150,7 +174,8 @@ ImportFinish(t, d, notify, last) ==
                       bystanders |-> e.bystanders, peerExports |-> TLCEval([y \in DOMAIN e.peerExports |-> Empty])]
         early == Then(Check(released, acking, "ImportFinishEarly"), LAMBDA x :
                     [x EXCEPT !.mds.imports[d] = finishing])
-    IN IF last THEN Then(released, LAMBDA x : Conclude(x, d, notify)) ELSE early
+        end(x) == IF notify /\ "AnnounceImport" \in Repairs THEN AnnounceOutcome(x, d) ELSE Conclude(x, d, notify)
+    IN IF last THEN Then(released, end) ELSE early
 
 (***************************************************************************)
 (* HandleExportFinish(r, p)    WHO: importer    ACKING -> FINISHING -> end *)
@@ -164,6 +189,7 @@ LOCAL HandleFinish(t, from, message) ==
         d == message.dir
     IN IF d \notin Held(m) THEN Check(t, FALSE, "HandleExportFinishDir")
        ELSE IF d \notin DOMAIN m.imports THEN Check(t, FALSE, "HandleExportFinishEntry")
+       ELSE IF "KeepOwnSubtrees" \in Repairs /\ d \in DOMAIN m.ambiguousImports THEN t
        ELSE IF m.imports[d].tid # message.tid THEN Check(t, FALSE, "HandleExportFinishTid")
        ELSE ImportFinish(t, d, FALSE, message.last)
 

@@ -57,6 +57,7 @@ const IMPORT = {
   LOGGINGSTART: 'writes to its journal that it takes it',
   ACKING: 'has it, waits for the final message',
   FINISHING: 'waits for the final message',
+  ANNOUNCING: 'tells the others that it has it',
   ABORTING: 'gives it back',
 };
 

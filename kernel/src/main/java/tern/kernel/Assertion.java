@@ -14,7 +14,7 @@ public enum Assertion {
       "Locker::acquire_locks"),
   AdjustBoundedSubtreeAuthExtra(
       "A subtree root between a subtree's root and its bounds cannot be merged.",
-      "MDCache::adjust_bounded_subtree_auth"),
+      "MDCache::verify_subtree_bounds"),
   Audit("The phase of an export or import contradicts the subtree map.", "Migrator::audit"),
   AuthUnpinUnpinned("An auth pin is dropped from a dirfrag that has none.", "CDir::auth_unpin"),
   DisambiguateMyImports(
@@ -385,7 +385,13 @@ public enum Assertion {
   HandleCacheRejoinAckIsolated(
       "A rejoin acknowledgement names a trimmed replica, but not its trimmed parent.",
       "MDCache::handle_cache_rejoin_ack"),
-  HandleDiscoverSelf("A rank receives a discover from itself.", "MDCache::handle_discover");
+  HandleDiscoverSelf("A rank receives a discover from itself.", "MDCache::handle_discover"),
+  HandleCacheRejoinAckAuth(
+      "A rejoin acknowledgement names a dirfrag for which the receiver has the auth bit.",
+      "SimpleLock::set_state_rejoin"),
+  /// An assertion of the repair [Repair#KeepOwnSubtrees], which Ceph does not have.
+  HandleResolvePartialClaim(
+      "A resolve message claims only a part of an ambiguous import.", "MDCache::handle_resolve");
 
   private final String sentence;
   private final String ceph;

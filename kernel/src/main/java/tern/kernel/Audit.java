@@ -24,7 +24,11 @@ public final class Audit {
       case Import.Discovering _ -> true;
       case Import.Discovered _ -> m.inodes().containsKey(d);
       case Import.Prepping _ -> m.holds(d);
-      case Import.Prepped _, Import.LoggingStart _, Import.Acking _, Import.Finishing _ ->
+      case Import.Prepped _,
+          Import.LoggingStart _,
+          Import.Acking _,
+          Import.Finishing _,
+          Import.Announcing _ ->
           isShared(tree, m, d);
       case Import.Aborting _ -> isGivenBack(m, d);
     };

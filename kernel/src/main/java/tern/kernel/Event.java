@@ -360,6 +360,10 @@ public sealed interface Event {
   /// A message to a client that has disappeared is lost. Ceph: `Messenger`.
   record DropCall(Client c, Rank r) implements Listening {}
 
+  /// A client learns that a rank has stopped, and closes its session with that rank. Ceph:
+  /// `Client::handle_mds_map`.
+  record ClientHandleMdsMap(Client c, Rank r) implements AtClient {}
+
   /// The balancer asks rank `r` to export subtree `d` to rank `p`. Ceph: `Migrator::export_dir`.
   record ExportDir(Rank r, Dir d, Rank p) implements AtRank, Environment {}
 

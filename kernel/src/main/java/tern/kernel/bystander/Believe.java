@@ -1,13 +1,11 @@
 package tern.kernel.bystander;
 
-import static tern.kernel.cache.Authority.adjustBoundedSubtreeAuth;
 import static tern.kernel.cache.Authority.authorityOf;
-import static tern.kernel.cache.Authority.trySubtreeMerge;
-import static tern.kernel.cache.Authority.verifySubtreeBounds;
 
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Step;
+import tern.kernel.cache.Hearsay;
 
 /// The bystander's side of a migration. A bystander holds a replica of the migrating subtree, and
 /// records its authority: first the exporter, then both ranks, and finally the importer.
@@ -34,8 +32,6 @@ public final class Believe {
     if (!m.holds(d) || !authorityOf(t.tree(), m, d).equals(message.oldAuth())) {
       return t;
     }
-    var have = message.bounds().filter(m::holds);
-    var adjusted = adjustBoundedSubtreeAuth(t, d, have, message.newAuth());
-    return trySubtreeMerge(verifySubtreeBounds(adjusted, d, have), d);
+    return Hearsay.accept(t, d, message.bounds(), message.newAuth());
   }
 }

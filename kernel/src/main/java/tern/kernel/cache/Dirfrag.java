@@ -6,6 +6,7 @@ import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import lombok.With;
 import tern.kernel.Dir;
+import tern.kernel.Internal;
 import tern.kernel.Rank;
 
 /// A directory fragment (dirfrag) in one rank's cache.
@@ -43,7 +44,11 @@ public record Dirfrag(
     /// The root of a subtree that must not merge into its parent's.
     AUXSUBTREE,
     /// An authoritative dirfrag without entries. Ceph: `CDir::get_num_head_items`.
-    EMPTY
+    EMPTY,
+    /// A replica whose caps the authority may have taken, with the repair `OfferCapsOnce`. Ceph:
+    /// `CInode::STATE_EXPORTINGCAPS`.
+    @Internal
+    EXPORTINGCAPS
   }
 
   /// Creates an authoritative dirfrag. TLA+: `AuthDirfrag`.

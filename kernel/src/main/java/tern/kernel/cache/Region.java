@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import tern.kernel.Dir;
 import tern.kernel.Internal;
 import tern.kernel.Mds;
+import tern.kernel.Rank;
 import tern.kernel.Step;
 
 /// A set of dirfrags from a rank's cache, each with its cache entry. The spec has a set of names
@@ -24,6 +25,17 @@ public record Region(List<Tuple2<Dir, Dirfrag>> entries) {
   public static Region of(Tree tree, Mds m, Dir d) {
     return new Region(
         CacheWalk.region(tree, m, d, _ -> true).entries.sorted((a, b) -> a._1.compareTo(b._1)));
+  }
+
+  /// Returns the ranks that hold a replica of `d`, or of a dirfrag that inherits its authority.
+  public static TreeSet<Rank> holders(Tree tree, Mds m, Dir d) {
+    var holders = TreeSet.<Rank>empty();
+    for (var entry : CacheWalk.region(tree, m, d, _ -> true).entries) {
+      for (var replica : entry._2.replicas()) {
+        holders = holders.add(replica._1);
+      }
+    }
+    return holders;
   }
 
   /// Returns the names of the dirfrags.

@@ -35,10 +35,11 @@ public final class Clients {
   public static Reaction step(
       Rules rules, ClientState k, Event.AtClient event, @Nullable Call call, TreeSet<Rank> down) {
     return switch (event) {
-      case Event.ClientHandleSession(_, var r) -> clientHandleSession(k, r, call);
+      case Event.ClientHandleSession(_, var r) -> clientHandleSession(rules, k, r, call);
       case Event.ClientHandleCaps(_, var r) -> clientHandleCaps(rules, k, r, call, down);
       case Event.ClientReconnect(_, var r) -> clientReconnect(k, r, call);
       case Event.DropCall _ -> dropCall(k, call);
+      case Event.ClientHandleMdsMap(_, var r) -> clientHandleMdsMap(k, r, call);
       case Event.ClientConnect(_, var r) -> clientConnect(rules, k, r);
       case Event.ClientGone _ -> clientGone(k);
       case Event.ClientUnmount _ -> clientUnmount(k);
@@ -50,9 +51,10 @@ public final class Clients {
 
   /// Handles a rank's message that opens or closes the session, or asks for a flush. TLA+:
   /// `ClientHandleSession`. Ceph: `Client::handle_client_session`.
-  private static Reaction clientHandleSession(ClientState k, Rank r, @Nullable Call call) {
+  private static Reaction clientHandleSession(
+      Rules rules, ClientState k, Rank r, @Nullable Call call) {
     return call instanceof Call.OfSession said
-        ? take(k, x -> !x.gone(), () -> handleSession(k, r, said))
+        ? take(k, x -> !x.gone(), () -> handleSession(rules, k, r, said))
         : NO_MESSAGE;
   }
 
@@ -90,6 +92,18 @@ public final class Clients {
   /// Drops a message to a client that has disappeared. TLA+: `DropCall`.
   private static Reaction dropCall(ClientState k, @Nullable Call call) {
     return call == null ? NO_MESSAGE : take(k, ClientState::gone, () -> taken(k));
+  }
+
+  /// Closes the session with a rank that has stopped, once the client has handled that rank's last
+  /// message. The caller checks that the rank has stopped. TLA+: `ClientHandleMdsMap`. Ceph:
+  /// `Client::handle_mds_map`.
+  private static Reaction clientHandleMdsMap(ClientState k, Rank r, @Nullable Call call) {
+    if (call != null) {
+      return new Reaction.Disabled("calls[c][r].down = <<>>");
+    }
+    return k.sessions().containsKey(r)
+        ? takenOrGone(k.closed(r), Vector.empty())
+        : new Reaction.Disabled("r \\in DOMAIN clients[c].sessions");
   }
 
   /// Opens a session on the client's own initiative. This is enabled only in models in which an
@@ -191,8 +205,9 @@ public final class Clients {
     return new Reaction.Taken(next, Vector.of(new Say(to, call)));
   }
 
-  private static Reaction handleSession(ClientState k, Rank r, Call.OfSession call) {
-    if (!k.sessions().containsKey(r)) {
+  private static Reaction handleSession(Rules rules, ClientState k, Rank r, Call.OfSession call) {
+    boolean mustAnswer = call instanceof Call.FlushMsg && rules.repairs(Repair.AlwaysRespond);
+    if (!k.sessions().containsKey(r) && !mustAnswer) {
       return taken(k);
     }
     return switch (call) {
@@ -267,7 +282,11 @@ public final class Clients {
     var d = message.dir();
     var to = message.peer().rank();
     if (!k.has(d, r) || k.cap(d, r).capId() != message.capId()) {
-      return taken(k);
+      boolean redirects =
+          rules.repairs(Repair.AlwaysRespond)
+              && message.peer().capId() != 0
+              && !k.isReplaced(message.peer());
+      return redirects ? connect(rules, k, k, to, down) : taken(k);
     }
     if (rules.repairs(Repair.MatchCapExport) && k.isReplaced(message.peer())) {
       var left = k.counts(d, r) && k.has(d, to) ? k.withAuthCap(d, to) : k;
@@ -276,13 +295,22 @@ public final class Clients {
     if (message.peer().capId() == 0) {
       return taken(k.remove(d, r));
     }
-    var moved = moved(rules, k, r, message);
+    return connect(rules, k, moved(rules, k, r, message).remove(d, r), to, down);
+  }
+
+  /// Takes the client from the state `k` to `next`, and asks rank `to` for a session if it has
+  /// none. With the repair `AlwaysRespond`, it also repeats an unanswered request, which a stopping
+  /// rank may have dropped.
+  private static Reaction connect(
+      Rules rules, ClientState k, ClientState next, Rank to, TreeSet<Rank> down) {
     if (k.sessions().containsKey(to)) {
-      return taken(moved.remove(d, r));
+      boolean repeats =
+          rules.repairs(Repair.AlwaysRespond) && k.sessions().get(to).contains(Standing.OPENING);
+      return repeats ? say(next, to, new Call.RequestOpen()) : taken(next);
     }
     return hasNoAddress(rules, to, down)
         ? new Reaction.Died(k.with(to, Standing.NO_ADDRESS))
-        : say(moved.with(to, Standing.OPENING).remove(d, r), to, new Call.RequestOpen());
+        : say(next.with(to, Standing.OPENING), to, new Call.RequestOpen());
   }
 
   /// Whether the client fails to find the address of rank `r` when it opens a session. Without the
@@ -368,7 +396,11 @@ public final class Clients {
             : new Held(message.capId(), message.seq(), message.mseq());
     var added = k.put(d, r, cap);
     boolean counts = k.authCap().get(d).forAll(auth -> k.cap(d, auth).mseq() < cap.mseq());
-    var auth = counts ? added.withAuthCap(d, r) : added;
+    boolean inherits =
+        rules.repairs(Repair.InheritAuthCap)
+            && hasExported(rules, k, message)
+            && k.counts(d, message.peer().rank());
+    var auth = counts || inherits ? added.withAuthCap(d, r) : added;
     return hasExported(rules, k, message) ? auth.remove(d, message.peer().rank()) : auth;
   }
 }

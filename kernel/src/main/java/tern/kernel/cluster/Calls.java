@@ -105,6 +105,12 @@ public final class Calls {
     return calls.put(c, emptyLines(calls.get(c).get().keySet().toVector()));
   }
 
+  /// Returns the connections without any message between a client and one rank.
+  static TreeMap<Client, TreeMap<Rank, Line>> disconnect(
+      TreeMap<Client, TreeMap<Rank, Line>> calls, Client c, Rank r) {
+    return put(calls, c, r, Line.SILENT);
+  }
+
   /// Returns the connections after the effects of a step of rank `r`. TLA+: `Say`, `LoseCalls`.
   static TreeMap<Client, TreeMap<Rank, Line>> post(
       TreeMap<Client, TreeMap<Rank, Line>> calls, Rank r, Seq<Effect> effects) {

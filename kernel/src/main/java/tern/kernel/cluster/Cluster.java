@@ -246,21 +246,34 @@ public record Cluster(
 
   private Outcome atClient(Model model, Event.AtClient event) {
     var c = event.c();
-    var call = event instanceof Event.Listening at ? Calls.line(calls, c, at.r()).heard() : null;
+    if (event instanceof Event.ClientHandleMdsMap(_, var r)
+        && monitor.map().stateOf(r) != MdsMap.State.STOPPED) {
+      return new Outcome.Disabled("monitor.map.state[r] = \"stopped\"");
+    }
+    var call =
+        switch (event) {
+          case Event.Listening at -> Calls.line(calls, c, at.r()).heard();
+          case Event.ClientHandleMdsMap at -> Calls.line(calls, c, at.r()).heard();
+          default -> null;
+        };
     var k = clients.get(c).get();
     // Only the export of a cap makes a client look up a rank, so other events skip this scan.
     var down = call instanceof Call.CapExport ? monitor.map().down() : TreeSet.<Rank>empty();
     return switch (Clients.step(model.rules(), k, event, call, down)) {
       case Reaction.Disabled(var guard) -> new Outcome.Disabled(guard);
-      case Reaction.Died(var next) -> client(event, next, withoutRankMessage(event));
+      case Reaction.Died(var next) -> client(event, next, withoutConsumedCalls(event));
       case Reaction.Gone(var next) -> client(event, next, Calls.disconnect(calls, c));
       case Reaction.Taken(var next, var said) ->
-          client(event, next, Calls.say(withoutRankMessage(event), c, said));
+          client(event, next, Calls.say(withoutConsumedCalls(event), c, said));
     };
   }
 
-  private TreeMap<Client, TreeMap<Rank, Calls.Line>> withoutRankMessage(Event.AtClient event) {
-    return event instanceof Event.Listening at ? Calls.takeDown(calls, at.c(), at.r()) : calls;
+  private TreeMap<Client, TreeMap<Rank, Calls.Line>> withoutConsumedCalls(Event.AtClient event) {
+    return switch (event) {
+      case Event.Listening at -> Calls.takeDown(calls, at.c(), at.r());
+      case Event.ClientHandleMdsMap(var c, var r) -> Calls.disconnect(calls, c, r);
+      default -> calls;
+    };
   }
 
   private Outcome client(

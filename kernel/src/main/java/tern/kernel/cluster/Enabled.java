@@ -264,23 +264,27 @@ public final class Enabled {
 
   /// Returns the candidate events of all clients.
   public static Vector<Event.AtClient> clients(Rules rules, Cluster cluster) {
-    return cluster
-        .calls()
-        .toVector()
-        .flatMap(client -> ofClient(rules, client._1, client._2, cluster.budget()));
+    return cluster.calls().toVector().flatMap(client -> ofClient(rules, cluster, client._1));
   }
 
-  private static Vector<Event.AtClient> ofClient(
-      Rules rules, Client c, TreeMap<Rank, Calls.Line> lines, Budget budget) {
-    var all = wishes(rules, c, budget);
-    for (var line : lines) {
-      var r = line._1;
-      var fromRank = line._2.down();
-      if (!fromRank.isEmpty()) {
-        all = all.appendAll(listen(c, r, budget));
-      }
+  private static Vector<Event.AtClient> ofClient(Rules rules, Cluster cluster, Client c) {
+    var all = wishes(rules, c, cluster.budget());
+    for (var r : cluster.mds().keysIterator()) {
+      all = all.appendAll(fromRank(cluster, c, r));
     }
     return all;
+  }
+
+  /// Returns the candidate events in which client `c` handles the next message of rank `r`, or
+  /// learns of that rank's stop.
+  @Internal
+  public static Vector<Event.AtClient> fromRank(Cluster cluster, Client c, Rank r) {
+    if (!Calls.line(cluster.calls(), c, r).down().isEmpty()) {
+      return listen(c, r, cluster.budget());
+    }
+    return cluster.monitor().map().stateOf(r) == MdsMap.State.STOPPED
+        ? Vector.of(new Event.ClientHandleMdsMap(c, r))
+        : Vector.empty();
   }
 
   /// Returns the candidate events that consume a message from rank `r` to client `c`.

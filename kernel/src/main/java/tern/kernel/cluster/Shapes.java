@@ -118,7 +118,50 @@ public final class Shapes {
                 .withHolds(replicas(3, R2))
                 .withSettings(Settings.NONE.withThrashExports(true)))
         .put("splitDrained", sized(plain(2, FORK, owned("/a", R1)), 3000))
-        .merge(clients());
+        .merge(clients())
+        .merge(longTraces());
+  }
+
+  /// Returns the shapes of stored traces whose models are too large to explore.
+  private static TreeMap<String, Shape> longTraces() {
+    var both = TreeSet.of(dir("/a"), dir("/a/b"));
+    var idle = new Holding(TreeSet.empty(), TreeSet.empty(), TreeMap.empty());
+    var nested = anyExport(3, CHAIN);
+    var away =
+        plain(
+            3,
+            CHAIN,
+            owned("/a", R1),
+            export(R1, "/a", R0),
+            export(R0, "/a/b", R2),
+            export(R0, "/a", R1));
+    return TreeMap.<String, Shape>empty()
+        .put("anyExport", nested)
+        .put("anyExportFour", anyExport(4, CHAIN))
+        .put("awayNested", away.withHolds(replicas(3, R2)))
+        .put(
+            "clientsRace",
+            oneExport(2)
+                .withClients(holding(1, "/a").put(new Client("c2"), idle))
+                .withSettings(Settings.NONE.withInjectSessionRace(true)))
+        .put("clientAny", anyExport(3, ONE_DIR).withClients(holding(1, "/a")))
+        .put(
+            "clientNested",
+            nested
+                .withHolds(nested.holds().put(R1, TreeSet.of(dir("/a/b"))))
+                .withClients(
+                    TreeMap.of(C1, new Holding(both, TreeSet.empty(), TreeMap.of(R2, both)))));
+  }
+
+  /// Returns a shape in which rank 0 owns everything, every other rank holds every replica, and any
+  /// export may be requested. TLA+: `AnyExport`.
+  private static Shape anyExport(int count, TreeMap<Dir, Dir> tree) {
+    var ranks = TreeSet.range(0, count).map(Rank::new);
+    var dirs = TreeSet.ofAll(tree.keySet()).remove(Dir.ROOT);
+    var holds = ranks.remove(R0).foldLeft(nobody(count), (all, r) -> all.put(r, dirs));
+    var exports =
+        ranks.flatMap(r -> dirs.flatMap(d -> ranks.remove(r).map(q -> new Wish(r, d, q))));
+    return Shape.plain(count, tree, ROOT_AT_0, holds, exports);
   }
 
   /// Returns the shapes in which each dirfrag is a subtree of its own.

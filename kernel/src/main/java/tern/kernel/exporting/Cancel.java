@@ -19,6 +19,7 @@ import tern.kernel.Step;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
 import tern.kernel.cache.Dirfrag.Flag;
+import tern.kernel.session.Flushing;
 
 /// The exporter's cancellation of an export, in any phase from `LOCKING` to `EXPORTING`. The export
 /// ends, or waits in `CANCELLING` for its bystanders.
@@ -57,7 +58,8 @@ public final class Cancel {
     return switch (t.mds().exportOf(d)) {
       case Export.Locking e -> end(authUnpinOn(unlocked(t), d), d, e, false);
       case Export.Discovering e -> end(authUnpinOn(unfreezeTree(t, d), d), d, e, notifyPeer);
-      case Export.Freezing e -> end(mergeRoot(unfreezeTree(t, d), d), d, e, notifyPeer);
+      case Export.Freezing e ->
+          end(mergeRoot(unfreezeTree(Flushing.wakeExport(t, d), d), d), d, e, notifyPeer);
       case Export.Prepping e ->
           end(trySubtreeMerge(unfreezeTree(unpinBounds(t, d), d), d), d, e, notifyPeer);
       case Export.Warning e -> await(Reverse.warningReverse(t, d, e), d, e, notifyPeer);

@@ -8,7 +8,6 @@ import static tern.kernel.cache.Freezing.isInodeFrozen;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
-import java.util.function.Predicate;
 import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
@@ -20,6 +19,7 @@ import tern.kernel.Rank;
 import tern.kernel.Step;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
+import tern.kernel.Waiter;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.cache.Discovery;
@@ -51,10 +51,19 @@ public final class Prep {
     if (!isFrozenRoot(m, d)) {
       return t.die(Assertion.ExportFrozenRoot);
     }
+    if (Flushing.awaitsConnection(t, withCaps(t, d))) {
+      return t.waitFor(Waiter.On.Connection, TreeSet.of(d), new Context.ExportFrozen(d, e.tid()));
+    }
     boolean inodeFrozen = isInodeAuth(t.tree(), m, d) && isInodeFrozen(t.tree(), m, d);
     return inodeFrozen || !Locks.blocked(t, d).isEmpty()
         ? Cancel.exportTryCancel(t, d, true)
         : prep(t, d, e);
+  }
+
+  /// Returns the dirfrags of the subtree at `d` on whose files clients have caps.
+  private static TreeSet<Dir> withCaps(Step t, Dir d) {
+    var all = t.mds().sessionMap().caps().keysIterator();
+    return TreeSet.ofAll(all.filter(x -> FastPaths.isInSubtree(t.tree(), t.mds(), d, x)));
   }
 
   /// Moves a frozen export to `PREPPING`. Sends the importer the prep message, with replicas of the
@@ -63,7 +72,7 @@ public final class Prep {
     var m = t.mds();
     var bounds = bounds(t.tree(), m, d);
     var spine = between(t.tree(), d, bounds);
-    var bystanders = TreeSet.ofAll(m.dirfrag(d).replicas().keySet()).remove(e.peer());
+    var bystanders = Warn.bystanders(t, d, e.peer());
     TreeSet<Dir> pins =
         isInodeAuth(t.tree(), m, d) ? TreeSet.of(t.tree().parentOf(d)) : TreeSet.empty();
     var prepping = new Export.Prepping(e.peer(), e.tid(), pins, TreeSet.empty(), TreeSet.empty());
@@ -108,10 +117,8 @@ public final class Prep {
   /// sends no message and only delays the export. TLA+: `FlushClientSessions`. Ceph:
   /// `Server::flush_client_sessions`, `Migrator::get_export_client_set`.
   private static Step flushClientSessions(Step t, Dir d, Export.Prepping e) {
-    Predicate<Dir> inTree = x -> FastPaths.isInSubtree(t.tree(), t.mds(), d, x);
-    boolean others = t.rules().caps().exists(inTree);
-    var sessions = t.mds().sessionMap();
-    var asked = Flushing.asked(t, TreeSet.ofAll(sessions.caps().keysIterator().filter(inTree)));
+    boolean others = t.rules().caps().exists(x -> FastPaths.isInSubtree(t.tree(), t.mds(), d, x));
+    var asked = Flushing.asked(t, withCaps(t, d));
     if (!others && asked.isEmpty()) {
       return t;
     }

@@ -11,6 +11,7 @@ import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
+import tern.kernel.cache.Region;
 import tern.kernel.journal.Entry;
 
 /// The exporter's step from `PREPPING` to `WARNING`.
@@ -50,8 +51,7 @@ public final class Warn {
     var m = t.mds();
     boolean skipsDown = t.rules().repairs(Repair.SkipDownBystander);
     var others =
-        TreeSet.ofAll(m.dirfrag(d).replicas().keySet())
-            .remove(e.peer())
+        bystanders(t, d, e.peer())
             .filter(m.map()::serves)
             .filter(q -> !skipsDown || m.map().isActiveOrStopping(q));
     var flushing = e.warningAckWaiting();
@@ -71,6 +71,18 @@ public final class Warn {
             .with(x -> x.withExport(d, warning))
             .killAt(KillPoint.ExportWarned),
         d);
+  }
+
+  /// Returns the ranks other than the importer `peer` that hold a replica of the subtree's root.
+  /// With the repair `WarnAllHolders`, a replica of any dirfrag in the subtree counts, since its
+  /// holder may have dropped the root and still have a cache expire in flight. TLA+:
+  /// `BystandersOfExport`.
+  static TreeSet<Rank> bystanders(Step t, Dir d, Rank peer) {
+    var holders =
+        t.rules().repairs(Repair.WarnAllHolders)
+            ? Region.holders(t.tree(), t.mds(), d)
+            : TreeSet.ofAll(t.mds().dirfrag(d).replicas().keySet());
+    return holders.remove(peer);
   }
 
   /// Continues an export in `WARNING`, if every bystander has acknowledged the warning and the

@@ -13,6 +13,7 @@ import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.Step;
 import tern.kernel.importing.Abort;
+import tern.kernel.importing.Announce;
 import tern.kernel.importing.Import;
 
 /// Updates an import after another rank has failed or stopped.
@@ -47,7 +48,7 @@ final class ImportLoss {
               : t.with(
                   m -> m.withAmbiguousImports(m.ambiguousImports().put(d, bounds(t.tree(), m, d))));
       case Import.Finishing _ -> importFinish(t, d, /* notify= */ true, /* last= */ true);
-      case Import.Aborting _ -> t;
+      case Import.Announcing _, Import.Aborting _ -> t;
     };
   }
 
@@ -66,6 +67,7 @@ final class ImportLoss {
       case Import.Discovering _, Import.Discovered _ -> t;
       case Import.Aborting e when e.bystanders().contains(who) ->
           dirIsHere(t, d).then(x -> Abort.withoutBystander(x, d, e, who));
+      case Import.Announcing e -> Announce.withoutBystander(t, d, e, who);
       case Import.Named e ->
           t.with(m -> m.withImport(d, e.withBystanders(e.bystanders().remove(who))));
     };

@@ -48,7 +48,11 @@ public final class Abandon {
       case Import.Prepped e ->
           t.check(t.mds().holds(d), Assertion.HandleExportCancelDir)
               .then(x -> cancelPrepped(x, d, e));
-      case Import.LoggingStart _, Import.Acking _, Import.Finishing _, Import.Aborting _ ->
+      case Import.LoggingStart _,
+          Import.Acking _,
+          Import.Finishing _,
+          Import.Announcing _,
+          Import.Aborting _ ->
           t.die(Assertion.HandleExportCancelState);
     };
   }

@@ -129,13 +129,16 @@ public final class Abort {
     return e.bystanders().isEmpty() ? importReverseUnfreeze(noted, d) : noted;
   }
 
-  /// Handles a bystander's acknowledgement of an aborted import. An import in any other phase
+  /// Handles a bystander's acknowledgement of the outcome of an import. An import that awaits none
   /// ignores it. TLA+: `ImportAbortHeard`. Ceph: `Migrator::handle_export_notify_ack`.
   public static Step handleExportNotifyAck(Step t, Rank from, Dir d) {
-    return t.mds().imports().get(d).getOrNull() instanceof Import.Aborting e
-        ? t.check(e.bystanders().contains(from), Assertion.HandleExportNotifyAckBystander)
-            .then(x -> withoutBystander(x, d, e, from))
-        : t;
+    return switch (t.mds().imports().get(d).getOrNull()) {
+      case Import.Aborting e ->
+          t.check(e.bystanders().contains(from), Assertion.HandleExportNotifyAckBystander)
+              .then(x -> withoutBystander(x, d, e, from));
+      case Import.Announcing e -> Announce.withoutBystander(t, d, e, from);
+      case null, default -> t;
+    };
   }
 
   /// Stops waiting for a bystander that has acknowledged the abort or is gone. TLA+:

@@ -12,6 +12,7 @@ import tern.kernel.Dir;
 import tern.kernel.KillPoint;
 import tern.kernel.Message;
 import tern.kernel.Rank;
+import tern.kernel.Repair;
 import tern.kernel.Step;
 import tern.kernel.cache.Authority;
 import tern.kernel.cache.DirAuth;
@@ -36,6 +37,9 @@ public final class Conclude {
     if (!m.imports().containsKey(d)) {
       return t.die(Assertion.HandleExportFinishEntry);
     }
+    if (t.rules().repairs(Repair.KeepOwnSubtrees) && m.ambiguousImports().containsKey(d)) {
+      return t; // only the exporter's resolve message may end this import
+    }
     return m.importOf(d).tid() == message.tid()
         ? importFinish(t, d, /* notify= */ false, message.last())
         : t.die(Assertion.HandleExportFinishTid);
@@ -49,18 +53,25 @@ public final class Conclude {
   ///   message
   public static Step importFinish(Step t, Dir d, boolean notify, boolean last) {
     return switch (t.mds().importOf(d)) {
-      case Import.Acking e when last -> conclude(takeOver(t, d, e), d, e, notify);
+      case Import.Acking e when last -> end(takeOver(t, d, e), d, e, notify);
       case Import.Acking e -> takeOver(t, d, e).with(m -> m.withImport(d, finishing(e)));
-      case Import.Finishing e when last -> conclude(comeToFinish(t), d, e, notify);
+      case Import.Finishing e when last -> end(comeToFinish(t), d, e, notify);
       case Import.Finishing _ -> comeToFinish(t).die(Assertion.ImportFinishEarly);
       case Import.Discovering _,
           Import.Discovered _,
           Import.Prepping _,
           Import.Prepped _,
           Import.LoggingStart _,
+          Import.Announcing _,
           Import.Aborting _ ->
           t.die(Assertion.ImportFinishState);
     };
+  }
+
+  private static Step end(Step t, Dir d, Import.Taken e, boolean notify) {
+    return notify && t.rules().repairs(Repair.AnnounceImport)
+        ? t.then(x -> Announce.announce(x, d, e))
+        : conclude(t, d, e, notify);
   }
 
   private static Import finishing(Import.Acking e) {
@@ -91,19 +102,11 @@ public final class Conclude {
   /// Ends a successful import. An empty subtree is exported to the authority of its inode in the
   /// same step. TLA+: `Conclude`. Ceph: `Migrator::import_notify_finish` and the end of
   /// `import_finish`.
-  private static Step conclude(Step t, Dir d, Import.Taken e, boolean notify) {
+  static Step conclude(Step t, Dir d, Import.Taken e, boolean notify) {
     return t.then(x -> {
       var bounds = bounds(x.tree(), x.mds(), d);
-      var rank = x.mds().rank();
-      var notification =
-          new Message.MExportDirNotify(
-              d,
-              e.tid(),
-              /* wantsAck= */ false,
-              new DirAuth(e.peer(), rank),
-              DirAuth.sole(rank),
-              bounds);
-      var told = notify ? x.sendAll(e.bystanders(), notification) : x;
+      var told =
+          notify ? x.sendAll(e.bystanders(), notification(x, d, e, /* wantsAck= */ false)) : x;
       var logged =
           Abandon.erase(Abandon.importRemovePins(told, d, e, bounds), d)
               .submit(new Entry.EImportFinish(d, bounds, /* success= */ true));
@@ -111,6 +114,14 @@ public final class Conclude {
       return maybeSendPendingResolves(Caps.unpin(merged, e.peerExports()))
           .then(y -> isEmptyImport(y, d) ? EmptyImport.exportEmptyImport(y, d) : y);
     });
+  }
+
+  /// Returns the notification that this rank has become the only authority of a subtree.
+  static Message notification(Step t, Dir d, Import e, boolean wantsAck) {
+    var m = t.mds();
+    var both = new DirAuth(e.peer(), m.rank());
+    return new Message.MExportDirNotify(
+        d, e.tid(), wantsAck, both, DirAuth.sole(m.rank()), bounds(t.tree(), m, d));
   }
 
   /// Whether the imported subtree is empty and another rank owns its inode.

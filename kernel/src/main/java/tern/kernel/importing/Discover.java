@@ -65,17 +65,21 @@ public final class Discover {
           Import.LoggingStart _,
           Import.Acking _,
           Import.Finishing _,
+          Import.Announcing _,
           Import.Aborting _ ->
           t.die(Assertion.ResumeExportDiscoverState);
     };
   }
 
   /// Replies to the exporter that this rank declines the import. With the repair
-  /// `EraseDeclinedImport`, also removes the import if it has already begun. TLA+: `Decline`.
+  /// `EraseDeclinedImport`, also removes the import if it has already begun, but with
+  /// `KeepOwnSubtrees` not if it is past `DISCOVERING`. TLA+: `Decline`.
   private static Step decline(Step t, Rank from, Message.MExportDirDiscover message) {
     boolean erases =
         t.rules().repairs(Repair.EraseDeclinedImport)
-            && ImportAttempt.isCurrent(t.mds(), message.dir(), from, message.tid());
+            && ImportAttempt.isCurrent(t.mds(), message.dir(), from, message.tid())
+            && (t.mds().importOf(message.dir()) instanceof Import.Discovering
+                || !t.rules().repairs(Repair.KeepOwnSubtrees));
     return (erases ? Abandon.importReverseDiscovering(t, message.dir()) : t)
         .send(from, discoverAck(message, false));
   }

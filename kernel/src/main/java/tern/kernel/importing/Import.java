@@ -26,7 +26,7 @@ public sealed interface Import {
     /// Returns the bounds (nested subtree roots) of the subtree.
     TreeSet<Dir> bounds();
 
-    /// Returns the other ranks that hold a replica of the subtree's root.
+    /// Returns the other ranks that must learn of the outcome, since they hold replicas.
     TreeSet<Rank> bystanders();
 
     /// Returns a copy whose set of bystanders is `next`.
@@ -109,6 +109,19 @@ public sealed interface Import {
       this(peer, tid, bounds, bystanders, TreeMap.empty());
     }
   }
+
+  /// The exporter has failed after it committed. The importer has notified the bystanders that it
+  /// is the authority, and waits for their acknowledgements. Only the repair `AnnounceImport` has
+  /// this phase.
+  ///
+  /// @param peerExports the dirfrags whose caps were imported; the inner maps are empty
+  record Announcing(
+      Rank peer,
+      int tid,
+      TreeSet<Dir> bounds,
+      @With TreeSet<Rank> bystanders,
+      TreeMap<Dir, TreeMap<Client, Cap.Exported>> peerExports)
+      implements Taken {}
 
   /// The exporter has failed or stopped, and remains the subtree's authority. The importer has
   /// notified the bystanders of this, and waits for their acknowledgements. Ceph:

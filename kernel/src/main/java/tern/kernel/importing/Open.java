@@ -41,6 +41,7 @@ public final class Open {
           Import.LoggingStart _,
           Import.Acking _,
           Import.Finishing _,
+          Import.Announcing _,
           Import.Aborting _ ->
           t.die(Assertion.HandleExportPrepState);
     };
@@ -56,7 +57,11 @@ public final class Open {
       return t.die(Assertion.HandleExportPrepInode);
     }
     boolean mine = m.holds(d) && m.dirfrag(d).auth();
-    var prepping = new Import.Prepping(from, e.tid(), message.bounds(), message.bystanders());
+    var bystanders =
+        t.rules().repairs(Repair.ForgetDeparted)
+            ? message.bystanders().filter(m.map()::isActiveOrStopping)
+            : message.bystanders();
+    var prepping = new Import.Prepping(from, e.tid(), message.bounds(), bystanders);
     var moved =
         Discovery.addReplicaDir(t, d, message.nonce(), from)
             .check(!mine, Assertion.HandleExportPrepAuth)
@@ -103,6 +108,7 @@ public final class Open {
           Import.LoggingStart _,
           Import.Acking _,
           Import.Finishing _,
+          Import.Announcing _,
           Import.Aborting _ ->
           t.die(Assertion.ResumeExportPrepState);
     };

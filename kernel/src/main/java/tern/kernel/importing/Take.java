@@ -80,6 +80,7 @@ public final class Take {
           Import.LoggingStart _,
           Import.Acking _,
           Import.Finishing _,
+          Import.Announcing _,
           Import.Aborting _ ->
           t.die(Assertion.HandleExportDirState);
     };
@@ -182,6 +183,7 @@ public final class Take {
           Import.Prepped _,
           Import.Acking _,
           Import.Finishing _,
+          Import.Announcing _,
           Import.Aborting _ ->
           aborted(t, start);
     };

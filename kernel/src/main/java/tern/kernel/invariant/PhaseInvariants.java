@@ -90,7 +90,7 @@ final class PhaseInvariants {
       case Import.Prepped i -> new DirAuth(i.peer(), r);
       case Import.LoggingStart i -> new DirAuth(r, i.peer());
       case Import.Acking i -> new DirAuth(r, i.peer());
-      case Import.Finishing _ -> new DirAuth(r, r);
+      case Import.Finishing _, Import.Announcing _ -> new DirAuth(r, r);
     };
   }
 

@@ -29,7 +29,8 @@ final class Phases {
           Import.Prepped _,
           Import.LoggingStart _,
           Import.Acking _,
-          Import.Finishing _ ->
+          Import.Finishing _,
+          Import.Announcing _ ->
           true;
     };
   }

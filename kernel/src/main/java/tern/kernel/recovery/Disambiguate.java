@@ -1,6 +1,8 @@
 package tern.kernel.recovery;
 
+import static tern.kernel.cache.Authority.adjustBoundedSubtreeAuth;
 import static tern.kernel.cache.Authority.authorityOf;
+import static tern.kernel.cache.Authority.trySubtreeMerge;
 
 import io.vavr.Tuple;
 import io.vavr.collection.TreeMap;
@@ -10,8 +12,10 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
+import tern.kernel.Repair;
 import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
+import tern.kernel.cache.Hearsay;
 import tern.kernel.cache.Tree;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Reconnecting;
@@ -62,14 +66,15 @@ final class Disambiguate {
         m -> m.withRecovery(m.recovery().withOtherAmbiguousImports(TreeMap.empty())));
   }
 
-  /// Settles one import of another rank, `owner`.
+  /// Settles one import of another rank, `owner`. TLA+: `Concede`.
   private static Step other(Step t, Dir d, TreeSet<Dir> bounds, Rank owner) {
     if (!t.mds().holds(d)) {
       return t;
     }
     var auth = authorityOf(t.tree(), t.mds(), d);
-    return auth.isAmbiguous() || auth.equals(DirAuth.UNDEF)
-        ? Claims.assign(t, d, bounds, owner)
+    boolean confirms = t.rules().repairs(Repair.ConfirmImport) && auth.equals(DirAuth.sole(owner));
+    return auth.isAmbiguous() || auth.equals(DirAuth.UNDEF) || confirms
+        ? Hearsay.accept(t, d, bounds, DirAuth.sole(owner))
         : t;
   }
 
@@ -98,11 +103,18 @@ final class Disambiguate {
     var settled = t.with(m -> m.withAmbiguousImports(m.ambiguousImports().remove(d)));
     var decided =
         mine
-            ? Claims.assign(settled, d, bounds, r)
+            ? keep(settled, d, bounds)
             : settled.check(
                 x -> !authorityOf(x.tree(), x.mds(), d).first().equals(r),
                 Assertion.DisambiguateMyImportsOwner);
     return decided.submit(new Entry.EImportFinish(d, bounds, mine));
+  }
+
+  /// Makes this rank the only authority of a subtree that it has imported.
+  private static Step keep(Step t, Dir d, TreeSet<Dir> bounds) {
+    var m = t.mds();
+    return trySubtreeMerge(
+        adjustBoundedSubtreeAuth(t, d, bounds.filter(m::holds), DirAuth.sole(m.rank())), d);
   }
 
   /// Marks a dirfrag as authoritative (sets its auth bit) if its authority pair names this rank

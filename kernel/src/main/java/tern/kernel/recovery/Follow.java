@@ -154,7 +154,9 @@ public final class Follow {
                 now.isActiveOrStopping(q)
                     && (!before.isActiveOrStopping(q)
                         || before.incarnationOf(q) != now.incarnationOf(q)));
-    return now.isActiveOrStopping(t.mds().rank()) ? RemotePinning.retryAborted(t, back) : t;
+    var stopped = now.state().filterValues(s -> s == State.STOPPED).keySet();
+    var ranks = t.rules().repairs(Repair.ForgetDeparted) ? back.addAll(stopped) : back;
+    return now.isActiveOrStopping(t.mds().rank()) ? RemotePinning.retryAborted(t, ranks) : t;
   }
 
   /// Returns the other ranks that can answer requests, and that could not in the previous map or

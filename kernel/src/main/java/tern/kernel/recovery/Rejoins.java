@@ -367,14 +367,31 @@ public final class Rejoins {
   /// method acts only with the repair `AnswerWhenActive`; Ceph Nautilus never sends these
   /// acknowledgements. TLA+: `AnswerOwed`.
   static Step answerOwed(Step t) {
-    if (!t.rules().repairs(Repair.AnswerWhenActive) || owed(t).isEmpty()) {
+    if (!t.rules().repairs(Repair.AnswerWhenActive)) {
       return t;
     }
-    var owing = with(t, x -> x.withRejoinAckGather(x.rejoinAckGather().add(t.mds().rank())));
+    boolean atOnce = t.rules().repairs(Repair.AnswerAtOnce);
+    if (owed(t).isEmpty()) {
+      return atOnce ? answerWithoutCaps(t) : t;
+    }
+    var owing =
+        atOnce
+            ? answerWithoutCaps(t)
+            : with(t, x -> x.withRejoinAckGather(x.rejoinAckGather().add(t.mds().rank())));
     boolean opens =
         t.rules().repairs(Repair.OpenRejoinSessions)
             && !t.mds().sessionMap().rejoin().clients().isEmpty();
     return opens ? RejoinedCaps.openSessions(owing) : answerNoted(owing);
+  }
+
+  /// Acknowledges the owed rejoin messages that bring no caps, and stops counting this rank's own
+  /// acknowledgement as missing (repair `AnswerAtOnce`). The other rejoins stay noted with their
+  /// caps, so [#answerNoted] no longer reads sets that the next recovery replaces. TLA+:
+  /// `AnswerWithoutCaps`.
+  private static Step answerWithoutCaps(Step t) {
+    var to = owed(t).diff(t.mds().sessionMap().rejoin().ranks());
+    var settled = with(t, x -> x.withRejoinAckGather(x.rejoinAckGather().remove(t.mds().rank())));
+    return answer(settled, to, Rejoin.NONE, TreeSet.empty());
   }
 
   /// Returns the ranks whose rejoin message has arrived and has not been acknowledged. TLA+:
@@ -404,11 +421,13 @@ public final class Rejoins {
 
   /// Gives the replica of `d` the nonce that its authority `from` has sent. A replica that this
   /// rank has trimmed since its rejoin message is created again, because the authority ignores its
-  /// expire. TLA+: `Renew`.
+  /// expire. Ceph asserts that the locks in the dirfrag are those of a replica, so an empty
+  /// directory may escape that assertion. TLA+: `Renew`.
   private static Step renew(Step t, Dir d, int nonce, Rank from) {
     var m = t.mds();
     if (m.holds(d)) {
-      return m.dirfrag(d).auth() ? t : t.with(x -> x.withDirfrag(d, f -> f.withNonce(nonce)));
+      return t.check(!m.dirfrag(d).auth(), Assertion.HandleCacheRejoinAckAuth)
+          .with(x -> x.withDirfrag(d, f -> f.withNonce(nonce)));
     }
     boolean root = d.equals(Dir.ROOT);
     if (!root && !m.holds(t.tree().parentOf(d))) {

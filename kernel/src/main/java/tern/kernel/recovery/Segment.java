@@ -50,7 +50,7 @@ public final class Segment {
   /// aborted. TLA+: `Journaled`.
   private static boolean isJournaled(Import entry) {
     return switch (entry) {
-      case Import.LoggingStart _, Import.Acking _, Import.Finishing _ -> true;
+      case Import.LoggingStart _, Import.Acking _, Import.Finishing _, Import.Announcing _ -> true;
       case Import.Discovering _,
           Import.Discovered _,
           Import.Prepping _,

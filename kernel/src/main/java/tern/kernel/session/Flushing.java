@@ -3,8 +3,10 @@ package tern.kernel.session;
 import io.vavr.collection.TreeSet;
 import tern.kernel.Dir;
 import tern.kernel.Flush;
+import tern.kernel.Internal;
 import tern.kernel.Repair;
 import tern.kernel.Step;
+import tern.kernel.Waiter;
 
 /// The flush of client sessions, by which an exporter confirms that its clients have received all
 /// its cap messages.
@@ -14,31 +16,50 @@ public final class Flushing {
   private Flushing() {}
 
   /// Returns the clients that must acknowledge a flush message before the given dirfrags are
-  /// exported, in the unrepaired protocol. These are the clients with a cap in the dirfrags and an
-  /// open, connected session. TLA+: `FlushClientSessions`. Ceph: `Migrator::get_export_client_set`.
+  /// exported. These are the clients with a cap in the dirfrags and an open, connected session.
+  /// TLA+: `Flushable`. Ceph: `Migrator::get_export_client_set`.
   public static TreeSet<Client> asked(SessionMap clients, TreeSet<Dir> dirs) {
     return clients.clientsIn(dirs).filter(c -> clients.session(c).isFlushable());
   }
 
-  /// Returns the clients that must acknowledge a flush message before the given dirfrags are
-  /// exported. With the repair `FlushUnconnected`, this includes clients that are not connected yet
-  /// but are sure to connect. TLA+: `Flushable`.
+  /// Returns the clients that must acknowledge a flush message before the rank of `t` exports the
+  /// given dirfrags.
   public static TreeSet<Client> asked(Step t, TreeSet<Dir> dirs) {
-    var clients = t.mds().sessionMap();
-    boolean awaits = t.rules().repairs(Repair.FlushUnconnected);
-    return clients
-        .clientsIn(dirs)
-        .filter(
-            c -> clients.session(c).isFlushable() || (awaits && queuesImport(clients.session(c))));
+    return asked(t.mds().sessionMap(), dirs);
   }
 
-  /// Whether a session has a queued import message for a cap that arrived with a migrated subtree.
-  /// The client is then sure to connect, because the exporter has redirected it to this rank. A cap
-  /// handed over by the holder of a replica gives no such guarantee, since the holder may fail
-  /// before it redirects the client. TLA+: `QueuesImport`.
+  /// Whether the repair `FlushUnconnected` delays the prep of an export, because a client with a
+  /// cap in the given dirfrags has yet to connect and learn of an import. TLA+:
+  /// `AwaitsUnconnected`.
+  ///
+  /// The client ends the wait by connecting, once the cap's former issuer has redirected it. An
+  /// issuer that fails first does so in its recovery, and one that stops does so before it closes
+  /// the session. If the client is gone or blacklisted, the end of its session ends the wait. The
+  /// repair `AlwaysRespond` makes a mounted client follow every redirection, and lets an unmounting
+  /// one go. Any failure or stop also cancels the export, for which no other rank has prepared yet.
+  @Internal
+  public static boolean awaitsConnection(Step t, TreeSet<Dir> dirs) {
+    var clients = t.mds().sessionMap();
+    return t.rules().repairs(Repair.FlushUnconnected)
+        && clients.clientsIn(dirs).exists(c -> queuesImport(clients.session(c)));
+  }
+
+  /// Whether an open session has an import message queued until its client connects. TLA+:
+  /// `QueuesImport`.
   private static boolean queuesImport(Session session) {
     return session.state() == Session.State.OPEN
-        && session.outbox().exists(call -> call instanceof Call.CapImport it && !it.release());
+        && session.outbox().exists(Call.CapImport.class::isInstance);
+  }
+
+  /// Wakes the export of `d`, if it [waits for a client to connect][#awaitsConnection].
+  @Internal
+  public static Step wakeExport(Step t, Dir d) {
+    return t.rules().repairs(Repair.FlushUnconnected) ? t.wake(Waiter.On.Connection, d) : t;
+  }
+
+  /// Wakes all exports that wait for a client to connect. TLA+: `WakeWaitingExports`.
+  static Step wakeExports(Step t) {
+    return t.mds().exports().keysIterator().foldLeft(t, Flushing::wakeExport);
   }
 
   /// Sends a client a flush message on behalf of attempt `tid` to export `d`. TLA+: `FlushSession`.

@@ -191,7 +191,8 @@ public final class RejoinedCaps {
   private static Step importCap(Step t, Dir d, Client c, Rank from, int capId) {
     var peer =
         new Peer(capId, /* seq= */ 0, /* mseq= */ 0, from, t.mds().map().incarnationOf(from));
-    var made = reclaim(t, d, c, capId);
+    boolean ownId = t.rules().repairs(Repair.IssueOwnCapId);
+    var made = reclaim(t, d, c, ownId ? t.mds().sessionMap().lastCapId() + 1 : capId);
     var cap = capOf(made, d, c).migrated();
     return tellCounted(
         store(made, d, c, cap), c, new Call.CapImport(d, cap.capId(), cap.seq(), cap.mseq(), peer));

@@ -167,8 +167,9 @@ public final class Sessions {
     if (t.rules().reef() && known.state() == Session.State.OPEN && !stopping) {
       return tellClient(t, c, new Call.SessionOpen(known.pushSeq()));
     }
-    boolean dropped = known.state().opens() || known.state() == Session.State.KILLING || stopping;
-    if (dropped) {
+    boolean reopens = t.rules().repairs(Repair.ReopenEndingSession) && t.mds().sessionMap().has(c);
+    boolean refuses = known.state() == Session.State.KILLING || stopping;
+    if (known.state().opens() || (refuses && !reopens)) {
       return t;
     }
     if (t.mds().sessionMap().blacklist().contains(c)) {
@@ -195,6 +196,9 @@ public final class Sessions {
   /// keeps the session open, or if the client has not received every cap message. TLA+:
   /// `CloseSession`.
   private static Step closeSession(Step t, Client c, int seq) {
+    if (!t.mds().sessionMap().has(c) && t.rules().repairs(Repair.AlwaysRespond)) {
+      return t.owe(new Effect.Say(c, new Call.SessionClose()));
+    }
     var session = t.mds().sessionMap().known(c);
     if (!session.state().opens()) {
       return t;
@@ -212,7 +216,10 @@ public final class Sessions {
   /// only wakes the continuations that wait for any client to connect. TLA+: `HandleAccept`. Ceph:
   /// `MDSDaemon::ms_handle_accept`.
   public static Step handleAccept(Step t, Client c, Call.FromClient call) {
-    return t.mds().sessionMap().has(c)
+    var sessions = t.mds().sessionMap();
+    boolean ending =
+        t.rules().repairs(Repair.ReopenEndingSession) && !sessions.known(c).state().opens();
+    return sessions.has(c) && !ending
         ? Flushing.again(accept(t, c), c)
         : t.wakeAll(Waiter.On.Connection);
   }
@@ -223,7 +230,8 @@ public final class Sessions {
       return t;
     }
     var outbox = t.mds().sessionMap().session(c).outbox();
-    return outbox.foldLeft(change(t, c, Session::accepted), (x, call) -> tellClient(x, c, call));
+    var connected = change(Flushing.wakeExports(t), c, Session::accepted);
+    return outbox.foldLeft(connected, (x, call) -> tellClient(x, c, call));
   }
 
   /// Marks a session as stale, because its client has disappeared or does not know of it. Exports
@@ -336,11 +344,11 @@ public final class Sessions {
         new Entry.ESession(c, /* open= */ false, left.mds().sessionMap().session(c).stateSeq()));
   }
 
-  /// Moves a client's session to `state`, and stops all flushes from waiting for that client. TLA+:
+  /// Moves a client's session to `state`, and stops all exports from waiting for that client. TLA+:
   /// `Leave`.
   private static Step leave(Step t, Client c, Session.State state) {
     int all = t.mds().sessionMap().session(c).pushSeq();
-    return change(Flushing.finishFlush(t, c, all), c, s -> s.enter(state));
+    return change(Flushing.finishFlush(Flushing.wakeExports(t), c, all), c, s -> s.enter(state));
   }
 
   /// Opens or ends a session once its journal entry is durable. Ending it also removes all its

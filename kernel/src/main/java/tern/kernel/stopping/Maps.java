@@ -40,7 +40,7 @@ public final class Maps {
   /// A rank that the map marks as stopped takes no further part. TLA+: `SeeMap`.
   public static Step seeMap(Step t, MdsMap map) {
     var before = t.mds().map();
-    var seen = t.with(x -> x.withMap(map));
+    var seen = Departures.forget(t.with(x -> x.withMap(map)), before);
     if (skipsActive(t.mds(), map) && !t.rules().repairs(Repair.PassThroughActive)) {
       return seen.die(Assertion.HandleMdsMapStopping);
     }
@@ -98,7 +98,7 @@ public final class Maps {
   private static Step handleChanges(Step t, MdsMap before) {
     var m = t.mds();
     var now = m.map();
-    var failed = newly(State.FAILED, before, now).filter(before::isUp);
+    var failed = newly(State.FAILED, before, now).filter(q -> hasRun(t, before, q));
     var joined = now.up().remove(m.rank()).filter(q -> hasNewIncarnation(before, now, q));
     boolean someJoinedRankRecovers = joined.exists(q -> !startsAfterStop(before, now, q));
     var step = t;
@@ -115,6 +115,15 @@ public final class Maps {
       }
     }
     return step;
+  }
+
+  /// Whether this rank takes note that `q` was running before it failed. Ceph does so only if its
+  /// previous map shows it; the repair `ContinueAfterStop` also counts a rank that was stopped
+  /// there, and so has started since.
+  private static boolean hasRun(Step t, MdsMap before, Rank q) {
+    boolean started =
+        before.stateOf(q) == State.STOPPED && t.rules().repairs(Repair.ContinueAfterStop);
+    return before.isUp(q) || started;
   }
 
   /// Returns the ranks that are in `state` in the new map, but were not in the previous one.

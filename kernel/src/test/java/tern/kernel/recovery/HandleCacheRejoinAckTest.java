@@ -127,15 +127,10 @@ final class HandleCacheRejoinAckTest {
   }
 
   @Test
-  void anOwnedDirfragGetsNoNonce() {
+  void anAckThatNamesAnOwnedDirfragFailsAnAssertion() {
     var scene =
         waits(true).with(R2, m -> m.withDirfrag(ROOT, f -> f.withAuth(true, TreeMap.empty(), 0)));
-    var expected =
-        scene
-            .at(R2)
-            .withRecovery(
-                scene.at(R2).recovery().withRejoinAckGather(TreeSet.empty()).withRejoinEnded(true));
-    assertEquals(taken(expected, new Effect.Ask(State.ACTIVE)), Comeback.hears(scene, ACK, TOLD));
+    assertEquals(died(Assertion.HandleCacheRejoinAckAuth), Comeback.hears(scene, ACK, TOLD));
   }
 
   @Test

@@ -1,10 +1,13 @@
 package tern.checker.explore;
 
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
 import java.util.ArrayList;
 import java.util.List;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Link;
 import tern.kernel.Input;
+import tern.kernel.MdsMap;
 import tern.kernel.Rank;
 import tern.kernel.client.ClientState;
 import tern.kernel.client.Reaction.Say;
@@ -20,7 +23,14 @@ import tern.kernel.session.Client;
 /// @param ranks the ranks, in the order of their node indices
 /// @param clients the clients, in the order of their node indices
 /// @param first the lowest index of a channel between a rank and a client
-record ClientLinks(List<Rank> ranks, List<Client> clients, int first) {
+/// @param watching whether ranks can stop, so that each client is a [Member.AtWatchingClient]
+record ClientLinks(List<Rank> ranks, List<Client> clients, int first, boolean watching) {
+  /// Returns the initial node of a client.
+  Member node(Client c, ClientState state) {
+    var node = Member.AtClient.quiet(c, state);
+    return watching ? new Member.AtWatchingClient(node, TreeSet.empty(), TreeMap.empty()) : node;
+  }
+
   List<Link> links() {
     var links = new ArrayList<Link>();
     for (int c = 0; c < clients.size(); c++) {
@@ -64,14 +74,29 @@ record ClientLinks(List<Rank> ranks, List<Client> clients, int first) {
   /// Returns the effects that send a rank's message to a client. A reconnect request from a new
   /// incarnation also discards the client's messages to the previous incarnation.
   List<Effect<Input>> sendToClient(Rank r, Client c, Call call) {
-    var said = new Effect.Send<Input>(down(c, r), new Input.Said(call));
-    return call instanceof Call.Reconnect
-        ? List.of(new Effect.Empty<>(up(c, r)), said, new Effect.Tell<>(node(c), new Note.Calls(r)))
-        : List.of(said);
+    var effects = new ArrayList<Effect<Input>>();
+    if (call instanceof Call.Reconnect) {
+      effects.add(new Effect.Empty<>(up(c, r)));
+      effects.add(new Effect.Tell<>(node(c), new Note.Calls(r)));
+    }
+    effects.add(new Effect.Send<>(down(c, r), new Input.Said(call)));
+    if (watching) {
+      effects.add(new Effect.Tell<>(node(c), new Note.Sends(r)));
+    }
+    return effects;
+  }
+
+  /// Returns the effects that notify every client of the new status of rank `r` in `map`.
+  List<Effect<Input>> notifyOfStatus(Rank r, MdsMap map) {
+    var effects = new ArrayList<>(notifyClients(new Note.IsUp(r, map.isUp(r))));
+    if (watching) {
+      effects.addAll(notifyClients(new Note.IsStopped(r, map.stateOf(r) == MdsMap.State.STOPPED)));
+    }
+    return effects;
   }
 
   /// Returns the effects that deliver a [Note], an immediate notification, to every client.
-  List<Effect<Input>> notifyClients(Note note) {
+  private List<Effect<Input>> notifyClients(Note note) {
     return clients.stream().<Effect<Input>>map(c -> new Effect.Tell<>(node(c), note)).toList();
   }
 
@@ -90,6 +115,11 @@ record ClientLinks(List<Rank> ranks, List<Client> clients, int first) {
         .<Effect<Input>>map(
             r -> new Effect.Tell<>(ranks.indexOf(r), new Note.IsUnaware(c, next.isUnawareOf(r))))
         .toList();
+  }
+
+  /// Returns the effect that discards a client's messages to one rank.
+  Effect<Input> discardTo(Rank r, Client c) {
+    return new Effect.Empty<>(up(c, r));
   }
 
   /// Returns the effects of a client's disappearance: its channels are emptied, and every rank is

@@ -31,6 +31,7 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
   private static final String MONITOR = "monitor";
   private static final String NOTHING = "nothing";
   private static final String CLIENT = "client";
+  private static final String WATCHING_CLIENT = "watching client";
   private static final String SAID = "said";
   private static final String MAIL = "mail";
   private static final String MAP = "map";
@@ -89,14 +90,12 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
                       encodeSet(blacklisted, clientIds),
                       encodeSet(unaware, clientIds)))
               .toBytes();
-      case Member.AtClient(var c, var k, var called, var down) ->
+      case Member.AtClient at -> ofClient(at).toBytes();
+      case Member.AtWatchingClient(var at, var stopped, var unread) ->
           new Tagged(
-                  CLIENT,
+                  WATCHING_CLIENT,
                   Value.tuple(
-                      clientIds.encode(c),
-                      clientStates.encode(k),
-                      encodeMap(called, counts),
-                      encodeSet(down, rankIds)))
+                      ofClient(at).value, encodeSet(stopped, rankIds), encodeMap(unread, counts)))
               .toBytes();
       case Member.AtMonitor(var m, var instances, var behind) ->
           new Tagged(
@@ -120,12 +119,12 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
               decodeSet(tagged.at(3), clientIds),
               decodeSet(tagged.at(4), clientIds),
               decodeSet(tagged.at(5), clientIds));
-      case CLIENT ->
-          new Member.AtClient(
-              clientIds.decode(tagged.at(1)),
-              clientStates.decode(tagged.at(2)),
-              decodeMap(tagged.at(3), counts),
-              decodeSet(tagged.at(4), rankIds));
+      case CLIENT -> client(tagged);
+      case WATCHING_CLIENT ->
+          new Member.AtWatchingClient(
+              client(new Tagged(CLIENT, tagged.at(1))),
+              decodeSet(tagged.at(2), rankIds),
+              decodeMap(tagged.at(3), counts));
       case MONITOR ->
           new Member.AtMonitor(
               monitors.decode(tagged.at(1)),
@@ -133,6 +132,24 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
               decodeSet(tagged.at(3), rankIds));
       default -> throw tagged.unknownTag();
     };
+  }
+
+  private Tagged ofClient(Member.AtClient at) {
+    return new Tagged(
+        CLIENT,
+        Value.tuple(
+            clientIds.encode(at.client()),
+            clientStates.encode(at.state()),
+            encodeMap(at.called(), counts),
+            encodeSet(at.down(), rankIds)));
+  }
+
+  private Member.AtClient client(Tagged tagged) {
+    return new Member.AtClient(
+        clientIds.decode(tagged.at(1)),
+        clientStates.decode(tagged.at(2)),
+        decodeMap(tagged.at(3), counts),
+        decodeSet(tagged.at(4), rankIds));
   }
 
   private static <T> Value encodeSet(TreeSet<T> set, TypeCodec<T> codec) {

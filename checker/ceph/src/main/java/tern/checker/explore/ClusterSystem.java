@@ -69,7 +69,11 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
       links.add(new Link(monitorNode(), to, /* skips= */ true));
     }
     this.clientLinks =
-        new ClientLinks(ranks, initial.clients().keySet().toJavaList(), links.size());
+        new ClientLinks(
+            ranks,
+            initial.clients().keySet().toJavaList(),
+            links.size(),
+            /* watching= */ bounds.stops() > 0);
     links.addAll(clientLinks.links());
     this.assembler = new ClusterAssembler(initial, ranks, links, clientLinks);
   }
@@ -88,7 +92,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     var nodes = new ArrayList<Member>();
     initial.mds().valuesIterator().forEach(m -> nodes.add(Member.AtRank.up(m, initial.clients())));
     nodes.add(new Member.AtMonitor(initial.monitor(), initial.instances()));
-    initial.clients().forEach((c, k) -> nodes.add(Member.AtClient.quiet(c, k)));
+    initial.clients().forEach((c, k) -> nodes.add(clientLinks.node(c, k)));
     return nodes;
   }
 
@@ -117,11 +121,25 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
           Enabled.monitor(at.monitor(), at.instances(), bounds)
               .flatMap(event -> monitorMoves(at, event))
               .asJava();
-      case Member.AtClient at ->
-          Enabled.wishes(model.rules(), at.client(), bounds)
-              .flatMap(event -> clientMoves(at, event, /* call= */ null))
-              .asJava();
+      case Member.AtClient at -> ownMoves(at, /* silent= */ TreeSet.empty()).asJava();
+      case Member.AtWatchingClient at -> watched(at, ownMoves(at.node(), at.silent())).asJava();
     };
+  }
+
+  /// Returns the moves of a client that receive no message.
+  ///
+  /// @param silent the stopped ranks whose messages the client has all received
+  private Vector<Move<Member, Input, Event>> ownMoves(Member.AtClient at, TreeSet<Rank> silent) {
+    return Enabled.wishes(model.rules(), at.client(), bounds)
+        .appendAll(silent.toVector().map(r -> new Event.ClientHandleMdsMap(at.client(), r)))
+        .flatMap(event -> clientMoves(at, event, /* call= */ null));
+  }
+
+  /// Converts the moves of the node inside `at` to moves of `at`.
+  private static Vector<Move<Member, Input, Event>> watched(
+      Member.AtWatchingClient at, Vector<Move<Member, Input, Event>> moves) {
+    return moves.map(it ->
+        clientMove(it.event(), at.after(it.event(), (Member.AtClient) it.next()), it.effects()));
   }
 
   /// Returns what an event that receives no message needs to know about a client.
@@ -146,6 +164,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return switch (value) {
       case Member.AtRank at -> receiveAtRank(links.get(link).from(), at, message, place).asJava();
       case Member.AtClient at -> receiveAtClient(links.get(link).from(), at, message).asJava();
+      case Member.AtWatchingClient at ->
+          watched(at, receiveAtClient(links.get(link).from(), at.node(), message)).asJava();
       case Member.AtMonitor _ -> throw new IllegalStateException("no link to the monitor");
     };
   }
@@ -277,6 +297,10 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
       case Reaction.Taken(var next, _) when event instanceof Event.BlacklistClient ->
           Vector.of(
               clientMove(event, at.with(next), clientLinks.notifyRanks(new Note.IsBlacklisted(c))));
+      case Reaction.Taken taken when event instanceof Event.ClientHandleMdsMap(_, var r) -> {
+        var effects = Vector.ofAll(clientEffects(at, taken)).append(clientLinks.discardTo(r, c));
+        yield Vector.of(clientMove(event, at.with(taken.next()), effects.asJava()));
+      }
       case Reaction.Taken taken -> {
         var receiver =
             call instanceof Call.Reconnect ? at.heard(((Event.Listening) event).r()) : at;
@@ -312,8 +336,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return changed
         .<Effect<Input>>map(
             r -> new Effect.Tell<>(ranks.indexOf(r), new Note.Stands(status(next.map(), r))))
-        .appendAll(
-            changed.flatMap(r -> clientLinks.notifyClients(new Note.IsUp(r, next.map().isUp(r)))));
+        .appendAll(changed.flatMap(r -> clientLinks.notifyOfStatus(r, next.map())));
   }
 
   private static MdsMap.State status(MdsMap map, Rank r) {
@@ -351,6 +374,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return switch (value) {
       case Member.AtRank at -> Optional.ofNullable(at.mds().assertion()).map(Object::toString);
       case Member.AtClient at -> Optional.ofNullable(at.state().assertion()).map(Object::toString);
+      case Member.AtWatchingClient at -> failure(at.node());
       case Member.AtMonitor _ -> Optional.empty();
     };
   }
@@ -364,6 +388,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
       case Member.AtRank at -> !at.mds().halted() && QuietInvariants.isQuiet(at.mds());
       case Member.AtMonitor at -> !at.monitor().map().isDegraded();
       case Member.AtClient _ -> true;
+      case Member.AtWatchingClient at ->
+          !at.stopped().exists(at.node().state().sessions()::containsKey);
     };
   }
 
@@ -384,7 +410,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return switch (value) {
       case Member.AtRank at -> at.mds().halted();
       case Member.AtMonitor at -> hasFailed(at.monitor().map());
-      case Member.AtClient _ -> false;
+      case Member.AtClient _, Member.AtWatchingClient _ -> false;
     };
   }
 
@@ -397,7 +423,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   @Override
   public boolean isSettled(Member value) {
     return switch (value) {
-      case Member.AtClient _ -> true;
+      case Member.AtClient _, Member.AtWatchingClient _ -> true;
       case Member.AtRank at -> hasOnlyAmbiguousImports(at.mds());
       case Member.AtMonitor at -> !at.monitor().map().isDegraded() || hasFailed(at.monitor().map());
     };
@@ -409,7 +435,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
 
   /// Whether the node is a rank whose migration is waiting for a client to connect. No client is
   /// obliged to connect, so the wait may last forever. Only Ceph's debug option
-  /// `mds_inject_migrator_session_race` and the repair `FlushUnconnected` cause such a wait.
+  /// `mds_inject_migrator_session_race` causes such a wait.
   @Override
   public boolean isHeldUp(Member value) {
     return value instanceof Member.AtRank at && RestInvariants.isInjected(at.mds());

@@ -3,7 +3,9 @@ package tern.checker.explore;
 import io.vavr.Tuple;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
+import tern.kernel.Event;
 import tern.kernel.Input;
+import tern.kernel.Internal;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
@@ -173,6 +175,46 @@ public sealed interface Member {
             new AtClient(client, state, called, up ? down.remove(r) : down.add(r));
         case Note.Dies _ -> this;
         default -> throw new IllegalStateException("a client does not accept this note: " + note);
+      };
+    }
+  }
+
+  /// The state of a client's node in a model in which ranks stop. The client learns of a stop after
+  /// that rank's last message, so this node also counts the messages on their way to it.
+  ///
+  /// @param node all that the node has in any other model
+  /// @param stopped the ranks that are stopped in the monitor's map
+  /// @param unread for each rank, the number of its messages that the client has not yet received;
+  ///   ranks with none are absent
+  @Internal
+  record AtWatchingClient(AtClient node, TreeSet<Rank> stopped, TreeMap<Rank, Integer> unread)
+      implements Member {
+    /// Returns the stopped ranks whose messages the client has all received.
+    TreeSet<Rank> silent() {
+      return stopped.reject(unread::containsKey);
+    }
+
+    /// Returns this node after an event of the client, which has led to `next`.
+    AtWatchingClient after(Event event, AtClient next) {
+      if (next.state().gone() && !node.state().gone()) {
+        return new AtWatchingClient(next, stopped, TreeMap.empty());
+      }
+      return new AtWatchingClient(
+          next, stopped, event instanceof Event.Listening at ? counted(at.r(), -1) : unread);
+    }
+
+    private TreeMap<Rank, Integer> counted(Rank r, int more) {
+      int count = unread.getOrElse(r, 0) + more;
+      return count == 0 ? unread.remove(r) : unread.put(r, count);
+    }
+
+    @Override
+    public Member told(Note note) {
+      return switch (note) {
+        case Note.Sends(var r) -> new AtWatchingClient(node, stopped, counted(r, 1));
+        case Note.IsStopped(var r, var is) ->
+            new AtWatchingClient(node, is ? stopped.add(r) : stopped.remove(r), unread);
+        default -> new AtWatchingClient((AtClient) node.told(note), stopped, unread);
       };
     }
   }

@@ -2,6 +2,7 @@ package tern.checker.explore;
 
 import io.vavr.collection.TreeMap;
 import tern.kernel.Dir;
+import tern.kernel.Internal;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Instance;
@@ -37,6 +38,14 @@ public sealed interface Note {
 
   /// Notifies a client that a new incarnation of a rank has sent it a reconnect request.
   record Calls(Rank rank) implements Note {}
+
+  /// Notifies a client that a rank has stopped, or is starting again.
+  @Internal
+  record IsStopped(Rank rank, boolean stopped) implements Note {}
+
+  /// Notifies a client that a rank has sent it a message.
+  @Internal
+  record Sends(Rank rank) implements Note {}
 
   /// Notifies a client that an incarnation that issued caps to it has failed.
   ///

@@ -40,10 +40,7 @@ final class FindingTraces {
   /// Whether a search confirms that a repair is necessary: with only that repair and its successors
   /// switched off, the shortest violation has the length that `need` claims.
   static boolean isConfirmedBySearch(Need need) {
-    var repairs =
-        Finding.allBut(need.repair()).stream()
-            .filter(it -> !need.supersededBy().contains(it))
-            .toList();
+    var repairs = need.otherRepairs();
     var head =
         new TraceHeader(need.model(), "seed", repairs, TraceHeader.UNKNOWN.set(), need.property());
     var found = shortestTrace(new ModelOptions().choose(need.model(), head), need.situation());

@@ -19,6 +19,7 @@ import tern.checker.lab.report.Advice;
 import tern.checker.lab.report.BugReport;
 import tern.checker.lab.report.FindingsList;
 import tern.checker.lab.report.FindingsText;
+import tern.harness.Paper;
 import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.support.StatusLine;
@@ -200,9 +201,17 @@ final class FindingsCommand extends Subcommand {
               .formatted(need.repair(), need.property(), need.steps(), need.model()));
     }
     if (!json) {
+      findings.needs().stream().filter(need -> !need.kept().isEmpty()).forEach(this::printKept);
       print("%s findings, %s repairs".formatted(replayed.size(), Repair.values().length));
     }
     return unconfirmed.isEmpty();
+  }
+
+  private void printKept(Findings.Need need) {
+    var text =
+        "%s prevents a known violation only without %s. %s"
+            .formatted(need.repair(), String.join(" and ", need.supersededBy()), need.kept());
+    print(Paper.wrap(text, Paper.PLAIN.width(), 2));
   }
 
   private void regenerate(List<Finding> findings) {

@@ -33,7 +33,7 @@ final class CephCrashCommandTest {
           "1 candidate stale-caps",
           "1 candidate stale-caps",
           "1 candidate laggy-expire",
-          "1 candidate no-owner early-ack",
+          "1 candidate no-owner early-ack late-notify",
           "1 kill point");
 
   @TempDir private Path directory = Path.of("");

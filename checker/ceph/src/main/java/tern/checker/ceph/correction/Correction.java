@@ -377,6 +377,45 @@ public enum Correction {
     boolean concerns(Model model) {
       return false; // changes only properties, and no step
     }
+  },
+
+  DELAYED_PREP(
+      /* revision= */ 4,
+      "With FlushUnconnected, an export waits for an unconnected client before its prep, and also for a gathered cap.") {
+    @Override
+    boolean concerns(Model model) {
+      return !model.shape().clients().isEmpty()
+          && model.repairs().contains(Repair.FlushUnconnected);
+    }
+  },
+
+  REJOIN_ACK_AUTH(
+      /* revision= */ 4,
+      "A rank aborts if a rejoin ack names a dirfrag for which it has the auth bit.") {
+    @Override
+    boolean concerns(Model model) {
+      return canFail(model);
+    }
+  },
+
+  STOPPED_SESSION(
+      /* revision= */ 4,
+      "A client closes its session with a rank that has stopped.",
+      Footprint.adding("ClientHandleMdsMap")) {
+    @Override
+    boolean concerns(Model model) {
+      return model.bounds().stops() > 0 && !model.shape().clients().isEmpty();
+    }
+  },
+
+  UNBOOTED_RANK(
+      /* revision= */ 4,
+      "In the spec, as in the kernel, a rank that can never boot violates RestInv.",
+      Footprint.changing("RestInv")) {
+    @Override
+    boolean concerns(Model model) {
+      return false; // changes only properties, and no step
+    }
   };
 
   private final int revision;

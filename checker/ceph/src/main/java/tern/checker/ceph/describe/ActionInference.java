@@ -157,6 +157,17 @@ final class ActionInference {
     if (before.budget().unmounts() != after.budget().unmounts()) {
       return new Event.ClientUnmount(c);
     }
+    var closed =
+        actor
+            .clientState(before)
+            .sessions()
+            .keySet()
+            .diff(actor.clientState(after).sessions().keySet());
+    if (closed.size() == 1
+        && before.monitor().map().stateOf(closed.head()) == MdsMap.State.STOPPED
+        && before.budget().equals(after.budget())) {
+      return new Event.ClientHandleMdsMap(c, closed.head());
+    }
     if (actor.clientState(before).unmounting() && before.budget().gone() == after.budget().gone()) {
       return new Event.UnmountTimeout(c);
     }

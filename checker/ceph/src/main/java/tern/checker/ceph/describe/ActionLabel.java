@@ -416,6 +416,10 @@ record ActionLabel(String label, Explanation usual, Explanation refusal) {
               "The rank has restarted. If the client had a session with it, the client reconnects and lists its caps.");
       case Event.DropCall _ ->
           action("Lose the message", "The client is gone, so the message to it is lost.");
+      case Event.ClientHandleMdsMap _ ->
+          action(
+              "Close the session with {r}",
+              "The rank has stopped. The client closes the session that it still has with that rank.");
       case Event.ExportDir _ ->
           action(
               "Hand {d} over to {p}",

@@ -55,6 +55,7 @@ public final class PendingStepLabels {
       case Event.Environment _, Event.SurviveJournal _ ->
           throw new IllegalArgumentException("not a weakly fair step: " + event);
       case Event.ClientReconnect it -> at + " learns that r" + it.r() + " waits for reconnects";
+      case Event.ClientHandleMdsMap it -> at + " learns that r" + it.r() + " has stopped";
       case Event.DropCall it ->
           "the message from r" + it.r() + " to " + at + ", which is gone, is lost";
       case Event.ReconnectTick it when Participant.of(it.c()).isHalted(state) ->

@@ -11,7 +11,7 @@ public enum Component {
   MDSRank("a rank's state and its handling of MDS maps", "MDSRankDispatcher"),
   MDSDaemon("a daemon's connections"),
   Server("client sessions and requests"),
-  Locker("locks and caps"),
+  Locker("locks and caps", "SimpleLock"),
   CDir("dirfrags and their freezing"),
   Journal("replay of a rank's journal", "MDLog|EImportStart|EImportFinish|EExport|ESubtreeMap"),
   Client("the client"),

@@ -40,8 +40,20 @@ public record Findings(
   /// @param property the violated property
   /// @param steps the length of a shortest counterexample
   /// @param supersededBy later repairs that also remove the violation, and so must be off too
+  /// @param kept a sentence that says why a superseded repair stays; empty if it stays only as the
+  ///   smaller fix for its finding
   public record Need(
-      Repair repair, String model, String property, int steps, List<String> supersededBy) {
+      Repair repair,
+      String model,
+      String property,
+      int steps,
+      List<String> supersededBy,
+      String kept) {
+    /// Returns the names of the repairs that are switched on when the violation appears.
+    public List<String> otherRepairs() {
+      return Finding.allBut(repair).stream().filter(it -> !supersededBy.contains(it)).toList();
+    }
+
     /// Returns a search condition for `tern find` that matches a violation of `property`.
     public String situation() {
       return Finding.situation(property);

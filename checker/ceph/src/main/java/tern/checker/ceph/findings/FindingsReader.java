@@ -187,13 +187,14 @@ final class FindingsReader {
   }
 
   private static Need need(LocatedJson json) {
-    var fields = json.object("repair", "model", "property", "steps", "supersededBy");
+    var fields = json.object("repair", "model", "property", "steps", "supersededBy", "kept");
     return new Need(
         repair(fields.get("repair")),
         fields.get("model").string(),
         fields.get("property").string(),
         fields.get("steps").count(),
-        fields.list("supersededBy", it -> repair(it).toString()));
+        fields.list("supersededBy", it -> repair(it).toString()),
+        fields.text("kept"));
   }
 
   private static Repair repair(LocatedJson json) {

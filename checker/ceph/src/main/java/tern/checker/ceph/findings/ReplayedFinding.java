@@ -85,7 +85,7 @@ public record ReplayedFinding(
   }
 
   /// Whether this trace proves `need`, the claim that a repair is necessary. To do so, the trace
-  /// must end in the violation that `need` names, with every other repair switched on.
+  /// must end in the violation that `need` names, with its other repairs switched on.
   ///
   /// Only a finding that overrides its model's bounds qualifies. Such a model is too large to
   /// search, so the stored trace must serve as the proof.
@@ -96,7 +96,7 @@ public record ReplayedFinding(
         || finding.changes().isEmpty()) {
       return false;
     }
-    var model = model(spec, finding, Finding.allBut(need.repair()));
+    var model = model(spec, finding, need.otherRepairs());
     var trace = TraceFile.read(trace(spec.resolve("findings"), finding));
     return TraceReplay.run(trace, new KernelMachine(model))
             instanceof TraceReplay.Agreement(var repaired)

@@ -16,6 +16,9 @@ public enum Symptom {
   LOST_FILE(
       "an outage, or a lost file",
       "A rank aborts in rejoin, and so does each standby that takes over. After a restart of all ranks, either the file system stays offline, or it comes up without files that were fsynced, and reports no damage."),
+  UNREACHABLE(
+      "a directory becomes unreachable",
+      "A rank aborts in rejoin, and so does the standby that takes over. After a restart of all ranks, they are active, but forward each request in one directory in a circle."),
   HANG(
       "a directory hangs",
       "Requests in the directory wait, and the freeze does not end by itself. The cluster reports a health warning about slow requests."),
@@ -43,6 +46,9 @@ public enum Symptom {
   STALE_CAP(
       "a client has a stale cap",
       "A client uses a file with a cap that no rank tracks: it may read stale data. If that is its auth cap, its changes to the file's metadata are dropped."),
+  STALE_REPLICA(
+      "a rank has a stale replica",
+      "A rank keeps a replica that its authority does not list. No lock reaches that replica, so the rank may answer from outdated metadata."),
   KEPT_CAP(
       "a lost cap blocks others",
       "Other clients may wait up to a minute for a file: the rank is revoking a cap that the client no longer holds. Unless the client contacts that rank again, it is evicted after five minutes."),
@@ -76,9 +82,9 @@ public enum Symptom {
     return sentence;
   }
 
-  /// Whether each standby that takes over the rank dies too.
+  /// Whether a standby that takes over the rank dies too.
   public boolean keepsRankDown() {
-    return this == OFFLINE || this == LOSS || this == LOST_FILE;
+    return this == OFFLINE || this == LOSS || this == LOST_FILE || this == UNREACHABLE;
   }
 
   @Override

@@ -98,13 +98,11 @@ public sealed interface StepSource {
     }
   }
 
-  /// The channel from a rank to a client.
+  /// The channel from a rank to a client, and the client's view of that rank's stop.
   record Down(Client c, Rank r) implements StepSource {
     @Override
     public Vector<? extends Event> events(Cluster cluster) {
-      return Calls.line(cluster.calls(), c, r).down().isEmpty()
-          ? Vector.empty()
-          : Enabled.listen(c, r, cluster.budget());
+      return Enabled.fromRank(cluster, c, r);
     }
   }
 

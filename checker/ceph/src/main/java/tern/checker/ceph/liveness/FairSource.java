@@ -62,6 +62,7 @@ public enum FairSource {
       case Event.ClientHandleCaps(_, var r) -> at(FLUSHES, r);
       case Event.ClientReconnect(_, var r) -> at(FLUSHES, r);
       case Event.DropCall(_, var r) -> at(FLUSHES, r);
+      case Event.ClientHandleMdsMap(_, var r) -> at(FLUSHES, r);
 
       case Event.AuthUnpin(var r, _) -> at(REQUESTS, r);
       case Event.ReleaseLock(var r, _) -> at(REQUESTS, r);

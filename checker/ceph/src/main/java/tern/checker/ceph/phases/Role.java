@@ -37,6 +37,7 @@ public enum Role {
       Import.LoggingStart.class,
       Import.Acking.class,
       Import.Finishing.class,
+      Import.Announcing.class,
       Import.Aborting.class),
 
   /// The rank recovers after its previous incarnation failed.

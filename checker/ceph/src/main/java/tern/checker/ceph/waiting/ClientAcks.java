@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import tern.checker.ceph.describe.Participant;
 import tern.kernel.Event;
+import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Calls;
@@ -63,6 +64,27 @@ record ClientAcks(ClusterView view, Rank r) {
   Optional<Blocker> connection() {
     return Blocker.first(
         view.model().rules().clients(), c -> fromClient(c, Call.Accept.class::isInstance));
+  }
+
+  /// Finds the step that an export awaits from a client whose session has messages queued: the
+  /// client's connection, the message that directs it to this rank, or the session's time-out.
+  Optional<Blocker> redirection() {
+    var queued = view.mds(r).sessionMap().sessions().filterValues(it -> !it.outbox().isEmpty());
+    return Blocker.first(queued.keySet(), this::redirection);
+  }
+
+  private Optional<Blocker> redirection(Client c) {
+    Predicate<Call> redirects =
+        call -> call instanceof Call.CapExport it && it.peer().rank().equals(r);
+    return fromClient(c, _ -> true)
+        .or(() ->
+            Blocker.first(view.others(r), q -> new ClientAcks(view, q).toClient(c, redirects)))
+        .or(() -> view.explainedStep(silence(c), List.of(new Event.FindIdleSessions(r, c))))
+        .or(() -> Blocker.first(view.others(r), this::capsAck));
+  }
+
+  private Optional<Blocker> capsAck(Rank holder) {
+    return view.inFlight(r, holder, Message.MExportCapsAck.class::isInstance);
   }
 
   /// If a message that matches `wanted` is in flight from client `c`, returns the next delivery on

@@ -119,13 +119,25 @@ record ContextWaits(ClusterView view) {
               "its rank to be active",
               () -> new RecoveryWaits(view).blocker(r),
               "the rank is not recovering");
-      case Connection ->
-          new Wait(
-              activity,
-              "a client to connect",
-              () -> new ClientAcks(view, r).connection(),
-              "mds_inject_migrator_session_race is set, and no client is obliged to connect");
+      case Connection -> connection(activity, d);
     };
+  }
+
+  /// Returns the wait of an export for one of its clients, or of an import for any client.
+  private Wait connection(Activity activity, Dir d) {
+    var r = activity.at();
+    var clients = new ClientAcks(view, r);
+    return view.mds(r).exports().containsKey(d)
+        ? new Wait(
+            activity,
+            "a client with a cap in " + d + " to connect",
+            clients::redirection,
+            "no rank directs the client to r%s".formatted(r))
+        : new Wait(
+            activity,
+            "a client to connect",
+            clients::connection,
+            "mds_inject_migrator_session_race is set, and no client is obliged to connect");
   }
 
   private Optional<Blocker> exportTarget(Activity activity) {

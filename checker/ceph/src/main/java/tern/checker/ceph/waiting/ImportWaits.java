@@ -38,12 +38,16 @@ record ImportWaits(ClusterView view, Activity activity, MigrationWaits migration
           List.of(resolve());
       case Import.Acking _ -> List.of(fromExporter("MExportDirFinish", this::isFinish));
       case Import.Finishing _ -> List.of(fromExporter("last MExportDirFinish", this::isLastFinish));
-      case Import.Aborting e ->
-          e.bystanders()
-              .toJavaStream()
-              .map(q -> migration.notifyAck(q, "abort", _ -> true))
-              .toList();
+      case Import.Announcing e -> notifyAcks(e, "commit");
+      case Import.Aborting e -> notifyAcks(e, "abort");
     };
+  }
+
+  private List<Wait> notifyAcks(Import.Named e, String purpose) {
+    return e.bystanders()
+        .toJavaStream()
+        .map(q -> migration.notifyAck(q, purpose, _ -> true))
+        .toList();
   }
 
   private List<Wait> lookUp() {

@@ -47,8 +47,8 @@ final class FindingsTest {
   /// leave the client without an auth cap, and the denial of `denied-cap` also leaves the rank with
   /// a session that the client has closed. The second reply of `answered-twice` can also lack only
   /// its dirfrag, and the abort loses the replica that the reply carries. Two candidates are the
-  /// first sign of `no-owner`. The client of `late-cap` can also wait forever for its session. A
-  /// stopped rank also leaves a survivor without its rejoin ack, and the discover of
+  /// first sign of `no-owner`. The clients of `late-cap` and `denied-cap` can also wait forever for
+  /// a session. A stopped rank also leaves a survivor without its rejoin ack, and the discover of
   /// `stopped-owner` stays pending.
   private static final Set<String> SECOND_SYMPTOMS =
       Set.of(
@@ -56,6 +56,7 @@ final class FindingsTest {
           "MatchCapExport SessionOpensInv",
           "MatchCapImport ClientCapsInv",
           "AwaitInstance SessionsAgreeInv",
+          "AwaitInstance SessionOpensInv",
           "IgnoreRepeatedReply HandleDiscoverReplyDir",
           "IgnoreRepeatedReply ReplicaMapInv",
           "ForgetStopped QuietRecoveryInv",

@@ -34,16 +34,18 @@ final class ContinuationTest {
   private static final long SEED = Long.getLong("continuation.seed", 1);
 
   static Stream<Path> traces() {
-    return Stream.of(StoredTraces.findings(), StoredTraces.repaired(), StoredTraces.tolerated())
+    return Stream.of(StoredTraces.findings(), StoredTraces.repaired(), StoredTraces.open())
         .flatMap(List::stream);
   }
 
   @ParameterizedTest
   @MethodSource("traces")
   @Tag("exhaustive")
-  void aContinuedTraceViolatesNothingThatIsNotListedAsOpen(Path file) {
+  void aContinuedTraceViolatesNothingButItsOwnOpenViolation(Path file) {
     var found = continued(file, TRIES);
-    found.keySet().removeAll(StoredTraces.openViolations());
+    if (StoredTraces.open().contains(file)) {
+      found.remove(StoredTraces.violated(file));
+    }
     assertEquals(Map.of(), found, file.toString());
   }
 

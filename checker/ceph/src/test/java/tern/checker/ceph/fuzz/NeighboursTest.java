@@ -68,10 +68,8 @@ final class NeighboursTest {
   @ParameterizedTest
   @MethodSource("shard")
   @Tag("exhaustive")
-  void aNeighbourViolatesNothingThatIsNotListedAsOpen(Neighbour neighbour) {
-    var found = violations(neighbour.model());
-    found.removeAll(StoredTraces.openViolations());
-    assertEquals(Set.of(), found, neighbour.toString());
+  void aNeighbourViolatesNothing(Neighbour neighbour) {
+    assertEquals(Set.of(), violations(neighbour.model()), neighbour.toString());
   }
 
   @Test

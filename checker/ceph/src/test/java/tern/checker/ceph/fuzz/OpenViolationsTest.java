@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +19,7 @@ import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.kernel.Repair;
+import tern.kernel.invariant.Guarantee;
 import tern.tla.trace.TraceReplay;
 
 /// Pins the violations that the repaired protocol still has at larger bounds. Repairing one makes
@@ -41,12 +41,11 @@ final class OpenViolationsTest {
   }
 
   @Test
-  void onlyTwoOwnersConcernsOwnershipOrUpdates() {
-    var serious = new ArrayList<>(StoredTraces.open());
-    serious.removeAll(StoredTraces.tolerated());
-    assertEquals(
-        List.of("two-owners.ndjson"),
-        serious.stream().map(it -> it.getFileName().toString()).toList());
+  void noOpenViolationConcernsOwnershipOrUpdates() {
+    var serious = Guarantee.NO_LOST_UPDATE.properties();
+    for (var path : StoredTraces.open()) {
+      assertFalse(serious.contains(StoredTraces.violated(path)), path.toString());
+    }
   }
 
   /// Follows a trace that once violated the repaired protocol for as long as its steps are allowed.

@@ -5,8 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tern.checker.ceph.codec.SmallModel;
 import tern.checker.ceph.format.TraceFile;
@@ -14,7 +12,6 @@ import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Model;
-import tern.kernel.invariant.Guarantee;
 import tern.tla.trace.TraceHeader;
 
 /// The stored counterexamples: findings, open violations, and violations that have been repaired.
@@ -40,20 +37,9 @@ public final class StoredTraces {
         .toList();
   }
 
-  /// Returns the open traces whose violation a search may ignore. It may ignore no violation of
-  /// ownership or durability.
-  static List<Path> tolerated() {
-    var durability = Guarantee.NO_LOST_UPDATE.properties();
-    return open().stream()
-        .filter(it -> !durability.contains(TraceFile.read(it).head().violates()))
-        .toList();
-  }
-
-  /// Returns the properties and assertions that the [#tolerated] traces violate.
-  static Set<String> openViolations() {
-    return tolerated().stream()
-        .map(it -> String.valueOf(TraceFile.read(it).head().violates()))
-        .collect(Collectors.toSet());
+  /// Returns the property or assertion that a trace violates.
+  static String violated(Path trace) {
+    return String.valueOf(TraceFile.read(trace).head().violates());
   }
 
   /// Returns the model of a trace, with all repairs except `without`.

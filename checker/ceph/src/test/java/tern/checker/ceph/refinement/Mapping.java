@@ -186,7 +186,7 @@ final class Mapping {
       if (it._2 instanceof Import.Taken taken && covers(it._1, taken.bounds())) {
         int peer = taken.peer().number();
         return switch (taken) {
-          case Import.Finishing _ -> idle.submitting("Finish");
+          case Import.Finishing _, Import.Announcing _ -> idle.submitting("Finish");
           case Import.LoggingStart _ -> idle.in("logging", peer);
           default -> idle.in(m.ambiguousImports().containsKey(it._1) ? "unsure" : "acking", peer);
         };

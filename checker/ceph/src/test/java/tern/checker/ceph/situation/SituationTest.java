@@ -232,7 +232,7 @@ final class SituationTest {
         "r0 importing /a is WARNING",
         20,
         "expected a phase of an import: DISCOVERING, DISCOVERED, PREPPING, PREPPED, LOGGINGSTART, ACKING,"
-            + " FINISHING, ABORTING; found WARNING");
+            + " FINISHING, ANNOUNCING, ABORTING; found WARNING");
     assertWrong("r2 died", 1, "no rank r2 in this model, which has only r0, r1");
     assertWrong("r0 holds /c", 10, "no directory /c in this model, which has only /, /a, /a/b");
     assertWrong("r0 holds a", 10, "expected a directory: /, /a, /a/b; found a");

@@ -43,7 +43,7 @@ import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
 import tern.testing.Sharded;
 
-/// Checks the report in every state of five models and of all findings.
+/// Checks the report in every state of six models and of all findings.
 @Execution(ExecutionMode.CONCURRENT)
 final class EveryStateTest {
   /// Matches Java's default text for records, collections and objects, which no report may contain.
@@ -55,7 +55,8 @@ final class EveryStateTest {
       ReplayedFinding.all(SmallModel.SPEC, Findings.of(SmallModel.SPEC));
 
   static List<String> models() {
-    return List.of("waits", "exporter-recovers", "drain", "stopping-recovers", "client-resets");
+    return List.of(
+        "waits", "exporter-recovers", "drain", "stopping-recovers", "client-resets", "killpoints");
   }
 
   static List<String> findings() {
@@ -65,6 +66,11 @@ final class EveryStateTest {
   private static Model model(String name, List<String> repairs) {
     var file = ModelFile.find(SmallModel.SPEC.resolve("models"), name);
     return ModelCodec.decode(file.changed(List.of(), repairs).constants());
+  }
+
+  private static List<Model> withoutAndWithRepairs(String name) {
+    var allRepairs = Arrays.stream(Repair.values()).map(Repair::toString).toList();
+    return List.of(model(name, List.of()), model(name, allRepairs));
   }
 
   private static List<Cluster> states(Model model) {
@@ -87,9 +93,7 @@ final class EveryStateTest {
   @Tag("exhaustive")
   @Sharded(3)
   void everyStateOfAModelIsReportedCorrectly(String name) {
-    var allRepairs = Arrays.stream(Repair.values()).map(Repair::toString).toList();
-    for (var repairs : List.of(List.<String>of(), allRepairs)) {
-      var model = model(name, repairs);
+    for (var model : withoutAndWithRepairs(name)) {
       assertReports(model, states(model));
     }
   }
@@ -181,8 +185,9 @@ final class EveryStateTest {
           phases(ReplayedFinding.model(SmallModel.SPEC, finding.finding()), states(finding)));
     }
     for (var name : models()) {
-      var model = model(name, List.of());
-      missing.removeAll(phases(model, states(model)));
+      for (var model : withoutAndWithRepairs(name)) {
+        missing.removeAll(phases(model, states(model)));
+      }
     }
     assertEquals(Set.of(), missing);
   }

@@ -3,7 +3,9 @@ package tern.checker.lab.plans;
 import static tern.checker.lab.plans.Delay.journal;
 import static tern.checker.lab.plans.Recipes.exportUntil;
 import static tern.checker.lab.plans.Recipes.exportUntilAck;
+import static tern.checker.lab.plans.Recipes.hasSavedFile;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
+import static tern.checker.lab.plans.Recipes.replaceTogether;
 import static tern.checker.lab.plans.Recipes.symptomIf;
 import static tern.checker.lab.relay.MessageType.EXPORT_FINISH;
 import static tern.checker.lab.relay.MessageType.RESOLVE;
@@ -79,28 +81,11 @@ final class OwnerPlans {
     return losesFile(ceph);
   }
 
-  private static void replaceTogether(LabCluster ceph, int... ranks) {
-    IntStream.of(ranks).mapToObj(rank -> ceph.holder(rank).name()).toList().forEach(ceph::kill);
-    IntStream.of(ranks).forEach(ceph::fail);
-    for (int rank : ranks) {
-      ceph.standby();
-      ceph.until("a daemon for rank " + rank, () -> !ceph.state(rank).equals(LabCluster.NONE));
-    }
-  }
-
   /// Waits for all ranks, and returns the symptom if a new client misses the saved file.
   private static Optional<String> losesFile(LabCluster ceph) {
     IntStream.range(0, 3).forEach(rank -> ceph.awaitState(rank, "active"));
-    boolean kept = hasSavedFile(ceph);
+    boolean kept = hasSavedFile(ceph, "/a");
     ceph.step(kept ? "/a/saved exists" : "/a/saved is missing");
     return symptomIf(!kept, "all ranks are active, but /a/saved, which was fsynced, is gone");
-  }
-
-  static boolean hasSavedFile(LabCluster ceph) {
-    var client = ceph.client("c2");
-    if (!client.hasMounted()) {
-      client.mount();
-    }
-    return client.call("names", "/a").toString().contains("saved");
   }
 }

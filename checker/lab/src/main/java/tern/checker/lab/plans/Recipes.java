@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import tern.checker.lab.cluster.ClientProcess;
 import tern.checker.lab.cluster.HoldHandle;
 import tern.checker.lab.cluster.LabCluster;
@@ -60,6 +61,25 @@ final class Recipes {
   /// Keeps a daemon from returning as a standby after its rank has stopped.
   static void retire(LabCluster ceph, String name) {
     ceph.hold(name, "mon", BEACON_BOOT);
+  }
+
+  /// Kills the daemons of several ranks at once, and gives each rank to a new standby, in order.
+  static void replaceTogether(LabCluster ceph, int... ranks) {
+    IntStream.of(ranks).mapToObj(rank -> ceph.holder(rank).name()).toList().forEach(ceph::kill);
+    IntStream.of(ranks).forEach(ceph::fail);
+    for (int rank : ranks) {
+      ceph.standby();
+      ceph.until("a daemon for rank " + rank, () -> !ceph.state(rank).equals(LabCluster.NONE));
+    }
+  }
+
+  /// Whether the client `c2` finds the file `saved` in a directory.
+  static boolean hasSavedFile(LabCluster ceph, String directory) {
+    var client = ceph.client("c2");
+    if (!client.hasMounted()) {
+      client.mount();
+    }
+    return client.call("names", directory).toString().contains("saved");
   }
 
   /// Has a daemon drop all that it can from its cache, and then gives the cache room again.

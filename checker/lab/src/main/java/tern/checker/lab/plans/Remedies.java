@@ -95,7 +95,15 @@ public final class Remedies {
                   ceph.isRunning("c1")
                       && ceph.client("c1").begin("create", "/again").error().isEmpty());
       case "no-owner", "stale-owner" ->
-          new Remedy(STANDBY.advice(), STANDBY.steps(), OwnerPlans::hasSavedFile);
+          new Remedy(STANDBY.advice(), STANDBY.steps(), ceph -> Recipes.hasSavedFile(ceph, "/a"));
+      case "late-notify", "late-notify-stop" ->
+          new Remedy(
+              "Once a rank has aborted in rejoin, no remedy is known: keep the journal, and ask"
+                  + " Ceph's developers. Before that, do not flush the journal of the rank that has"
+                  + " swallowed its own subtree. "
+                  + restart(2, "that rank").advice(),
+              ceph -> fail(ceph, 2),
+              BoundsPlans::hasRegainedSubtree);
       default -> STANDBY;
     };
   }

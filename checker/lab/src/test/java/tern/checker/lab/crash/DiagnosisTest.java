@@ -79,14 +79,24 @@ final class DiagnosisTest {
   }
 
   @Test
-  void bothAbortsOfNoOwnerAreDiagnosedAsThatFinding() {
+  void bothAbortsOfNoOwnerAndLateNotifyAreDiagnosedAsThoseFindings() {
     assertEquals(
-        "match: no-owner or early-ack",
+        "match: no-owner or early-ack or late-notify",
         diagnose(in("MDCache::open_undef_inodes_dirfrags"), "FAILED assert(in->get_parent_dir())")
             .summary());
     assertEquals(
-        "match: no-owner",
+        "match: no-owner or late-notify",
         diagnose(in("MDCache::rejoin_send_rejoins"), "FAILED assert(auth >= 0)").summary());
+  }
+
+  @Test
+  void bothAbortsOfTwoOwnersAreDiagnosedAsThatFinding() {
+    assertEquals(
+        "match: two-owners",
+        diagnose(in("SimpleLock::set_state_rejoin"), "FAILED assert(!get_parent()->is_auth())")
+            .summary());
+    assertEquals(
+        "match: two-owners", diagnose(in("CDir::fetch"), "FAILED assert(is_auth())").summary());
   }
 
   @Test

@@ -90,6 +90,14 @@ final class EvidenceTest {
   }
 
   @Test
+  void aRemedyThatOnlyPreventsACrashSaysThatItIsTooLateAfterOne() {
+    assertHas(
+        Advice.remedy(FINDINGS.named("late-notify")).orElseThrow(),
+        "Once a rank has aborted in rejoin, no remedy is known",
+        "do not flush the journal");
+  }
+
+  @Test
   void aBugReportContainsTheSymptomCrashAndVersions() {
     assertHas(
         report(FINDINGS.named("alone-in-doubt")),

@@ -3,6 +3,7 @@ package tern.checker.tools.docs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static tern.checker.tools.coverage.AllModels.HOME;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -88,6 +89,21 @@ final class CountsTest {
     assertEquals(
         List.of(),
         phrases().stream().filter(phrase -> !pattern(phrase).matcher(text).find()).toList());
+  }
+
+  @Test
+  void theTableOfCausesListsEachRepairOnce() {
+    var page = Page.read(Path.of("docs/findings.md")).text();
+    int start = page.indexOf("| cause | lesson | repairs |");
+    var table = page.substring(start, page.indexOf("\n\n", start));
+    assertEquals(
+        Stream.of(Repair.values()).map(Repair::toString).sorted().toList(),
+        Pattern.compile("`(\\w+)`")
+            .matcher(table)
+            .results()
+            .map(it -> it.group(1))
+            .sorted()
+            .toList());
   }
 
   @Test
