@@ -1,5 +1,10 @@
 package tern.checker.ceph.causes;
 
+import static tern.kernel.MdsMap.State.RECONNECT;
+import static tern.kernel.MdsMap.State.REJOIN;
+import static tern.kernel.MdsMap.State.REPLAY;
+import static tern.kernel.MdsMap.State.RESOLVE;
+
 import io.vavr.collection.Vector;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +21,6 @@ import tern.kernel.Event;
 import tern.kernel.Input;
 import tern.kernel.Kernel;
 import tern.kernel.Mds;
-import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
 import tern.kernel.Transition;
 import tern.kernel.cluster.Budget;
@@ -126,12 +130,17 @@ final class Reruns {
     }
   }
 
-  /// Excludes a recorded map that ends a resolve which the rerun has not completed. The monitor
-  /// grants only the states that a rank asks for.
+  /// Excludes a recorded map that the monitor would not publish after the rerun so far. A rank
+  /// leaves `RESOLVE` only when it has every resolve, and no rank sends one during an import.
   private static boolean isGranted(Turn turn) {
-    return !(turn.input instanceof Input.Published(var map))
-        || Waits.missing(turn.mds).isEmpty()
-        || Set.of(State.REPLAY, State.RESOLVE).contains(map.stateOf(turn.mds.rank()));
+    if (!(turn.input instanceof Input.Published(var map))) {
+      return true;
+    }
+    var m = turn.mds;
+    boolean othersResolved =
+        map.state().remove(m.rank()).values().exists(Set.of(RECONNECT, REJOIN)::contains);
+    return (Waits.missing(m).isEmpty() || Set.of(REPLAY, RESOLVE).contains(map.stateOf(m.rank())))
+        && (m.imports().isEmpty() || !othersResolved);
   }
 
   /// Draws a step that needs no input and that changes the rank, whatever the model's budgets are.
