@@ -148,7 +148,7 @@ final class FindingsCommandTest {
   @Test
   void anUnknownNameGetsASuggestion() {
     assertEquals(
-        new MainTest.Outcome(2, "", "tern: no finding late-anser, did you mean late-answer?\n"),
-        MainTest.tern("findings", "late-anser"));
+        new MainTest.Outcome(2, "", "tern: no finding split-anser, did you mean split-answer?\n"),
+        MainTest.tern("findings", "split-anser"));
   }
 }

@@ -107,7 +107,7 @@ final class ReleasedFilesTest {
     assertContains(tern(0, "explain @client-back.ndjson").out(), "FlushUnconnected");
     assertContains(
         tern(1, "replay --protocol sound @client-back.ndjson").out(),
-        "ExportGoSynced(r1) is not enabled");
+        "HandleExportPrep(r0, r1) is not allowed");
   }
 
   @Test

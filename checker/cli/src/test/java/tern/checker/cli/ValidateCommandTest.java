@@ -307,7 +307,7 @@ final class ValidateCommandTest {
   @Tag("exhaustive")
   void aLogOfSoundMustHaveAllOfTodaysRepairs() throws IOException {
     var log = Files.readString(Path.of("src/test/resources/released/client-back.ndjson"));
-    assertSays(1, "step 26: ExportGoSynced(r1) is not enabled", validate(log));
+    assertSays(1, "step 24: HandleExportPrep(r0, r1) is not allowed", validate(log));
     assertSays(0, "(sound-FlushUnconnected-", tern("replay", log));
   }
 

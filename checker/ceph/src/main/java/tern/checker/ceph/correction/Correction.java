@@ -350,12 +350,9 @@ public enum Correction {
     // The look-up is a step of its own, or a part of a second migration.
     @Override
     boolean concerns(Model model) {
-      var bounds = model.bounds();
-      int otherExports =
-          bounds.queued() + bounds.drains() + bounds.stops() + bounds.empties() + bounds.repins();
       return model.shape().parent().size() > 2
           && canFail(model)
-          && (bounds.lookups() > 0 || bounds.exports() > 1 || otherExports > 0);
+          && (model.bounds().lookups() > 0 || canMigrateTwice(model));
     }
   },
 
@@ -392,9 +389,11 @@ public enum Correction {
   REJOIN_ACK_AUTH(
       /* revision= */ 4,
       "A rank aborts if a rejoin ack names a dirfrag for which it has the auth bit.") {
+    // A rank must have swallowed a nested subtree, or have met a second owner after three failures.
     @Override
     boolean concerns(Model model) {
-      return canFail(model);
+      boolean nested = model.shape().parent().size() > 2;
+      return (nested && canFail(model) && canMigrateTwice(model)) || model.bounds().failures() > 2;
     }
   },
 
@@ -498,6 +497,13 @@ public enum Correction {
 
   private static boolean canFail(Model model) {
     return model.bounds().failures() > 0 || !model.kills().isEmpty();
+  }
+
+  private static boolean canMigrateTwice(Model model) {
+    var bounds = model.bounds();
+    int otherExports =
+        bounds.queued() + bounds.drains() + bounds.stops() + bounds.empties() + bounds.repins();
+    return bounds.exports() > 1 || otherExports > 0;
   }
 
   /// Whether the first false conjunct of an event's guard begins with `guard`. The kernel reports a
