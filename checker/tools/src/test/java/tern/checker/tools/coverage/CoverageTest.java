@@ -38,7 +38,8 @@ final class CoverageTest {
   void everyPhaseIsReachedAndLeft() {
     for (var role : Role.values()) {
       for (var phase : role.phases()) {
-        assertTrue(COVERAGE.edges(SEED).stream().anyMatch(e -> isAt(e, role, e.to(), phase)));
+        var protocol = phase.equals("ANNOUNCING") ? SOUND : SEED; // only a repair has this phase
+        assertTrue(COVERAGE.edges(protocol).stream().anyMatch(e -> isAt(e, role, e.to(), phase)));
         assertTrue(COVERAGE.edges(SOUND).stream().anyMatch(e -> isAt(e, role, e.from(), phase)));
       }
     }
