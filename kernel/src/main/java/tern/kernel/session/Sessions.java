@@ -157,7 +157,8 @@ public final class Sessions {
   /// the session is already opening, open or being killed, or if the rank is stopping. A
   /// blacklisted client is sent a close message instead. A stale session is open again, since the
   /// client renews it from then on. Reef answers for an open session, unless the rank is stopping.
-  /// TLA+: `OpenSession`.
+  /// With the repair `ReopenEndingSession`, a session that is ending opens again in any case. TLA+:
+  /// `OpenSession`.
   private static Step openSession(Step t, Client c) {
     var known = t.mds().sessionMap().known(c);
     if (known.state() == Session.State.STALE) {
@@ -193,8 +194,8 @@ public final class Sessions {
   }
 
   /// Closes a session at its client's request. The request is ignored if an import in progress
-  /// keeps the session open, or if the client has not received every cap message. TLA+:
-  /// `CloseSession`.
+  /// keeps the session open, or if the client has not received every cap message. With the repair
+  /// `AlwaysRespond`, a client without a session gets a close message. TLA+: `CloseSession`.
   private static Step closeSession(Step t, Client c, int seq) {
     if (!t.mds().sessionMap().has(c) && t.rules().repairs(Repair.AlwaysRespond)) {
       return t.owe(new Effect.Say(c, new Call.SessionClose()));

@@ -46,7 +46,7 @@ public final class CrashAim {
     CRASHED
   }
 
-  /// What a rank keeps of a directory and of its parent.
+  /// The parts that a rank keeps in a directory and in its parent, and the state of that rank.
   private record Remains(Part dir, Part parent, Progress progress) {
     boolean isNothing() {
       return dir == Part.NONE
