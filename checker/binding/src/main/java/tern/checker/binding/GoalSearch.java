@@ -20,7 +20,8 @@ import tern.tla.support.StatusLine;
 ///
 /// @param path a shortest path to such a state; empty if none is reachable
 /// @param states the number of states visited
-public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states) {
+/// @param aborts whether the search has met a state in which a node has failed fatally
+public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states, boolean aborts) {
   /// Searches for a state that satisfies `goal`; throws a [UserError] if a limit is reached first.
   public static <S, N, E> GoalSearch<S, E> find(
       String name, NodeSystem<S, N, ?, E> system, Predicate<S> goal, Limits limits) {
@@ -35,7 +36,7 @@ public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states) {
                 "%s: the search reached a limit after %,d states without finding a matching state; use smaller bounds",
                 name, graph.expanded()));
       }
-      return new GoalSearch<>(path, graph.expanded());
+      return new GoalSearch<>(path, graph.expanded(), !graph.failures().isEmpty());
     }
   }
 

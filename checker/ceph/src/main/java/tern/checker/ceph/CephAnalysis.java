@@ -54,7 +54,7 @@ record CephAnalysis(CephBinding ceph) implements Capabilities.Analysis<Cluster, 
     requireStateViolations(violations);
     Predicate<Cluster> hasViolations =
         state -> violations.stream().allMatch(it -> it.isIn(model, state, state));
-    return FewestFaults.fewest(model, hasViolations).sentence(model.bounds());
+    return FewestFaults.fewest(model, hasViolations).sentence(model);
   }
 
   /// Searches for the path to a goal that needs the fewest faults, and notes their number.
@@ -62,8 +62,8 @@ record CephAnalysis(CephBinding ceph) implements Capabilities.Analysis<Cluster, 
   public GoalSearch<Cluster, Event> findWithFewestFaults(
       Predicate<Cluster> goal, Consumer<String> notes) {
     var faults = FewestFaults.fewest(ceph.model(), goal);
-    notes.accept(faults.sentence(ceph.model().bounds()));
-    return new GoalSearch<>(faults.way(), faults.states());
+    notes.accept(faults.sentence(ceph.model()));
+    return faults.search();
   }
 
   private static void requireStateViolations(List<KernelViolation> violations) {

@@ -38,6 +38,7 @@ import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.situation.Situation;
 import tern.checker.ceph.situation.Vocabulary;
+import tern.checker.ceph.verdict.Established;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Path;
@@ -124,7 +125,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
 
   @Override
   public CommandResult evaluate(StateGraph<Cluster, Event> graph, Limits limits, double seconds) {
-    return new ExploreReport(this, graph, onlyForTlc(), seconds);
+    return new ExploreReport(this, graph, seconds);
   }
 
   @Override
@@ -138,8 +139,22 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
     return ExploreReport.violationText(violation, graph);
   }
 
+  /// Returns the starting point for the verdict of a run on this model: nothing is checked yet.
+  public Established established() {
+    return Established.nothing(head, model, file.properties());
+  }
+
+  /// Returns the verdict of a search that checks no property, but notices a failed assertion.
+  ///
+  /// @param complete whether the search has visited every state
+  public Established searched(boolean aborts, boolean complete) {
+    return aborts || complete
+        ? established().deciding(Established.NO_ASSERTION, /* holds= */ !aborts)
+        : established();
+  }
+
   /// Returns the properties of the model's file that only TLC can check.
-  List<String> onlyForTlc() {
+  public List<String> onlyForTlc() {
     return file.properties().all().stream().map(it -> it.name()).toList();
   }
 
@@ -156,7 +171,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
     try (var progress = new StatusLine()) {
       return new LivenessRun(
               unfair, deadline, threads, line -> progress.show(() -> name() + ": " + line.get()))
-          .of(name(), protocol(), model)
+          .of(name(), model, established())
           .orElseThrow(
               () -> new UserError(name() + " ran out of time; raise the limit with --time"));
     }
@@ -183,7 +198,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
     return new Case(
         name(),
         protocol(),
-        arguments(),
+        head,
         isSound(),
         Installation.spec(),
         config,
@@ -368,10 +383,6 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
 
   /// Returns a function that names the repair for each violation of a behaviour.
   public TraceConclusions.Repairs repairs(ValuePath behaviour) {
-    return listedRepairs().checkedOn(behaviour);
-  }
-
-  ListedRepairs listedRepairs() {
-    return new ListedRepairs(manifest(), file.name(), model);
+    return new ListedRepairs(manifest(), file.name(), model).checkedOn(behaviour);
   }
 }

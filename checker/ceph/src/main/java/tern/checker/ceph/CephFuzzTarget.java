@@ -33,8 +33,10 @@ import tern.checker.value.Str;
 import tern.harness.Fault;
 import tern.harness.OneLine;
 import tern.harness.Paper;
+import tern.harness.Plain;
 import tern.kernel.cluster.Cluster;
 import tern.tla.UserError;
+import tern.tla.support.Shell;
 import tern.tla.trace.ValuePath;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -42,7 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// Adapts a model of Ceph to `tern fuzz`.
 final class CephFuzzTarget implements FuzzTarget {
   private final CephBinding ceph;
-  private final boolean seeksSituation;
+  private final String situation;
 
   /// The coverage measured against the manifest; null if the manifest does not describe the model,
   /// or the network is faulty.
@@ -57,14 +59,14 @@ final class CephFuzzTarget implements FuzzTarget {
   /// @param times the maximum number of network faults in a trace
   CephFuzzTarget(CephBinding ceph, String situation, List<Fault> faults, int times) {
     this.ceph = ceph;
-    this.seeksSituation = !situation.isEmpty();
+    this.situation = situation;
     // A situation is found as a violation of the invariant that it never occurs.
     List<Question<Cluster, Member>> questions =
-        seeksSituation
-            ? List.of(
+        situation.isEmpty()
+            ? ClusterTarget.properties(ceph.model())
+            : List.of(
                 Question.ofState(
-                    situation, Question.Kind.INVARIANT, ceph.situation(situation).negate()))
-            : ClusterTarget.properties(ceph.model());
+                    situation, Question.Kind.INVARIANT, ceph.situation(situation).negate()));
     this.coverageOfModel =
         ceph.expected()
             .filter(_ -> faults.isEmpty())
@@ -85,7 +87,7 @@ final class CephFuzzTarget implements FuzzTarget {
   @Override
   public Triage triage() {
     var causes =
-        seeksSituation ? Causes.NONE : target.causes(Findings.of(Installation.spec()).all());
+        situation.isEmpty() ? target.causes(Findings.of(Installation.spec()).all()) : Causes.NONE;
     return new Triage(subject(), causes, target.searchLimit());
   }
 
@@ -145,21 +147,34 @@ final class CephFuzzTarget implements FuzzTarget {
   public Coverage coverage(Campaign campaign, boolean early) {
     var json = JsonNodeFactory.instance.objectNode();
     if (coverageOfModel == null) {
-      var advice = "Recent walks found nothing new: tern explore may be able to check every state.";
+      var advice =
+          "Recent walks found nothing new, so a search may reach every state: "
+              + exhaustiveCommand();
       boolean saturated = target instanceof ClusterTarget && campaign.isSaturated();
       return new Coverage(saturated ? List.of(advice) : List.of(), json);
     }
     writeCoverage(coverageOfModel, campaign, json.putObject("coverage"));
+    if (coverageOfModel.isOutdated()) {
+      return new Coverage(List.of("The model has more steps than the manifest records."), json);
+    }
     var lines = new ArrayList<String>();
     if (!campaign.isRemote() && !early) {
       lines.addAll(Paper.wrap("Reached " + coverageOfModel.text(campaign) + ".", Paper.LEAST, 2));
     }
-    var advice =
+    lines.add(
         Text.format(
-            "This model has only %,d states, and tern %s searches them exhaustively. Use fuzzing for larger bounds, such as --scale 3.",
-            coverageOfModel.searched().distinct(), seeksSituation ? "find" : "explore");
-    lines.addAll(Paper.wrap(advice, Paper.LEAST, 0));
+            "Fuzzing is for larger bounds, such as --scale 3. To search all states, %,d by the manifest: %s",
+            coverageOfModel.searched().distinct(), exhaustiveCommand()));
     return new Coverage(lines, json);
+  }
+
+  /// Returns the command that answers this campaign's question by a search of all states.
+  private String exhaustiveCommand() {
+    var words =
+        situation.isEmpty()
+            ? "explore " + ceph.arguments()
+            : "find " + ceph.arguments() + " " + Shell.quoted(situation);
+    return Plain.of(Installation.COMMAND + " " + words);
   }
 
   private static void writeCoverage(FuzzCoverage coverage, Campaign campaign, ObjectNode json) {

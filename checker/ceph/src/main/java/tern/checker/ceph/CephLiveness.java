@@ -2,12 +2,15 @@ package tern.checker.ceph;
 
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.ResultJson;
 import tern.checker.ceph.liveness.LivenessReport;
+import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.harness.Paper;
+import tern.tla.config.Config.Behaviours.Specification;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The liveness report of one model, with its shortest counterexample.
@@ -19,22 +22,35 @@ record CephLiveness(CephBinding binding, LivenessReport report) implements Comma
 
   @Override
   public String text(Paper paper, Detail detail, Set<String> printed) {
-    return CommandResult.text(report.lines())
+    return CommandResult.text(Stream.concat(report.lines().stream(), warning().stream()).toList())
         + counterexample().map(it -> "\n" + it.diagram(paper, detail)).orElse("");
   }
 
   @Override
   public ObjectNode json() {
     var json = report.json();
-    ResultJson.addIfAny(json, "notChecked", binding.onlyForTlc());
+    var skipped =
+        binding.onlyForTlc().stream()
+            .filter(it -> report.established().status(it) == Status.LEFT_OUT);
+    ResultJson.addIfAny(json, "notChecked", skipped.toList());
+    warning().ifPresent(it -> json.putArray("warnings").add(it));
     return json;
+  }
+
+  /// Warns if the model's file chooses other fairness assumptions than the check has made.
+  private Optional<String> warning() {
+    return binding.file().properties().behaviours() instanceof Specification(var name)
+            && name.startsWith("Without")
+        ? Optional.of(
+            "Warning: SPECIFICATION %s was ignored; --without drops fairness.".formatted(name))
+        : Optional.empty();
   }
 
   @Override
   public Optional<TraceView> counterexample() {
     return report
         .story()
-        .shortest(report.liveness(), binding.listedRepairs())
+        .shortest(report.liveness(), binding::repairs)
         .map(it -> binding.explainer().explain(it.behaviour(), it.ending()));
   }
 }

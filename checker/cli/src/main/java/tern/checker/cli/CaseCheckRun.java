@@ -2,7 +2,6 @@ package tern.checker.cli;
 
 import java.util.List;
 import java.util.function.Consumer;
-import tern.checker.binding.Installation;
 import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.Deadline;
 import tern.checker.ceph.check.Case;
@@ -19,7 +18,6 @@ import tern.checker.tlc.TlcJar;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.tla.UserError;
-import tern.tla.support.Shell;
 import tern.tla.support.StatusLine;
 
 /// A run of `tern check` on models of Ceph. It checks the cases in parallel, and prints their
@@ -36,10 +34,8 @@ record CaseCheckRun(
   }
 
   /// Checks the cases, and prints a row for each as soon as it is ready. Then prints the summary,
-  /// and suggests the next command.
-  ///
-  /// @param models the models that the user has named
-  List<CaseReport> checkAndPrintTable(Paper paper, List<String> models) {
+  /// and suggests a command that shows a violation.
+  List<CaseReport> checkAndPrintTable(Paper paper) {
     var table = new ReportTable(cases);
     var reports =
         check(/* whenReady= */ report -> command.print(table.next(report)), /* inOrder= */ _ -> {});
@@ -47,7 +43,7 @@ record CaseCheckRun(
     reports.stream()
         .filter(report -> !report.violations().isEmpty())
         .findFirst()
-        .ifPresentOrElse(this::suggestCounterexample, () -> suggestLiveness(models));
+        .ifPresent(this::suggestCounterexample);
     return reports;
   }
 
@@ -65,7 +61,7 @@ record CaseCheckRun(
   }
 
   private void suggestCounterexample(CaseReport report) {
-    var model = report.work().words();
+    var model = report.work().head().words();
     if (Browser.isTerminal()) {
       CounterexamplePage.command(model, report.violations())
           .ifPresent(it -> PageHint.print(it, command.out()));
@@ -76,16 +72,15 @@ record CaseCheckRun(
     }
   }
 
-  private void suggestLiveness(List<String> models) {
-    var model = models.size() == 1 ? " " + Shell.quoted(models.getFirst()) : "";
-    var liveness = Installation.COMMAND + " liveness" + model;
-    command.print(Plain.of("To check that migrations and recoveries end: " + liveness));
+  private static boolean hasUnknownViolation(CaseReport report) {
+    return report.violations().stream().anyMatch(it -> report.known(it).isEmpty());
   }
 
   /// Whether every case is as expected. Throws a [UserError] if only a lack of time is in the way.
   static boolean allHold(List<CaseReport> reports) {
     var verdicts = reports.stream().map(CaseReport::verdict).toList();
-    if (verdicts.contains(CaseVerdict.DIFFERENT) || verdicts.contains(CaseVerdict.VIOLATED)) {
+    if (verdicts.contains(CaseVerdict.DIFFERENT)
+        || reports.stream().anyMatch(CaseCheckRun::hasUnknownViolation)) {
       return false;
     }
     long unfinished = verdicts.stream().filter(CaseVerdict.UNFINISHED::equals).count();

@@ -48,7 +48,7 @@ import tern.tla.support.StatusLine;
       "TLC's results are cached in the user's cache directory, so an interrupted run can "
           + "continue. The kernel is always explored, and TLC runs again if the spec, the model "
           + "or the kernel's state graph has changed.",
-      "Exit code: 0 spec and kernel are equal, and all results match "
+      "Exit code: 0 spec and kernel are equal wherever they were compared, and every violation is known to "
           + "spec/models/manifest.json; 1 spec and kernel differ, or a count or a violation is "
           + "unexpected; 2 bad input, or a limit cut the search short.",
     },
@@ -195,7 +195,7 @@ final class CheckCommand extends BindingCommand {
       TimeEstimate.of(Installation.spec(), cases, CORES).ifPresent(err()::println);
     }
     var run = new CaseCheckRun(this, cases, deadline, tlc.jar(), tlcUse());
-    var reports = json ? run.checkAndPrintJson() : run.checkAndPrintTable(formats.paper(), models);
+    var reports = json ? run.checkAndPrintJson() : run.checkAndPrintTable(formats.paper());
     if (junitXml != null) {
       OutputFile.write(junitXml, CaseSuites.xml(reports));
     }

@@ -12,8 +12,12 @@ import tern.checker.binding.Installation;
 import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.DiffReport;
 import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
+import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.diff.GraphDiff;
@@ -60,6 +64,9 @@ final class DiffCommand extends BindingCommand {
   /// The end of `--time`, which all explorations share.
   private Deadline deadline = Deadline.in(Limits.NONE.time());
 
+  /// The verdict of each exploration of a model of Ceph so far.
+  private final List<Established> established = new ArrayList<>();
+
   @Mixin private SetOption set = new SetOption();
   @Mixin private TimeOption time = new TimeOption();
   @Mixin private FormatOptions formats = new FormatOptions();
@@ -85,7 +92,21 @@ final class DiffCommand extends BindingCommand {
     }
     var left = models.choose(words.getFirst(), heads.getFirst());
     var right = models.choose(words.getFirst(), heads.getLast());
-    return compareInDetail(left.name(), left, right, labels).diff().equal();
+    return compareInDetail(left.name(), left, right, explored(labels, left, right)).diff().equal();
+  }
+
+  /// Returns the names of the two variants in force. They differ from the requested ones if the
+  /// model or `--set` chooses a release or repairs.
+  private static List<String> explored(List<String> labels, CephBinding left, CephBinding right) {
+    return List.of(explored(labels.getFirst(), left), explored(labels.getLast(), right));
+  }
+
+  private static String explored(String label, CephBinding binding) {
+    var requested = NamedProtocol.parse(label);
+    var inForce = EnabledRepairs.of(binding.model());
+    return inForce.equals(new EnabledRepairs(requested.repairs(), requested.reef()))
+        ? label
+        : inForce.word();
   }
 
   /// Compares two protocols on each small model, and prints a line for each. Returns whether all
@@ -97,15 +118,16 @@ final class DiffCommand extends BindingCommand {
         var left = models.choose(name, heads.getFirst());
         var right = models.choose(name, heads.getLast());
         refuseTraceFormats();
-        var report = compare(left.name(), left, right, labels);
+        var report = compare(left.name(), left, right, explored(labels, left, right));
         if (json) {
-          print(report.json(left::behaviour));
+          printJson(report, left);
         }
         reports.add(report);
       }
     } finally { // a later model may run out of time
       if (!json && !reports.isEmpty()) {
         print(DiffReport.table(reports));
+        printSummary();
       }
     }
     return reports.stream().allMatch(report -> report.diff().equal());
@@ -147,7 +169,35 @@ final class DiffCommand extends BindingCommand {
   private <S, E> StateGraph<S, E> graph(Binding<S, ?, E> binding) {
     var limits = binding.limits();
     var timeLeft = isGiven("--time") ? deadline.left() : limits.time();
-    return binding.comparableGraph(new Limits(limits.states(), timeLeft, limits.heap()));
+    var graph = binding.comparableGraph(new Limits(limits.states(), timeLeft, limits.heap()));
+    if (binding instanceof CephBinding ceph) {
+      established.add(ceph.searched(/* aborts= */ !graph.failures().isEmpty(), graph.complete()));
+    }
+    return graph;
+  }
+
+  /// Prints a report as JSON, with the verdicts of the last two explorations.
+  private <S, E> void printJson(DiffReport<S, E> report, Binding<S, ?, E> left) {
+    var object = report.json(left::behaviour);
+    if (!established.isEmpty()) {
+      established.get(established.size() - 2).addTo(object.withObjectProperty("left"));
+      established.getLast().addTo(object.withObjectProperty("right"));
+    }
+    print(object.toString());
+  }
+
+  /// Prints the limits of a comparison of Ceph's protocols.
+  private void printSummary() {
+    if (established.isEmpty()) {
+      return;
+    }
+    var protocol = established.getFirst().protocol();
+    if (protocol.equals(established.getLast().protocol())) {
+      print(
+          "With this model's constants, both variants are %s: this compares a protocol with itself."
+              .formatted(protocol.word()));
+    }
+    print(Summary.ofSearch(established, formats.paper().width()));
   }
 
   private void refuseTraceFormats() {
@@ -169,12 +219,13 @@ final class DiffCommand extends BindingCommand {
     var report = compare(name, left, right, labels);
     var changes = report.diff().changes();
     if (json) {
-      print(report.json(left::behaviour));
+      printJson(report, left);
     } else if (!formats.printsDiagram() && !changes.isEmpty()) {
       formats.print(
           left.explainChange(changes.getFirst(), right, labels, /* first= */ true), out());
     } else {
       print(report.lines());
+      printSummary();
       for (int i = 0; i < changes.size(); i++) {
         print(List.of("", report.title(changes.get(i))));
         formats.print(

@@ -88,6 +88,8 @@ final class ExplainCommand extends ProtocolCommand {
   @Option(
       names = "--without",
       paramLabel = "SOURCES",
+      split = ",",
+      hideParamSyntax = true,
       description =
           "For a liveness counterexample: drop the weak fairness assumption for SOURCES, a "
               + "kind of step, so that such steps need never happen; may be repeated; valid names: "

@@ -1,9 +1,7 @@
 package tern.checker.cli;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -175,11 +173,10 @@ final class ExploreCommand extends ProtocolCommand {
     boolean holds = printer.finish(result);
     var stop = graph.stopped();
     if (!json) {
-      boolean skipsLiveness = onSpark || !binding.evaluatesLiveness();
       if (stop.isPresent()) {
         printStop(binding, stop.get(), limits, holds);
-      } else if (skipsLiveness && (holds || formats.printsDiagram())) {
-        print(conclusion(result));
+      } else if (holds || formats.printsDiagram()) {
+        printConclusion(binding, result);
       }
     }
     if (requireComplete && holds && stop.isPresent()) {
@@ -198,20 +195,24 @@ final class ExploreCommand extends ProtocolCommand {
     var report = formats.printsDiagram() ? out() : err();
     report.println("%nStopped by %s. %s".formatted(limitOptions.limitName(why, limits), hint));
     report.println(
-        "The search is INCOMPLETE and found %s. Liveness was not checked."
-            .formatted(holds ? "no violation so far" : "a violation"));
+        "The search is INCOMPLETE and found %s.%s"
+            .formatted(
+                holds ? "no violation so far" : "a violation",
+                binding.evaluatesLiveness() ? " Liveness was not checked." : ""));
     if (!holds && !onSpark && why != Stop.VIOLATION) {
       report.println("To stop at the first violation, add --until first.");
     }
   }
 
-  /// Returns the last lines for a complete search that has not checked liveness.
-  private static List<String> conclusion(CommandResult result) {
-    var verdict =
-        "The search is complete and found %s violation. Liveness was not checked: see tern liveness."
-            .formatted(result.holds() ? "no" : "a");
-    var diagram = result.diagramCommand().filter(_ -> !Browser.isTerminal()).map(PageHint::diagram);
-    return Stream.concat(Stream.of(verdict), diagram.stream()).toList();
+  /// Prints the last lines for a complete search.
+  private void printConclusion(Binding<?, ?, ?> binding, CommandResult result) {
+    if (onSpark && binding.evaluatesLiveness()) {
+      print(
+          "The search is complete and found %s violation. Liveness was not checked: see tern liveness."
+              .formatted(result.holds() ? "no" : "a"));
+    }
+    var diagram = result.diagramCommand().filter(_ -> !Browser.isTerminal());
+    diagram.map(PageHint::diagram).ifPresent(this::print);
   }
 
   private <S, N, E> StateGraph<S, E> exploreLocally(

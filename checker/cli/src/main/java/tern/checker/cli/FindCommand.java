@@ -10,7 +10,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
 import tern.checker.binding.GoalSearch;
+import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.situation.Situation;
+import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.Summary;
 import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.Bounded;
@@ -96,6 +99,11 @@ final class FindCommand extends ProtocolCommand {
             : GoalSearch.find(binding.name(), binding.system(), goal, binding.limits());
     result.put("found", search.path().isPresent()).put("states", search.states());
     notes.forEach(it -> result.put("faults", it));
+    var established =
+        binding instanceof CephBinding ceph
+            ? List.of(ceph.searched(search.aborts(), /* complete= */ search.path().isEmpty()))
+            : List.<Established>of();
+    established.forEach(it -> it.addTo(result));
     if (search.path().isEmpty()) {
       boolean bounded = !Bounded.of(binding.system()).isEmpty();
       if (bounded) {
@@ -107,6 +115,9 @@ final class FindCommand extends ProtocolCommand {
               : Text.format(
                   "not reachable in %s: searched all %,d states%s",
                   binding.title(), search.states(), bounded ? " up to its bound" : ""));
+      if (!json && !established.isEmpty()) {
+        print(Summary.ofSearch(established, formats.paper().width()));
+      }
       return false;
     }
     var path = search.path().get();

@@ -84,7 +84,7 @@ final class FindingTraces {
     TraceConclusions.Repairs repairs =
         violated ->
             Optional.of(finding.repair().toString())
-                .filter(_ -> violated.equals(finding.property()));
+                .filter(_ -> violated.equals(finding.property()) && finding.together().isEmpty());
     var ending = TraceConclusions.of(model.model(), behaviour, repairs, finding.consequence());
     var explained =
         model.explainer().explain(behaviour, ending.with(FindingsText.notes(finding))).explained();

@@ -174,7 +174,7 @@ final class FindingsCommand extends Subcommand {
         List.of(
             "",
             "To see one finding: %s findings NAME".formatted(Installation.COMMAND),
-            "Replaying each trace and checking that each repair is necessary; this takes a minute or more."));
+            "Replaying each trace, and checking that each repair is necessary unless others supersede it; this takes a minute or more."));
   }
 
   /// Replays the trace of each finding. With `--json`, also prints each result.

@@ -5,12 +5,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
 import tern.checker.binding.Detail;
 import tern.checker.binding.report.Units;
+import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.Summary;
 import tern.checker.cli.ViolationFiles.TraceText;
 import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.CampaignSettings;
@@ -34,6 +39,8 @@ final class FuzzReport {
   private final long begin = System.nanoTime();
   private final List<String> lines = new ArrayList<>();
   private final List<ObjectNode> violations = new ArrayList<>();
+  private final Set<String> seen = new TreeSet<>();
+  private @Nullable Established established;
 
   /// The destinations of a report.
   ///
@@ -175,6 +182,18 @@ final class FuzzReport {
     violations.add(object.setAll(fields));
   }
 
+  /// Records a violation of a walk, which the run may end without shrinking and reporting.
+  void see(String violation) {
+    seen.add(violation);
+  }
+
+  /// Makes the summary state the limits of a run on Ceph's protocol.
+  ///
+  /// @param sampled the run's verdict, without the violations that it has [seen][#see]
+  void establish(Established sampled) {
+    established = sampled.violating(seen);
+  }
+
   /// Prints the summary of the run, and returns whether a violation was found.
   ///
   /// @param totalsSuffix the text that follows the number of random walks in the line of totals
@@ -192,6 +211,14 @@ final class FuzzReport {
         Text.format(
             "%,d events in %s%s%s",
             events.getAsLong(), Text.count(walks, "walk"), totalsSuffix, found));
+    if (established != null) {
+      violations.forEach(it -> seen.remove(it.get("property").asString()));
+      if (!seen.isEmpty()) {
+        lines.add(Plain.of("Also met, but not shrunk: " + String.join(", ", seen)));
+      }
+      lines.addAll(Summary.of(List.of(established), Paper.LEAST));
+      established.addTo(json);
+    }
     lines.addAll(notes);
     (output.json ? List.of(json.toString()) : lines).forEach(output.out::println);
     output.out.flush();

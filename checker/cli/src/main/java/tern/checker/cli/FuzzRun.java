@@ -14,7 +14,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.TraceView;
+import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.fuzz.FaultyTarget;
+import tern.checker.ceph.verdict.Bounds;
 import tern.checker.cli.ViolationFiles.TraceText;
 import tern.checker.cli.html.BuiltPage;
 import tern.checker.cli.html.PageHint;
@@ -136,6 +138,7 @@ final class FuzzRun {
 
   /// Saves the new violations of one round, and then shrinks and publishes them.
   private void examine(List<RawViolation> violations) {
+    violations.forEach(it -> report.see(it.name()));
     var wanted =
         violations.stream()
             .filter(raw -> !target.reachesGoal(raw.name()) && isWanted(raw.name(), outOfTime))
@@ -228,6 +231,14 @@ final class FuzzRun {
   /// Prints the summary of the run, and returns whether it found anything.
   private boolean finishReport(List<String> warnings) {
     traces.keySet().stream().sorted(target.order()).forEach(this::summarise);
+    if (task.binding() instanceof CephBinding ceph) {
+      report.establish(
+          ceph.established()
+              .within(
+                  new Bounds(
+                      ceph.model(), task.faults(), task.faults().isEmpty() ? 0 : task.maxFaults()))
+              .sampled(_ -> task.seeksViolations(), "at every step of these walks"));
+    }
     var fields = FuzzReport.fields();
     task.faults().stream().map(Fault::toString).forEach(fields.putArray("network")::add);
     campaign.notes().forEach(fields.putArray("corpusNotes")::add);

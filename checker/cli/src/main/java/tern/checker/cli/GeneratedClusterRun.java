@@ -41,7 +41,10 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
     publishNew(fuzz, initial, reported, report);
     report.stopClock();
     fuzz.checkWhole();
+    fuzz.checkLongest();
     publishNew(fuzz, initial, reported, report);
+    fuzz.violations().keySet().forEach(report::see);
+    report.establish(fuzz.sampled(ceph.established()));
     boolean found = report.finish(fuzz.walks(), "", List.of(), FuzzReport.fields());
     if (log != null) {
       OutputFile.write(log, EventLog.text(ceph.head(), fuzz.longest()));

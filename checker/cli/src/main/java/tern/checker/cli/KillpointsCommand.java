@@ -80,7 +80,7 @@ final class KillpointsCommand extends Subcommand {
     requireSuitableModel(chosen);
     var matrix = explore(chosen, pairs);
     var expected = expectedResults(chosen);
-    var text = new MatrixText(name, chosen.protocol(), chosen.model(), matrix, expected);
+    var text = new MatrixText(name, chosen.established(), chosen.model(), matrix, expected);
     (json ? List.of(text.json()) : text.lines()).forEach(out()::println);
     return text.isAsExpected();
   }

@@ -50,6 +50,8 @@ final class LivenessCommand extends BindingCommand {
   @Option(
       names = "--without",
       paramLabel = "SOURCES",
+      split = ",",
+      hideParamSyntax = true,
       description =
           "Drop the weak fairness assumption for SOURCES, a kind of step, so that such steps "
               + "need never happen; may be repeated; valid names: ${COMPLETION-CANDIDATES} "
@@ -57,7 +59,7 @@ final class LivenessCommand extends BindingCommand {
   private List<FairSource> without = new ArrayList<>();
 
   @Mixin private TimeOption time = new TimeOption();
-  @Mixin private ModelOptions models = new ModelOptions();
+  @Mixin private ModelOptions models = new ModelOptions().withoutTlcNote();
   @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override
@@ -81,7 +83,7 @@ final class LivenessCommand extends BindingCommand {
     requireSingleClass(names);
     refuseClassOptions();
     var deadline = time.deadline();
-    return new LivenessTable(without, json, out())
+    return new LivenessTable(without, json, out(), this::note)
         .check(chosen(), model -> model.liveness(new TreeSet<>(without), deadline));
   }
 

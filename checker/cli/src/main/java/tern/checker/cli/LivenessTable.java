@@ -5,21 +5,26 @@ import static java.util.stream.Collectors.joining;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import tern.checker.binding.CommandResult;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.liveness.LivenessReport;
 import tern.checker.cli.html.PageHint;
+import tern.tla.UserError;
 import tern.tla.support.FoundSoFar;
 
 /// The report of `tern liveness` on several of Ceph's models, with a line for each.
 ///
 /// @param without the kinds of step that are not weakly fair
 /// @param json whether each line is a JSON object rather than a row of a table
-record LivenessTable(List<FairSource> without, boolean json, PrintWriter out) {
+/// @param note prints a line on standard error
+record LivenessTable(
+    List<FairSource> without, boolean json, PrintWriter out, Consumer<String> note) {
   /// Checks the models in turn, and returns whether all properties hold. If `checker` throws, as it
-  /// does when time runs out, the earlier models are still reported.
+  /// does when time runs out, the earlier models are still reported, and a violation among them
+  /// decides the result.
   boolean check(List<CephBinding> models, Function<CephBinding, LivenessReport> checker) {
     var reports = new ArrayList<LivenessReport>();
     var violating = new ArrayList<CephBinding>();
@@ -35,6 +40,11 @@ record LivenessTable(List<FairSource> without, boolean json, PrintWriter out) {
           violating.add(model);
         }
       }
+    } catch (UserError e) {
+      if (reports.stream().allMatch(LivenessReport::holds)) {
+        throw e;
+      }
+      note.accept(String.valueOf(e.getMessage()));
     } finally {
       if (!json && !reports.isEmpty()) {
         print(LivenessReport.table(reports));

@@ -25,7 +25,6 @@ import tern.harness.Plain;
 import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.support.FilesInUse;
-import tern.tla.support.Shell;
 import tern.tla.trace.TraceHeader;
 
 /// The options `--protocol`, `--repair` and `--set` of the commands that take a model.
@@ -91,9 +90,8 @@ public final class ModelOptions {
     if (!tlcOnly.isEmpty() && !suppressTlcNote) {
       suppressTlcNote = true;
       note(
-          "%s: skipping %s, which only TLC can check; run tern check %s"
-              .formatted(
-                  tlcOnly.getFirst().place(), chosen.file().properties().names(), quoted(name)));
+          "%s: skipping %s, which only tern check and tern conform evaluate"
+              .formatted(tlcOnly.getFirst().place(), chosen.file().properties().names()));
     }
     return chosen;
   }
@@ -113,10 +111,6 @@ public final class ModelOptions {
     err.flush();
   }
 
-  private static String quoted(String name) {
-    return Shell.quoted(escapeLeadingDash(name));
-  }
-
   /// Prefixes `./` to a file name that begins with a dash, so that it is not mistaken for an
   /// option.
   private static String escapeLeadingDash(String name) {
@@ -124,7 +118,7 @@ public final class ModelOptions {
   }
 
   /// Suppresses the note that some of a model's properties can only be checked by TLC. Commands
-  /// that do run TLC call this.
+  /// that run TLC, or that check some of these properties in another way, call this.
   ModelOptions withoutTlcNote() {
     suppressTlcNote = true;
     return this;

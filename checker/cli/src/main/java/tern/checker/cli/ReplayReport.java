@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.Text;
 import tern.checker.value.Value;
 import tern.tla.trace.NamedCall;
@@ -53,7 +55,8 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
     if (outcome instanceof TraceReplay.Divergence divergence) {
       return divergenceLines(divergence);
     }
-    return List.of(
+    var lines = new ArrayList<String>();
+    lines.add(
         "%s: %s, %s, all allowed by the %s%s"
             .formatted(
                 trace.file(),
@@ -61,6 +64,10 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
                 Text.count(outcome.behaviour().moves().size(), "step"),
                 binding.implementation(),
                 loopClause(outcome.behaviour())));
+    if (binding instanceof CephBinding ceph) {
+      lines.addAll(Summary.ofTrace(ceph.established()));
+    }
+    return lines;
   }
 
   private List<String> divergenceLines(TraceReplay.Divergence found) {
@@ -127,6 +134,6 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
       }
     }
     warnings().forEach(it -> json.withArray("warnings").add(it));
-    return json;
+    return binding instanceof CephBinding ceph ? ceph.established().addTo(json) : json;
   }
 }

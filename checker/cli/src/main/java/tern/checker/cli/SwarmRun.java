@@ -2,6 +2,7 @@ package tern.checker.cli;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import tern.checker.ceph.CephBinding;
@@ -9,10 +10,10 @@ import tern.checker.ceph.fuzz.ClusterTarget;
 import tern.checker.ceph.fuzz.CrashAim;
 import tern.checker.ceph.fuzz.RandomModel;
 import tern.checker.ceph.fuzz.WideSearch;
+import tern.checker.ceph.verdict.Established;
 import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
-import tern.harness.Paper;
 import tern.kernel.cluster.Cluster;
 import tern.tla.trace.TraceHeader;
 
@@ -83,15 +84,17 @@ final class SwarmRun {
         .put("events", wide.events)
         .put("walks", wide.walks)
         .put("checkEvery", WideSearch.CHECK_EVERY);
-    var checked =
+    var where =
         Text.format(
-            "Checked assertions at every step. Checked invariants at every step of %s, and every %d steps and at rest in the other %,d.",
+            "at every step in %s, and every %d steps and at rest in the other %,d",
             Text.count(deep.models, "model"), WideSearch.CHECK_EVERY, wide.models);
+    report.establish(
+        base.established()
+            .within(/* other= */ null)
+            .sampled(_ -> true, where)
+            .sampled(Established.NO_ASSERTION::equals, "at every step"));
     return report.finish(
-        deep.walks + wide.walks,
-        " on " + Text.count(count, "model"),
-        Paper.wrap(checked, Paper.LEAST, 0),
-        fields);
+        deep.walks + wide.walks, " on " + Text.count(count, "model"), List.of(), fields);
   }
 
   private long events() {
@@ -131,6 +134,7 @@ final class SwarmRun {
     long before = deep.events;
     campaign.run(violations -> {
       for (var raw : violations) {
+        report.see(raw.name());
         // Shrinking is slow, so only the 1st, 8th, 64th and so on of a property's violations are
         // examined.
         int number = occurrences.merge(raw.name(), 1, Integer::sum);
@@ -185,6 +189,7 @@ final class SwarmRun {
     wide.walks += searched.search().walks();
     wide.models++;
     for (var violation : searched.search().violations()) {
+      report.see(violation.name());
       if (!isDone()) {
         found.sample(violation, () -> bind(searched.drawn()));
       }

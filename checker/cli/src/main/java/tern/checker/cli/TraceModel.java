@@ -23,6 +23,9 @@ record TraceModel(ModelOptions options) {
   /// The result of [StoredTrace#fit] for a trace of which no step is allowed.
   private static final int NOTHING_FITS = 0;
 
+  /// The number of repairs that `sound` has had at least, since revision 4 of traces.
+  private static final int REPAIRS_OF_REVISION_4 = 75;
+
   /// Returns the model `name`, configured for replaying `trace`. The settings come from the trace's
   /// header, and the command-line options override them.
   CephBinding asRecorded(String name, Trace trace) {
@@ -74,7 +77,8 @@ record TraceModel(ModelOptions options) {
     var best = sound;
     int bestFit = fit(sound, trace);
     for (var fewer : EnabledRepairs.formerlySound()) {
-      if (bestFit == WHOLE_TRACE_FITS) {
+      if (bestFit == WHOLE_TRACE_FITS
+          || (head.revision() >= 4 && fewer.size() < REPAIRS_OF_REVISION_4)) {
         break;
       }
       var former =

@@ -189,7 +189,7 @@ final class ValidateCommand extends Subcommand {
         rejected.isEmpty() && mode == Mode.SPEC
             ? checkWithTlc(logName, validator, chosen, jar)
             : new LogReport(logName, validator, rejected, /* tlc= */ null);
-    printValidation(new Validation(name, chosen.protocol(), validator, report), warning);
+    printValidation(new Validation(name, chosen.established(), validator, report), warning);
     return report.mismatch().isEmpty();
   }
 

@@ -107,7 +107,7 @@ final class CheckCacheTest {
   void aCacheThatCannotBeWrittenChangesNoVerdict() throws IOException {
     Files.createFile(home.file("cache"));
     var outcome = check(0);
-    assertSays("1 holds\n", outcome);
+    assertSays("1 case without a violation\n", outcome);
     assertTrue(outcome.err().matches("tern: cannot write to the cache in .*\n"), outcome.err());
   }
 
@@ -128,7 +128,7 @@ final class CheckCacheTest {
                 report.at("/kernel/transitions"),
                 report.at("/kernel/depth"),
                 hash));
-    assertSays("Kernel only: the spec and the properties", check(0, "--kernel-only"));
+    assertSays("Only the Java code was checked", check(0, "--kernel-only"));
     home.replace("spec/models/manifest.json", hash, "00");
     assertSays("graph hash: " + hash + ", but the manifest expects 00", check(1, "--kernel-only"));
   }

@@ -1,6 +1,7 @@
 package tern.checker.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
@@ -55,6 +56,58 @@ class CheckCommandTest {
 
   @Test
   @Tag("exhaustive")
+  void aViolationThatOnlyTheSpecHasIsDrawn() {
+    home.replace("spec/Taking.tla", "durable == Write(t, entry)", "durable == t");
+    var outcome = MainTest.tern("check", "tiny", "--protocol", "sound");
+    assertEquals(1, outcome.status());
+    assertContains("The TLA+ spec and the Java code differ,", outcome);
+    assertContains("steps  in the spec only", outcome);
+    assertContains("●", outcome);
+    assertContains(" is violated.\n", outcome);
+    assertContains("\"no lost update\" (in the spec only)", outcome);
+    assertFalse(outcome.out().contains("tern find"), outcome.out());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void tlcChecksAStepPropertyThatTheFileNamesUnderEveryProtocol() {
+    home.replace(
+        "spec/PropertiesOfOwnership.tla", "OwnershipProp ==", "OwnershipProp == [][FALSE]_mds /\\");
+    home.replace("spec/models/tiny.cfg", "Repairs = {}", "PROPERTY OwnershipProp");
+    var outcome = MainTest.tern("check", "tiny", "--protocol", "seed");
+    assertEquals(1, outcome.status());
+    assertContains("of module PropertiesOfOwnership  1 step", outcome);
+    assertFalse(outcome.out().contains("guarantees that hold"), outcome.out());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void onlyTheViolatedOneOfSeveralTemporalPropertiesIsBlamed() {
+    var report = MainTest.tern("check", "tiny", "--protocol", "seed", "--kernel-only", "--json");
+    expect(JSON.readTree(report.out()), /* depth= */ 19);
+    home.replace(
+        "spec/models/manifest.json",
+        "\"violations\"",
+        "\"properties\":[\"ExportEndsProp\",\"ImportEndsProp\"],\"violations\"");
+    home.replace(
+        "spec/Liveness.tla", "\\notin DOMAIN mds[r].imports", "\\in DOMAIN mds[r].imports");
+    var outcome = MainTest.tern("check", "tiny", "--protocol", "seed");
+    assertContains("other properties that are violated: ImportEndsProp\n", outcome);
+  }
+
+  @Test
+  void fuzzingDoesNotTrustTheManifestAfterAnEdit() {
+    var report = MainTest.tern("check", "tiny", "--protocol", "seed", "--kernel-only", "--json");
+    expect(JSON.readTree(report.out()), /* depth= */ 1);
+    home.replace("spec/models/tiny.cfg", "MaxPins = 1", "MaxPins = 2");
+    var outcome =
+        MainTest.tern("fuzz", "tiny", "r1 aborted", "--events", "3000", "--random-seed", "1");
+    assertContains("3,000 events", outcome);
+    assertContains("The model has more steps than the manifest records.", outcome);
+  }
+
+  @Test
+  @Tag("exhaustive")
   void checksAgainstTheManifest() {
     var first = MainTest.tern("check", "tiny", "--protocol", "seed", "--json");
     assertEquals(0, first.status(), first.toString());
@@ -73,7 +126,8 @@ class CheckCommandTest {
             "verdict",
             "cached",
             "tlcVersion",
-            "tlcWarnings"),
+            "tlcWarnings",
+            "established"),
         List.copyOf(report.propertyNames()));
     assertEquals(report.at("/spec/distinct"), report.at("/kernel/distinct"));
     assertEquals("holds", report.at("/verdict").stringValue());
@@ -91,7 +145,7 @@ class CheckCommandTest {
     var third = MainTest.tern("check");
     assertEquals(1, third.status(), third.toString());
     assertContains("depth: " + depth + ", but the manifest expects " + (depth + 1), third);
-    assertContains("1 different", third);
+    assertContains("1 case with unexpected results", third);
   }
 
   @Test
@@ -192,7 +246,7 @@ class CheckCommandTest {
     assertContains("tiny seed: IdleInv, in 1 step\n      r0 ", outcome);
     assertContains("• export /a to r1: starts in DISCOVERING\n", outcome);
     assertContains("\n✗ IdleInv is violated.\n", outcome);
-    assertContains("1 violated", outcome);
+    assertContains("1 case with 1 violation", outcome);
     var trace = home.file("way.ndjson").toString();
     assertEquals(0, MainTest.tern("find", "tiny", "r0 exporting /a", "--trace", trace).status());
     assertContains("IdleInv was not evaluated", MainTest.tern("explain", trace));
@@ -200,7 +254,7 @@ class CheckCommandTest {
     assertEquals(0, explored.status());
     assertContains("\"notChecked\":[\"IdleInv\"]", explored);
     assertEquals(
-        "tern: %s:11: skipping IdleInv, which only TLC can check; run tern check tiny\n"
+        "tern: %s:11: skipping IdleInv, which only tern check and tern conform evaluate\n"
             .formatted(home.file("spec/models/tiny.cfg")),
         explored.err());
   }
@@ -213,7 +267,7 @@ class CheckCommandTest {
         1);
     var outcome = MainTest.tern("check", "--set", "MaxPins=0");
     assertEquals(0, outcome.status(), outcome.toString());
-    assertContains("Not compared with the manifest", outcome);
+    assertContains("1 case without a violation", outcome);
   }
 
   @Test

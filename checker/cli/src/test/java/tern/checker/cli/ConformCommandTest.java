@@ -47,6 +47,9 @@ class ConformCommandTest {
           Then ExportDir(r0, /a, r1) gives different states:
             mds[0].lastTid: spec 2, kernel 1
           TLC 2.18 of 20 March 2023
+          Bounds: 2 ranks, 2 directories, no client, no crash; at most 1 requested export, 1 auth pin; other
+            budgets are 0.
+          Not checked: whether the invariants hold, liveness.
           """,
           outcome.out());
     }

@@ -14,7 +14,9 @@ class DiffCommandTest {
   void equalModelsExitWithZero() {
     var outcome = MainTest.tern("diff", "handover", "seed", "sound");
     assertEquals(0, outcome.status(), outcome.err());
-    assertEquals("handover: equal under seed and sound: 580 states, 1,460 steps\n", outcome.out());
+    assertEquals(
+        "handover: equal under seed and sound: 580 states, 1,460 steps",
+        outcome.out().lines().findFirst().orElseThrow());
   }
 
   @Test

@@ -88,10 +88,10 @@ class ExploreCommandTest {
   @Test
   void theLastLineAndTheJsonNameTheSkippedChecks() {
     assertEquals(
-        "The search is complete and found no violation. Liveness was not checked: see tern liveness.",
+        "Not checked: the TLA+ spec, liveness. To check liveness: checker/tern liveness handover --protocol seed",
         MainTest.tern("explore", "handover").out().lines().toList().getLast());
     assertEquals(
-        "The search is INCOMPLETE and found no violation so far. Liveness was not checked.",
+        "The search is INCOMPLETE and found no violation so far.",
         MainTest.tern("explore", "handover", "--max-states", "9").out().lines().toList().getLast());
     assertContains("\"livenessChecked\":false", MainTest.tern("explore", "handover", "--json"));
   }

@@ -39,7 +39,7 @@ final class FuzzCommandTest {
             "HandleExportCancelUnknown: 7 steps (shortest)",
             "removed by: IgnoreUnknownCancel",
             "% of its steps",
-            "tern explore searches them exhaustively")) {
+            "To search all states, 2,032 by the manifest: checker/tern explore cancel --protocol seed\n")) {
       assertTrue(out.contains(text), out);
     }
   }

@@ -2,6 +2,7 @@ package tern.checker.cli;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -50,9 +51,10 @@ class LivenessCommandTest {
   void severalModelsAreATable() {
     var outcome = MainTest.tern("liveness", "handover", "waits", "--without", "monitor");
     assertEquals(1, outcome.status(), outcome.err());
-    assertEquals(3, outcome.out().lines().count());
-    assertTrue(outcome.out().startsWith("model "), outcome.out());
-    assertTrue(outcome.out().endsWith("all but monitor\n"), outcome.out());
+    var lines = outcome.out().lines().toList();
+    assertTrue(lines.getFirst().startsWith("model "), outcome.out());
+    assertTrue(lines.get(2).endsWith("all but monitor"), outcome.out());
+    assertTrue(lines.get(3).startsWith("Bounds of handover: 2 ranks"), outcome.out());
   }
 
   @Test
@@ -89,11 +91,12 @@ class LivenessCommandTest {
             model.liveness(
                 new TreeSet<>(unfair), Deadline.in(requireNonNull(times.get(model.name()))));
     var out = new StringWriter();
-    var table = new LivenessTable(unfair, /* json= */ false, new PrintWriter(out));
+    var table = new LivenessTable(unfair, /* json= */ false, new PrintWriter(out), out::write);
 
-    var error = assertThrows(UserError.class, () -> table.check(List.of(inTime, late), checker));
+    assertFalse(table.check(List.of(inTime, late), checker));
 
-    assertTrue(error.toString().contains("waits ran out of time"), error.toString());
+    assertTrue(out.toString().contains("waits ran out of time"), out.toString());
     assertTrue(out.toString().contains("VIOLATED"), out.toString());
+    assertThrows(UserError.class, () -> table.check(List.of(late), checker));
   }
 }

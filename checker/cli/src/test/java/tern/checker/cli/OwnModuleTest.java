@@ -23,7 +23,7 @@ import tern.kernel.cluster.Shapes;
 @Isolated
 final class OwnModuleTest {
   private static final String NOTE =
-      "tern: Home.cfg:8: skipping OneFreezeInv, which only TLC can check; run tern check Home.cfg\n";
+      "tern: Home.cfg:8: skipping OneFreezeInv, which only tern check and tern conform evaluate\n";
 
   private final Path directory;
   private final TemporaryHome home;

@@ -101,7 +101,7 @@ record ExerciseBuilder(Path spec, Findings findings) {
 
     var setup = new Task.Setup(finding.model(), set, repairs, "");
     var text = "%s. The shortest way has %s.".formatted(aim(finding), Text.count(steps, "step"));
-    var done = "The repair `" + finding.repair() + "`: " + finding.repair().sentence();
+    var done = "The repair `" + finding.repair() + "`: " + finding.repairSentence();
     var task =
         new Task(
             setup, List.of(), begin, goal, steps, MarkdownTree.of(text), MarkdownTree.of(done));

@@ -55,8 +55,12 @@ public record Certificate(
   }
 
   String summary() {
-    return "the same state graph: %s, %s"
-        .formatted(Text.count(states, "state"), Text.count(transitions, "step"));
+    boolean ignoresNames = scope.notes().contains(ComparisonScope.WITHOUT_NAMES);
+    return "the same state graph: %s, %s%s"
+        .formatted(
+            Text.count(states, "state"),
+            Text.count(transitions, "step"),
+            ignoresNames ? " (counted once for each pair of different states)" : "");
   }
 
   List<String> details() {

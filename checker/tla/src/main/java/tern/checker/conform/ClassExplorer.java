@@ -262,7 +262,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   private List<String> notes(List<String> warnings) {
     var notes = new ArrayList<String>();
     if (!comparesNames) {
-      notes.add("the names of steps were not compared, nor were steps that change nothing");
+      notes.add(ComparisonScope.WITHOUT_NAMES);
     }
     if (!bounds.isEmpty()) {
       notes.add("the class's steps beyond its own bound were not compared");

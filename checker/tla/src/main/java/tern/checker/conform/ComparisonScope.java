@@ -33,6 +33,10 @@ public record ComparisonScope(
   /// The beginning of a note about something that may make the result wrong.
   static final String WARNING = "Warning: ";
 
+  /// The note on a comparison that ignores the names of steps.
+  static final String WITHOUT_NAMES =
+      "the names of steps were not compared, nor were steps that change nothing";
+
   private static final String UNKNOWN_VERSION = "";
 
   public ComparisonScope {

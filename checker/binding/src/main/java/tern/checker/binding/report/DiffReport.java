@@ -136,10 +136,10 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
     return change.action() + " " + describe(change.kind()) + ":";
   }
 
-  /// Returns this report as one line of JSON.
+  /// Returns this report as JSON.
   ///
   /// @param behaviour converts a path to the spec's states and actions
-  public String json(Function<Path<S, E>, ValuePath> behaviour) {
+  public ObjectNode json(Function<Path<S, E>, ValuePath> behaviour) {
     var json =
         JsonNodeFactory.instance.objectNode().put("model", this.model).put("equal", diff.equal());
     addSide(json.putObject("left"), left, diff.left());
@@ -155,7 +155,7 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
       var trace = object.putArray("trace");
       NdjsonTrace.steps(behaviour.apply(change.path())).forEach(trace::add);
     }
-    return json.toString();
+    return json;
   }
 
   private static void addSide(ObjectNode json, String protocol, Side side) {

@@ -5,14 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.model.Manifest.Expected;
 import tern.checker.ceph.model.SpecProperties;
+import tern.checker.ceph.verdict.Established;
 import tern.kernel.cluster.Model;
 import tern.tla.config.Config;
+import tern.tla.trace.TraceHeader;
 
 /// The unit of work of `tern check`: one model under one protocol variant.
 ///
 /// @param model the model's name
 /// @param protocol `seed`, `sound` or `reef`, with any repairs that are added
-/// @param words the command-line arguments that select this case
+/// @param head selects this case on a command line
 /// @param sound whether every property is expected to hold
 /// @param spec the directory of the spec
 /// @param config the model as a TLC configuration
@@ -25,7 +27,7 @@ import tern.tla.config.Config;
 public record Case(
     String model,
     String protocol,
-    String words,
+    TraceHeader head,
     boolean sound,
     Path spec,
     Config config,
@@ -50,6 +52,11 @@ public record Case(
   public long cost() {
     long states = expected == null ? USUAL_STATES : expected.distinct();
     return START_STATES + (large ? states / FASTER_ALONE : states);
+  }
+
+  /// Returns the starting point for the verdict on this case: nothing is checked yet.
+  Established established() {
+    return Established.nothing(head, kernel, properties);
   }
 
   @Override

@@ -61,6 +61,30 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
             PropertyResults.violations(graph)));
   }
 
+  /// Finds out which properties an edit of the spec has broken. If TLC has rejected several
+  /// temporal properties together, checks each alone. If a difference between spec and kernel has
+  /// stopped TLC, searches the spec alone for a violation of a property that holds in the kernel.
+  Found withViolationOfSpec(Found found) {
+    var first = found.spec().tlc();
+    if (first != null && first.verdict() instanceof Verdict.TemporalViolated(var names, _)) {
+      return names.size() == 1
+          ? found
+          : new Found(found.spec().with(spec.separate(names, first)), found.kernel());
+    }
+    if (!(found.spec().outcome() instanceof Outcome.Different)
+        || (first != null && isSafetyViolation(first))) {
+      return found;
+    }
+    progressLine.show(work, () -> "TLC is searching the spec for a violation");
+    var second = spec.searchAlone(found.kernel());
+    return isSafetyViolation(second) ? new Found(found.spec().with(second), found.kernel()) : found;
+  }
+
+  private static boolean isSafetyViolation(TlcResult result) {
+    return result.verdict() instanceof Verdict.InvariantViolated
+        || result.verdict() instanceof Verdict.StepPropertyViolated;
+  }
+
   /// Returns the results of a case whose graph is not compared with TLC's. The graph's hash is
   /// still computed, unless the graph is incomplete, or is large and has no expected hash.
   private SpecResults withoutComparison(StateGraph<Cluster, Event> graph, TlcOnlyResults tlcOnly) {
@@ -115,7 +139,8 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
   private SpecResults fromTlc(StateGraph<Cluster, Event> graph, Consumer<TlcCache.Entry> cache) {
     var compared = compareWithSpec(graph);
     var outcome = compared.outcome();
-    var tlcOnly = outcome instanceof Outcome.Different ? TlcOnlyResults.NONE : checkTlcOnly(graph);
+    var tlcOnly =
+        outcome instanceof Outcome.Different ? TlcOnlyResults.skipped(work) : checkTlcOnly(graph);
     if (outcome instanceof Outcome.Equal(var certificate)
         && compared.tlc().verdict() instanceof Verdict.Holds
         && tlcOnly.complete()

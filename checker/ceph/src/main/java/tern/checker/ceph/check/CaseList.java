@@ -123,7 +123,7 @@ public final class CaseList {
     return new Case(
         label,
         EnabledRepairs.of(model).word(),
-        new TraceHeader(word, protocol.toString(), repairs, set, null).words(),
+        new TraceHeader(word, protocol.toString(), repairs, set, null),
         protocol == Protocol.SOUND,
         spec,
         config,

@@ -8,7 +8,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.PropertyReport;
+import tern.checker.ceph.fuzz.RepairCauses;
 import tern.checker.ceph.model.Manifest;
+import tern.checker.ceph.verdict.Established;
 import tern.checker.conform.Mismatch;
 import tern.checker.tlc.TlcWarning;
 
@@ -27,6 +29,7 @@ import tern.checker.tlc.TlcWarning;
 ///   compared
 /// @param tlcVersion the version of the TLC that produced the results; null if TLC was not used
 /// @param tlcWarnings the constructs of the spec on which that TLC has known bugs
+/// @param established the claims that this check supports
 public record CaseReport(
     Case work,
     @Nullable Counts spec,
@@ -42,19 +45,14 @@ public record CaseReport(
     @Nullable Mismatch mismatch,
     CaseVerdict verdict,
     @Nullable String tlcVersion,
-    List<TlcWarning> tlcWarnings) {
+    List<TlcWarning> tlcWarnings,
+    Established established) {
   public CaseReport {
     actions = Collections.unmodifiableSortedMap(new TreeMap<>(actions));
     properties = List.copyOf(properties);
     violations = List.copyOf(violations);
     differences = List.copyOf(differences);
     tlcWarnings = List.copyOf(tlcWarnings);
-  }
-
-  /// Whether the comparison with the spec was skipped on request, so that only the kernel was
-  /// explored. False for a model that is too large for TLC anyway.
-  public boolean kernelOnly() {
-    return spec == null && !graphHash.isEmpty() && !work.large();
   }
 
   /// Returns the entry of `manifest.json` that lists this violation as expected, or empty if there
@@ -68,8 +66,13 @@ public record CaseReport(
             .findFirst();
   }
 
-  /// Returns the name of the repair that removes a violation, or an empty string if none is known.
+  /// Returns the name of a repair that removes a violation's trace, or an empty string if none is
+  /// known.
   public String repair(Counterexample violation) {
-    return known(violation).map(Manifest.Violation::repair).orElse("");
+    return known(violation)
+        .flatMap(it ->
+            RepairCauses.confirm(
+                it.repair(), violation.property(), violation.events(), work.kernel(), work.spec()))
+        .orElse("");
   }
 }

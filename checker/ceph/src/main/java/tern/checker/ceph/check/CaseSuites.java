@@ -1,7 +1,10 @@
 package tern.checker.ceph.check;
 
+import static tern.checker.ceph.verdict.Established.NO_ASSERTION;
+
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.JUnitXml;
@@ -10,6 +13,8 @@ import tern.checker.binding.report.PropertyCase;
 import tern.checker.binding.report.PropertyCase.Outcome;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.ceph.model.Manifest;
+import tern.checker.ceph.verdict.PropertyStatus.Status;
+import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.Text;
 
 /// Converts the reports of `tern check` to JUnit suites. Each combination of model and protocol
@@ -20,8 +25,6 @@ public final class CaseSuites {
   /// The name of the test case that covers the report as a whole, that is, the checks that belong
   /// to no single property.
   private static final String WHOLE = "as the manifest says";
-
-  private static final String NO_ASSERTION = "NoAssertionInv";
 
   private static final String NO_MESSAGE = "";
 
@@ -77,14 +80,15 @@ public final class CaseSuites {
   }
 
   private static String whyUndecided(CaseReport report, PropertyReport property) {
-    if (report.kernelOnly()) {
-      return "not checked: it needs TLC";
+    if (property.isReach()) {
+      return "out of time; not found so far";
     }
-    return switch (property.kind()) {
-      case PropertyReport.REACH -> "out of time; not found so far";
-      case PropertyReport.TEMPORAL -> "not checked: TLC did not finish";
-      default -> "out of time; not violated so far";
-    };
+    var established = report.established();
+    if (established.status(property.name()) == Status.SAMPLED) {
+      return "out of time; not violated so far";
+    }
+    return "not checked: "
+        + (established.sides().includeSpec() ? "TLC did not finish" : "it needs TLC");
   }
 
   /// Returns the test case for a property that should be true in some reachable state. If no such
@@ -100,9 +104,9 @@ public final class CaseSuites {
 
   private static PropertyCase safetyOrTemporalCase(CaseReport report, PropertyReport property) {
     if (property.holds()) {
-      return passed(property.name(), NO_MESSAGE);
+      return passed(property.name(), report.established().note(property.name()));
     }
-    if (property.name().equals(NO_ASSERTION)) {
+    if (property.name().equals(NO_ASSERTION) && !isListed(NO_ASSERTION, report)) {
       // Each failed assertion has a test case of its own, which decides whether it is expected.
       return passed(NO_ASSERTION, "violated: see the test cases of the assertions that failed");
     }
@@ -113,18 +117,23 @@ public final class CaseSuites {
         .orElseGet(() -> failure(property.name(), "violated"));
   }
 
+  private static boolean isListed(String property, CaseReport report) {
+    return report.violations().stream().anyMatch(it -> it.property().equals(property));
+  }
+
   private static PropertyCase violationCase(CaseReport report, Counterexample violation) {
     var how = "violated in " + Text.count(violation.steps(), "step");
     return report
         .known(violation)
-        .map(known -> knownViolationCase(known, violation, how))
+        .map(known -> knownViolationCase(known, violation, how, report.repair(violation)))
         .orElseGet(() -> failure(violation.property(), how + ", which is not expected"));
   }
 
   private static PropertyCase knownViolationCase(
-      Manifest.Violation known, Counterexample violation, String how) {
+      Manifest.Violation known, Counterexample violation, String how, String repair) {
+    var removal = repair.isEmpty() ? "" : "; repaired by " + repair;
     return known.steps() == violation.steps()
-        ? passed(violation.property(), how + ", as expected; repaired by " + known.repair())
+        ? passed(violation.property(), how + ", as expected" + removal)
         : failure(
             violation.property(), how + ", but the manifest expects %s".formatted(known.steps()));
   }
@@ -159,20 +168,21 @@ public final class CaseSuites {
         ? passed(
             WHOLE,
             Text.format(
-                "%,d states, %,d steps, depth %d; %s",
+                "%s%,d states, %,d steps, depth %d%s. %s",
+                report.work().expected() == null ? "not in the manifest; " : "",
                 report.kernel().distinct(),
                 report.kernel().transitions(),
                 report.kernel().depth(),
-                comparison(report)))
+                report.cached() ? " (cached)" : "",
+                summary(report)))
         : failure(WHOLE, String.join("; ", report.differences()));
   }
 
-  private static String comparison(CaseReport report) {
-    if (report.spec() != null) {
-      return "spec and kernel are equal" + (report.cached() ? " (cached)" : "");
-    }
-    return report.kernelOnly()
-        ? "not compared with the spec"
-        : "too large to compare the kernel with the spec";
+  /// Returns the summary that the command prints for this case, on one line.
+  private static String summary(CaseReport report) {
+    var lines = Summary.ofGuarantees(List.of(report.established()), Integer.MAX_VALUE);
+    return lines.stream()
+        .map(it -> it.strip() + (it.startsWith(" ") ? "." : ""))
+        .collect(Collectors.joining(" "));
   }
 }

@@ -72,7 +72,8 @@ public record Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, Stat
       jobs.submit(() -> {
         try {
           var job = new CaseJob(work, spec, threads(left.get()), deadline, progressLine);
-          return new Done(number, job.run(use, inputs), spec.warnings());
+          var found = job.withViolationOfSpec(job.run(use, inputs));
+          return new Done(number, found, spec.warnings());
         } finally {
           left.decrementAndGet();
         }

@@ -1,6 +1,7 @@
 package tern.checker.ceph.check;
 
 import static tern.checker.binding.report.Units.number;
+import static tern.checker.ceph.verdict.Established.NO_ASSERTION;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,8 @@ import tern.checker.binding.report.TextTable;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.model.SpecProperties.Named;
+import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.Summary;
 import tern.checker.conform.Certificate;
 import tern.checker.conform.ComparisonScope;
 import tern.checker.conform.MismatchStory;
@@ -41,7 +44,13 @@ public final class ConformReport implements CommandResult {
   private final KernelResults kernel;
   private final Outcome outcome;
   private final TlcOnlyResults tlcOnly;
+
+  /// The results for the properties that the model's file names, and their violations.
+  private final List<PropertyReport> named;
+
+  private final List<Counterexample> violations;
   private final ComparisonScope scope;
+  private final Established established;
   private final double seconds;
 
   private ConformReport(
@@ -51,6 +60,24 @@ public final class ConformReport implements CommandResult {
     this.outcome = found.spec().outcome();
     this.tlcOnly = found.spec().tlcOnly();
     this.scope = scopeOf(work, found, tlc, warnings);
+    var ofKernel = work.properties().ofKernel();
+    this.named =
+        Stream.concat(
+                kernel.properties().stream().filter(it -> ofKernel.contains(it.name())),
+                tlcOnly.properties().stream())
+            .toList();
+    this.violations =
+        Stream.concat(
+                kernel.violations().stream()
+                    .filter(it -> ofKernel.contains(Established.violatedBy(it.property()))),
+                tlcOnly.violations().stream())
+            .toList();
+    var assertions = kernel.properties().stream().filter(it -> it.name().equals(NO_ASSERTION));
+    this.established =
+        work.established()
+            .on(found.spec().sides(work))
+            .deciding(assertions.toList())
+            .deciding(named);
     this.seconds = seconds;
   }
 
@@ -90,34 +117,37 @@ public final class ConformReport implements CommandResult {
 
   @Override
   public Optional<String> pageCommand() {
-    return CounterexamplePage.command(work.words(), tlcOnly.violations());
+    return CounterexamplePage.command(work.head().words(), violations);
   }
 
-  /// Whether spec and kernel are equal, and the properties that only TLC checks hold. Throws a
+  /// Whether spec and kernel are equal, and the properties that the file names hold. Throws a
   /// [UserError] if the time limit has left that undecided.
   @Override
   public boolean holds() {
-    if (outcome instanceof Outcome.Different) {
+    if (outcome instanceof Outcome.Different || !violations.isEmpty()) {
       return false;
     }
     if (!(outcome instanceof Outcome.Equal) || !tlcOnly.complete()) {
       throw new UserError("the comparison ran out of time; raise the limit with --time");
     }
-    return tlcOnly.violations().isEmpty();
+    return true;
   }
 
   /// Returns the report, which begins with the size of the state graph if spec and kernel are
   /// equal, and otherwise with an explanation of the first difference. The results of the
-  /// properties that only TLC checks follow.
+  /// properties that the file names follow.
   @Override
   public String text(Paper paper, Detail detail, Set<String> printed) {
     var lines = new ArrayList<>(comparisonLines(detail));
-    for (var property : tlcOnly.properties()) {
-      if (property.holds()) {
-        lines.add(property.name() + " holds");
+    for (var property : named) {
+      if (property.holds() && property.decided()) {
+        boolean isOfKernel = work.properties().ofKernel().contains(property.name());
+        lines.add(property.name() + " holds" + (isOfKernel ? " in the Java code" : ""));
       }
     }
-    tlcOnly.violations().forEach(violation -> lines.addAll(violation.lines()));
+    var plain = new Paper(paper.width(), /* colour= */ false); // control characters get escaped
+    violations.forEach(violation -> lines.addAll(violation.drawn(plain, detail)));
+    lines.addAll(Summary.of(List.of(established), paper.width()));
     return CommandResult.text(lines.stream().map(Plain::of).toList());
   }
 
@@ -192,12 +222,15 @@ public final class ConformReport implements CommandResult {
       case Outcome.Alone _ -> {}
       case Outcome.Unfinished(var states) -> json.put("states", states);
     }
-    if (!work.properties().all().isEmpty()) {
-      json.set("properties", ReportJson.properties(tlcOnly.properties()));
-      json.set("violations", ReportJson.violationsWithoutRepairs(tlcOnly.violations()));
+    if (!named.isEmpty()) {
+      json.set("properties", ReportJson.properties(named));
+      json.set("violations", ReportJson.violationsWithoutRepairs(violations));
     }
     ResultJson.addScope(json, scope, outcome instanceof Outcome.Equal);
-    return json.put("equal", outcome instanceof Outcome.Equal)
+    boolean equal = outcome instanceof Outcome.Equal;
+    boolean isDecided = equal || outcome instanceof Outcome.Different;
+    json.put("equal", isDecided ? Boolean.valueOf(equal) : null)
         .put("seconds", Units.rounded(seconds));
+    return established.addTo(json);
   }
 }

@@ -3,25 +3,59 @@ package tern.checker.ceph.check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Detail;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.describe.Actions;
-import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.describe.TraceDescription;
 import tern.checker.ceph.format.Diagram;
 import tern.checker.engine.Text;
 import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.Behaviour;
+import tern.checker.tlc.TraceStep;
 import tern.harness.Paper;
-import tern.kernel.cluster.Model;
+import tern.kernel.Event;
 import tern.tla.trace.ValuePath;
 
 /// A violated property or a failed assertion, with its counterexample.
 ///
 /// @param property the name of the property or assertion
 /// @param trace the actions of a shortest counterexample
-public record Counterexample(String property, List<ActionCall> trace) {
+/// @param inSpec the counterexample with the spec's states if only TLC has found it; otherwise null
+public record Counterexample(String property, List<ActionCall> trace, @Nullable ValuePath inSpec) {
   public Counterexample {
     trace = List.copyOf(trace);
+  }
+
+  /// Creates a counterexample that the kernel has found.
+  public Counterexample(String property, List<ActionCall> trace) {
+    this(property, trace, /* inSpec= */ null);
+  }
+
+  /// Converts TLC's counterexample. Its trace includes the action that closes a loop.
+  static Counterexample ofTlc(String property, Behaviour behaviour) {
+    var states = behaviour.steps();
+    var steps = new ArrayList<>(states.stream().skip(1).toList());
+    var trace = new ArrayList<>(steps.stream().map(TraceStep::action).toList());
+    var repeated = OptionalInt.empty();
+    var loop = behaviour.loop();
+    if (loop != null) {
+      trace.add(loop.action());
+      if (!loop.action().equals(ActionCall.STUTTER)) {
+        steps.add(new TraceStep(loop.action(), states.get(loop.backTo()).state()));
+      }
+      repeated = OptionalInt.of(steps.size() - loop.backTo());
+    }
+    var moves = steps.stream().map(Counterexample::move).toList();
+    var path = states.isEmpty() ? null : new ValuePath(states.getFirst().state(), moves, repeated);
+    return new Counterexample(property, trace, path);
+  }
+
+  private static ValuePath.Move move(TraceStep step) {
+    var action = step.action();
+    return new ValuePath.Move(Actions.call(action.name(), action.parameters()), step.state());
   }
 
   /// Returns the length of the counterexample.
@@ -29,23 +63,24 @@ public record Counterexample(String property, List<ActionCall> trace) {
     return trace.size();
   }
 
-  /// Draws the trace, unless the kernel cannot take its steps.
-  Optional<String> diagram(Model model, Paper paper, Detail detail) {
-    var machine = new KernelMachine(model);
-    var moves = new ArrayList<ValuePath.Move>();
-    for (var call : trace) {
-      var next =
-          machine.moves(moves.isEmpty() ? machine.initial() : moves.getLast().next()).stream()
-              .filter(it -> Actions.text(call).equals(String.valueOf(it.call())))
-              .findFirst();
-      if (next.isEmpty()) {
-        return Optional.empty();
-      }
-      moves.add(next.get());
+  /// Returns the kernel's events, up to the first action that the kernel does not have.
+  List<Event> events() {
+    return trace.stream()
+        .map(it -> Actions.event(Actions.call(it.name(), it.parameters())))
+        .takeWhile(Optional::isPresent)
+        .map(Optional::orElseThrow)
+        .toList();
+  }
+
+  /// Returns a heading, followed by a diagram if only TLC has found the counterexample, since no
+  /// other command can then draw it. Otherwise returns [#lines].
+  List<String> drawn(Paper paper, Detail detail) {
+    if (inSpec == null) {
+      return lines();
     }
-    var story = TraceDescription.of(new ValuePath(machine.initial(), moves));
-    var ending = new TraceConclusion(true, "✗ " + property + " is violated.");
-    return Optional.of(Diagram.of(story, List.of(), ending, paper, detail));
+    var ending = new TraceConclusion(/* bad= */ true, "✗ " + property + " is violated.");
+    var diagram = Diagram.of(TraceDescription.of(inSpec), List.of(), ending, paper, detail);
+    return Stream.concat(lines().stream().limit(1), diagram.lines().skip(1)).toList();
   }
 
   /// Returns a heading with the property's name, followed by one line for each step.

@@ -2,6 +2,7 @@ package tern.checker.ceph.check;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.reduce.KernelViolation.Death;
@@ -12,17 +13,23 @@ import tern.tla.support.Shell;
 public final class CounterexamplePage {
   private CounterexamplePage() {}
 
-  /// Returns the arguments that show the first of `violations`, if there is one.
+  /// Returns the arguments that show the first of `violations` that the kernel can show.
   ///
   /// @param model the arguments that select the model
   public static Optional<String> command(String model, List<Counterexample> violations) {
-    return violations.stream().findFirst().map(it -> command(model, it));
+    return ofKernel(violations).findFirst().map(it -> command(model, it));
+  }
+
+  /// Leaves out the violations of the kernel's properties that only the spec has.
+  private static Stream<Counterexample> ofKernel(List<Counterexample> violations) {
+    return violations.stream()
+        .filter(it -> it.inSpec() == null || KernelViolation.named(it.property()).isEmpty());
   }
 
   /// Returns the arguments that draw, as text, the first of `violations` that `tern find` can
   /// search for.
   public static Optional<String> search(String model, List<Counterexample> violations) {
-    return violations.stream()
+    return ofKernel(violations)
         .flatMap(it -> situation(it.property()).stream())
         .findFirst()
         .map(it -> "find %s '%s'".formatted(model, it));

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
@@ -16,6 +15,9 @@ import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.ResultJson;
 import tern.checker.binding.report.TextTable;
 import tern.checker.binding.report.Units;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
 import tern.harness.Paper;
@@ -26,31 +28,25 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// The report of `tern explore` on one model, as text and as JSON.
 public final class ExploreReport implements CommandResult {
-  private final Binding<Cluster, ?, Event> binding;
-  private final List<String> notChecked;
+  private final CephBinding binding;
   private final StateGraph<Cluster, Event> graph;
   private final StateGraph.Extent extent;
   private final double seconds;
   private final List<PropertyReport> properties;
   private final List<Counterexample> violations;
   private final MemoryReport memory;
+  private final Established established;
 
   /// Evaluates an exploration.
-  ///
-  /// @param notChecked the properties of the model's file that only TLC can check
-  public ExploreReport(
-      Binding<Cluster, ?, Event> binding,
-      StateGraph<Cluster, Event> graph,
-      List<String> notChecked,
-      double seconds) {
+  public ExploreReport(CephBinding binding, StateGraph<Cluster, Event> graph, double seconds) {
     this.binding = binding;
-    this.notChecked = notChecked;
     this.graph = graph;
     this.extent = graph.extent();
     this.seconds = seconds;
     this.properties = PropertyResults.properties(graph);
     this.violations = PropertyResults.violations(graph);
     this.memory = new MemoryReport(graph);
+    this.established = binding.established().searched(properties);
   }
 
   /// Returns the text of one violation, unless the report has no violation of that name.
@@ -107,14 +103,15 @@ public final class ExploreReport implements CommandResult {
       }
     }
     lines.addAll(detail == Detail.FULL ? statistics() : holdingSummary());
+    lines.addAll(Summary.of(List.of(established), paper.width()));
     return CommandResult.text(lines.stream().map(Plain::of).toList());
   }
 
-  /// Returns a line that counts the properties that hold.
+  /// Returns a line that counts the properties that hold, unless the search is incomplete.
   private List<String> holdingSummary() {
-    long count = properties.stream().filter(it -> !it.isReach() && it.holds()).count();
-    var verdict = graph.complete() ? "properties hold" : "properties hold so far";
-    return List.of("%s %s %s.".formatted(holds() ? "All" : "The other", count, verdict));
+    long count = established.properties().stream().filter(it -> it.status().isTrue()).count();
+    var line = "%s %s built-in properties hold in the Java code.";
+    return count == 0 ? List.of() : List.of(line.formatted(holds() ? "All" : "The other", count));
   }
 
   private List<String> statistics() {
@@ -173,7 +170,7 @@ public final class ExploreReport implements CommandResult {
     json.set("properties", ReportJson.properties(properties));
     json.set("memory", memory.json());
     json.set("violations", ReportJson.violationsWithoutRepairs(violations));
-    ResultJson.addIfAny(json, "notChecked", notChecked);
-    return json;
+    ResultJson.addIfAny(json, "notChecked", binding.onlyForTlc());
+    return established.addTo(json);
   }
 }

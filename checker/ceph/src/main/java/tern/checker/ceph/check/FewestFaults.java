@@ -5,34 +5,37 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import tern.checker.binding.GoalSearch;
+import tern.checker.ceph.verdict.Bounds;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Path;
+import tern.checker.engine.Step;
 import tern.checker.explore.ClusterSystem;
 import tern.kernel.Event;
+import tern.kernel.MdsMap;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Instance;
 import tern.kernel.cluster.Model;
 
 /// The fewest faults and external events needed to reach a state that satisfies a predicate. The
 /// events counted include requested exports, auth pins, cache trims, stops and failures. The export
-/// attempts of a stopping rank are not counted, and stay limited by the model's own bound.
+/// attempts of a stopping rank are not counted, and stay limited by the model's own bound. A crash
+/// counts as a failure even if it spends no budget, as at a kill point.
 ///
 /// A budget limits the number of events of each kind. The model is searched under each budget
 /// within its bounds, in order of increasing total, so the first success is minimal. The other
 /// budgets with the same total are searched too.
 ///
 /// @param least the sufficient budgets with the smallest total; empty if no such state is reachable
-/// @param way a shortest path that one of those budgets allows; the first found, if there is a tie
-/// @param budgets the number of budgets searched
-/// @param states the total number of states visited
-public record FewestFaults(
-    List<Budget> least, Optional<Path<Cluster, Event>> way, int budgets, long states) {
+/// @param search a shortest path that one of those budgets allows, the first found if there is a
+///   tie, and the states visited under all budgets; if there is no path, the model's states
+public record FewestFaults(List<Budget> least, GoalSearch<Cluster, Event> search) {
   private static final List<Kind> KINDS =
       Arrays.stream(Kind.values()).filter(kind -> kind != Kind.DRAINS).toList();
 
@@ -42,15 +45,18 @@ public record FewestFaults(
 
   /// Searches `model` for a state in which `goal` is true.
   public static FewestFaults fewest(Model model, Predicate<Cluster> goal) {
-    var bounds = model.bounds();
+    var whole = GoalSearch.find("all budgets", new ClusterSystem(model), goal, Limits.NONE);
+    if (whole.path().isEmpty()) {
+      return new FewestFaults(List.of(), whole);
+    }
+    var bounds = withAllCrashes(model);
     int searched = 0;
     long states = 0;
     for (int sum = 0; sum <= total(bounds); sum++) {
       var found = new ArrayList<Budget>();
       var paths = new ArrayList<Path<Cluster, Event>>();
       for (var budget : budgets(bounds, sum)) {
-        var system = new ClusterSystem(model.within(budget));
-        var search = GoalSearch.find("budget " + (searched + 1), system, goal, Limits.NONE);
+        var search = search("budget " + (searched + 1), model, budget, goal);
         searched++;
         states += search.states();
         search
@@ -62,10 +68,61 @@ public record FewestFaults(
       }
       if (!found.isEmpty()) {
         var shortest = paths.stream().min(Comparator.comparingInt(Path::length));
-        return new FewestFaults(found, shortest, searched, states);
+        return new FewestFaults(found, new GoalSearch<>(shortest, states, whole.aborts()));
       }
     }
-    return new FewestFaults(List.of(), Optional.empty(), searched, states);
+    throw new IllegalStateException("no budget reaches a state that the whole model reaches");
+  }
+
+  /// Returns the bounds of a model, with as many failures as can happen without a budget.
+  private static Budget withAllCrashes(Model model) {
+    var bounds = model.bounds();
+    boolean onlyByBudget = new Bounds(model).crashesWithoutBudget().isEmpty();
+    int crashes = onlyByBudget ? 0 : model.shape().ranks() + bounds.standbys();
+    return bounds.with(Kind.FAILURES, Math.max(bounds.failures(), crashes));
+  }
+
+  /// Searches for a path to `goal` within a budget whose failures include every kind of crash. The
+  /// goal sees, and the path has, the states of `model` with its own bounds.
+  private static GoalSearch<Cluster, Event> search(
+      String name, Model model, Budget budget, Predicate<Cluster> goal) {
+    var smaller =
+        budget.with(Kind.FAILURES, Math.min(budget.failures(), model.bounds().failures()));
+    UnaryOperator<Cluster> restore = it -> withBounds(model.bounds(), smaller, it);
+    var search =
+        GoalSearch.find(
+            name,
+            new ClusterSystem(model.within(smaller)),
+            it -> crashes(budget, it) <= budget.failures() && goal.test(restore.apply(it)),
+            Limits.NONE);
+    return new GoalSearch<>(
+        search.path().map(it -> mapStates(it, restore)), search.states(), search.aborts());
+  }
+
+  /// Returns the state that the same steps reach from the budget `bounds` instead of `smaller`.
+  private static Cluster withBounds(Budget bounds, Budget smaller, Cluster state) {
+    var left = state.budget();
+    for (var kind : KINDS) {
+      int withheld = bounds.left(kind) - smaller.left(kind);
+      left = withheld == 0 ? left : left.with(kind, left.left(kind) + withheld);
+    }
+    return state.withBudget(left);
+  }
+
+  private static Path<Cluster, Event> mapStates(
+      Path<Cluster, Event> path, UnaryOperator<Cluster> change) {
+    var steps = path.steps().stream().map(it -> new Step<>(it.event(), change.apply(it.next())));
+    return new Path<>(change.apply(path.initial()), steps.toList());
+  }
+
+  /// Counts the crashes on the way to a state: each rank that is down, and each takeover.
+  private static int crashes(Budget initial, Cluster state) {
+    var map = state.monitor().map();
+    int down =
+        state
+            .instances()
+            .count(it -> it._2 == Instance.HALTED || map.stateOf(it._1) == MdsMap.State.FAILED);
+    return down + initial.standbys() - state.budget().standbys();
   }
 
   private static int total(Budget budget) {
@@ -99,18 +156,24 @@ public record FewestFaults(
 
   /// Returns a sentence that says which events are needed to reach the target state. The sentence
   /// also lists the kinds of event that the model allows but that are not needed.
-  ///
-  /// @param bounds the model's bounds
-  public String sentence(Budget bounds) {
+  public String sentence(Model model) {
+    if (least.isEmpty()) {
+      return "No faults or external events within the model's bounds lead to such a state.";
+    }
+    var bounds = withAllCrashes(model);
     var needs =
         least.stream().map(it -> listCounts(it, KINDS)).collect(Collectors.joining("; or "));
     var unneeded =
         KINDS.stream()
             .filter(kind -> bounds.left(kind) > 0)
             .filter(kind -> least.stream().allMatch(budget -> budget.left(kind) == 0))
-            .map(kind -> "no " + noun(kind, /* one= */ true))
+            .map(kind -> "no " + Bounds.noun(kind, /* one= */ true))
             .collect(Collectors.joining(", "));
-    return "Needs at least " + needs + (unneeded.isEmpty() ? "." : "; " + unneeded + ".");
+    var uncounted = String.join(", ", new Bounds(model).disturbances());
+    return "Needs at least "
+        + needs
+        + (unneeded.isEmpty() ? "." : "; " + unneeded + ".")
+        + (uncounted.isEmpty() ? "" : " Not counted: " + uncounted + ".");
   }
 
   /// Summarises the faults and external events among `events`, including the export attempts of a
@@ -134,47 +197,8 @@ public record FewestFaults(
     var needs =
         kinds.stream()
             .filter(kind -> budget.left(kind) > 0)
-            .map(kind -> count(budget.left(kind), kind))
+            .map(kind -> Bounds.count(budget.left(kind), kind))
             .collect(Collectors.joining(", "));
     return needs.isEmpty() ? "no external event" : needs;
-  }
-
-  private static String count(int number, Kind kind) {
-    return number + " " + noun(kind, number == 1);
-  }
-
-  /// Returns the singular or plural noun for a kind of event.
-  private static String noun(Kind kind, boolean one) {
-    return switch (kind) {
-      case EXPORTS -> one ? "requested export" : "requested exports";
-      case PINS -> one ? "auth pin" : "auth pins";
-      case LOCKS -> one ? "lock taken" : "locks taken";
-      case WAITERS -> one ? "remote waiter" : "remote waiters";
-      case TRIMS -> one ? "trim" : "trims";
-      case STOPS -> one ? "stop" : "stops";
-      case DRAINS -> one ? "pass of a stopping rank" : "passes of a stopping rank";
-      case EPOCHS -> one ? "map that changes nothing" : "maps that change nothing";
-      case FAILURES -> one ? "failure" : "failures";
-      case STANDBYS -> one ? "standby that takes over" : "standbys that take over";
-      case RESTARTS -> one ? "restart of a stopped rank" : "restarts of stopped ranks";
-      case SEGMENTS -> one ? "new journal segment" : "new journal segments";
-      case QUEUED -> one ? "export queued" : "exports queued";
-      case CLEARS -> one ? "queue emptied" : "queues emptied";
-      case RESIZES -> one ? "limit set" : "limits set";
-      case EMPTIES -> one ? "directory emptied" : "directories emptied";
-      case ERRORS -> one ? "failed write" : "failed writes";
-      case REQUESTS -> one ? "request across two ranks" : "requests across two ranks";
-      case GONE -> one ? "client that disappears" : "clients that disappear";
-      case RESETS -> one ? "broken connection" : "broken connections";
-      case GATHERS -> one ? "change under a quota" : "changes under a quota";
-      case UNMOUNTS -> one ? "unmount" : "unmounts";
-      case BLACKLISTS -> one ? "blacklisted client" : "blacklisted clients";
-      case SNAPSHOTS -> one ? "snapshot" : "snapshots";
-      case SCATTERS -> one ? "answer for a scatter lock" : "answers for scatter locks";
-      case LOOKUPS -> one ? "look-up" : "look-ups";
-      case MKDIRS -> one ? "new directory" : "new directories";
-      case REPINS -> one ? "export pin changed" : "export pins changed";
-      case LAPSES -> one ? "export target that lapses" : "export targets that lapse";
-    };
   }
 }

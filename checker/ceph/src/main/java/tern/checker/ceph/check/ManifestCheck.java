@@ -1,5 +1,7 @@
 package tern.checker.ceph.check;
 
+import static tern.checker.ceph.verdict.Established.SPEC_ONLY;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -10,9 +12,12 @@ import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Expected;
+import tern.checker.ceph.reduce.KernelViolation;
+import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.PropertyStatus.Status;
+import tern.checker.ceph.verdict.Sides;
 import tern.checker.conform.Outcome;
 import tern.checker.engine.Text;
-import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcWarning;
@@ -32,6 +37,9 @@ final class ManifestCheck {
 
   /// The unexpected results so far, one sentence each.
   private final List<String> differences = new ArrayList<>();
+
+  /// Whether TLC has found a violation of a property that holds in the kernel.
+  private boolean specDissents;
 
   private ManifestCheck(Case work, CaseJob.Found found) {
     this.work = work;
@@ -86,7 +94,44 @@ final class ManifestCheck {
         mismatch,
         verdict(),
         usedTlc ? tlcVersion : null,
-        warnings);
+        warnings,
+        established());
+  }
+
+  private Established established() {
+    var sides = specDissents ? Sides.DIFFERENT : spec.sides(work);
+    var established = work.established().on(sides).searched(properties());
+    for (var property : kernel.properties()) {
+      var name = property.name();
+      if (property.kind().equals(PropertyReport.STEP)
+          && established.sides().includeSpec()
+          && !SpecJob.stepProperties(work).contains(name)) {
+        established = established.with(name, established.status(name), Established.KERNEL_ONLY);
+      }
+    }
+    for (var violation : violations) {
+      var note = note(violation);
+      if (!note.isEmpty()) {
+        established = established.with(violation.property(), Status.VIOLATED, note);
+      }
+    }
+    return established;
+  }
+
+  /// Returns a phrase that qualifies a violation which only TLC has found; may be empty.
+  private String note(Counterexample violation) {
+    var behaviour = violation.inSpec();
+    if (behaviour == null) {
+      return "";
+    }
+    if (KernelViolation.named(violation.property()).isPresent()) {
+      return SPEC_ONLY;
+    }
+    boolean lacksFairness =
+        behaviour.repeated().isPresent()
+            && work.properties().has(violation.property())
+            && !work.properties().behaviours().equals(SpecJob.FAIR);
+    return lacksFairness ? "but the file's SPECIFICATION is not FairSpec" : "";
   }
 
   /// Whether the results are complete enough to be compared with the expected ones.
@@ -127,9 +172,9 @@ final class ManifestCheck {
       case Verdict.StepPropertyViolated(var name, var behaviour) ->
           addSafetyViolation(name, behaviour);
       case Verdict.TemporalViolated(var names, var behaviour) ->
-          violations.add(new Counterexample(String.join(", ", names), trace(behaviour)));
+          violations.add(Counterexample.ofTlc(names.getFirst(), behaviour));
       case Verdict.Deadlock(var behaviour) ->
-          violations.add(new Counterexample("Deadlock", trace(behaviour)));
+          violations.add(Counterexample.ofTlc("Deadlock", behaviour));
       case Verdict.Holds _, Verdict.Failed _, Verdict.Cancelled _ -> {}
     }
   }
@@ -141,26 +186,24 @@ final class ManifestCheck {
   }
 
   private void addSafetyViolation(String name, Behaviour behaviour) {
+    // TLC reports a conjunct of a step property by its position, and not by the property's name.
+    boolean isKnown = kernel.properties().stream().anyMatch(it -> it.name().equals(name));
+    var suspects = isKnown ? List.of(name) : SpecJob.stepProperties(work);
     boolean kernelAgrees =
-        kernel.properties().stream().anyMatch(p -> p.name().equals(name) && !p.holds());
+        kernel.properties().stream().anyMatch(it -> suspects.contains(it.name()) && !it.holds());
     if (!kernelAgrees) {
-      violations.add(new Counterexample(name, trace(behaviour)));
+      specDissents = true;
+      violations.add(Counterexample.ofTlc(name, behaviour));
       differences.add("TLC finds " + name + " violated, but the kernel does not");
     }
   }
 
-  /// Returns the actions of a behaviour, including the action that closes its loop, if it has one.
-  static List<ActionCall> trace(Behaviour behaviour) {
-    var steps = new ArrayList<ActionCall>();
-    behaviour.steps().stream().skip(1).forEach(step -> steps.add(step.action()));
-    if (behaviour.loop() != null) {
-      steps.add(behaviour.loop().action());
-    }
-    return steps;
-  }
-
   private List<PropertyReport> properties() {
-    var all = new ArrayList<>(kernel.properties());
+    var all = new ArrayList<PropertyReport>();
+    for (var it : kernel.properties()) {
+      boolean failsInSpec = it.holds() && !it.isReach() && isViolated(it.name());
+      all.add(failsInSpec ? new PropertyReport(it.name(), it.kind(), false, it.states()) : it);
+    }
     for (var name : SpecJob.temporal(work)) {
       boolean explored = tlc != null && exploredAll(tlc);
       boolean violated = isViolated(name);

@@ -1,5 +1,7 @@
 package tern.checker.ceph.check;
 
+import static tern.checker.ceph.verdict.Established.NO_ASSERTION;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -16,10 +18,6 @@ import tern.kernel.cluster.Cluster;
 
 /// Extracts property results and counterexamples from the kernel's state graph.
 final class PropertyResults {
-  /// The invariant that no assertion fails. Its violations are reported under the names of the
-  /// assertions.
-  private static final String NO_ASSERTION = "NoAssertionInv";
-
   private PropertyResults() {}
 
   static List<PropertyReport> properties(StateGraph<Cluster, Event> graph) {
@@ -46,6 +44,7 @@ final class PropertyResults {
     var verdicts = graph.verdicts();
     for (int i = 0; i < verdicts.size(); i++) {
       var verdict = verdicts.get(i);
+      // A violation of NoAssertionInv is reported under the name of the assertion.
       if (verdict.kind() != Question.Kind.REACH && !verdict.name().equals(NO_ASSERTION)) {
         graph
             .witness(i)

@@ -23,7 +23,8 @@ public final class ReportJson {
     json.put("protocol", report.work().protocol());
     json.set("spec", report.spec() == null ? null : counts(report.spec()));
     json.set("kernel", counts(report.kernel()));
-    json.put("equal", report.spec() == null ? null : Boolean.valueOf(report.equal()));
+    boolean isDecided = report.equal() || report.mismatch() != null;
+    json.put("equal", isDecided ? Boolean.valueOf(report.equal()) : null);
     json.set("actions", actions(report.actions()));
     json.put("graphHash", report.graphHash());
     json.set("properties", properties(report.properties()));
@@ -35,7 +36,7 @@ public final class ReportJson {
       var warnings = json.putArray("tlcWarnings");
       report.tlcWarnings().forEach(warning -> warnings.add(warning.toString()));
     }
-    return json.toString();
+    return report.established().addTo(json).toString();
   }
 
   static JsonNode counts(Counts counts) {

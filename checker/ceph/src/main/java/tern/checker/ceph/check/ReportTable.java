@@ -71,10 +71,10 @@ public final class ReportTable {
   }
 
   /// Returns the cell that shows whether spec and kernel are equal: `yes`, `no`, `?` if the
-  /// comparison is incomplete, or empty if they were not compared.
+  /// comparison is incomplete, or `-` if they were not compared.
   private static String equal(CaseReport report) {
     if (report.spec() == null) {
-      return "";
+      return "-";
     }
     if (report.equal()) {
       return "yes";

@@ -1,10 +1,8 @@
 package tern.checker.ceph.check;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tern.checker.binding.Detail;
@@ -12,6 +10,7 @@ import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.TextTable;
 import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.verdict.Summary;
 import tern.checker.conform.MismatchStory;
 import tern.checker.engine.Text;
 import tern.harness.Paper;
@@ -19,9 +18,6 @@ import tern.harness.Plain;
 
 /// Formats the text below the table of `tern check`: violations, unexpected results and a summary.
 public final class ReportText {
-  private static final String NOT_COMPARED =
-      "Not compared with the manifest: unlisted models, or changed bounds or repairs.";
-
   private final List<CaseReport> reports;
   private final Paper paper;
   private final Detail detail;
@@ -42,7 +38,7 @@ public final class ReportText {
     text.addDifferences();
     text.addWarnings();
     text.addProperties();
-    text.addPlainVerdict();
+    text.addGuarantees();
     text.addSummary();
     return text.lines.stream().map(Plain::of).toList();
   }
@@ -58,30 +54,16 @@ public final class ReportText {
     addSection("Violations", found);
   }
 
-  /// Adds a section with the counterexample of each violated property that a model file names.
+  /// Adds a section with a diagram of each violation that only TLC has found.
   private void addCounterexamples() {
     for (var report : reports) {
-      var work = report.work();
       for (var violation : report.violations()) {
-        if (work.properties().has(violation.property())) {
-          var headline = violation.lines().getFirst();
-          addSection(work + ": " + headline, counterexampleBody(work, violation));
+        if (violation.inSpec() != null) {
+          var drawn = violation.drawn(paper, detail);
+          addSection(report.work() + ": " + drawn.getFirst(), drawn.subList(1, drawn.size()));
         }
       }
     }
-  }
-
-  /// Returns a counterexample without its headline. The violation of an invariant is drawn as a
-  /// diagram. Any other may end in a loop, so its steps are listed.
-  private List<String> counterexampleBody(Case work, Counterexample violation) {
-    boolean isInvariant =
-        work.properties().all().stream()
-            .anyMatch(it -> it.invariant() && it.name().equals(violation.property()));
-    Optional<String> diagram =
-        isInvariant ? violation.diagram(work.kernel(), paper, detail) : Optional.empty();
-    return diagram.isPresent()
-        ? diagram.get().lines().skip(1).toList()
-        : violation.lines().stream().skip(1).toList();
   }
 
   private static List<String> violationRows(CaseReport report) {
@@ -91,7 +73,7 @@ public final class ReportText {
       table.add(
           "    " + violation.property(),
           Text.count(violation.steps(), "step"),
-          repair.isEmpty() ? "" : "repair " + repair);
+          repair.isEmpty() ? report.established().note(violation.property()) : "repair " + repair);
     }
     return table.lines();
   }
@@ -127,9 +109,6 @@ public final class ReportText {
       }
     }
     addSection("Unexpected results", found);
-    if (reports.stream().anyMatch(report -> report.work().expected() == null)) {
-      addParagraph(List.of(NOT_COMPARED));
-    }
   }
 
   private void addWarnings() {
@@ -182,25 +161,23 @@ public final class ReportText {
     }
   }
 
-  private void addPlainVerdict() {
-    var sentences = PlainVerdict.of(reports).stream();
-    addParagraph(sentences.flatMap(it -> Paper.wrap(it, paper.width(), 2).stream()).toList());
+  private void addGuarantees() {
+    var established = reports.stream().map(CaseReport::established).toList();
+    addParagraph(Summary.ofGuarantees(established, paper.width()));
   }
 
   private void addSummary() {
-    var verdicts =
-        Arrays.stream(CaseVerdict.values())
-            .filter(verdict -> withVerdict(verdict).findAny().isPresent())
-            .map(verdict ->
-                withVerdict(verdict).count() + " " + verdict + knownViolationsSuffix(verdict))
-            .collect(Collectors.joining(", "));
-    addParagraph(List.of(verdicts));
+    lines.add("");
+    for (var verdict : CaseVerdict.values()) {
+      long count = withVerdict(verdict).count();
+      if (count > 0) {
+        var line = Text.count(count, "case") + " " + meaning(verdict);
+        lines.addAll(Paper.wrap(line, paper.width(), 2));
+      }
+    }
     if (detail == Detail.FULL) {
       addGoals();
       addProvenance();
-    }
-    if (reports.stream().anyMatch(CaseReport::kernelOnly)) {
-      lines.add("Kernel only: the spec and the properties that need TLC were not checked");
     }
   }
 
@@ -218,14 +195,21 @@ public final class ReportText {
     }
   }
 
-  /// Returns a suffix such as ` (2 known violations)`, which counts the violations in all cases
-  /// with this verdict. Returns an empty string if there are none, or if the verdict is not
-  /// `AS_EXPECTED`.
-  private String knownViolationsSuffix(CaseVerdict verdict) {
-    int known = withVerdict(verdict).mapToInt(report -> report.violations().size()).sum();
-    return verdict == CaseVerdict.AS_EXPECTED && known > 0
-        ? " (" + Text.count(known, "known violation") + ")"
-        : "";
+  /// Returns the words that follow a count of the cases with this verdict, such as `2 cases`.
+  private String meaning(CaseVerdict verdict) {
+    int violations = withVerdict(verdict).mapToInt(report -> report.violations().size()).sum();
+    return switch (verdict) {
+      case AS_EXPECTED ->
+          "as expected: the counts%s are those in spec/models/manifest.json"
+              .formatted(
+                  violations == 0 ? "" : " and " + Text.count(violations, "known violation"));
+      case HOLDS -> "without a violation";
+      case VIOLATED ->
+          "with %s; no recorded results apply, so none counts as known"
+              .formatted(Text.count(violations, "violation"));
+      case DIFFERENT -> "with unexpected results";
+      case UNFINISHED -> verdict.toString();
+    };
   }
 
   /// Adds a line that counts the reachability goals (properties that should be true in some state)

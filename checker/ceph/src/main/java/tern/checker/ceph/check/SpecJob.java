@@ -1,14 +1,20 @@
 package tern.checker.ceph.check;
 
+import static tern.checker.binding.report.PropertyReport.INVARIANT;
+import static tern.checker.binding.report.PropertyReport.STEP;
+
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import tern.checker.binding.report.Deadline;
+import tern.checker.binding.report.PropertyReport;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.RootModule;
 import tern.checker.ceph.model.SpecProperties.Named;
+import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.GraphListener;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;
@@ -16,6 +22,7 @@ import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.TlcWarning;
+import tern.checker.tlc.Verdict;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.invariant.Property.Kind;
@@ -32,7 +39,7 @@ record SpecJob(
     Config config,
     Set<TlcWarning> warned) {
   /// The specification with fairness, against which temporal properties are checked.
-  private static final Specification FAIR = new Specification("FairSpec");
+  static final Specification FAIR = new Specification("FairSpec");
 
   /// Creates the pool of TLC processes that will check `cases`.
   ///
@@ -83,6 +90,46 @@ record SpecJob(
     return await(tlc.startSized(root.with(config.text()), states, graph));
   }
 
+  /// Checks each of the temporal properties of the run `together` alone, and returns its result
+  /// with only the violated ones, and the first one's counterexample.
+  TlcResult separate(List<String> names, TlcResult together) {
+    var violated = new LinkedHashMap<String, Behaviour>();
+    for (var name : names) {
+      var alone = root.with(config.checking(List.of(), List.of(name)).text());
+      var result = await(tlc.startSized(alone, together.distinct(), null));
+      if (result.verdict() instanceof Verdict.TemporalViolated(_, var behaviour)) {
+        violated.put(name, behaviour);
+      } else if (!(result.verdict() instanceof Verdict.Holds)) {
+        return result; // out of time
+      }
+    }
+    return violated.isEmpty()
+        ? together
+        : new TlcResult(
+            new Verdict.TemporalViolated(
+                List.copyOf(violated.keySet()), violated.firstEntry().getValue()),
+            together.distinct(),
+            together.generated(),
+            together.initial(),
+            together.depth(),
+            together.seconds());
+  }
+
+  /// Runs TLC on the safety properties that hold in the kernel. An edited spec may have no end of
+  /// states, so TLC stops after twice as many as the kernel has.
+  TlcResult searchAlone(KernelResults kernel) {
+    long limit = 2 * kernel.counts().distinct();
+    var holding = work.config().checking(holding(kernel, INVARIANT), holding(kernel, STEP));
+    return await(tlc.startSized(root.with(holding.text()), limit, new StateLimit(limit)));
+  }
+
+  private static List<String> holding(KernelResults kernel, String kind) {
+    return kernel.properties().stream()
+        .filter(it -> it.holds() && it.kind().equals(kind))
+        .map(PropertyReport::name)
+        .toList();
+  }
+
   /// Returns the warnings of all runs so far, of this job and its copies.
   List<TlcWarning> warnings() {
     return List.copyOf(warned);
@@ -101,12 +148,18 @@ record SpecJob(
   private static Config checked(Case work) {
     var temporal = temporal(work);
     var properties = new ArrayList<>(temporal);
-    if (work.sound()) {
-      properties.addAll(expectedToHold(work, Kind.PROP));
-    }
+    properties.addAll(stepProperties(work));
     List<String> invariants = work.sound() ? expectedToHold(work, Kind.INV) : List.of();
     var config = work.config().checking(invariants, properties);
     return temporal.isEmpty() ? config : config.over(FAIR);
+  }
+
+  /// Returns the kernel's step properties that TLC checks in the spec, too: under `sound` all of
+  /// them, and otherwise those that the model's file names.
+  static List<String> stepProperties(Case work) {
+    return expectedToHold(work, Kind.PROP).stream()
+        .filter(it -> work.sound() || work.properties().ofKernel().contains(it))
+        .toList();
   }
 
   /// Returns the names of the temporal properties that `manifest.json` lists for this case. Only

@@ -1,6 +1,7 @@
 package tern.checker.ceph.check;
 
 import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.verdict.Sides;
 import tern.checker.conform.Outcome;
 import tern.checker.tlc.TlcResult;
 
@@ -17,6 +18,21 @@ record SpecResults(
     Outcome outcome,
     String graphHash,
     TlcOnlyResults tlcOnly) {
+
+  /// Returns the sides that were examined, and whether they agree.
+  Sides sides(Case work) {
+    return switch (outcome) {
+      case Outcome.Equal _ -> Sides.EQUAL;
+      case Outcome.Different _ -> Sides.DIFFERENT;
+      case Outcome.Unfinished _ when tlc != null -> Sides.UNFINISHED;
+      case Outcome.Unfinished _, Outcome.Alone _ -> work.large() ? Sides.TOO_LARGE : Sides.KERNEL;
+    };
+  }
+
+  /// Returns a copy with the result of another run of TLC.
+  SpecResults with(TlcResult other) {
+    return new SpecResults(other, cached, outcome, graphHash, tlcOnly);
+  }
 
   /// Returns the results of a run of TLC.
   static SpecResults of(@Nullable TlcResult tlc, Outcome outcome, TlcOnlyResults tlcOnly) {

@@ -58,8 +58,7 @@ record TlcOnlyResults(
       }
       var named = suspects.getFirst();
       reports.add(violated(named));
-      violations.add(
-          new Counterexample(named.name(), ManifestCheck.trace(behaviour(verdict, named))));
+      violations.add(Counterexample.ofTlc(named.name(), behaviour(verdict, named)));
       addRun(pendingRuns, asked.stream().filter(other -> !other.equals(named)).toList());
     }
     return new TlcOnlyResults(reports, violations, /* complete= */ true);

@@ -19,6 +19,7 @@ import tern.tla.trace.TraceHeader;
 /// @param consequence a sentence that describes the failure
 /// @param property the assertion or invariant that detects the bug
 /// @param repair the repair that fixes the bug
+/// @param together the other repairs without which the trace survives `repair`
 /// @param model the model that contains the bug's trace
 /// @param protocol `seed` (the unrepaired protocol); or `sound` if the bug appears only when all
 ///   other repairs are switched on
@@ -36,6 +37,7 @@ public record Finding(
     String consequence,
     String property,
     Repair repair,
+    List<Repair> together,
     String model,
     Protocol protocol,
     List<String> changes,
@@ -45,6 +47,13 @@ public record Finding(
     Evidence evidence,
     Impact production)
     implements Bug {
+
+  /// Returns the description of the repair, with any other repairs that it needs for this trace.
+  public String repairSentence() {
+    var others = together.stream().map(Repair::toString).collect(joining(" and "));
+    return repair.sentence()
+        + (others.isEmpty() ? "" : " It removes this trace only together with " + others + ".");
+  }
 
   /// Returns a predicate with which `tern find` can search for this finding's violation.
   public String situation() {

@@ -20,7 +20,13 @@ public record FuzzCoverage(Census census, Manifest.Expected searched, List<Strin
 
   /// Whether the campaign has taken every transition of the model.
   public boolean isAll() {
-    return census.steps() >= searched.transitions();
+    return census.steps() == searched.transitions() && census.states() == searched.distinct();
+  }
+
+  /// Whether the campaign has reached more than the manifest records, as it does after an edit of
+  /// the model or the kernel.
+  public boolean isOutdated() {
+    return census.steps() > searched.transitions() || census.states() > searched.distinct();
   }
 
   /// Returns the actions that no walk has taken.

@@ -1,5 +1,6 @@
 package tern.checker.ceph.fuzz;
 
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import tern.checker.ceph.findings.Finding;
+import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.engine.fuzz.Causes;
 import tern.kernel.Event;
@@ -34,6 +36,38 @@ public final class RepairCauses implements Causes {
     this.initial = Cluster.initial(model);
     this.findings = findings;
     this.events = events;
+  }
+
+  /// Returns `listed` if that repair removes the violation `name` in which `trace` ends, or else
+  /// another repair that does. Returns empty if the trace survives `listed` and no other is found.
+  ///
+  /// @param spec the directory of the findings
+  public static Optional<String> confirm(
+      String listed, String name, List<Event> trace, Model model, Path spec) {
+    var unranked = new RepairCauses(model, List.of(), _ -> trace);
+    if (KernelViolation.named(name).isEmpty() || unranked.removes(listed, name, List.of())) {
+      return Optional.of(listed);
+    }
+    var cause = new RepairCauses(model, Findings.of(spec).all(), _ -> trace).of(name, List.of());
+    if (!cause.equals(UNKNOWN)) {
+      return Optional.of(cause);
+    }
+    return Optional.of(listed).filter(_ -> !unranked.survives(listed, name, trace));
+  }
+
+  /// Whether a repair allows every step of a trace, and leaves the violation at its end.
+  private boolean survives(String repair, String name, List<Event> trace) {
+    var other = repairedBy(Repair.valueOf(repair));
+    var before = initial;
+    var cluster = initial;
+    for (var event : trace) {
+      if (!(cluster.apply(other, event) instanceof Cluster.Outcome.Happened(var next))) {
+        return false;
+      }
+      before = cluster;
+      cluster = next;
+    }
+    return KernelViolation.named(name).orElseThrow().isIn(other, before, cluster);
   }
 
   /// Returns the name of the repair that removes a violation. If several repairs do, prefers those

@@ -1,6 +1,7 @@
 package tern.checker.ceph.generated;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,11 +9,15 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import tern.checker.ceph.verdict.Established;
+import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
 
 /// Runs random walks of a large cluster. Each walk injects faults and external events for the
 /// planned number of steps. It then continues without them until the cluster is quiescent.
@@ -24,8 +29,12 @@ public final class LargeFuzz {
   /// steps.
   public static final int CHECK_EVERY = 500;
 
-  /// The interval between two checks of the whole cluster, in steps.
-  private static final long WHOLE_EVERY = 5_000_000;
+  /// The largest number of directories in a cluster that is checked as a whole after every walk.
+  private static final int SMALL = 2_000;
+
+  /// The steps between two checks of a larger cluster as a whole, for each of its directories. It
+  /// keeps these checks to a small part of the run.
+  private static final long STEPS_PER_DIRECTORY = 20;
 
   /// The interval at which a walk asks whether to stop, in steps.
   private static final int BATCH = 256;
@@ -37,10 +46,17 @@ public final class LargeFuzz {
   private final SliceChecker checker;
   private final Map<String, List<Event>> violations = new LinkedHashMap<>();
   private List<Event> walk = new ArrayList<>();
-  private List<Event> longest = List.of();
   private Cluster last;
+  private Ended longest;
   private long events;
   private int walks;
+  private long changeChecks;
+
+  /// The numbers of the walks whose last state has been checked as a whole.
+  private final BitSet wholeChecks = new BitSet();
+
+  /// A walk that has ended in the state `last`.
+  private record Ended(int number, List<Event> events, Cluster last) {}
 
   /// Creates a fuzzer.
   ///
@@ -50,6 +66,7 @@ public final class LargeFuzz {
     this.model = model;
     this.initial = initial;
     this.last = initial;
+    this.longest = new Ended(/* number= */ 0, List.of(), initial);
     this.settings = settings;
     this.checkEvery = checkEvery;
     this.checker = new SliceChecker(model, name -> violations.put(name, List.copyOf(walk)));
@@ -63,23 +80,59 @@ public final class LargeFuzz {
     var random = new SplittableRandom(settings.seed());
     var workload = new Workload(model);
     var isOverdue = settings.clock();
-    long nextWholeCheck = WHOLE_EVERY;
+    int directories = model.shape().parent().size();
+    long interval = directories <= SMALL ? 0 : STEPS_PER_DIRECTORY * directories;
+    long nextWholeCheck = interval;
     while (runWalk(
         new Runner(model, workload, initial, random.split(), this::recordAbort),
         () -> stop.getAsBoolean() || isOverdue.getAsBoolean())) {
       if (events >= nextWholeCheck) {
         checkWhole();
-        nextWholeCheck = events + WHOLE_EVERY;
+        nextWholeCheck = events + interval;
       }
     }
   }
 
-  /// Checks every property on the whole cluster, in the state that the latest walk has reached.
-  /// Does nothing if this fuzzer checks only assertions.
+  /// Checks the whole cluster in the state that the latest walk has reached.
   public void checkWhole() {
-    if (checkEvery > 0) {
-      checker.checkWhole(last);
+    checkWhole(new Ended(walks, walk, last));
+  }
+
+  /// Checks the whole cluster at the end of the walk that [#longest] returns. Call this last.
+  public void checkLongest() {
+    checkWhole(longest);
+  }
+
+  /// Checks every invariant in the last state of a walk, unless this fuzzer checks only assertions.
+  private void checkWhole(Ended ended) {
+    if (checkEvery > 0 && ended.number() > 0 && !wholeChecks.get(ended.number())) {
+      wholeChecks.set(ended.number());
+      walk = ended.events(); // a violation records this walk
+      checker.checkWhole(ended.last());
     }
+  }
+
+  /// Returns `start` with the properties that the walks so far have sampled, and how often.
+  public Established sampled(Established start) {
+    var result = start;
+    for (var property : Invariants.mustHold()) {
+      var places = String.join(", and ", places(property));
+      result = result.sampled(it -> it.equals(property.name()) && !places.isEmpty(), places);
+    }
+    return result.sampled(Established.NO_ASSERTION::equals, "at every step");
+  }
+
+  /// Returns a phrase for each kind of place at which a property has been checked.
+  private List<String> places(Property property) {
+    var places = new ArrayList<String>();
+    if (changeChecks > 0 && SliceChecker.checksChanges(property)) {
+      places.add(Text.count(changeChecks, "time") + " on the directories that a rank had changed");
+    }
+    if (!wholeChecks.isEmpty() && property.kind() == Property.Kind.INV) {
+      int checked = wholeChecks.cardinality();
+      places.add(Text.format("at the end of %,d of %s", checked, Text.count(walks, "walk")));
+    }
+    return places;
   }
 
   /// Runs one walk, and returns whether another should follow.
@@ -110,9 +163,10 @@ public final class LargeFuzz {
           && ++steps[at.r().number()] % checkEvery == 0) {
         var lastChecked = checked.set(at.r().number(), last.mds().get(at.r()).get());
         checker.checkChanges(lastChecked, before, last);
+        changeChecks++;
       }
     }
-    longest = walk.size() > longest.size() ? walk : longest;
+    longest = walk.size() > longest.events().size() ? new Ended(walks, walk, last) : longest;
     return !stopped && !walk.isEmpty() && events < settings.events() && !stop.getAsBoolean();
   }
 
@@ -127,7 +181,7 @@ public final class LargeFuzz {
   }
 
   public List<Event> longest() {
-    return longest;
+    return longest.events();
   }
 
   public long events() {

@@ -59,6 +59,14 @@ final class SliceChecker {
         });
   }
 
+  /// Whether [#checkChanges] checks a property. The others read clients, or need a state at rest.
+  static boolean checksChanges(Property property) {
+    var check = property.check();
+    return check instanceof Check.OfRank
+        || check instanceof Check.OfRanks
+        || check instanceof Check.OfSteps;
+  }
+
   /// Checks every property of a state. Properties that compare ranks are checked on one top-level
   /// directory at a time.
   void checkWhole(Cluster cluster) {

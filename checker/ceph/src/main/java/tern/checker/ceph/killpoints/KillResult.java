@@ -18,8 +18,14 @@ import java.util.stream.Collectors;
 /// @param ends the number of final states after the crashes, by the subtree's owner; a state is
 ///   final if no weakly fair step is enabled
 /// @param wrong the properties, assertions and checks of [KillRun] that fail after the crashes
+/// @param aborts whether an assertion fails in some state, even before the crashes
 public record KillResult(
-    KillPointPair pair, int states, int dead, Map<Owner, Integer> ends, SortedSet<String> wrong) {
+    KillPointPair pair,
+    int states,
+    int dead,
+    Map<Owner, Integer> ends,
+    SortedSet<String> wrong,
+    boolean aborts) {
   public KillResult {
     ends = Collections.unmodifiableMap(copy(ends));
     wrong = Collections.unmodifiableSortedSet(new TreeSet<>(wrong));

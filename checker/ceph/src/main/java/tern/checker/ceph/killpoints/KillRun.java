@@ -76,7 +76,8 @@ final class KillRun {
         }
       }
     }
-    return new KillResult(pair, graph.size(), crashedStates, ends, problems);
+    return new KillResult(
+        pair, graph.size(), crashedStates, ends, problems, !graph.failures().isEmpty());
   }
 
   private boolean haveCrashed(FinalState end) {

@@ -5,7 +5,11 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import tern.checker.binding.report.TextTable;
+import tern.checker.ceph.verdict.Bounds;
+import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.Text;
+import tern.harness.Paper;
 import tern.kernel.KillPoint;
 import tern.kernel.Rules.Wish;
 import tern.kernel.cluster.Model;
@@ -14,9 +18,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /// Formats a [KillMatrix] as text or as JSON.
 ///
 /// @param name the name of the model
-/// @param protocol the name of the protocol
+/// @param start the verdict to which the results are added
 public record MatrixText(
-    String name, String protocol, Model model, KillMatrix matrix, ExpectedKillResults expected) {
+    String name, Established start, Model model, KillMatrix matrix, ExpectedKillResults expected) {
   private static final String UNREACHED = "-";
 
   /// Whether the matrix matches the expected results in `expected`: the same pairs of kill points
@@ -31,14 +35,25 @@ public record MatrixText(
     Wish wish = model.rules().exports().head();
     lines.add(
         "%s %s: final owner of %s, by kill point (A = exporter r%s, B = importer r%s)"
-            .formatted(name, protocol, wish.dir(), wish.from(), wish.to()));
+            .formatted(name, start.protocol().word(), wish.dir(), wish.from(), wish.to()));
     lines.add("");
     lines.addAll(table());
     lines.add("");
     lines.addAll(legend());
     lines.add("");
+    lines.addAll(Summary.ofSearch(List.of(established()), Paper.PLAIN.width()));
     lines.addAll(verdict());
     return lines;
+  }
+
+  private Established established() {
+    var points = matrix.cells().stream().flatMap(it -> it.pair().points().toJavaStream());
+    var violated = matrix.cells().stream().flatMap(it -> it.wrong().stream());
+    return start
+        .within(new Bounds(model.killingAt(io.vavr.collection.TreeSet.ofAll(points))))
+        .sampled(_ -> true, "in the states after the crashes")
+        .deciding(Established.NO_ASSERTION, matrix.cells().stream().noneMatch(KillResult::aborts))
+        .violating(violated.toList());
   }
 
   private List<String> table() {
@@ -137,7 +152,11 @@ public record MatrixText(
 
   /// Returns the report as one JSON object.
   public String json() {
-    var json = JsonNodeFactory.instance.objectNode().put("model", name).put("protocol", protocol);
+    var json =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("model", name)
+            .put("protocol", start.protocol().word());
     json.put("states", matrix.states()).put("asExpected", isAsExpected());
     var cells = json.putArray("cells");
     for (var cell : matrix.cells()) {
@@ -162,6 +181,6 @@ public record MatrixText(
         cell.complaints().forEach(object.putArray("what")::add);
       }
     }
-    return json.toString();
+    return established().addTo(json).toString();
   }
 }

@@ -53,8 +53,8 @@ record EndingWords(Model model, Set<FairSource> without) {
             + QuiescenceResult.PROPERTY
             + " does not hold: the cluster cannot come to rest from this state.",
         List.of(
-            "At rest, either every export and import has ended and no message is in flight, or a rank has"
-                + " failed permanently and all unfinished work waits for it.",
+            "At rest, either every export and import has ended and no message is in flight, or all"
+                + " unfinished work waits for a standby or for a client to connect.",
             enabledSteps("Enabled here", last)),
         List.of(QuiescenceResult.PROPERTY));
   }

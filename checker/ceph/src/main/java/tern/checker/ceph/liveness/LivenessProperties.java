@@ -5,8 +5,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import tern.checker.ceph.describe.MigrationSide;
+import tern.checker.engine.Question;
 import tern.checker.engine.liveness.LivenessProblem;
 import tern.checker.engine.liveness.Obligation;
+import tern.checker.explore.Member;
 import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
@@ -83,6 +85,29 @@ public final class LivenessProperties {
           var source = FairSource.of(event);
           return source == null || without.contains(source.kind()) ? null : source;
         });
+  }
+
+  /// Returns for each liveness property the question whether one of its tasks ever begins.
+  static List<Question<Cluster, Member>> beginnings() {
+    return Arrays.stream(Property.values())
+        .map(it ->
+            new Question<Cluster, Member>(
+                it.toString(), Question.Kind.REACH, new Question.OfNode<>(node -> has(it, node))))
+        .toList();
+  }
+
+  /// Whether a node shows a task of a property in progress.
+  private static boolean has(Property property, Member node) {
+    return switch (property) {
+      case EXPORT_ENDS -> node instanceof Member.AtRank at && !at.mds().exports().isEmpty();
+      case IMPORT_ENDS -> node instanceof Member.AtRank at && !at.mds().imports().isEmpty();
+      case RECOVERY_ENDS ->
+          node instanceof Member.AtMonitor at
+              && at.monitor().map().state().values().exists(MdsMap.State::isRecovering);
+      case STOP_ENDS ->
+          node instanceof Member.AtMonitor at
+              && at.monitor().map().state().containsValue(MdsMap.State.STOPPING);
+    };
   }
 
   /// Returns the tasks in progress that the liveness properties require to end. A task is an

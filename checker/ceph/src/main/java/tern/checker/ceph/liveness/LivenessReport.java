@@ -8,6 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tern.checker.binding.report.TextTable;
 import tern.checker.binding.report.Units;
+import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.PropertyStatus.Status;
+import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.Text;
 import tern.checker.engine.liveness.Lasso;
 import tern.checker.engine.liveness.Liveness;
@@ -30,11 +33,40 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param story explains the counterexamples
 public record LivenessReport(
     String model,
-    String protocol,
+    Established established,
     Set<FairSource> without,
     Liveness<Cluster, Event> liveness,
     double seconds,
     LivenessStory story) {
+  private static final String VACUOUS = "because none begins in this model";
+
+  /// Adds the results of a check to `start`.
+  ///
+  /// @param begun the properties of which some state has a task in progress
+  static Established establish(
+      Liveness<Cluster, Event> liveness, List<String> begun, Established start) {
+    var result = start.deciding(Established.NO_ASSERTION, liveness.rest().failed() == 0);
+    result = add(result, QuiescenceResult.PROPERTY, liveness.rest().answer());
+    for (var termination : liveness.ends()) {
+      var name = termination.property();
+      result =
+          begun.contains(name)
+              ? add(result, name, termination.answer())
+              : result.with(name, Status.HOLDS, VACUOUS);
+    }
+    return result;
+  }
+
+  private static Established add(Established before, String property, LivenessAnswer answer) {
+    return answer == LivenessAnswer.UNLESS_FAILED
+        ? before.with(property, Status.VIOLATED, "only in traces in which a rank aborts")
+        : before.deciding(property, answer == LivenessAnswer.HOLDS);
+  }
+
+  private String protocol() {
+    return established.protocol().word();
+  }
+
   /// Whether every liveness property holds without exception. False if a property is violated in
   /// any behaviour, even one in which a rank aborts.
   public boolean holds() {
@@ -56,7 +88,7 @@ public record LivenessReport(
         "s",
         "weakly fair");
     for (var report : reports) {
-      var cells = new ArrayList<>(List.of(report.model, report.protocol));
+      var cells = new ArrayList<>(List.of(report.model, report.protocol()));
       cells.add(Units.number(report.liveness.states()));
       // The answers come in the order of the columns from "rest" to "stops".
       report.liveness.answers().forEach(answer -> cells.add(tableCell(answer)));
@@ -68,6 +100,7 @@ public record LivenessReport(
     if (reports.stream().anyMatch(report -> report.has(LivenessAnswer.UNLESS_FAILED))) {
       lines.add("* " + words(LivenessAnswer.UNLESS_FAILED));
     }
+    lines.addAll(Summary.of(reports.stream().map(it -> it.established).toList(), Paper.LEAST));
     return lines;
   }
 
@@ -100,7 +133,7 @@ public record LivenessReport(
     var lines = new ArrayList<String>();
     lines.add(
         Text.format(
-            "%s %s%s: %,d states", model, protocol, withoutFairnessSuffix(), liveness.states()));
+            "%s %s%s: %,d states", model, protocol(), withoutFairnessSuffix(), liveness.states()));
     var table = new TextTable(/* headerRows= */ 0);
     var rest = liveness.rest();
     table.add("  " + QuiescenceResult.PROPERTY, words(rest.answer()), restSentence(rest));
@@ -112,6 +145,7 @@ public record LivenessReport(
     }
     lines.addAll(table.lines());
     lines.addAll(Paper.wrap("Liveness assumes " + fairness() + ".", Paper.LEAST, 2));
+    lines.addAll(Summary.ofLiveness(established, Paper.LEAST));
     return lines;
   }
 
@@ -133,7 +167,7 @@ public record LivenessReport(
 
   private String restSentence(QuiescenceResult<Cluster, Event> rest) {
     if (rest.answer() == LivenessAnswer.HOLDS) {
-      return "The cluster can come to rest from every state" + permanentFailureClause(rest) + ".";
+      return "The cluster can come to rest from every state" + waitingClause(rest) + ".";
     }
     var parts = new ArrayList<String>();
     parts.add(
@@ -149,24 +183,32 @@ public record LivenessReport(
     if (rest.stuck() > 0) {
       parts.add(Text.format("from %,d it cannot", rest.stuck()));
     }
-    return String.join("; ", parts) + permanentFailureClause(rest) + ".";
+    return String.join("; ", parts) + waitingClause(rest) + ".";
   }
 
-  private static String permanentFailureClause(QuiescenceResult<Cluster, Event> rest) {
+  private static String waitingClause(QuiescenceResult<Cluster, Event> rest) {
     return rest.waiting() == 0
         ? ""
         : Text.format(
-            "; in %,d states that count as rest, a rank has failed permanently", rest.waiting());
+            "; in %,d states that count as rest, work waits for a standby or a client",
+            rest.waiting());
   }
 
-  private static String terminationSentence(TerminationResult<Cluster, Event> termination) {
+  private String terminationSentence(TerminationResult<Cluster, Event> termination) {
+    if (established.note(termination.property()).equals(VACUOUS)) {
+      return "None begins in this model.";
+    }
     var lasso = termination.lasso().map(LivenessReport::lassoSentence);
+    var ends =
+        "one ends"
+            + established.exemption(termination.property()).map(it -> ", " + it).orElse("")
+            + ".";
     if (termination.failed() == 0) {
-      return lasso.orElse("Each one ends.");
+      return lasso.orElse("Each " + ends);
     }
     return Text.format(
         "In %,d states one is still in progress after a rank has aborted. %s",
-        termination.failed(), lasso.orElse("Otherwise each one ends."));
+        termination.failed(), lasso.orElse("Otherwise each " + ends));
   }
 
   private static String lassoSentence(Lasso<Cluster, Event> lasso) {
@@ -183,7 +225,7 @@ public record LivenessReport(
   /// Returns this report as a JSON object.
   public ObjectNode json() {
     var json = JsonNodeFactory.instance.objectNode();
-    json.put("model", model).put("protocol", protocol).put("states", liveness.states());
+    json.put("model", model).put("protocol", protocol()).put("states", liveness.states());
     var unfair = json.putArray("without");
     without.forEach(kind -> unfair.add(kind.toString()));
     json.put("fairness", fairness());
@@ -191,7 +233,7 @@ public record LivenessReport(
     putRest(properties.addObject());
     liveness.ends().forEach(termination -> putTermination(properties.addObject(), termination));
     json.put("seconds", Units.rounded(seconds));
-    return json;
+    return established.addTo(json);
   }
 
   private void putRest(ObjectNode json) {

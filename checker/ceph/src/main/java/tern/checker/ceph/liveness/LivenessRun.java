@@ -1,10 +1,10 @@
 package tern.checker.ceph.liveness;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import tern.checker.binding.report.Deadline;
+import tern.checker.ceph.verdict.Established;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
@@ -34,19 +34,20 @@ public record LivenessRun(
   /// Checks a model and returns the report, or empty if the deadline passed.
   ///
   /// @param name the model's name
-  /// @param protocol the protocol's name
-  public Optional<LivenessReport> of(String name, String protocol, Model model) {
+  /// @param start the verdict to which the results are added
+  public Optional<LivenessReport> of(String name, Model model, Established start) {
     long begin = System.nanoTime();
-    return explore(model)
-        .flatMap(graph ->
-            Liveness.check(
-                graph,
-                LivenessProperties.demands(model, without),
-                done -> continueAfter(done, graph.size())))
+    var problem = LivenessProperties.demands(model, without);
+    var graph = explore(model).orElse(null);
+    if (graph == null) {
+      return Optional.empty();
+    }
+    var begun = graph.verdicts().stream().filter(it -> it.holds()).map(it -> it.name()).toList();
+    return Liveness.check(graph, problem, done -> continueAfter(done, graph.size()))
         .map(liveness ->
             new LivenessReport(
                 name,
-                protocol,
+                LivenessReport.establish(liveness, begun, start),
                 without,
                 liveness,
                 (System.nanoTime() - begin) / 1e9,
@@ -65,7 +66,7 @@ public record LivenessRun(
         new Explorer(threads)
             .explore(
                 new ClusterSystem(model),
-                List.of(),
+                LivenessProperties.beginnings(),
                 limits,
                 (states, waiting, _, _) ->
                     progress.show(() -> Text.format("%,d states, %,d queued", states, waiting)));

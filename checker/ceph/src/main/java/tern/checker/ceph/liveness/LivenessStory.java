@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.explain.TraceConclusions;
@@ -26,7 +27,7 @@ public record LivenessStory(Model model, Set<FairSource> without) {
 
   /// Returns the shortest counterexample in which no rank aborts; the first one if there is a tie.
   public Optional<Counterexample> shortest(
-      Liveness<Cluster, Event> liveness, TraceConclusions.Repairs repairs) {
+      Liveness<Cluster, Event> liveness, Function<ValuePath, TraceConclusions.Repairs> repairs) {
     return counterexamples(liveness, repairs).stream()
         .min(Comparator.comparingInt(counterexample -> counterexample.behaviour().moves().size()));
   }
@@ -34,21 +35,24 @@ public record LivenessStory(Model model, Set<FairSource> without) {
   /// Returns a counterexample for each violated property. Violations that occur only if a rank
   /// aborts are left out.
   List<Counterexample> counterexamples(
-      Liveness<Cluster, Event> liveness, TraceConclusions.Repairs repairs) {
+      Liveness<Cluster, Event> liveness, Function<ValuePath, TraceConclusions.Repairs> repairs) {
     var machine = new KernelMachine(model);
-    var endings = new TraceEnding(model, without, repairs);
+    Function<ValuePath, TraceEnding> endings =
+        it -> new TraceEnding(model, without, repairs.apply(it));
     var counterexamples = new ArrayList<Counterexample>();
     liveness
         .rest()
         .witness()
         .map(machine::behaviour)
         .ifPresent(behaviour ->
-            counterexamples.add(new Counterexample(behaviour, endings.ofStuck(behaviour))));
+            counterexamples.add(
+                new Counterexample(behaviour, endings.apply(behaviour).ofStuck(behaviour))));
     for (var ends : liveness.ends()) {
       ends.lasso()
           .map(lasso -> machine.behaviour(lasso.stem(), lasso.cycle()))
           .ifPresent(behaviour ->
-              counterexamples.add(new Counterexample(behaviour, endings.of(behaviour))));
+              counterexamples.add(
+                  new Counterexample(behaviour, endings.apply(behaviour).of(behaviour))));
     }
     return counterexamples;
   }

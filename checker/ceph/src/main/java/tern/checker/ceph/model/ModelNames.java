@@ -112,8 +112,10 @@ final class ModelNames {
     for (var token : file.after("PROPERTY", "PROPERTIES")) {
       addIfNew(all, property(token, /* invariant= */ false));
     }
+    var ofKernel = all.stream().map(Named::name).filter(KERNEL_PROPERTIES::contains).toList();
+    all.removeIf(it -> ofKernel.contains(it.name()));
     boolean needsCompanion = all.stream().anyMatch(it -> specModules().operator(it.name()) == null);
-    return new SpecProperties(behaviours, all, needsCompanion ? companion.file() : null);
+    return new SpecProperties(behaviours, all, ofKernel, needsCompanion ? companion.file() : null);
   }
 
   private Named property(ConfigToken token, boolean invariant) {
@@ -122,10 +124,9 @@ final class ModelNames {
     return new Named(name, invariant, place.apply(token.line()));
   }
 
-  /// Adds a property to `all`, unless it is listed already or the kernel checks it.
+  /// Adds a property to `all`, unless it is listed already.
   private static void addIfNew(List<Named> all, Named property) {
-    var name = property.name();
-    if (!KERNEL_PROPERTIES.contains(name) && all.stream().noneMatch(it -> it.name().equals(name))) {
+    if (all.stream().noneMatch(it -> it.name().equals(property.name()))) {
       all.add(property);
     }
   }
@@ -204,6 +205,7 @@ final class ModelNames {
     if (token.is(expected)) {
       return expected;
     }
+    requireOneMeaning(token);
     var name = resolve(token);
     boolean same =
         expected.equals("Spec")

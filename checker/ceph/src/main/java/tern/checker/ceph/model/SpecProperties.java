@@ -14,12 +14,14 @@ import tern.tla.config.Config.Behaviours;
 /// @param behaviours the specification formula that the file names; it must include fairness if a
 ///   liveness property is checked
 /// @param all the properties in the order of the file, invariants first
+/// @param ofKernel the names of the kernel's own properties that the file names
 /// @param module the module beside the `.cfg` file, or null if it defines none of the properties
-public record SpecProperties(Behaviours behaviours, List<Named> all, @Nullable Path module) {
+public record SpecProperties(
+    Behaviours behaviours, List<Named> all, List<String> ofKernel, @Nullable Path module) {
   /// The value for a model file that names no additional properties and uses the specification
   /// `Spec`.
   public static final SpecProperties NONE =
-      new SpecProperties(new Behaviours.Specification("Spec"), List.of(), null);
+      new SpecProperties(new Behaviours.Specification("Spec"), List.of(), List.of(), null);
 
   /// A property that a `.cfg` file names.
   ///
@@ -29,6 +31,7 @@ public record SpecProperties(Behaviours behaviours, List<Named> all, @Nullable P
 
   public SpecProperties {
     all = List.copyOf(all);
+    ofKernel = List.copyOf(ofKernel);
   }
 
   public boolean has(String name) {

@@ -1,6 +1,11 @@
 package tern.checker.ceph.validate;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.Sides;
+import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.Text;
 import tern.tla.log.LogReport;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -8,24 +13,51 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// The result of validating a log of Ceph's protocol, as text and as JSON.
 ///
+/// @param start the verdict to which the results are added
 /// @param validator the validator that has checked the log on the kernel
-public record Validation(String model, String protocol, Validator validator, LogReport report) {
+public record Validation(String model, Established start, Validator validator, LogReport report) {
+  private static final String IN_LAST_STATE = "in the last state";
+
+  private boolean isGenerated() {
+    return validator.mode() == Validator.Mode.GENERATED;
+  }
+
+  private Established established() {
+    var violated =
+        Stream.concat(
+            validator.violations().stream().map(it -> it.property()),
+            validator.assertion().map(Object::toString).stream());
+    var sides = report.mismatch().isEmpty() ? Sides.EQUAL : Sides.DIFFERENT;
+    return start
+        .on(report.tlc() == null ? Sides.KERNEL : sides)
+        .sampled(
+            it -> !isGenerated() || (report.mismatch().isEmpty() && validator.isChecked(it)),
+            isGenerated() ? IN_LAST_STATE : "in the allowed steps of this log")
+        .violating(violated.toList());
+  }
+
   public List<String> lines() {
     var tlc = report.tlc();
-    return report.lines(
-        "%s (%s), %s, all allowed by %s%s"
-            .formatted(
-                model,
-                protocol,
-                Text.count(validator.steps(), "step"),
-                tlc == null ? "the kernel" : "kernel and spec (TLC " + tlc.version() + ")",
-                validator
-                    .assertion()
-                    .map(it -> "; the last step aborts on assertion " + it)
-                    .orElse("")),
-        validator.mode() == Validator.Mode.GENERATED
-            ? List.of("the invariants were checked only in the last state")
-            : List.of());
+    var lines =
+        new ArrayList<>(
+            report.lines(
+                "%s (%s), %s, all allowed by %s%s"
+                    .formatted(
+                        model,
+                        start.protocol().word(),
+                        Text.count(validator.steps(), "step"),
+                        tlc == null ? "the kernel" : "kernel and spec (TLC " + tlc.version() + ")",
+                        validator
+                            .assertion()
+                            .map(it -> "; the last step aborts on assertion " + it)
+                            .orElse("")),
+                isGenerated()
+                    ? List.of("the invariants were checked only " + IN_LAST_STATE)
+                    : List.of()));
+    if (report.mismatch().isEmpty()) {
+      lines.addAll(Summary.ofTrace(established()));
+    }
+    return lines;
   }
 
   public ObjectNode json() {
@@ -34,11 +66,11 @@ public record Validation(String model, String protocol, Validator validator, Log
             .objectNode()
             .put("file", report.file())
             .put("model", model)
-            .put("protocol", protocol)
+            .put("protocol", start.protocol().word())
             .put("agrees", report.mismatch().isEmpty())
             .put("spec", validator.mode() == Validator.Mode.SPEC);
     report.addCounts(json);
     validator.assertion().ifPresent(it -> json.put("assertion", it.toString()));
-    return report.addFindings(json);
+    return established().addTo(report.addFindings(json));
   }
 }

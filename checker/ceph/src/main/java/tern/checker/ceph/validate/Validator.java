@@ -94,7 +94,7 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
 
   /// Whether a validation can find a violation of this property. It checks no liveness property,
   /// and in a generated cluster no action property.
-  private boolean isChecked(String property) {
+  boolean isChecked(String property) {
     if (TraceEnding.properties().contains(property)) {
       return false;
     }

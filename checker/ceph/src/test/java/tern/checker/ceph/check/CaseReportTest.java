@@ -17,6 +17,8 @@ import tern.checker.ceph.codec.SmallModel;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Expected;
 import tern.checker.ceph.model.SpecProperties;
+import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.Sides;
 import tern.checker.conform.Mismatch;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TlcWarning;
@@ -24,6 +26,7 @@ import tern.checker.value.Value;
 import tern.harness.Paper;
 import tern.kernel.Repair;
 import tern.tla.config.Config;
+import tern.tla.trace.TraceHeader;
 
 class CaseReportTest {
   static final String CANCEL = "HandleExportCancelUnknown";
@@ -48,7 +51,7 @@ class CaseReportTest {
     return new Case(
         name,
         protocol,
-        "cancel --protocol " + protocol,
+        new TraceHeader(name, protocol, List.of(), new TreeMap<>(), null),
         false,
         Path.of("."),
         config,
@@ -86,7 +89,12 @@ class CaseReportTest {
         null,
         CaseVerdict.AS_EXPECTED,
         null,
-        List.of());
+        List.of(),
+        established("seed", Sides.EQUAL).violating(List.of(CANCEL)));
+  }
+
+  private static Established established(String protocol, Sides sides) {
+    return work(protocol, null).established().on(sides);
   }
 
   static CaseReport differing() {
@@ -113,7 +121,8 @@ class CaseReportTest {
         new Mismatch.Truth(List.of(EXPORT), Value.tuple(), "AuditInv", true, false),
         CaseVerdict.DIFFERENT,
         "2.18",
-        List.of(new TlcWarning("Own", 9, "EXCEPT", 1145)));
+        List.of(new TlcWarning("Own", 9, "EXCEPT", 1145)),
+        established("sound", Sides.DIFFERENT).deciding("NoAssertionInv", true));
   }
 
   /// Returns the report of a case that ran out of time.
@@ -137,7 +146,8 @@ class CaseReportTest {
         null,
         CaseVerdict.UNFINISHED,
         null,
-        List.of());
+        List.of(),
+        established("seed", Sides.UNFINISHED).searched(List.of()));
   }
 
   private static List<String> text(List<CaseReport> reports) {
@@ -148,21 +158,29 @@ class CaseReportTest {
     return lines;
   }
 
+  /// Returns the JSON of a report without the field `established`, which `VerdictsTest` covers.
+  private static String json(CaseReport report) {
+    return ReportJson.line(report).replaceFirst(",\"established\":.*", "}");
+  }
+
   @Test
   void propertiesUndecidedAtTheTimeLimitAreReported() {
     var report = unfinished(new Expected(1500, 2600, 12, "ab", List.of(), List.of()));
     assertEquals(
         """
         model, protocol  states   steps  depth  equal      s  result
-        cancel seed       1,500   2,600     12           1.5  out of time
+        cancel seed       1,500   2,600     12  -        1.5  out of time
 
         Out of time
           cancel seed: 3 of 4 properties are undecided
 
-        "seed" is Ceph 14 (Nautilus), with its bugs. Within the bounds checked:
-          guarantees that are not decided: "one owner", "no lost update", "no abort", "no hang"
+        Time ran out before the TLA+ spec and the Java code were compared.
+        Bounds: 2 ranks, 2 directories, no client, no crash; every budget is 0.
+        "seed" is the model of Ceph 14 (Nautilus), with its bugs. Within these bounds:
+          guarantees that are not established: "one owner", "no lost update", "no abort", "no hang"
+        Not checked: liveness.
 
-        1 out of time
+        1 case out of time
         1 of 2 goals reached
         """,
         String.join("\n", text(List.of(report))) + "\n");
@@ -175,7 +193,7 @@ class CaseReportTest {
         "violations":[],"verdict":"out of time","cached":false}
         """
             .replace("\n", ""),
-        ReportJson.line(report).replaceFirst(".*?(?=\"properties\")", ""));
+        json(report).replaceFirst(".*?(?=\"properties\")", ""));
   }
 
   /// Returns the report of a case for which only the kernel was explored.
@@ -195,7 +213,8 @@ class CaseReportTest {
         null,
         CaseVerdict.AS_EXPECTED,
         null,
-        List.of());
+        List.of(),
+        established("sound", Sides.TOO_LARGE).deciding("NoAssertionInv", true));
   }
 
   @Test
@@ -203,15 +222,19 @@ class CaseReportTest {
     assertEquals(
         """
         model, protocol  states   steps  depth  equal      s  result
-        cancel sound      1,500   2,600     12           0.8  1 property holds
+        cancel sound      1,500   2,600     12  -        0.8  1 property holds
 
         Properties that hold
           NoAssertionInv
 
-        "sound" is Ceph 14 (Nautilus) with all of Tern's repairs. Within the bounds checked:
-          guarantees that are not decided: "one owner", "no lost update", "no abort", "no hang"
+        Only the Java code was checked, and not the TLA+ spec: the manifest marks the model as large, so
+          that needs --large.
+        Bounds: 2 ranks, 2 directories, no client, no crash; every budget is 0.
+        "sound" is the model of Ceph 14 (Nautilus) with all of Tern's repairs. Within these bounds:
+          guarantees that are not established: "one owner", "no lost update", "no abort", "no hang"
+        Not checked: whether the invariants hold, liveness.
 
-        1 as expected
+        1 case as expected: the counts are those in spec/models/manifest.json
         """,
         String.join("\n", text(List.of(alone()))) + "\n");
     assertEquals(
@@ -223,7 +246,7 @@ class CaseReportTest {
         "violations":[],"verdict":"as expected","cached":false}
         """
             .replace("\n", ""),
-        ReportJson.line(alone()));
+        json(alone()));
   }
 
   @Test
@@ -243,19 +266,21 @@ class CaseReportTest {
                1  ExportDir(r0, /a, r1)
             AuditInv is true in the spec and false in the kernel.
 
-        Not compared with the manifest: unlisted models, or changed bounds or repairs.
-
         Warnings
           Own.tla:9: this TLC can be wrong about EXCEPT (tlaplus issue 1145): use a TLC that has the fix, with --tlc or a TlcJar
 
         The TLA+ spec and the Java code agree in 1 of 2 cases: they have the same states and steps.
-        "seed" is Ceph 14 (Nautilus), with its bugs. Within the bounds checked:
+        The TLA+ spec and the Java code differ in 1 of 2 cases, in a step or in a property.
+        Bounds: 2 ranks, 2 directories, no client, no crash; every budget is 0.
+        "seed" is the model of Ceph 14 (Nautilus), with its bugs. Within these bounds:
           guarantees that are violated: "no abort"
-          guarantees that are not decided: "one owner", "no lost update", "no hang"
-        "sound" is Ceph 14 (Nautilus) with all of Tern's repairs. Within the bounds checked:
-          guarantees that are not decided: "one owner", "no lost update", "no abort", "no hang"
+          guarantees that are not established: "one owner", "no lost update", "no hang"
+        "sound" is the model of Ceph 14 (Nautilus) with all of Tern's repairs. Within these bounds:
+          guarantees that are not established: "one owner", "no lost update", "no abort", "no hang"
+        Not checked: whether the invariants hold, liveness.
 
-        1 as expected (1 known violation), 1 different
+        1 case as expected: the counts and 1 known violation are those in spec/models/manifest.json
+        1 case with unexpected results
         1 of 1 goal reached
         Checked with TLC 2.18
         """,
@@ -277,6 +302,6 @@ class CaseReportTest {
         "repair":"IgnoreUnknownCancel"}],"verdict":"as expected","cached":false}
         """
             .replace("\n", ""),
-        ReportJson.line(violating()));
+        json(violating()));
   }
 }

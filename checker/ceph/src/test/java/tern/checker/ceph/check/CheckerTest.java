@@ -32,7 +32,7 @@ class CheckerTest {
     return new Case(
         seed.model(),
         seed.protocol(),
-        seed.words(),
+        seed.head(),
         true,
         seed.spec(),
         seed.config(),
@@ -77,7 +77,7 @@ class CheckerTest {
         new Case(
             work.model(),
             work.protocol(),
-            work.words(),
+            work.head(),
             work.sound(),
             work.spec(),
             work.config(),

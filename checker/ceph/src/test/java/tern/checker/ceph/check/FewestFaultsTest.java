@@ -2,6 +2,7 @@ package tern.checker.ceph.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.vavr.collection.TreeSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tern.checker.ceph.codec.SmallModel;
@@ -9,6 +10,8 @@ import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.reduce.Schedules;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
+import tern.kernel.KillPoint;
+import tern.kernel.Mds;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Budget.Kind;
@@ -33,17 +36,28 @@ final class FewestFaultsTest {
     assertEquals(
         List.of(Budget.NONE.with(Kind.EXPORTS, 1).with(Kind.WAITERS, 1).with(Kind.STOPS, 1)),
         faults.least());
-    assertEquals(Schedules.UNKNOWN_CANCEL, faults.way().map(Schedules::events).orElse(List.of()));
+    assertEquals(
+        Schedules.UNKNOWN_CANCEL, faults.search().path().map(Schedules::events).orElse(List.of()));
     assertEquals(
         "Needs at least 1 requested export, 1 remote waiter, 1 stop; no lock taken.",
-        faults.sentence(MODEL.bounds()));
+        faults.sentence(MODEL));
   }
 
   @Test
   void anUnreachableViolationHasNoMinimalBudget() {
     var faults = fewest(new KernelViolation.Death(Assertion.HandleExportDiscoverEntry));
     assertEquals(List.of(), faults.least());
-    assertEquals(2 * 2 * 2 * 2, faults.budgets(), "every budget within the bounds");
+    assertEquals(2_032, faults.search().states(), "the states of the model cancel");
+    assertEquals(
+        "No faults or external events within the model's bounds lead to such a state.",
+        faults.sentence(MODEL));
+  }
+
+  @Test
+  void aCrashAtAKillPointIsAFailure() {
+    var model = MODEL.killingAt(TreeSet.of(KillPoint.ExportLocked));
+    var faults = FewestFaults.fewest(model, it -> it.mds().values().exists(Mds::halted));
+    assertEquals(List.of(Budget.NONE.with(Kind.EXPORTS, 1).with(Kind.FAILURES, 1)), faults.least());
   }
 
   @Test

@@ -59,7 +59,12 @@ final class JUnitXmlTest {
               <system-out>violated in 1 step, as expected; repaired by IgnoreUnknownCancel</system-out>
             </testcase>
             <testcase classname="cancel.seed" name="as the manifest says" time="3.500">
-              <system-out>1,500 states, 2,600 steps, depth 12; spec and kernel are equal</system-out>
+              <system-out>1,500 states, 2,600 steps, depth 12. The TLA+ spec and the Java code agree: they have the same states and steps. \
+        Bounds: 2 ranks, 2 directories, no client, no crash; every budget is 0. \
+        "seed" is the model of Ceph 14 (Nautilus), with its bugs. Within these bounds: \
+        guarantees that are violated: "no abort". \
+        guarantees that are not established: "one owner", "no lost update", "no hang". \
+        Not checked: whether the invariants hold, liveness.</system-out>
             </testcase>
           </testsuite>
         </testsuites>

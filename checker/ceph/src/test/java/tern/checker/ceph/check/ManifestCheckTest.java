@@ -27,6 +27,7 @@ import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.tla.config.Config;
+import tern.tla.trace.TraceHeader;
 
 class ManifestCheckTest {
   private static final String BUG = "SomethingInv";
@@ -49,7 +50,7 @@ class ManifestCheckTest {
     return new Case(
         "one",
         "seed",
-        "one --protocol seed",
+        TraceHeader.of("seed"),
         false,
         Path.of("."),
         config,
@@ -65,7 +66,7 @@ class ManifestCheckTest {
   }
 
   private static Manifest.Violation known(int steps) {
-    return new Manifest.Violation(BUG, steps, "1-2", "Mend");
+    return new Manifest.Violation(BUG, steps, "1-2", "MatchCancel");
   }
 
   private static Outcome equal(long repeated) {
@@ -119,7 +120,7 @@ class ManifestCheckTest {
   void anExpectedViolationIsAsExpected() {
     var report = check(work(expected(10, "ab", known(2))), tlc(), kernel(ONE, equal(0)));
     assertEquals(CaseVerdict.AS_EXPECTED, report.verdict());
-    assertEquals("Mend", report.repair(report.violations().getFirst()));
+    assertEquals("MatchCancel", report.repair(report.violations().getFirst()));
   }
 
   @Test
@@ -216,7 +217,8 @@ class ManifestCheckTest {
             tlc(new tern.checker.tlc.Verdict.InvariantViolated(BUG, behaviour), 3, 4),
             kernel(NONE, equal(0)));
     assertDifferent(report, "TLC finds SomethingInv violated, but the kernel does not");
-    assertEquals(List.of(new Counterexample(BUG, List.of(PIN))), report.violations());
+    assertEquals(List.of(PIN), report.violations().getFirst().trace());
+    assertEquals(List.of(Counterexample.ofTlc(BUG, behaviour)), report.violations());
   }
 
   @Test

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -62,10 +61,6 @@ final class FindingsTest {
           "ForgetStopped QuietRecoveryInv",
           "RedirectDiscovers QuietRecoveryInv");
 
-  /// The findings that their own repair prevents only together with a second one.
-  private static final Map<String, List<Repair>> SECOND_REPAIRS =
-      Map.of("ignored-close", List.of(Repair.ReleaseSessions));
-
   private static Stream<Violation> known() {
     return MANIFEST.models().stream()
         .flatMap(entry -> Stream.ofNullable(entry.protocols().get(SEED)))
@@ -112,7 +107,7 @@ final class FindingsTest {
   void eachFindingsRepairPreventsItsViolation() {
     var left = new TreeSet<String>();
     for (var finding : FINDINGS.all()) {
-      var second = SECOND_REPAIRS.getOrDefault(finding.name(), List.of());
+      var second = finding.together();
       assertTrue(second.isEmpty() || shows(finding, repaired(finding, second)), finding.name());
       var all = Stream.concat(second.stream(), Stream.of(finding.repair())).toList();
       if (shows(finding, repaired(finding, all))) {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.checker.ceph.codec.SmallModel;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
+import tern.checker.ceph.model.SpecProperties;
+import tern.checker.ceph.verdict.Established;
 import tern.tla.UserError;
+import tern.tla.trace.TraceHeader;
 
 final class KillMatrixTest {
   private static final String PINS =
@@ -48,7 +51,8 @@ final class KillMatrixTest {
     for (var owner : owners) {
       ends.put(owner, 1);
     }
-    return new KillResult(new KillPointPair(exporter, importer), 9, dead, ends, new TreeSet<>());
+    return new KillResult(
+        new KillPointPair(exporter, importer), 9, dead, ends, new TreeSet<>(), false);
   }
 
   private static List<String> differences(ExpectedKillResults pins, KillResult... cells) {
@@ -87,7 +91,12 @@ final class KillMatrixTest {
         12 B - - - - - - - B B -
         13 B - - - - - - - B B -
         """,
-        new MatrixText("killpoints", "seed", model, matrix, pins)
+        new MatrixText(
+                "killpoints",
+                Established.nothing(TraceHeader.UNKNOWN, model, SpecProperties.NONE),
+                model,
+                matrix,
+                pins)
             .lines().stream()
                 .map(line -> line.strip().replaceAll(" +", " ") + "\n")
                 .filter(line -> line.matches("(none|\\d+)( [-AB/!]+)+\n"))
@@ -134,7 +143,8 @@ final class KillMatrixTest {
             9,
             1,
             Map.of(Owner.EXPORTER, 1),
-            new TreeSet<>(Set.of("AuthBitInv", "AuditInv")));
+            new TreeSet<>(Set.of("AuthBitInv", "AuditInv")),
+            false);
     assertEquals(List.of("10 ExportLogged: unexpected: AuditInv"), differences(pins, wrong));
     assertEquals(
         List.of("10 ExportLogged: expected but not found: AuthBitInv"),

@@ -21,6 +21,8 @@ import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.codec.SmallModel;
 import tern.checker.ceph.model.Manifest.Size;
 import tern.checker.ceph.model.ModelFile;
+import tern.checker.ceph.model.SpecProperties;
+import tern.checker.ceph.verdict.Established;
 import tern.checker.engine.liveness.LivenessAnswer;
 import tern.checker.engine.liveness.QuiescenceResult;
 import tern.checker.engine.liveness.TerminationResult;
@@ -29,6 +31,7 @@ import tern.kernel.Event;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.tla.trace.TraceHeader;
 
 /// Tests that the liveness check on the kernel's graph agrees with TLC on every model of
 /// `LivenessTest`.
@@ -49,7 +52,9 @@ class KernelLivenessTest {
     var run =
         new LivenessRun(
             Set.of(without), Deadline.in(Duration.ofHours(1)), 2, LivenessRun.Progress.NONE);
-    return run.of(name, "", model(name, repairs)).orElseThrow();
+    var model = model(name, repairs);
+    var start = Established.nothing(TraceHeader.UNKNOWN, model, SpecProperties.NONE);
+    return run.of(name, model, start).orElseThrow();
   }
 
   private static TerminationResult<Cluster, Event> ends(LivenessReport report, String property) {

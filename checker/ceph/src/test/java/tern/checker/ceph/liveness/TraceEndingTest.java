@@ -22,7 +22,9 @@ import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.model.ModelFile;
+import tern.checker.ceph.model.SpecProperties;
 import tern.checker.ceph.reduce.KernelViolation;
+import tern.checker.ceph.verdict.Established;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.RecordedStep;
@@ -43,8 +45,9 @@ final class TraceEndingTest {
       String model, Set<FairSource> without) {
     var run =
         new LivenessRun(without, Deadline.in(Duration.ofHours(1)), 1, LivenessRun.Progress.NONE);
-    var report = run.of(model, "seed", model(model)).orElseThrow();
-    return report.story().counterexamples(report.liveness(), TraceConclusions.Repairs.NONE);
+    var start = Established.nothing(TraceHeader.UNKNOWN, model(model), SpecProperties.NONE);
+    var report = run.of(model, model(model), start).orElseThrow();
+    return report.story().counterexamples(report.liveness(), _ -> TraceConclusions.Repairs.NONE);
   }
 
   /// Converts a behaviour to a trace, with or without its states.

@@ -173,7 +173,7 @@ public final class BugReport {
   private void addChange(Finding finding) {
     var repair = finding.repair();
     addSection("Proposed change");
-    add("In `%s`: %s", repair.ceph().replace(", ", "`, `"), repair.sentence());
+    add("In `%s`: %s", repair.ceph().replace(", ", "`, `"), finding.repairSentence());
     var lines = finding.seedLines();
     add(
         "The place in Nautilus: %s.%s",

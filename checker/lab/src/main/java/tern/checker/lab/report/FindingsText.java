@@ -39,12 +39,16 @@ public final class FindingsText {
   public static List<String> summary(Finding finding) {
     var name = finding.name();
     var lines = new ArrayList<>(List.of(finding.consequence()));
-    lines.add("Repair %s: %s".formatted(finding.repair(), finding.repair().sentence()));
+    lines.add(repairLine(finding));
     var means = Plans.otherMeans(name).map(_ -> " The plan uses other means than this trace.");
     lines.add("Evidence: %s.%s".formatted(finding.evidence().summary(), means.orElse("")));
     remedy(finding).ifPresent(lines::add);
     Plans.of(name).ifPresent(_ -> lines.add("To run it on real Ceph: tern ceph reproduce " + name));
     return lines;
+  }
+
+  private static String repairLine(Finding finding) {
+    return "Repair %s: %s".formatted(finding.repair(), finding.repairSentence());
   }
 
   private static Optional<String> remedy(Finding finding) {
@@ -56,6 +60,7 @@ public final class FindingsText {
     var production = finding.production();
     var source = finding.source();
     return Stream.of(
+            finding.together().isEmpty() ? "" : repairLine(finding),
             "Finding %s: %s".formatted(finding.name(), finding.consequence()),
             "Evidence: " + finding.evidence().summary() + ".",
             "An operator would see: " + finding.seen(),
@@ -92,6 +97,8 @@ public final class FindingsText {
         .put("today", finding.today().toString())
         .put("later", finding.source().later().toString())
         .put("upstream", finding.source().upstream());
+    var together = json.putArray("together");
+    finding.together().forEach(it -> together.add(it.toString()));
     finding.head().repairs().forEach(json.putArray("repairsInForce")::add);
     json.putArray("trace").addAll(NdjsonTrace.steps(replayed.behaviour()));
     return json.toString();

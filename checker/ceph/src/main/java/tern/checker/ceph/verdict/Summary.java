@@ -1,0 +1,249 @@
+package tern.checker.ceph.verdict;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+import static tern.checker.ceph.verdict.Established.KERNEL_ONLY;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tern.checker.binding.Installation;
+import tern.checker.ceph.liveness.TraceEnding;
+import tern.checker.ceph.verdict.PropertyStatus.Origin;
+import tern.checker.ceph.verdict.PropertyStatus.Status;
+import tern.checker.engine.Text;
+import tern.harness.Paper;
+import tern.harness.Plain;
+import tern.kernel.invariant.Guarantee;
+import tern.tla.support.Shell;
+
+/// States the limits of a verdict: its bounds, its exemptions, and the parts that were sampled or
+/// left out. A line that ends in a command is not wrapped, so that the command can be copied.
+public final class Summary {
+  /// The largest number of models whose bounds are listed, and that advice names.
+  private static final int MAX_LISTED_MODELS = 3;
+
+  private static final int MAX_LISTED_PROPERTIES = 4;
+
+  private static final String SPEC = "the TLA+ spec";
+
+  private final List<Established> runs;
+  private final int width;
+  private final List<String> lines = new ArrayList<>();
+
+  private Summary(List<Established> runs, int width) {
+    this.runs = runs;
+    this.width = width;
+  }
+
+  /// Returns the lines that end the report of a command that checks properties in the kernel.
+  public static List<String> of(List<Established> runs, int width) {
+    var summary = new Summary(runs, width);
+    summary.addBounds();
+    summary.addSampled();
+    summary.addAborts();
+    summary.addExemptions(it -> it.against(Guarantee.NO_HANG).findAny().isEmpty());
+    summary.addLeftOut(summary.skipsSpec() ? List.of(SPEC) : List.of());
+    return summary.lines;
+  }
+
+  /// Returns the lines that end the report of a search that makes no claim about a property.
+  public static List<String> ofSearch(List<Established> runs, int width) {
+    var summary = new Summary(runs, width);
+    summary.addBounds();
+    summary.addAborts();
+    if (summary.skipsSpec()) {
+      summary.add("Not checked: " + SPEC + ".");
+    }
+    summary.addOwnLeftOut();
+    return summary.lines;
+  }
+
+  /// Returns the lines that end a report on liveness, which states each exemption by itself.
+  public static List<String> ofLiveness(Established run, int width) {
+    var summary = new Summary(List.of(run), width);
+    summary.addBounds();
+    summary.addAborts();
+    summary.addLeftOut(List.of(SPEC));
+    return summary.lines;
+  }
+
+  /// Returns the lines that end the report on one trace, which makes no claim about other traces.
+  public static List<String> ofTrace(Established run) {
+    var summary = new Summary(List.of(run), Paper.PLAIN.width());
+    summary.addOwnLeftOut();
+    return summary.lines;
+  }
+
+  /// Returns the lines that end the report of `tern check`, with the status of each guarantee.
+  public static List<String> ofGuarantees(List<Established> runs, int width) {
+    var summary = new Summary(runs, width);
+    GuaranteeText.comparison(runs).forEach(summary::add);
+    summary.addBounds();
+    summary.byProtocol().forEach(group -> GuaranteeText.of(group).forEach(summary::add));
+    summary.addExemptions(it -> it.status(Guarantee.NO_HANG).isTrue());
+    summary.addLeftOut(List.of());
+    return summary.lines;
+  }
+
+  private boolean skipsSpec() {
+    return runs.stream().noneMatch(it -> it.sides().includeSpec());
+  }
+
+  private void add(String sentence) {
+    lines.addAll(Paper.wrap(sentence, width, sentence.startsWith(" ") ? 4 : 2));
+  }
+
+  private List<List<Established>> byProtocol() {
+    var groups =
+        runs.stream().collect(groupingBy(Established::protocol, LinkedHashMap::new, toList()));
+    return List.copyOf(groups.values());
+  }
+
+  private void addBounds() {
+    var byModel = new LinkedHashMap<String, Bounds>();
+    for (var run : runs) {
+      if (run.bounds() != null) {
+        byModel.merge(String.valueOf(run.head().model()), run.bounds(), Bounds::wider);
+      }
+    }
+    if (byModel.size() > MAX_LISTED_MODELS) {
+      var all = byModel.values();
+      add(
+          Text.format(
+              "Bounds: %d models of at most %d ranks, each with a few external events; %d of them allow no crash. --json has the bounds of each.",
+              all.size(),
+              all.stream().mapToInt(Bounds::ranks).max().orElseThrow(),
+              all.stream().filter(it -> !it.allowCrash()).count()));
+      return;
+    }
+    byModel.forEach((model, bounds) ->
+        add("Bounds%s: %s.".formatted(byModel.size() == 1 ? "" : " of " + model, bounds.words())));
+  }
+
+  private Stream<PropertyStatus> properties(Status status) {
+    return runs.stream()
+        .flatMap(it -> it.properties().stream())
+        .filter(it -> it.status() == status);
+  }
+
+  private void addSampled() {
+    var parts = new ArrayList<String>();
+    properties(Status.SAMPLED)
+        .collect(
+            groupingBy(
+                PropertyStatus::note, LinkedHashMap::new, mapping(PropertyStatus::name, toList())))
+        .forEach((where, names) -> parts.add(count(names) + " " + where));
+    if (!parts.isEmpty()) {
+      add("Sampled, so not decided: " + String.join("; ", parts) + ".");
+    }
+  }
+
+  private static String count(List<String> names) {
+    if (names.size() > 1) {
+      return names.size() + " properties";
+    }
+    return names.contains(Established.NO_ASSERTION) ? "the assertions" : names.getFirst();
+  }
+
+  private void addAborts() {
+    if (runs.stream().anyMatch(Established::aborts)) {
+      add("An abort ends some traces early, so no step after it was checked.");
+    }
+  }
+
+  /// Lists the waits that the true properties of some runs ignore.
+  private void addExemptions(Predicate<Established> wanted) {
+    var waits =
+        runs.stream()
+            .filter(wanted)
+            .flatMap(run ->
+                run.properties().stream()
+                    .filter(it -> it.status() == Status.EXEMPTED)
+                    .flatMap(it -> run.exemptWaits(it.name()).stream()))
+            .distinct()
+            .collect(joining("; "));
+    if (!waits.isEmpty()) {
+      add("Not counted as a hang: " + waits + ".");
+    }
+  }
+
+  /// Names the parts that were left out, and the commands that check them.
+  ///
+  /// @param first the parts to name before any property
+  private void addLeftOut(List<String> first) {
+    var parts = new ArrayList<>(first);
+    var safety = leftOut(it -> it.origin() == Origin.SAFETY);
+    if (!safety.isEmpty()) {
+      boolean isFew = safety.size() <= MAX_LISTED_PROPERTIES;
+      parts.add(isFew ? String.join(", ", safety) : "whether the invariants hold");
+    }
+    var liveness = leftOut(it -> it.origin() == Origin.LIVENESS);
+    if (!liveness.isEmpty()) {
+      boolean isAll = liveness.size() == TraceEnding.properties().size();
+      parts.add(isAll ? "liveness" : "the remaining liveness properties");
+    }
+    runs.stream()
+        .filter(run -> run.properties().stream().anyMatch(it -> it.note().equals(KERNEL_ONLY)))
+        .map(it -> "the spec's action properties under " + it.protocol().word())
+        .distinct()
+        .forEach(parts::add);
+    var livenessAdvice =
+        byProtocol().stream()
+            .filter(group -> !liveness.isEmpty() && deservesLiveness(group))
+            .map(group -> "To check liveness: " + command("liveness", group));
+    addNotChecked(parts, livenessAdvice);
+    addOwnLeftOut();
+  }
+
+  private void addOwnLeftOut() {
+    var ownAdvice =
+        runs.stream()
+            .filter(it -> it.sides() == Sides.KERNEL && it.isSelectable())
+            .filter(it -> it.properties().stream().anyMatch(PropertyStatus::isOwn))
+            .map(it -> "Only TLC can check that: " + command("check", List.of(it)))
+            .distinct();
+    addNotChecked(leftOut(PropertyStatus::isOwn), ownAdvice);
+  }
+
+  /// Adds a line that names some parts and gives the first advice, and a line for any other advice.
+  private void addNotChecked(List<String> parts, Stream<String> advice) {
+    if (!parts.isEmpty()) {
+      var text =
+          "Not checked: " + String.join(", ", parts) + ". " + advice.collect(joining("\n  "));
+      text.lines().map(it -> Plain.of(it.stripTrailing())).forEach(lines::add);
+    }
+  }
+
+  private List<String> leftOut(Predicate<PropertyStatus> wanted) {
+    return properties(Status.LEFT_OUT).filter(wanted).map(PropertyStatus::name).distinct().toList();
+  }
+
+  /// Whether some runs are on only a few models, and have found every safety property true.
+  private static boolean deservesLiveness(List<Established> group) {
+    return group.size() <= MAX_LISTED_MODELS
+        && group.stream()
+            .flatMap(it -> it.properties().stream())
+            .allMatch(it ->
+                it.origin() == Origin.SAFETY
+                    ? it.status().isTrue()
+                    : it.status() != Status.VIOLATED);
+  }
+
+  /// Returns a command line for the models of `group`, with the options that they share.
+  private static String command(String name, List<Established> group) {
+    var last = group.getLast().head();
+    var others =
+        group.stream()
+            .map(it -> String.valueOf(it.head().model()))
+            .filter(it -> !it.equals(last.model()))
+            .distinct()
+            .map(it -> Shell.quoted(it) + " ")
+            .collect(joining());
+    return Plain.of("%s %s %s%s".formatted(Installation.COMMAND, name, others, last.words()));
+  }
+}
