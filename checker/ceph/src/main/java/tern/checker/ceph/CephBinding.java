@@ -33,6 +33,7 @@ import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.liveness.LivenessReport;
 import tern.checker.ceph.liveness.LivenessRun;
+import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
@@ -125,7 +126,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
 
   @Override
   public CommandResult evaluate(StateGraph<Cluster, Event> graph, Limits limits, double seconds) {
-    return new ExploreReport(this, graph, seconds);
+    return new ExploreReport(this, graph, established(), onlyForTlc(), seconds);
   }
 
   @Override
@@ -141,7 +142,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
 
   /// Returns the starting point for the verdict of a run on this model: nothing is checked yet.
   public Established established() {
-    return Established.nothing(head, model, file.properties());
+    return Established.nothing(head, model, TraceEnding.properties(), file.properties());
   }
 
   /// Returns the verdict of a search that checks no property, but notices a failed assertion.
@@ -154,7 +155,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
   }
 
   /// Returns the properties of the model's file that only TLC can check.
-  public List<String> onlyForTlc() {
+  List<String> onlyForTlc() {
     return file.properties().all().stream().map(it -> it.name()).toList();
   }
 

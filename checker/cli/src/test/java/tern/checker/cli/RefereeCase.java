@@ -1,5 +1,6 @@
 package tern.checker.cli;
 
+import static java.util.Objects.requireNonNull;
 import static tern.checker.cli.oracle.Machine.pick;
 
 import java.io.IOException;
@@ -71,8 +72,7 @@ final class RefereeCase {
     this.directory = directory;
     needsTlc = random.nextInt(CASES_PER_OWN_PROPERTY) == 0;
     var entry = pick(modelsUpTo(needsTlc ? MAX_STATES_FOR_TLC : MAX_STATES), random);
-    var expected = entry.protocols().get(Protocol.SEED);
-    var relevant = expected.violations().stream().map(Manifest.Violation::repair).toList();
+    var relevant = underSeed(entry).violations().stream().map(Manifest.Violation::repair).toList();
     var repair = pick(relevant.isEmpty() ? Repairs.NAMES : relevant, random);
     boolean isOwnFile = needsTlc || random.nextInt(3) == 0;
     var model = isOwnFile ? writeOwnFile(entry.name(), repair) : entry.name();
@@ -104,8 +104,12 @@ final class RefereeCase {
 
   private static List<Manifest.Entry> modelsUpTo(int states) {
     return Manifest.installed().models().stream()
-        .filter(it -> it.protocols().get(Protocol.SEED).distinct() <= states)
+        .filter(it -> underSeed(it).distinct() <= states)
         .toList();
+  }
+
+  private static Manifest.Expected underSeed(Manifest.Entry entry) {
+    return requireNonNull(entry.protocols().get(Protocol.SEED));
   }
 
   private boolean isSmall() {
@@ -131,7 +135,7 @@ final class RefereeCase {
   }
 
   CephBinding binding() {
-    return new ModelOptions().configure(head.model(), head);
+    return new ModelOptions().configure(requireNonNull(head.model()), head);
   }
 
   /// Returns the arguments that select the model, followed by its options.

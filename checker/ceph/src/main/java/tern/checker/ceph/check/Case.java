@@ -3,6 +3,7 @@ package tern.checker.ceph.check;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.model.Manifest.Expected;
 import tern.checker.ceph.model.SpecProperties;
 import tern.checker.ceph.verdict.Established;
@@ -56,7 +57,7 @@ public record Case(
 
   /// Returns the starting point for the verdict on this case: nothing is checked yet.
   Established established() {
-    return Established.nothing(head, kernel, properties);
+    return Established.nothing(head, kernel, TraceEnding.properties(), properties);
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
@@ -15,7 +16,6 @@ import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.ResultJson;
 import tern.checker.binding.report.TextTable;
 import tern.checker.binding.report.Units;
-import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.verdict.Established;
 import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.StateGraph;
@@ -28,7 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// The report of `tern explore` on one model, as text and as JSON.
 public final class ExploreReport implements CommandResult {
-  private final CephBinding binding;
+  private final Binding<Cluster, ?, Event> binding;
+  private final List<String> notChecked;
   private final StateGraph<Cluster, Event> graph;
   private final StateGraph.Extent extent;
   private final double seconds;
@@ -38,15 +39,24 @@ public final class ExploreReport implements CommandResult {
   private final Established established;
 
   /// Evaluates an exploration.
-  public ExploreReport(CephBinding binding, StateGraph<Cluster, Event> graph, double seconds) {
+  ///
+  /// @param start the verdict to which the results are added
+  /// @param notChecked the properties of the model's file that only TLC can check
+  public ExploreReport(
+      Binding<Cluster, ?, Event> binding,
+      StateGraph<Cluster, Event> graph,
+      Established start,
+      List<String> notChecked,
+      double seconds) {
     this.binding = binding;
+    this.notChecked = notChecked;
     this.graph = graph;
     this.extent = graph.extent();
     this.seconds = seconds;
     this.properties = PropertyResults.properties(graph);
     this.violations = PropertyResults.violations(graph);
     this.memory = new MemoryReport(graph);
-    this.established = binding.established().searched(properties);
+    this.established = start.searched(properties);
   }
 
   /// Returns the text of one violation, unless the report has no violation of that name.
@@ -110,8 +120,11 @@ public final class ExploreReport implements CommandResult {
   /// Returns a line that counts the properties that hold, unless the search is incomplete.
   private List<String> holdingSummary() {
     long count = established.properties().stream().filter(it -> it.status().isTrue()).count();
-    var line = "%s %s built-in properties hold in the Java code.";
-    return count == 0 ? List.of() : List.of(line.formatted(holds() ? "All" : "The other", count));
+    if (count == 0) {
+      return List.of();
+    }
+    var subject = holds() ? "All" : "The other";
+    return List.of("%s %s built-in properties hold in the Java code.".formatted(subject, count));
   }
 
   private List<String> statistics() {
@@ -170,7 +183,7 @@ public final class ExploreReport implements CommandResult {
     json.set("properties", ReportJson.properties(properties));
     json.set("memory", memory.json());
     json.set("violations", ReportJson.violationsWithoutRepairs(violations));
-    ResultJson.addIfAny(json, "notChecked", binding.onlyForTlc());
+    ResultJson.addIfAny(json, "notChecked", notChecked);
     return established.addTo(json);
   }
 }

@@ -1,8 +1,8 @@
 package tern.checker.ceph.describe;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
-import tern.checker.ceph.verdict.Bounds;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
@@ -23,12 +23,16 @@ public record SpentBudget(String constant, int bound, Cluster.Step step) {
         if (cluster.budget().left(kind) == 0
             && step.next().budget().left(kind) == 0
             && wanted.test(step)) {
-          return Optional.of(
-              new SpentBudget(Bounds.constant(kind), model.bounds().left(kind), step));
+          return Optional.of(new SpentBudget(constant(kind), model.bounds().left(kind), step));
         }
       }
     }
     return Optional.empty();
+  }
+
+  /// Returns the name of the constant that sets a budget, such as `MaxExports`.
+  public static String constant(Budget.Kind kind) {
+    return "Max" + kind.name().charAt(0) + kind.name().substring(1).toLowerCase(Locale.ROOT);
   }
 
   /// Returns a copy of a state in which every spent budget allows one more step.

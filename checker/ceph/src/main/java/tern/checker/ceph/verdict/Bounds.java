@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import tern.checker.ceph.describe.SpentBudget;
 import tern.checker.engine.Text;
 import tern.harness.Fault;
 import tern.kernel.Repair;
@@ -144,17 +144,12 @@ public record Bounds(Model model, List<Fault> network, int networkFaults) {
     var budgets = json.putObject("budgets");
     for (var kind : Kind.values()) {
       if (budget(kind) > 0) {
-        budgets.put(constant(kind), budget(kind));
+        budgets.put(SpentBudget.constant(kind), budget(kind));
       }
     }
     var kills = json.putArray("killPoints");
     model.kills().forEach(point -> kills.add(point.toString()));
     return json.put("networkFaults", networkFaults);
-  }
-
-  /// Returns the name of the constant that sets a budget, such as `MaxExports`.
-  public static String constant(Kind kind) {
-    return "Max" + kind.name().charAt(0) + kind.name().substring(1).toLowerCase(Locale.ROOT);
   }
 
   /// Returns a number of events with their noun, such as `2 stops`.

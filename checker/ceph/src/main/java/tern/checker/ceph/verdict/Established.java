@@ -7,12 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.ceph.format.EnabledRepairs;
-import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.model.SpecProperties;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.verdict.PropertyStatus.Origin;
@@ -49,13 +49,15 @@ public record Established(
 
   /// Returns the value for a run on the kernel that has left out every property.
   ///
+  /// @param liveness the names of the built-in liveness properties
   /// @param own the properties that the model's file adds
-  public static Established nothing(TraceHeader head, Model model, SpecProperties own) {
+  public static Established nothing(
+      TraceHeader head, Model model, Set<String> liveness, SpecProperties own) {
     var origins = LinkedHashMap.<String, Origin>empty();
     for (var property : Invariants.mustHold()) {
       origins = origins.put(property.name(), Origin.SAFETY);
     }
-    for (var name : TraceEnding.properties()) {
+    for (var name : liveness) {
       origins = origins.put(name, Origin.LIVENESS);
     }
     for (var it : own.all()) {

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.binding.Installation;
-import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.verdict.PropertyStatus.Origin;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.engine.Text;
@@ -182,10 +181,11 @@ public final class Summary {
       boolean isFew = safety.size() <= MAX_LISTED_PROPERTIES;
       parts.add(isFew ? String.join(", ", safety) : "whether the invariants hold");
     }
-    var liveness = leftOut(it -> it.origin() == Origin.LIVENESS);
+    Predicate<PropertyStatus> isLiveness = it -> it.origin() == Origin.LIVENESS;
+    var liveness = leftOut(isLiveness);
     if (!liveness.isEmpty()) {
-      boolean isAll = liveness.size() == TraceEnding.properties().size();
-      parts.add(isAll ? "liveness" : "the remaining liveness properties");
+      long all = runs.getFirst().properties().stream().filter(isLiveness).count();
+      parts.add(liveness.size() == all ? "liveness" : "the remaining liveness properties");
     }
     runs.stream()
         .filter(run -> run.properties().stream().anyMatch(it -> it.note().equals(KERNEL_ONLY)))

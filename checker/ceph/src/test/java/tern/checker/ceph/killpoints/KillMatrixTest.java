@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.ceph.codec.SmallModel;
+import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.model.SpecProperties;
@@ -93,7 +94,8 @@ final class KillMatrixTest {
         """,
         new MatrixText(
                 "killpoints",
-                Established.nothing(TraceHeader.UNKNOWN, model, SpecProperties.NONE),
+                Established.nothing(
+                    TraceHeader.UNKNOWN, model, TraceEnding.properties(), SpecProperties.NONE),
                 model,
                 matrix,
                 pins)

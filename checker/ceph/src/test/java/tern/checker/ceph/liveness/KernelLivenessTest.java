@@ -53,7 +53,9 @@ class KernelLivenessTest {
         new LivenessRun(
             Set.of(without), Deadline.in(Duration.ofHours(1)), 2, LivenessRun.Progress.NONE);
     var model = model(name, repairs);
-    var start = Established.nothing(TraceHeader.UNKNOWN, model, SpecProperties.NONE);
+    var start =
+        Established.nothing(
+            TraceHeader.UNKNOWN, model, TraceEnding.properties(), SpecProperties.NONE);
     return run.of(name, model, start).orElseThrow();
   }
 

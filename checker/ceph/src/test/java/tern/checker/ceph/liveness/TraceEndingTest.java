@@ -45,7 +45,9 @@ final class TraceEndingTest {
       String model, Set<FairSource> without) {
     var run =
         new LivenessRun(without, Deadline.in(Duration.ofHours(1)), 1, LivenessRun.Progress.NONE);
-    var start = Established.nothing(TraceHeader.UNKNOWN, model(model), SpecProperties.NONE);
+    var start =
+        Established.nothing(
+            TraceHeader.UNKNOWN, model(model), TraceEnding.properties(), SpecProperties.NONE);
     var report = run.of(model, model(model), start).orElseThrow();
     return report.story().counterexamples(report.liveness(), _ -> TraceConclusions.Repairs.NONE);
   }

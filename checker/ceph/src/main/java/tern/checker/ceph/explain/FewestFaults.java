@@ -1,4 +1,4 @@
-package tern.checker.ceph.check;
+package tern.checker.ceph.explain;
 
 import java.util.ArrayList;
 import java.util.Arrays;
