@@ -39,6 +39,11 @@ class RefereeProperties {
 
   private static final Pattern REPAIR = Pattern.compile("(?m)^  Repair (\\w+)");
   private static final String[] FUZZING = {"--events", "500", "--random-seed", "1"};
+
+  /// Leaves so few frequent events that a short walk reaches a stop or a failure.
+  private static final String LITTLE_LOAD =
+      " --set MaxExports=1 --set MaxPins=0 --set MaxLocks=0 --set MaxWaiters=0 --set MaxTrims=0";
+
   private static final TlcPool TLC = new TlcPool(TlcJar.bundled());
 
   @AfterContainer
@@ -161,12 +166,12 @@ class RefereeProperties {
   }
 
   /// Runs in one case in four, because the fuzzer takes seconds to shrink a violation.
-  private static void fuzzingALargeClusterReportsWhatItsLogViolates(RefereeCase drawn) {
+  private static void fuzzingALargeClusterReportsWhatItsLogViolates(RefereeCase drawn)
+      throws IOException {
     var random = drawn.random;
     if (random.nextInt(4) != 0) {
       return;
     }
-    var log = drawn.directory.resolve("walk.ndjson").toString();
     var line =
         "fuzz --ranks %s --directories 8 --clients %s --steps 60 --events 600 --check-every %s --random-seed %s --set %s"
             .formatted(
@@ -175,9 +180,18 @@ class RefereeProperties {
                 pick(List.of(1, 500), random),
                 random.nextInt(1_000_000),
                 pick(List.of("MaxStops=1 --set MaxDrains=3", "MaxFailures=1"), random));
+    compareFuzzerWithLog(line, drawn);
+    compareFuzzerWithLog(line + LITTLE_LOAD, drawn);
+  }
+
+  private static void compareFuzzerWithLog(String line, RefereeCase drawn) throws IOException {
+    var log = Files.createTempFile(drawn.directory, "walk", ".ndjson").toString();
     var words = new ArrayList<>(with(TranscriptTest.split(line), "--log", log));
     words.addAll(drawn.options());
     var fuzzed = drawn.tern(with(words, "--json"));
+    if (parse(fuzzed).get("events").asInt() == 0) {
+      return; // the budgets allow no step, and validate refuses an empty log
+    }
     var reported = names(parse(fuzzed));
     var validated = names(parse(drawn.tern(List.of("validate", log, "--json"))));
     assertTrue(reported.containsAll(validated), line + " misses one of " + validated);
