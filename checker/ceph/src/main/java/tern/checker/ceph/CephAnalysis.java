@@ -28,26 +28,27 @@ import tern.tla.trace.ValuePath;
 record CephAnalysis(CephBinding ceph) implements Capabilities.Analysis<Cluster, Event> {
   @Override
   public ValuePath reduce(ValuePath behaviour, Consumer<String> notes) {
-    var reduced = Reduction.of(ceph.model(), behaviour);
+    ceph.own().requireEvaluable(behaviour);
+    var reduced = Reduction.of(ceph.model(), ceph.own().properties(), behaviour);
     notes.accept(reduced.sentence());
     return reduced.behaviour();
   }
 
   @Override
   public TraceConclusion conclusion(ValuePath behaviour, Set<String> unfair) {
-    return new TraceEnding(ceph.model(), sources(unfair), ceph.repairs(behaviour)).of(behaviour);
+    return ceph.conclusion(behaviour, sources(unfair));
   }
 
   @Override
   public TraceView explain(ValuePath behaviour, TraceConclusion conclusion) {
-    return ceph.explainer().explain(behaviour, conclusion);
+    return ceph.explainer().explainWithUnchecked(behaviour, conclusion);
   }
 
   /// Says how few faults suffice to reach the violations in which a behaviour ends.
   @Override
   public String describeFewestFaults(ValuePath behaviour, TraceConclusion conclusion) {
     var model = ceph.model();
-    var violations = KernelViolation.at(model, KernelMachine.path(behaviour));
+    var violations = KernelViolation.at(model, ceph.own().properties(), KernelMachine.path(behaviour));
     if (violations.isEmpty() && conclusion.bad()) {
       return "The minimum number of faults is unknown: --fewest-faults needs a trace whose last state violates a safety property.";
     }

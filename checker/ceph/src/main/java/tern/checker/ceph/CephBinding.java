@@ -1,5 +1,8 @@
 package tern.checker.ceph;
 
+import tern.checker.ceph.own.OwnInvariants;
+import tern.checker.ceph.verdict.PropertyStatus.Status;
+import java.util.stream.Stream;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -75,10 +78,17 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param config the file's TLC configuration, with all overrides applied
 /// @param model the same configuration, converted for the kernel
 /// @param head the header for traces of this model
-public record CephBinding(ModelFile file, Config config, Model model, TraceHeader head)
+/// @param own those of the file's own invariants that the command decides
+public record CephBinding(
+    ModelFile file, Config config, Model model, TraceHeader head, OwnInvariants own)
     implements Binding<Cluster, Member, Event> {
   /// The start of the name of every constant that is a budget, such as `MaxExports`.
   private static final String BUDGET_PREFIX = "Max";
+
+  /// Creates a binding that leaves out the file's own invariants.
+  public CephBinding(ModelFile file, Config config, Model model, TraceHeader head) {
+    this(file, config, model, head, OwnInvariants.NONE);
+  }
 
   @Override
   public String name() {
@@ -102,7 +112,10 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
 
   @Override
   public List<Question<Cluster, Member>> questions() {
-    return ClusterQuestions.all(model);
+    // The file may name one of the kernel's goals as an invariant.
+    var builtIn =
+        ClusterQuestions.all(model).stream().filter(it -> !own.names().contains(it.name()));
+    return Stream.concat(builtIn, own.questions().stream()).toList();
   }
 
   @Override
@@ -118,7 +131,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
   @Override
   public Predicate<Cluster> situation(String text) {
     try {
-      return Situation.parse(text, Vocabulary.of(model)).in(model);
+      var situation = Situation.parse(text, Vocabulary.of(model).with(own.names()));
+      return OwnInvariants.orUnevaluable(situation.in(model, own.strictProperties()));
     } catch (Situation.BadSituation e) {
       throw new UserError(e.getMessage() + " (see tern find --help)", e);
     }
@@ -126,7 +140,17 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
 
   @Override
   public CommandResult evaluate(StateGraph<Cluster, Event> graph, Limits limits, double seconds) {
-    return new ExploreReport(this, graph, established(), onlyForTlc(), seconds);
+    requireEvaluable(graph);
+    return new ExploreReport(this, graph, established(), own.names(), seconds);
+  }
+
+  /// Throws a [UserError] if a search has found a state in which TLC cannot evaluate an invariant.
+  private void requireEvaluable(StateGraph<Cluster, Event> graph) {
+    for (int i = 0; i < graph.questions().size(); i++) {
+      if (own.names().contains(graph.questions().get(i).name())) {
+        graph.witness(i).map(this::behaviour).ifPresent(own::requireEvaluable);
+      }
+    }
   }
 
   @Override
@@ -137,6 +161,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
   @Override
   public Optional<String> violationText(
       String violation, StateGraph<Cluster, Event> graph, Paper paper) {
+    requireEvaluable(graph);
     return ExploreReport.violationText(violation, graph);
   }
 
@@ -154,9 +179,29 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
         : established();
   }
 
-  /// Returns the properties of the model's file that only TLC can check.
-  List<String> onlyForTlc() {
-    return file.properties().all().stream().map(it -> it.name()).toList();
+  /// Returns the verdict on a behaviour that the kernel allows. Of all properties, only the file's
+  /// own invariants are tested.
+  public Established replayed(ValuePath behaviour) {
+    if (own.names().isEmpty()) {
+      return established();
+    }
+    var steps = behaviour.withoutStuttering();
+    own.requireEvaluable(steps);
+    var result = established().sampledOwn(own.names(), "in every state of this trace");
+    for (var violation : own.firstViolations(KernelMachine.path(steps)).entrySet()) {
+      int step = violation.getValue();
+      var where = step == 0 ? "in the initial state" : "after step " + step;
+      result = result.with(violation.getKey(), Status.VIOLATED, where);
+    }
+    return result;
+  }
+
+  /// Explains the end of a behaviour, which has no stuttering steps.
+  ///
+  /// @param unfair the sources of steps that get no weak fairness
+  TraceConclusion conclusion(ValuePath behaviour, Set<FairSource> unfair) {
+    own.requireEvaluable(behaviour);
+    return new TraceEnding(model, own.properties(), unfair, repairs(behaviour)).of(behaviour);
   }
 
   @Override
@@ -212,7 +257,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
 
   @Override
   public Optional<String> dot() {
-    return Dot.of(name() + " " + protocol(), model, Binding.MAX_DRAWN_STATES);
+    return Dot.of(name() + " " + protocol(), model, own.properties(), Binding.MAX_DRAWN_STATES);
   }
 
   @Override
@@ -366,7 +411,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
   /// the overridden constants (`set`) and the violated property (`violates`).
   CephBinding with(Config changed, SortedMap<String, String> set, @Nullable String violates) {
     var header = new TraceHeader(head.model(), head.protocol(), head.repairs(), set, violates);
-    return new CephBinding(file, changed, file.model(changed), header);
+    var invariants = changed.equals(config) ? own : own.with(changed);
+    return new CephBinding(file, changed, file.model(changed), header, invariants);
   }
 
   /// Whether the user selected `sound`, the protocol variant with all repairs.

@@ -1,5 +1,7 @@
 package tern.checker.ceph;
 
+import tern.checker.ceph.describe.KernelMachine;
+import java.util.stream.Stream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +65,7 @@ final class CephFuzzTarget implements FuzzTarget {
     // A situation is found as a violation of the invariant that it never occurs.
     List<Question<Cluster, Member>> questions =
         situation.isEmpty()
-            ? ClusterTarget.properties(ceph.model())
+            ? Stream.concat(ClusterTarget.properties(ceph.model()).stream(), ceph.own().questions().stream()).toList()
             : List.of(
                 Question.ofState(
                     situation, Question.Kind.INVARIANT, ceph.situation(situation).negate()));
@@ -72,6 +74,8 @@ final class CephFuzzTarget implements FuzzTarget {
             .filter(_ -> faults.isEmpty())
             .map(it -> FuzzCoverage.of(Manifest.installed().entry(ceph.name()).orElseThrow(), it))
             .orElse(null);
+    // A walk would record an error in the model's module as a violation.
+    ceph.own().requireEvaluable(new ValuePath(new KernelMachine(ceph.model()).initial(), List.of()));
     var census = coverageOfModel == null ? null : coverageOfModel.census();
     this.target =
         faults.isEmpty()
@@ -104,6 +108,7 @@ final class CephFuzzTarget implements FuzzTarget {
   @Override
   public TraceView view(String name, String cause, List<String> schedule) {
     var behaviour = target.behaviour(schedule);
+    ceph.own().requireEvaluable(behaviour);
     var fallbackHeadline =
         "After %s: %s".formatted(Text.count(schedule.size(), "step"), OneLine.of(name));
     if (target instanceof FaultyTarget faulty && FaultyTarget.fault(schedule).isPresent()) {
@@ -115,7 +120,7 @@ final class CephFuzzTarget implements FuzzTarget {
             !cause.isEmpty() && violated.equals(name) ? Optional.of(cause) : Optional.empty();
     var violates = KernelViolation.named(name).map(KernelViolation::name).orElse(null);
     var withViolationInHeader = ceph.with(ceph.config(), ceph.head().set(), violates);
-    var conclusion = TraceConclusions.of(ceph.model(), behaviour, repairs, fallbackHeadline);
+    var conclusion = TraceConclusions.of(ceph.model(), ceph.own().properties(), behaviour, repairs, fallbackHeadline);
     return withViolationInHeader.explainer().explain(behaviour, conclusion);
   }
 
@@ -125,7 +130,7 @@ final class CephFuzzTarget implements FuzzTarget {
       FaultyTarget faulty, List<String> schedule, ValuePath behaviour, String fallbackHeadline) {
     var violated =
         TraceConclusions.at(
-            behaviour.last(), faulty.violations(schedule), TraceConclusions.Repairs.NONE);
+            behaviour.last(), faulty.violations(schedule, ceph.own().properties()), TraceConclusions.Repairs.NONE);
     var conclusion =
         violated.bad() ? violated : new TraceConclusion(/* bad= */ false, fallbackHeadline);
     var explained = ceph.explainer().explain(behaviour, conclusion).explained();

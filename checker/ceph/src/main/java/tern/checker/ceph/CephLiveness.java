@@ -29,10 +29,6 @@ record CephLiveness(CephBinding binding, LivenessReport report) implements Comma
   @Override
   public ObjectNode json() {
     var json = report.json();
-    var skipped =
-        binding.onlyForTlc().stream()
-            .filter(it -> report.established().status(it) == Status.LEFT_OUT);
-    ResultJson.addIfAny(json, "notChecked", skipped.toList());
     warning().ifPresent(it -> json.putArray("warnings").add(it));
     return json;
   }

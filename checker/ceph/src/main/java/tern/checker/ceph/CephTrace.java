@@ -78,10 +78,7 @@ public record CephTrace(ExplainedTrace explained, Supplier<TraceDescription> des
             head.set(),
             violates ? head.violates() : null,
             head.revision());
-    return new CephTrace(
-        new ExplainedTrace(
-            stored, explained.config(), explained.behaviour(), explained.legend(), ending),
-        description);
+    return new CephTrace(explained.withHead(stored), description);
   }
 
   /// Whether a header names a violation. `NoAssertionInv` names every failed assertion.

@@ -1,5 +1,6 @@
 package tern.checker.ceph;
 
+import tern.checker.ceph.verdict.PropertyStatus.Status;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +50,17 @@ record HeaderCheck(CephBinding ceph) {
     var violated = trace.head().violates();
     if (violated != null && TraceEnding.properties().contains(violated)) {
       requireLivenessViolation(trace, behaviour, violated);
+    } else if (violated != null && ceph.own().names().contains(violated)) {
+      requireOwnViolation(trace, behaviour, violated);
     } else {
       HeaderValidation.requireViolation(trace, ceph.model(), behaviour);
+    }
+  }
+
+  private void requireOwnViolation(Trace trace, ValuePath behaviour, String invariant) {
+    if (ceph.replayed(behaviour).status(invariant) != Status.VIOLATED) {
+      throw new TraceFormatException(
+          trace.file(), trace.line(), "violates: " + invariant + " holds in every state of the trace");
     }
   }
 

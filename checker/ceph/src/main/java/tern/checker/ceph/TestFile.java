@@ -76,7 +76,14 @@ public final class TestFile implements Capabilities.TestWriter {
           "cannot write %s: a generated test needs a named topology from Shapes.tla, but %s defines its own"
               .formatted(file, ceph.file().path()));
     }
-    cases.add(new TestSource.Case(title, shape.text(), ceph.model(), KernelMachine.path(steps)));
+    var path = KernelMachine.path(steps);
+    var violated = ceph.own().firstViolations(path).keySet();
+    if (!violated.isEmpty() && KernelViolation.at(ceph.model(), path).isEmpty()) {
+      throw new UserError(
+          "the trace violates %s, which a generated test cannot evaluate; keep the trace, and use tern explain"
+              .formatted(String.join(", ", violated)));
+    }
+    cases.add(new TestSource.Case(title, shape.text(), ceph.model(), path));
   }
 
   @Override

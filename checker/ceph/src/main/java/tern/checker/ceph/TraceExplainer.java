@@ -1,5 +1,6 @@
 package tern.checker.ceph;
 
+import tern.checker.ceph.model.SpecProperties;
 import java.util.List;
 import java.util.Set;
 import tern.checker.binding.report.TraceConclusion;
@@ -26,14 +27,15 @@ public record TraceExplainer(CephBinding ceph) {
     var head = headWithAllRepairs();
     var legend = Legend.of(head, ceph.file().purpose().replace('\n', ' '), behaviour);
     var cautioned = ExplainedTrace.cautioned(ceph.head(), conclusion);
-    return new CephTrace(new ExplainedTrace(head, ceph.config(), behaviour, legend, cautioned));
+    return new CephTrace(new ExplainedTrace(head, ceph.config(), ceph.file().properties(), behaviour, legend, cautioned));
   }
 
   /// Explains a behaviour, and concludes with its violation, or with `headline` if there is no
   /// violation. The lines in `notes` come last.
   CephTrace explainViolation(ValuePath behaviour, String headline, List<String> notes) {
+    ceph.own().requireEvaluable(behaviour);
     var conclusion =
-        TraceConclusions.of(ceph.model(), behaviour, ceph.repairs(behaviour), headline);
+        TraceConclusions.of(ceph.model(), ceph.own().properties(), behaviour, ceph.repairs(behaviour), headline);
     return explain(behaviour, conclusion.with(notes));
   }
 
@@ -43,9 +45,16 @@ public record TraceExplainer(CephBinding ceph) {
     if (outcome instanceof TraceReplay.Divergence divergence) {
       return explain(behaviour, TraceConclusion.of(trace, divergence));
     }
-    var conclusion = new TraceEnding(ceph.model(), Set.of(), ceph.repairs(behaviour)).of(behaviour);
+    return explainWithUnchecked(behaviour, ceph.conclusion(behaviour, /* unfair= */ Set.of()));
+  }
+
+  /// Like [#explain], but also names the properties of the model's file that were left out.
+  CephTrace explainWithUnchecked(ValuePath behaviour, TraceConclusion conclusion) {
     var skipped =
-        ceph.onlyForTlc().stream().map("%s was not evaluated: only TLC can check it."::formatted);
+        ceph.file().properties().all().stream()
+            .map(SpecProperties.Named::name)
+            .filter(it -> !ceph.own().names().contains(it))
+            .map("%s was not evaluated: only tern check can do that."::formatted);
     return explain(behaviour, conclusion.with(skipped.toList()));
   }
 

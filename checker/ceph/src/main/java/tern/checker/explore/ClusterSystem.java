@@ -96,6 +96,15 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return nodes;
   }
 
+  /// Returns a node's name as the commands print it: `r0`, `monitor` or `c1`.
+  @Override
+  public String name(int node) {
+    if (isClient(node)) {
+      return clientLinks.client(node).toString();
+    }
+    return node == monitorNode() ? "monitor" : "r" + ranks.get(node);
+  }
+
   @Override
   public List<Link> links() {
     return links;

@@ -63,10 +63,11 @@ record CaseCheckRun(
   private void suggestCounterexample(CaseReport report) {
     var model = report.work().head().words();
     if (Browser.isTerminal()) {
-      CounterexamplePage.command(model, report.violations())
+      CounterexamplePage.command(model, report.violations(), report.work().properties().invariantNames())
           .ifPresent(it -> PageHint.print(it, command.out()));
     } else {
-      CounterexamplePage.search(model, report.violations())
+      // The report has already drawn the violation of an invariant of the model's file.
+      CounterexamplePage.search(model, report.violations(), /* own= */ List.of())
           .map(PageHint::diagram)
           .ifPresent(command::print);
     }

@@ -43,7 +43,7 @@ final class ConformCommand extends BindingCommand {
     }
     formats.check(json);
     var result =
-        bind(models.withoutTlcNote(), name)
+        bind(models, name)
             .conform(tlc.jar(), time.limits(Limits.NONE).time(), module.file, module.options());
     return new ResultPrinter(this, formats).print(result);
   }

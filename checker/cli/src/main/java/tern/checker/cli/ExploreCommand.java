@@ -32,7 +32,7 @@ import tern.tla.support.StatusLine;
     description = {
       "Checks properties in every reachable state.",
       "Visits every reachable state of a model, and checks the invariants, "
-          + "action properties and assertions. It does not check the liveness of a Ceph model: "
+          + "action properties and assertions, including each INVARIANT of a .cfg file. It does not check the liveness of a Ceph model: "
           + "see tern liveness. If a limit stops the search, prints the limit and a command to "
           + "continue. For your own Java class, also checks liveness if the search is complete. For "
           + "FILE.tla, TLC evaluates each state and checks each PROPERTY.",
@@ -106,6 +106,7 @@ final class ExploreCommand extends ProtocolCommand {
     onSpark = spark.check();
     if (onSpark) {
       refuseIf(OptionFilters.notOnSpark(), "%s cannot be combined with --spark");
+      models.skipOwnInvariants();
     }
     Units.within("--threads", threads, 1, MAX_THREADS);
     var _ = limitOptions.earlyStop(); // validate before any file is written

@@ -172,6 +172,7 @@ final class FuzzCommand extends ProtocolCommand {
     Units.within("--scale", scale, 1, MAX_SCALE);
     if (spark.wanted()) {
       refuseIf(OptionFilters.notOnSpark(), "%s does not run on Spark");
+      models.skipOwnInvariants();
     }
     if (findings) {
       allowOnly("--findings", List.of("--events", "--scheduler", "--json"));

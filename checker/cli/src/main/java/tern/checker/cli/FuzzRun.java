@@ -232,12 +232,14 @@ final class FuzzRun {
   private boolean finishReport(List<String> warnings) {
     traces.keySet().stream().sorted(target.order()).forEach(this::summarise);
     if (task.binding() instanceof CephBinding ceph) {
+      var where = "at every step of these walks";
       report.establish(
           ceph.established()
               .within(
                   new Bounds(
                       ceph.model(), task.faults(), task.faults().isEmpty() ? 0 : task.maxFaults()))
-              .sampled(_ -> task.seeksViolations(), "at every step of these walks"));
+              .sampled(_ -> task.seeksViolations(), where)
+              .sampledOwn(task.seeksViolations() ? ceph.own().names() : List.of(), where));
     }
     var fields = FuzzReport.fields();
     task.faults().stream().map(Fault::toString).forEach(fields.putArray("network")::add);
@@ -261,8 +263,9 @@ final class FuzzRun {
             "(%s), found at event %,d",
             found.shortest() ? "shortest" : "shrunk from " + found.raw().schedule().size(),
             found.raw().events());
-    boolean hasRepairs = !task.binding().protocol().isEmpty();
-    if (task.seeksViolations() && found.cause().isEmpty() && hasRepairs) {
+    boolean triedRepairs =
+        task.binding() instanceof CephBinding ceph && !ceph.own().names().contains(found.name());
+    if (task.seeksViolations() && found.cause().isEmpty() && triedRepairs) {
       details += "\n  no single repair removes it";
     }
     var fields = FuzzReport.fields();

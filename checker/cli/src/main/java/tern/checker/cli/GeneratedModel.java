@@ -15,7 +15,7 @@ final class GeneratedModel {
   /// Parsing those options needs a `.cfg` file. A generated cluster has none, so this method uses
   /// the file of the built-in model `handover`.
   static CephBinding of(ModelOptions options, ClusterSize size, TraceHeader header) {
-    var template = options.configure("handover", header);
+    var template = options.choose("handover", header);
     var head = template.head();
     if (head.set().containsKey("Shape")) {
       throw new UserError(size + " is a generated cluster, so its Shape cannot be set");

@@ -59,7 +59,7 @@ final class LivenessCommand extends BindingCommand {
   private List<FairSource> without = new ArrayList<>();
 
   @Mixin private TimeOption time = new TimeOption();
-  @Mixin private ModelOptions models = new ModelOptions().withoutTlcNote();
+  @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override

@@ -273,6 +273,9 @@ public final class Main {
               StopException _,
               TooLargeException _ ->
               String.valueOf(e.getMessage());
+          // A search wraps the exceptions of its threads.
+          case RuntimeException _ when e.getCause() instanceof UserError cause ->
+              String.valueOf(cause.getMessage());
           case StackOverflowError _ ->
               "the input is nested too deeply; simplify it, or enlarge the stack with TERN_OPTS=-Xss...";
           default -> "internal error: " + e + (debug ? "" : " (run with --debug for details)");

@@ -1,5 +1,7 @@
 package tern.checker.cli;
 
+import tern.checker.ceph.own.OwnInvariants;
+import tern.checker.ceph.own.InvariantEvaluator;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +29,8 @@ import tern.tla.UserError;
 import tern.tla.support.FilesInUse;
 import tern.tla.trace.TraceHeader;
 
-/// The options `--protocol`, `--repair` and `--set` of the commands that take a model.
+/// The options `--protocol`, `--repair` and `--set` of the commands that take a model. They own
+/// the TLC that evaluates the invariants of a user's model, until the command closes them.
 public final class ModelOptions {
   /// The values of `--protocol`, for the help of each command that takes it.
   static final String PROTOCOLS =
@@ -63,12 +66,12 @@ public final class ModelOptions {
   @Spec(Target.MIXEE)
   private @Nullable CommandSpec command;
 
-  /// Whether the note on properties that only TLC can check is unwanted, or was printed already.
-  private boolean suppressTlcNote;
+  private final InvariantEvaluator evaluator = new InvariantEvaluator(it -> note(Plain.of(it)));
+  private boolean skipsOwnInvariants;
 
   /// Returns the model with the given name or file path, with only `set` applied.
   public static CephBinding with(String name, SortedMap<String, String> set) {
-    return new ModelOptions().configure(name, TraceHeader.ofModel(name, set));
+    return new ModelOptions().choose(name, TraceHeader.ofModel(name, set));
   }
 
   /// Returns the model with the given name or file path, with the options applied.
@@ -79,21 +82,6 @@ public final class ModelOptions {
   /// Returns the name that selects the model that `file` refers to as `model`.
   String resolve(String model, Path file) {
     return ModelPath.resolve(model, file, text -> note(Plain.of(text)));
-  }
-
-  /// Returns the named model. The settings come from `header`, and the command-line options
-  /// override them. If the model has properties that only TLC can check, prints a note about them,
-  /// at most once per command.
-  CephBinding choose(String name, TraceHeader header) {
-    var chosen = configure(name, header);
-    var tlcOnly = chosen.file().properties().all();
-    if (!tlcOnly.isEmpty() && !suppressTlcNote) {
-      suppressTlcNote = true;
-      note(
-          "%s: skipping %s, which only tern check and tern conform evaluate"
-              .formatted(tlcOnly.getFirst().place(), chosen.file().properties().names()));
-    }
-    return chosen;
   }
 
   /// Whether the command line has the option `name`.
@@ -117,15 +105,18 @@ public final class ModelOptions {
     return name.startsWith("-") ? "./" + name : name;
   }
 
-  /// Suppresses the note that some of a model's properties can only be checked by TLC. Commands
-  /// that run TLC, or that check some of these properties in another way, call this.
-  ModelOptions withoutTlcNote() {
-    suppressTlcNote = true;
-    return this;
+  /// Makes the models that are chosen from now on leave out the invariants of their files.
+  void skipOwnInvariants() {
+    skipsOwnInvariants = true;
+  }
+
+  /// Ends TLC, if a model's invariants have started it.
+  void close() {
+    evaluator.close();
   }
 
   /// Reads the named model, and applies first the settings in `header` and then the options.
-  CephBinding configure(String name, TraceHeader header) {
+  CephBinding choose(String name, TraceHeader header) {
     refuseClassOrExample(name);
     FilesInUse.reading(
         Installation.models().resolve("manifest.json")); // read later for the expected results
@@ -143,7 +134,12 @@ public final class ModelOptions {
             List.copyOf(allRepairs),
             changes,
             header.violates());
-    return new CephBinding(file, config, file.model(config), head);
+    // Without a command, nobody would close the evaluator.
+    var own =
+        skipsOwnInvariants || command == null
+            ? OwnInvariants.NONE
+            : OwnInvariants.of(file.properties(), config, evaluator);
+    return new CephBinding(file, config, file.model(config), head, own);
   }
 
   /// Throws a [UserError] if `name` is no model, but is a class or resembles an example.

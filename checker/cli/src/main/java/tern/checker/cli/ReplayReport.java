@@ -1,5 +1,6 @@
 package tern.checker.cli;
 
+import tern.checker.ceph.verdict.PropertyStatus.Status;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +66,12 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
                 binding.implementation(),
                 loopClause(outcome.behaviour())));
     if (binding instanceof CephBinding ceph) {
-      lines.addAll(Summary.ofTrace(ceph.established()));
+      var established = ceph.replayed(outcome.behaviour());
+      established
+          .own()
+          .filter(it -> it.status() == Status.VIOLATED)
+          .forEach(it -> lines.add("✗ %s is violated %s.".formatted(it.name(), it.note())));
+      lines.addAll(Summary.ofTrace(established));
     }
     return lines;
   }
@@ -134,6 +140,11 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
       }
     }
     warnings().forEach(it -> json.withArray("warnings").add(it));
-    return binding instanceof CephBinding ceph ? ceph.established().addTo(json) : json;
+    if (!(binding instanceof CephBinding ceph)) {
+      return json;
+    }
+    return outcome instanceof TraceReplay.Agreement(var behaviour)
+        ? ceph.replayed(behaviour).addTo(json)
+        : ceph.established().addTo(json);
   }
 }

@@ -1,5 +1,8 @@
 package tern.checker.cli;
 
+import java.util.Objects;
+import java.util.TreeSet;
+import tern.checker.binding.Installation;
 import static java.util.stream.Collectors.joining;
 
 import java.nio.file.Path;
@@ -26,6 +29,7 @@ import tern.tla.trace.TraceHeader;
 record SavedModel(CephBinding chosen, boolean current) {
   private static final String CODE = "code";
   private static final String CONSTANTS = "constants";
+  private static final String INVARIANT = "invariant ";
   private static final String MODEL = "model";
   private static final String PROTOCOL = "protocol";
   private static final String REPAIRS = "repairs";
@@ -44,7 +48,18 @@ record SavedModel(CephBinding chosen, boolean current) {
     identity.put(PROTOCOL, String.valueOf(head.protocol()));
     identity.put(REPAIRS, String.join("\n", head.repairs()));
     identity.put(SET, lines(head.set()));
+    if (chosen instanceof CephBinding ceph) {
+      identity.putAll(invariants(ceph));
+    }
     return identity;
+  }
+
+  /// Returns an entry of the metadata for each invariant that the model's file adds.
+  private static SortedMap<String, String> invariants(CephBinding ceph) {
+    var entries = new TreeMap<String, String>();
+    var texts = ceph.file().properties().invariantTexts(Installation.spec());
+    texts.forEach((name, text) -> entries.put(INVARIANT + name, text));
+    return entries;
   }
 
   private static String lines(Map<String, ?> map) {
@@ -67,7 +82,7 @@ record SavedModel(CephBinding chosen, boolean current) {
   }
 
   /// Returns the model that was being explored when a checkpoint was saved. Throws a [UserError] if
-  /// the model's constants now differ from the saved ones, because of the command line or an edit
+  /// the model's constants or invariants now differ from the saved ones, because of the command line or an edit
   /// to the model file.
   ///
   /// @param name the model named on the command line; empty if there is none
@@ -93,7 +108,25 @@ record SavedModel(CephBinding chosen, boolean current) {
       now.remove("Repairs"); // `sound` means all repairs, and a release may add some
     }
     requireSame(path, before, now);
+    if (current) {
+      requireSameInvariants(path, saved, invariants(chosen));
+    }
     return new SavedModel(chosen, current);
+  }
+
+  private static void requireSameInvariants(
+      Path path, SortedMap<String, String> saved, SortedMap<String, String> now) {
+    var keys = new TreeSet<>(now.keySet());
+    saved.keySet().stream().filter(it -> it.startsWith(INVARIANT)).forEach(keys::add);
+    for (var key : keys) {
+      var before = saved.get(key);
+      if (!Objects.equals(before, now.get(key))) {
+        var change = now.containsKey(key) ? "has changed" : "has been removed";
+        throw new UserError(
+            "%s belongs to a different model: the %s %s; restore the model's files, or start a new search"
+                .formatted(path, key, before == null ? "has been added" : change));
+      }
+    }
   }
 
   private static boolean isSound(TraceHeader head) {

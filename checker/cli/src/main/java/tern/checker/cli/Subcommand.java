@@ -34,6 +34,11 @@ abstract class Subcommand implements Callable<Integer> {
       return run() ? Main.HOLDS : Main.VIOLATED;
     } finally {
       out().flush();
+      for (var mixin : spec.mixins().values()) {
+        if (mixin.userObject() instanceof ModelOptions models) {
+          models.close();
+        }
+      }
     }
   }
 

@@ -13,7 +13,7 @@ final class SymmetryOption {
       names = "--symmetry",
       description =
           "If you name a Java class that declares a symmetry: explore only one out of each set of "
-              + "equivalent states. Refused with a liveness property or a comparison with a spec "
+              + "equivalent states. Liveness properties are then not checked, and a comparison with a spec is refused "
               + "(default: explore every state).")
   boolean wanted;
 

@@ -1,5 +1,6 @@
 package tern.checker.cli;
 
+import java.util.HashSet;
 import java.nio.file.Path;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.CephBinding;
@@ -54,7 +55,9 @@ record TraceModel(ModelOptions options) {
   /// given, uses that set and prints a note.
   CephBinding bestFitting(String name, Trace trace) {
     var chosen = asRecorded(name, trace);
-    HeaderValidation.requireNames(trace, chosen.model(), TraceEnding.properties());
+    var violable = new HashSet<>(TraceEnding.properties());
+    violable.addAll(chosen.own().names());
+    HeaderValidation.requireNames(trace, chosen.model(), violable);
     if (options.isGiven("--protocol")
         || ModelOptions.recordedProtocol(trace.head()) != Protocol.SOUND) {
       return chosen;

@@ -131,6 +131,7 @@ final class ValidateCommand extends Subcommand {
     var jar = tlc.jar();
     if (kernelOnly) {
       ignore("--tlc", "--kernel-only skips TLC");
+      models.skipOwnInvariants();
     }
     return file.toString().equals("-")
         ? validate("stdin", System.in, jar)
@@ -181,7 +182,7 @@ final class ValidateCommand extends Subcommand {
         generatedSize
             .map(it -> GeneratedModel.of(models, it, header.head()))
             .orElseGet(() -> new TraceModel(models).asRecorded(name, header));
-    var validator = new Validator(chosen.model(), log, mode);
+    var validator = new Validator(chosen.model(), chosen.own().strictProperties(), log, mode);
     var rejected = firstRejectedByKernel(validator, chosen);
     var warning =
         rejected.isEmpty() ? checkHeader(log, chosen, validator) : Optional.<String>empty();

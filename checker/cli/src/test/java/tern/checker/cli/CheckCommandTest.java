@@ -249,14 +249,7 @@ class CheckCommandTest {
     assertContains("1 case with 1 violation", outcome);
     var trace = home.file("way.ndjson").toString();
     assertEquals(0, MainTest.tern("find", "tiny", "r0 exporting /a", "--trace", trace).status());
-    assertContains("IdleInv was not evaluated", MainTest.tern("explain", trace));
-    var explored = MainTest.tern("explore", "tiny", "--json");
-    assertEquals(0, explored.status());
-    assertContains("\"notChecked\":[\"IdleInv\"]", explored);
-    assertEquals(
-        "tern: %s:11: skipping IdleInv, which only tern check and tern conform evaluate\n"
-            .formatted(home.file("spec/models/tiny.cfg")),
-        explored.err());
+    assertContains("✗ IdleInv is violated.", MainTest.tern("explain", trace));
   }
 
   @Test

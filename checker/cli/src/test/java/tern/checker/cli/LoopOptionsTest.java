@@ -56,7 +56,7 @@ final class LoopOptionsTest {
   @Test
   void aLoopIsReportedAsNotReduced() {
     var loop = behaviour(OptionalInt.of(0));
-    var reduction = Reduction.of(CLIENT.model(), loop);
+    var reduction = Reduction.of(CLIENT.model(), List.of(), loop);
     assertEquals(loop, reduction.behaviour());
     assertEquals(List.of("Not reduced"), List.of(reduction.sentence().split(":", 2)).subList(0, 1));
   }

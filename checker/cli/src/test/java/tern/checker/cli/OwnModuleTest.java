@@ -22,9 +22,6 @@ import tern.kernel.cluster.Shapes;
 /// Tests a model whose topology and invariant are defined in a TLA+ module beside its `.cfg` file.
 @Isolated
 final class OwnModuleTest {
-  private static final String NOTE =
-      "tern: Home.cfg:8: skipping OneFreezeInv, which only tern check and tern conform evaluate\n";
-
   private final Path directory;
   private final TemporaryHome home;
 
@@ -118,10 +115,11 @@ final class OwnModuleTest {
 
   @Test
   void aTraceCarriesTheTopology() throws IOException {
+    home.replace("Home.cfg", "INVARIANT OneFreezeInv", "");
     var file = home.file("K1.tla");
     for (int i = 0; i < 2; i++) { // the second run may overwrite the first run's files
       var words = new String[] {"r1 owns /home", "--format", "tla", "--output", file.toString()};
-      assertEquals(new Outcome(0, "", NOTE), tern("find", words));
+      assertEquals(new Outcome(0, "", ""), tern("find", words));
     }
     assertTrue(Files.readString(file).contains("\nTernShape == [caps |-> {}, "));
     assertTrue(Files.readString(home.file("K1.cfg")).contains("\n  Shape <- TernShape\n"));
@@ -193,6 +191,7 @@ final class OwnModuleTest {
   @Tag("exhaustive")
   void anUnusableModuleNameIsReportedWithItsLine(String name, String message) throws IOException {
     // Caches the value of HomeTree, which the renamed module must not reuse.
+    home.replace("Home.cfg", "INVARIANT OneFreezeInv", "");
     assertEquals(0, tern("explore").status());
     Files.move(home.file("Home.tla"), home.file(name + ".tla"));
     Files.move(home.file("Home.cfg"), home.file(name + ".cfg"));
@@ -214,6 +213,7 @@ final class OwnModuleTest {
   void anOperatorCannotDependOnAConstantThatTheModelChanges() {
     home.replace("Home.tla", "Number == 7", "Half == MaxWaiters \\div 2\nNumber == Half + 1");
     home.replace("Home.cfg", "Shape <- HomeTree", "Shape = \"one\" MaxStops <- Number");
+    home.replace("Home.cfg", "INVARIANT OneFreezeInv", "");
     assertEquals(0, tern("find", "r0 owns /a").status());
     assertRefused(
         "Home.cfg:4: the operator for MaxStops depends on MaxWaiters",
@@ -226,7 +226,7 @@ final class OwnModuleTest {
     home.replace("Home.cfg", "Shape <- HomeTree", "Shape = \"one\"");
     var text = Files.readString(Installation.spec().resolve("Migration.tla"));
     home.write("Migration.tla", text.replace("\nSpec ==", "\n(* a comment *)\nSpec =="));
-    assertEquals(0, tern("find", "r0 owns /a").status());
+    assertEquals(0, tern("check", "--kernel-only", "--protocol", "sound").status());
     home.write("Migration.tla", text.replace("\nSpec ==", "\nSpec == FALSE /\\"));
     assertRefused("Migration.tla differs from the spec's module", tern("find", "r0 owns /a"));
   }

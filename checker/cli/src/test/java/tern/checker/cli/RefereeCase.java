@@ -34,7 +34,7 @@ final class RefereeCase {
   /// The largest model for which a user's file may name a property that needs TLC.
   private static final int MAX_STATES_FOR_TLC = 400;
 
-  /// Few files name a property, because every command then spends a second on parsing the spec.
+  /// Few files name a property, because most commands then start TLC.
   private static final int CASES_PER_OWN_PROPERTY = 30;
 
   private static final List<List<String>> CHANGES =
@@ -55,8 +55,13 @@ final class RefereeCase {
       ---- MODULE Own ----
       EXTENDS Liveness
       NoImportInv == \\A r \\in Ranks : DOMAIN mds[r].imports = {}
+      ShortQueuesInv == \\A p, r \\in Ranks : Len(net[p][r]) <= 1
+      KnownPeerInv == \\A r \\in Ranks : \\A d \\in DOMAIN mds[r].exports : mds[r].exports[d].peer # r
       ====
       """;
+
+  /// The invariants of [#MODULE]: one that is false early, one that may be false, and a true one.
+  static final List<String> INVARIANTS = List.of("NoImportInv", "ShortQueuesInv", "KnownPeerInv");
 
   final SplittableRandom random;
   final Path directory;
@@ -126,7 +131,9 @@ final class RefereeCase {
         Files.writeString(directory.resolve("Own.tla"), MODULE);
         text =
             text.replace("SPECIFICATION Spec", "SPECIFICATION FairSpec")
-                + pick(List.of("PROPERTY ExportEndsProp", "INVARIANT NoImportInv"), random);
+                + pick(List.of("PROPERTY ExportEndsProp\n", ""), random)
+                + "INVARIANT "
+                + pick(INVARIANTS, random);
       }
       return Files.writeString(directory.resolve("Own.cfg"), text).toString();
     } catch (IOException e) {
@@ -135,7 +142,12 @@ final class RefereeCase {
   }
 
   CephBinding binding() {
-    return new ModelOptions().configure(requireNonNull(head.model()), head);
+    return new ModelOptions().choose(requireNonNull(head.model()), head);
+  }
+
+  /// Returns the invariants that the model's file adds.
+  List<String> ownInvariants() {
+    return needsTlc ? binding().file().properties().invariantNames() : List.of();
   }
 
   /// Returns the arguments that select the model, followed by its options.

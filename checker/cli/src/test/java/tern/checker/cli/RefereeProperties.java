@@ -38,7 +38,7 @@ class RefereeProperties {
       Pattern.compile("(?m)(?::|run) (?:checker/)?tern ((?:check|explore|find|liveness) .*)$");
 
   private static final Pattern REPAIR = Pattern.compile("(?m)^  Repair (\\w+)");
-  private static final String[] FUZZING = {"--events", "500", "--random-seed", "1"};
+  static final String[] FUZZING = {"--events", "500", "--random-seed", "1"};
 
   /// Leaves so few frequent events that a short walk reaches a stop or a failure.
   private static final String LITTLE_LOAD =
@@ -133,7 +133,7 @@ class RefereeProperties {
       if (!predicate.isEmpty()) {
         var ending = drawn.run("find", predicate).out();
         // Of several violations in the last state, the diagram does not say which a repair is for.
-        if (ending.lines().filter(it -> it.startsWith("✗")).noneMatch(it -> it.contains(" ✗ "))) {
+        if (ending.lines().filter(it -> it.startsWith("✗")).count() == 1) {
           var repair = REPAIR.matcher(ending).results().map(it -> it.group(1)).findFirst();
           var trace = drawn.json("find", predicate).get("trace");
           requireRemoval(repair.orElse(""), name(violation), trace, drawn);

@@ -24,6 +24,7 @@ record VerdictComparison(RefereeCase drawn) {
     assertAll(
         this::checkAndExploreFindTheSameViolations,
         this::findReachesExactlyTheViolations,
+        this::everyCommandDecidesTheInvariantsOfTheFile,
         this::fewestFaultsCountsEveryCrash,
         this::livenessContradictsCheckOnlyByAnExemption,
         this::livenessSaysWhichTasksNeverBegin,
@@ -36,7 +37,7 @@ record VerdictComparison(RefereeCase drawn) {
     return switch (KernelViolation.named(violated).orElse(null)) {
       case KernelViolation.Death _ -> "any aborted on " + violated;
       case KernelViolation.Broken _ -> violated + " fails";
-      case null, default -> "";
+      case null, default -> RefereeCase.INVARIANTS.contains(violated) ? violated + " fails" : "";
     };
   }
 
@@ -57,7 +58,7 @@ record VerdictComparison(RefereeCase drawn) {
     return result
         .get("violations")
         .valueStream()
-        .filter(it -> KernelViolation.named(name(it)).isPresent())
+        .filter(it -> !name(it).equals("ExportEndsProp"))
         .map(it -> name(it) + " " + it.get("steps"))
         .toList();
   }
@@ -99,6 +100,25 @@ record VerdictComparison(RefereeCase drawn) {
     var missed = drawn.run("find", predicate, "--fewest-faults", "--json");
     assertEquals(1, missed.status(), predicate);
     assertEquals(states(), parse(missed).get("states").asInt(), "the states searched by find");
+  }
+
+  private void everyCommandDecidesTheInvariantsOfTheFile() {
+    for (var invariant : drawn.ownInvariants()) {
+      var status = "/established/properties/" + invariant;
+      var byTlc = drawn.json("check").at(status).asString();
+      assertEquals(byTlc, drawn.json("explore").at(status).asString());
+      var fuzzed = drawn.json("fuzz", RefereeProperties.FUZZING).at(status).asString();
+      assertTrue(fuzzed.equals("sampled") || fuzzed.equals(byTlc), "fuzz: " + fuzzed);
+      assertEquals("left out", drawn.json("liveness").at(status).asString());
+      if (byTlc.equals("violated")) {
+        var trace = drawn.directory.resolve("own.ndjson").toString();
+        assertEquals(0, drawn.run("find", invariant + " fails", "--trace", trace).status());
+        for (var command : List.of("validate", "replay")) {
+          var result = parse(drawn.tern(List.of(command, trace, "--json")));
+          assertEquals("violated", result.at(status).asString(), command);
+        }
+      }
+    }
   }
 
   private void fewestFaultsCountsEveryCrash() {

@@ -1,5 +1,6 @@
 package tern.checker.tlc;
 
+import tern.checker.engine.Internal;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -41,16 +42,27 @@ public final class ModuleNames {
     }
   }
 
-  /// Returns the names of TLC's standard modules and of the modules in `directory`. The set ignores
-  /// case, as some file systems do.
-  public static Set<String> taken(Path directory) {
+  /// Returns the names of TLC's standard modules. The set ignores case, as some file systems do.
+  @Internal
+  public static Set<String> standard() {
     var names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    try (var jar = new ZipFile(TlcJar.bundled().path().toFile());
-        var modules = Files.newDirectoryStream(directory, "*" + SUFFIX)) {
+    var path = TlcJar.bundled().path();
+    try (var jar = new ZipFile(path.toFile())) {
       jar.stream()
           .map(entry -> STANDARD.matcher(entry.getName()))
           .filter(matcher -> matcher.matches())
           .forEach(matcher -> names.add(matcher.group(1)));
+    } catch (IOException e) {
+      throw TextFiles.unreadable(path.toString(), e);
+    }
+    return names;
+  }
+
+  /// Returns the names of TLC's standard modules and of the modules in `directory`. The set ignores
+  /// case, as some file systems do.
+  public static Set<String> taken(Path directory) {
+    var names = standard();
+    try (var modules = Files.newDirectoryStream(directory, "*" + SUFFIX)) {
       for (var module : modules) {
         var name = String.valueOf(module.getFileName());
         names.add(name.substring(0, name.length() - SUFFIX.length()));

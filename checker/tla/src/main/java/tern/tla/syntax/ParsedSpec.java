@@ -132,14 +132,19 @@ public final class ParsedSpec {
     return exported;
   }
 
-  /// Returns an imported file that hides a module of the library, from which it differs in more
+  /// Returns the names of the modules that the root imports, directly or through others.
+  public Set<String> importedModules() {
+    return Set.copyOf(exports.keySet());
+  }
+
+  /// Returns the imported files that hide a module of the library, from which they differ in more
   /// than comments and layout.
-  public Optional<Path> editedCopy() {
+  public List<Path> editedCopies() {
     Function<Path, List<String>> tokens = it -> ParsedModule.tokens(ParsedModule.read(it).text());
     return copies.stream()
         .filter(files -> files.size() > 1 && files.stream().map(tokens).distinct().count() > 1)
         .map(List::getFirst)
-        .findFirst();
+        .toList();
   }
 
   /// Parses a file, and reads its module as [#readModule] does.

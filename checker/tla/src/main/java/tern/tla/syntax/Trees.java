@@ -1,5 +1,7 @@
 package tern.tla.syntax;
 
+import java.util.ArrayList;
+import java.util.Set;
 import java.util.List;
 import java.util.stream.Stream;
 import tern.checker.value.Value;
@@ -8,6 +10,8 @@ import tla2sany.st.TreeNode;
 
 /// Queries on SANY's syntax trees.
 final class Trees {
+  private static final Set<String> OPTIONAL_PARTS = Set.of("N_IdPrefix", "N_Extends", "N_Body");
+
   private Trees() {}
 
   /// Returns the children of one kind, such as `N_Body`.
@@ -21,9 +25,19 @@ final class Trees {
 
   /// Returns the tokens, without the empty nodes for optional parts.
   static Stream<TreeNode> tokens(TreeNode node) {
-    return node.heirs().length == 0
-        ? Stream.of(node).filter(it -> !it.getImage().matches("N_(IdPrefix|Extends|Body)"))
-        : Stream.of(node.heirs()).flatMap(Trees::tokens);
+    var tokens = new ArrayList<TreeNode>();
+    addTokens(node, tokens);
+    return tokens.stream();
+  }
+
+  private static void addTokens(TreeNode node, List<TreeNode> tokens) {
+    var parts = node.heirs();
+    if (parts.length == 0 && !OPTIONAL_PARTS.contains(node.getImage())) {
+      tokens.add(node);
+    }
+    for (var part : parts) {
+      addTokens(part, tokens);
+    }
   }
 
   /// Returns the source text, with one space in place of any comments and whitespace.

@@ -28,7 +28,7 @@ import tern.tla.support.StatusLine;
     name = "bench",
     description = {
       "Benchmarks TLC and the Java explorer on the same models.",
-      "Also measures how the number of states grows with a bound, and the speed of users' protocols and specs.",
+      "Also measures how the number of states grows with a bound, and the speed of users' protocols, specs and invariants.",
       "A run takes about twenty minutes and needs an otherwise idle machine.",
       "Exit code: 0 success; 2 bad input, or TLC and the explorer disagree.",
     },
@@ -50,7 +50,7 @@ public final class BenchCommand implements ToolCommand {
   @Option(
       names = "--state-machine",
       description =
-          "Benchmark only state machines, actors and a TLA+ spec, which takes a few minutes.")
+          "Benchmark only state machines, actors, a TLA+ spec and a user's invariant, which takes a few minutes.")
   private boolean stateMachine;
 
   @Mixin private TlcOption tlc = new TlcOption();

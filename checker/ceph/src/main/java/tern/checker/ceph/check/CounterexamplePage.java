@@ -16,8 +16,10 @@ public final class CounterexamplePage {
   /// Returns the arguments that show the first of `violations` that the kernel can show.
   ///
   /// @param model the arguments that select the model
-  public static Optional<String> command(String model, List<Counterexample> violations) {
-    return ofKernel(violations).findFirst().map(it -> command(model, it));
+  /// @param own the names of the invariants that the model's file adds
+  public static Optional<String> command(
+      String model, List<Counterexample> violations, List<String> own) {
+    return ofKernel(violations).findFirst().map(it -> command(model, it, own));
   }
 
   /// Leaves out the violations of the kernel's properties that only the spec has.
@@ -28,23 +30,26 @@ public final class CounterexamplePage {
 
   /// Returns the arguments that draw, as text, the first of `violations` that `tern find` can
   /// search for.
-  public static Optional<String> search(String model, List<Counterexample> violations) {
+  public static Optional<String> search(String model, List<Counterexample> violations, List<String> own) {
     return ofKernel(violations)
-        .flatMap(it -> situation(it.property()).stream())
+        .flatMap(it -> situation(it.property(), own).stream())
         .findFirst()
         .map(it -> "find %s '%s'".formatted(model, it));
   }
 
-  private static String command(String model, Counterexample violation) {
+  private static String command(String model, Counterexample violation, List<String> own) {
     var steps = violation.trace().stream().map(Actions::text).toList();
-    return situation(violation.property())
+    return situation(violation.property(), own)
         .map(it -> "find %s %s --format html".formatted(model, Shell.quoted(it)))
         .orElse("page %s --steps %s".formatted(model, Shell.quoted(String.join(";", steps))));
   }
 
   /// Returns a predicate with which `tern find` can search for a violation. Returns empty unless
-  /// the violation is of an assertion or of one of the kernel's invariants.
-  private static Optional<String> situation(String property) {
+  /// the violation is of an assertion or of an invariant.
+  private static Optional<String> situation(String property, List<String> own) {
+    if (own.contains(property)) {
+      return Optional.of(property + " fails");
+    }
     return KernelViolation.named(property)
         .filter(it -> !(it instanceof Forbidden))
         .map(it -> it instanceof Death ? "any aborted on " + property : property + " fails");

@@ -1,5 +1,7 @@
 package tern.checker.ceph.check;
 
+import static java.util.stream.Collectors.partitioningBy;
+import tern.checker.ceph.verdict.PropertyStatus;
 import static java.util.stream.Collectors.joining;
 import static tern.checker.binding.report.Units.number;
 
@@ -29,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// The report of `tern explore` on one model, as text and as JSON.
 public final class ExploreReport implements CommandResult {
   private final Binding<Cluster, ?, Event> binding;
-  private final List<String> notChecked;
+  private final List<String> ownNames;
   private final StateGraph<Cluster, Event> graph;
   private final StateGraph.Extent extent;
   private final double seconds;
@@ -41,22 +43,22 @@ public final class ExploreReport implements CommandResult {
   /// Evaluates an exploration.
   ///
   /// @param start the verdict to which the results are added
-  /// @param notChecked the properties of the model's file that only TLC can check
+  /// @param ownNames the invariants of the model's file that the search has evaluated
   public ExploreReport(
       Binding<Cluster, ?, Event> binding,
       StateGraph<Cluster, Event> graph,
       Established start,
-      List<String> notChecked,
+      List<String> ownNames,
       double seconds) {
     this.binding = binding;
-    this.notChecked = notChecked;
+    this.ownNames = ownNames;
     this.graph = graph;
     this.extent = graph.extent();
     this.seconds = seconds;
     this.properties = PropertyResults.properties(graph);
     this.violations = PropertyResults.violations(graph);
     this.memory = new MemoryReport(graph);
-    this.established = start.searched(properties);
+    this.established = start.sampledOwn(ownNames, Established.BEFORE_LIMIT).searched(properties);
   }
 
   /// Returns the text of one violation, unless the report has no violation of that name.
@@ -86,12 +88,12 @@ public final class ExploreReport implements CommandResult {
 
   @Override
   public Optional<String> pageCommand() {
-    return CounterexamplePage.command(binding.arguments(), violations);
+    return CounterexamplePage.command(binding.arguments(), violations, ownNames);
   }
 
   @Override
   public Optional<String> diagramCommand() {
-    return CounterexamplePage.search(binding.arguments(), violations);
+    return CounterexamplePage.search(binding.arguments(), violations, ownNames);
   }
 
   @Override
@@ -117,14 +119,26 @@ public final class ExploreReport implements CommandResult {
     return CommandResult.text(lines.stream().map(Plain::of).toList());
   }
 
-  /// Returns a line that counts the properties that hold, unless the search is incomplete.
+  /// Returns a line for each decided invariant of the model's file, and one that counts the
+  /// built-in properties that hold.
   private List<String> holdingSummary() {
-    long count = established.properties().stream().filter(it -> it.status().isTrue()).count();
-    if (count == 0) {
-      return List.of();
+    var holding =
+        established.properties().stream()
+            .filter(it -> it.status().isTrue())
+            .collect(partitioningBy(PropertyStatus::isOwn));
+    var lines = new ArrayList<String>();
+    violations.stream()
+        .map(Counterexample::property)
+        .filter(ownNames::contains)
+        .forEach(it -> lines.add("✗ " + it + " is violated."));
+    holding.get(true).forEach(it -> lines.add(it.name() + " holds in every state."));
+    if (!holding.get(false).isEmpty()) {
+      boolean allHold = violations.stream().allMatch(it -> ownNames.contains(it.property()));
+      lines.add(
+          "%s %s built-in properties hold in the Java code."
+              .formatted(allHold ? "All" : "The other", holding.get(false).size()));
     }
-    var subject = holds() ? "All" : "The other";
-    return List.of("%s %s built-in properties hold in the Java code.".formatted(subject, count));
+    return lines;
   }
 
   private List<String> statistics() {
@@ -183,7 +197,6 @@ public final class ExploreReport implements CommandResult {
     json.set("properties", ReportJson.properties(properties));
     json.set("memory", memory.json());
     json.set("violations", ReportJson.violationsWithoutRepairs(violations));
-    ResultJson.addIfAny(json, "notChecked", notChecked);
     return established.addTo(json);
   }
 }

@@ -26,8 +26,12 @@ record Field(Component component, Codec codec, @Nullable Value defaultValue) {
     return defaultValue != null && record.get(new Str(name())).isEmpty();
   }
 
+  @Nullable Object valueIn(Object owner) {
+    return component.accessor().apply(owner);
+  }
+
   Value encode(Object owner) {
-    return codec.encode(component.accessor().apply(owner));
+    return codec.encode(valueIn(owner));
   }
 
   /// Returns the encoded value of this field in `owner`, or null if the TLA+ record omits the

@@ -1,5 +1,7 @@
 package tern.checker.ceph.codec;
 
+import java.util.Optional;
+import java.util.function.BiFunction;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
@@ -20,10 +22,11 @@ import tern.tla.trace.ValueSchema;
 final class RecordCodec implements Codec {
   private final List<Field> fields;
   private final Tag tag;
+  private final Value tagValue;
   private final Function<@Nullable Object[], Object> constructor;
 
-  /// The encoder of each field, sorted by field name as the fields of a TLA+ record are.
-  private final Map<Value, Function<Object, @Nullable Value>> sortedEncoders;
+  /// The fields, sorted by name as those of a TLA+ record are. The tag's name maps to no field.
+  private final Map<Value, Optional<Field>> sortedFields;
 
   /// The TLA+ record that was encoded last. The next record often has the same field names and can
   /// reuse them, which saves sorting the fields.
@@ -46,13 +49,13 @@ final class RecordCodec implements Codec {
     this.fields = List.copyOf(fields);
     this.tag = tag;
     this.constructor = constructor;
-    var encoders = new TreeMap<Value, Function<Object, @Nullable Value>>();
-    fields.forEach(field -> encoders.put(new Str(field.name()), field::encodeIfPresent));
+    var byName = new TreeMap<Value, Optional<Field>>();
+    fields.forEach(field -> byName.put(new Str(field.name()), Optional.of(field)));
     if (!tag.isNone()) {
-      var name = new Str(tag.name());
-      encoders.put(new Str(tag.field()), _ -> name);
+      byName.put(new Str(tag.field()), Optional.empty());
     }
-    this.sortedEncoders = new LinkedHashMap<>(encoders);
+    this.sortedFields = new LinkedHashMap<>(byName);
+    this.tagValue = new Str(tag.name());
   }
 
   Tag tag() {
@@ -97,10 +100,15 @@ final class RecordCodec implements Codec {
 
   @Override
   public Value encode(@Nullable Object object) {
-    var names = new ArrayList<Value>(sortedEncoders.size());
-    var values = new ArrayList<Value>(sortedEncoders.size());
-    sortedEncoders.forEach((name, field) -> {
-      var value = field.apply(requireNonNull(object));
+    return encode(requireNonNull(object), Field::encodeIfPresent);
+  }
+
+  /// Encodes a record with another encoder for its fields, which returns null to omit a field.
+  Value encode(Object object, BiFunction<Field, Object, @Nullable Value> encoder) {
+    var names = new ArrayList<Value>(sortedFields.size());
+    var values = new ArrayList<Value>(sortedFields.size());
+    sortedFields.forEach((name, field) -> {
+      var value = field.isPresent() ? encoder.apply(field.get(), object) : tagValue;
       if (value != null) {
         names.add(name);
         values.add(value);

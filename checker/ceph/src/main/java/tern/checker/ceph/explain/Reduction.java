@@ -1,5 +1,7 @@
 package tern.checker.ceph.explain;
 
+import java.util.List;
+import tern.kernel.invariant.Property;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.reduce.Reducer;
 import tern.kernel.cluster.Model;
@@ -18,9 +20,10 @@ public record Reduction(ValuePath behaviour, String sentence) {
   /// Shortens a trace of `model` to the steps that its safety violation needs, and drops any loop
   /// after the violation. A trace that has a loop but no safety violation is returned unchanged.
   ///
+  /// @param own a user's invariants
   /// @throws tern.tla.trace.TraceFormatException if the trace has neither a violation nor a loop
-  public static Reduction of(Model model, ValuePath behaviour) {
-    return Reducer.reduce(model, KernelMachine.path(behaviour))
+  public static Reduction of(Model model, List<Property> own, ValuePath behaviour) {
+    return Reducer.reduce(model, own, KernelMachine.path(behaviour))
         .map(reduced -> summarise(model, behaviour, reduced))
         .orElseGet(() -> {
           if (behaviour.repeated().isEmpty()) {

@@ -60,8 +60,14 @@ public final class TraceConclusions {
   /// @param otherwise the headline if there is no violation
   public static TraceConclusion of(
       Model model, ValuePath behaviour, Repairs repairs, String otherwise) {
+    return of(model, /* own= */ List.of(), behaviour, repairs, otherwise);
+  }
+
+  /// Like [#of(Model, ValuePath, Repairs, String)], but also tests a user's `own` invariants.
+  public static TraceConclusion of(
+      Model model, List<Property> own, ValuePath behaviour, Repairs repairs, String otherwise) {
     var path = KernelMachine.path(behaviour);
-    var violations = KernelViolation.at(model, path);
+    var violations = KernelViolation.at(model, own, path);
     var conclusions = new TraceConclusions(behaviour.last(), violations, repairs);
     if (!violations.isEmpty()) {
       var why = "Why: " + Why.of(model, path, violations);

@@ -55,7 +55,9 @@ public final class Diagram {
     var out = new StringBuilder();
     legend.forEach(line -> out.append(paragraph(line, Ink.NORMAL, 2, paper)));
     out.append('\n').append(TraceText.of(steps, paper));
-    out.append(paragraph(conclusion.headline(), conclusion.bad() ? Ink.BAD : Ink.BOLD, 0, paper));
+    for (var verdict : conclusion.headline().split(" (?=✗ )", -1)) {
+      out.append(paragraph(verdict, conclusion.bad() ? Ink.BAD : Ink.BOLD, 0, paper));
+    }
     conclusion.lines().forEach(line -> out.append(paragraph("  " + line, Ink.NORMAL, 4, paper)));
     return out.toString();
   }

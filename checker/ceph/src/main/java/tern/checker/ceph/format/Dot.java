@@ -1,5 +1,7 @@
 package tern.checker.ceph.format;
 
+import tern.kernel.invariant.Property;
+import tern.checker.ceph.reduce.KernelViolation;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
@@ -25,7 +27,9 @@ public final class Dot {
   private Dot() {}
 
   /// Returns the graph of `model`, or empty if it has more than `most` states.
-  public static Optional<String> of(String name, Model model, int most) {
+  ///
+  /// @param own a user's invariants
+  public static Optional<String> of(String name, Model model, List<Property> own, int most) {
     var states = new ArrayList<>(List.of(Cluster.initial(model)));
     var numbers = new HashMap<>(Map.of(states.getFirst(), 0));
     for (int from = 0; from < states.size(); from++) {
@@ -40,7 +44,8 @@ public final class Dot {
     }
     var graph = new DotGraph();
     for (int number = 0; number < states.size(); number++) {
-      box(graph, model, number, states.get(number));
+      var state = states.get(number);
+      box(graph, number, state, !KernelViolation.in(model, own, state, state).isEmpty());
     }
     for (int from = 0; from < states.size(); from++) {
       for (var step : states.get(from).steps(model)) {
@@ -52,7 +57,7 @@ public final class Dot {
     return Optional.of(graph.text(name));
   }
 
-  private static void box(DotGraph graph, Model model, int number, Cluster cluster) {
+  private static void box(DotGraph graph, int number, Cluster cluster, boolean violates) {
     var lines = new ArrayList<>(List.of(Integer.toString(number)));
     cluster.mds().valuesIterator().forEach(mds -> lines.addAll(migrations(mds)));
     cluster
@@ -60,7 +65,7 @@ public final class Dot {
         .filterValues(k -> k.assertion() != null)
         .forEach((c, k) -> lines.add("%s aborted on %s".formatted(c, k.assertion())));
     var marks = new ArrayList<Mark>(number == 0 ? List.of(Mark.BOLD) : List.of());
-    if (!Invariants.violated(model, cluster).isEmpty()) {
+    if (violates) {
       marks.addAll(List.of(Mark.RED, Mark.RED_TEXT));
     }
     graph.box(number, lines, marks);

@@ -1,5 +1,6 @@
 package tern.checker.ceph.format;
 
+import tern.checker.ceph.model.SpecProperties;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -16,11 +17,13 @@ import tern.tla.trace.ValuePath;
 ///
 /// @param head the model and protocol that the trace belongs to
 /// @param config the model's configuration with all overrides; null if unknown
+/// @param own the properties that the model's file adds
 /// @param legend the lines to print before the first step
 /// @param ending the outcome of the trace
 public record ExplainedTrace(
     TraceHeader head,
     @Nullable Config config,
+    SpecProperties own,
     ValuePath behaviour,
     List<String> legend,
     TraceConclusion ending) {
@@ -31,9 +34,24 @@ public record ExplainedTrace(
     legend = List.copyOf(legend);
   }
 
+  /// Creates a trace of a model whose file adds no properties.
+  public ExplainedTrace(
+      TraceHeader head,
+      @Nullable Config config,
+      ValuePath behaviour,
+      List<String> legend,
+      TraceConclusion ending) {
+    this(head, config, SpecProperties.NONE, behaviour, legend, ending);
+  }
+
+  /// Returns a copy with another header.
+  public ExplainedTrace withHead(TraceHeader other) {
+    return new ExplainedTrace(other, config, own, behaviour, legend, ending);
+  }
+
   /// Returns a copy with another legend.
   public ExplainedTrace withLegend(List<String> lines) {
-    return new ExplainedTrace(head, config, behaviour, lines, ending);
+    return new ExplainedTrace(head, config, own, behaviour, lines, ending);
   }
 
   /// Returns the repairs (protocol fixes) that were enabled when a trace was recorded. Unknown

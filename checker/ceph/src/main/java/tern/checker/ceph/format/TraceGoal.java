@@ -51,11 +51,14 @@ record TraceGoal(
       return reachesEnd(trace.behaviour());
     }
     String first = conclusion.violated().getFirst();
+    if (trace.own().invariantNames().contains(first)) {
+      return safety(trace.own().moduleName(), first, /* ofSteps= */ false);
+    }
     boolean aborts = List.of(Assertion.values()).stream().anyMatch(a -> a.toString().equals(first));
     String name = aborts ? NO_ASSERTION : first;
     for (Property property : Invariants.all()) {
       if (property.name().equals(name)) {
-        return safety(property);
+        return safety("Reachability", name, property.kind() == Property.Kind.PROP);
       }
     }
     return trace.behaviour().repeated().isPresent()
@@ -64,18 +67,19 @@ record TraceGoal(
   }
 
   /// Returns the check with which TLC confirms the violation of an invariant or an action property.
-  private static TraceGoal safety(Property property) {
-    boolean ofSteps = property.kind() == Property.Kind.PROP;
-    List<String> name = List.of(property.name());
+  ///
+  /// @param module a module that defines the property
+  private static TraceGoal safety(String module, String property, boolean ofSteps) {
+    List<String> name = List.of(property);
     return new TraceGoal(
-        "Reachability",
+        module,
         Continuation.ENDS,
         NO_DEFINITIONS,
         ofSteps ? List.of() : name,
         ofSteps ? name : List.of(),
         NO_OPTIONS,
         "TLC must report \"%s %s is violated\";\n%s"
-            .formatted(ofSteps ? "Action property" : "Invariant", property.name(), NOT_ALLOWED));
+            .formatted(ofSteps ? "Action property" : "Invariant", property, NOT_ALLOWED));
   }
 
   /// Returns the check with which TLC confirms that it can follow a trace to its end.

@@ -1,5 +1,6 @@
 package tern.checker.ceph.fuzz;
 
+import tern.kernel.invariant.Property;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -136,8 +137,10 @@ public final class FaultyTarget implements Target {
   }
 
   /// Replays `schedule`, a list of step names, and returns the violations at its end.
-  public List<KernelViolation> violations(List<String> schedule) {
-    return KernelViolation.at(model, walker.path(schedule));
+  ///
+  /// @param own a user's invariants
+  public List<KernelViolation> violations(List<String> schedule, List<Property> own) {
+    return KernelViolation.at(model, own, walker.path(schedule));
   }
 
   /// Explains a sequence of steps, one by one. Each network fault is shown as a step of its own.

@@ -1,5 +1,6 @@
 package tern.checker.ceph.liveness;
 
+import tern.kernel.invariant.Property;
 import io.vavr.collection.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,17 +27,20 @@ record EndingWords(Model model, Set<FairSource> without) {
 
   /// Describes the earliest safety violation on a path, ignoring the path's last step. Returns
   /// empty if there is none.
-  Optional<TraceConclusion> earlierViolation(Path<Cluster, Event> path) {
-    for (int step = 1; step < path.length(); step++) {
-      var violations = KernelViolation.in(model, path.state(step - 1), path.state(step));
+  ///
+  /// @param own a user's invariants, which even the initial state may violate
+  Optional<TraceConclusion> earlierViolation(Path<Cluster, Event> path, List<Property> own) {
+    for (int step = 0; step < path.length(); step++) {
+      var before = path.state(Math.max(0, step - 1));
+      var violations = KernelViolation.in(model, own, before, path.state(step));
       if (!violations.isEmpty()) {
         var names =
             violations.stream().map(KernelViolation::name).collect(Collectors.joining(", "));
         return Optional.of(
             new TraceConclusion(
                 /* bad= */ true,
-                "✗ The last state violates nothing, but step %s violates %s."
-                    .formatted(step, names),
+                "✗ The last state violates nothing, but %s violates %s."
+                    .formatted(step == 0 ? "the initial state" : "step " + step, names),
                 List.of("Use --reduce to end the trace at that step."),
                 List.of()));
       }

@@ -1,5 +1,6 @@
 package tern.checker.ceph.liveness;
 
+import tern.kernel.invariant.Property;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,6 +27,7 @@ public final class TraceEnding {
   private static final int STAYS_IN_LAST_STATE = 0;
 
   private final Model model;
+  private final List<Property> own;
   private final Set<FairSource> without;
   private final TraceConclusions.Repairs repairs;
   private final EndingWords words;
@@ -34,7 +36,14 @@ public final class TraceEnding {
   ///
   /// @param without the kinds of step for which weak fairness is not assumed
   public TraceEnding(Model model, Set<FairSource> without, TraceConclusions.Repairs repairs) {
+    this(model, /* own= */ List.of(), without, repairs);
+  }
+
+  /// Creates an explainer that also tests a user's `own` invariants.
+  public TraceEnding(
+      Model model, List<Property> own, Set<FairSource> without, TraceConclusions.Repairs repairs) {
     this.model = model;
+    this.own = own;
     this.without = Set.copyOf(without);
     this.repairs = repairs;
     this.words = new EndingWords(model, this.without);
@@ -80,8 +89,8 @@ public final class TraceEnding {
   /// Describes the safety violation in a behaviour's last step. If that step violates nothing,
   /// describes the behaviour's earliest safety violation instead.
   private TraceConclusion safetyViolation(ValuePath behaviour, Path<Cluster, Event> path) {
-    var last = TraceConclusions.of(model, behaviour, repairs, /* otherwise= */ "");
-    return last.bad() ? last : words.earlierViolation(path).orElse(last);
+    var last = TraceConclusions.of(model, own, behaviour, repairs, /* otherwise= */ "");
+    return last.bad() ? last : words.earlierViolation(path, own).orElse(last);
   }
 
   private static TraceConclusion joined(TraceConclusion safety, TraceConclusion more) {

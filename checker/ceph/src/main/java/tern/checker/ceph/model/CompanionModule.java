@@ -56,13 +56,11 @@ final class CompanionModule {
     if (known == null) {
       known = SpecModules.of(file, List.of(spec));
       // If this module itself has such a name, RootModule refuses that.
-      var copy =
-          known.parsed().editedCopy().filter(it -> !it.getFileName().equals(file.getFileName()));
-      if (copy.isPresent()) {
-        throw new UserError(
-            copy.get()
-                + " differs from the spec's module of that name, which Tern would check instead; remove or rename it");
-      }
+      RootModule.refuseEditedCopies(
+          spec,
+          known.parsed().editedCopies().stream()
+              .filter(it -> !it.getFileName().equals(file.getFileName()))
+              .toList());
       modules = known;
     }
     return known;

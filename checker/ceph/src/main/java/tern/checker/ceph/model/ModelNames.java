@@ -1,5 +1,7 @@
 package tern.checker.ceph.model;
 
+import static java.util.Objects.requireNonNull;
+import tern.tla.syntax.Declaration;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +102,7 @@ final class ModelNames {
     }
   }
 
-  /// Returns the properties that a model file names and that only TLC can check. Throws a
+  /// Returns the properties that a model file names and that the kernel lacks. Throws a
   /// [UserError] if the file names an undefined operator, or if the behaviours that it specifies
   /// differ from those of Tern's spec.
   SpecProperties properties(ConfigFile file) {
@@ -120,8 +122,18 @@ final class ModelNames {
 
   private Named property(ConfigToken token, boolean invariant) {
     requireOneMeaning(token);
-    var name = KERNEL_PROPERTIES.contains(token.text()) ? token.text() : resolve(token);
-    return new Named(name, invariant, place.apply(token.line()));
+    var at = place.apply(token.line());
+    if (KERNEL_PROPERTIES.contains(token.text())) {
+      return new Named(token.text(), invariant, at, /* formula= */ "");
+    }
+    var name = resolve(token);
+    return new Named(name, invariant, at, requireNonNull(definition(name)).body());
+  }
+
+  /// Returns the operator with this name in the spec, or else in the module beside the model file.
+  private @Nullable Declaration definition(String name) {
+    var ofSpec = specModules().operator(name);
+    return ofSpec == null && companion.exists() ? companion.modules().operator(name) : ofSpec;
   }
 
   /// Adds a property to `all`, unless it is listed already.
@@ -147,9 +159,7 @@ final class ModelNames {
   /// Resolves a name in the model file to an operator, and returns the operator's name. Looks in
   /// the spec first, and then in the module next to the model file.
   private String resolve(ConfigToken token) {
-    var ofSpec = specModules().operator(token.text());
-    var definition =
-        ofSpec == null && companion.exists() ? companion.modules().operator(token.text()) : ofSpec;
+    var definition = definition(token.text());
     if (definition == null) {
       throw undefined(token);
     }
@@ -157,7 +167,7 @@ final class ModelNames {
       throw error(token, token.text() + " has parameters: name an operator without parameters");
     }
     // A definition such as `MyInv == TypeOK` only gives another name to an operator of the spec.
-    boolean isAlias = ofSpec == null && isOfSpec(definition.body());
+    boolean isAlias = specModules().operator(token.text()) == null && isOfSpec(definition.body());
     return isAlias ? definition.body() : token.text();
   }
 

@@ -1,5 +1,8 @@
 package tern.checker.ceph.model;
 
+import java.util.Set;
+import java.util.TreeSet;
+import tern.tla.syntax.ParsedSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,20 +44,55 @@ public record RootModule(Path file, List<Path> library) {
     } catch (IOException e) {
       throw new UserError("cannot write " + file + ": " + TextFiles.reason(e), e);
     }
-    return new RootModule(
-        file, beside == null ? List.of(spec) : List.of(spec, beside.resolveSibling("")));
+    return new RootModule(file, beside == null ? List.of(spec) : library(file, spec, beside));
+  }
+
+  /// Returns the directories in which TLC looks for modules. That of the user's module `beside`
+  /// comes first only if it has an imported module that replaces one of the spec.
+  private static List<Path> library(Path root, Path spec, Path beside) {
+    var directory = beside.resolveSibling("");
+    var ownFirst = List.of(directory, spec);
+    boolean sharesName =
+        ModuleNames.taken(spec).stream().anyMatch(it -> Files.exists(directory.resolve(it + ".tla")));
+    var copies = sharesName ? new ParsedSpec(root, ownFirst).editedCopies() : List.<Path>of();
+    if (copies.isEmpty() || copies.stream().map(SpecModules::name).allMatch(loaded(spec)::contains)) {
+      return List.of(spec, directory);
+    }
+    refuseEditedCopies(spec, copies);
+    return ownFirst;
+  }
+
+  /// Returns the names of the modules that every model loads. The set ignores case, as some file
+  /// systems do.
+  private static Set<String> loaded(Path spec) {
+    var names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    names.add(SpecModules.ROOT);
+    names.addAll(SpecModules.in(spec).parsed().importedModules());
+    return names;
+  }
+
+  /// Throws a [UserError] if one of these edited copies has the name of a module that every model
+  /// loads. Any other copy replaces the spec's module.
+  static void refuseEditedCopies(Path spec, List<Path> copies) {
+    for (var copy : copies) {
+      if (loaded(spec).contains(SpecModules.name(copy))) {
+        throw new UserError(
+            copy
+                + " differs from the spec's module of that name, which Tern would check instead; remove or rename it");
+      }
+    }
   }
 
   /// Checks the name of the user's TLA+ module in the file `beside`. Throws a `UserError` if the
-  /// name is invalid, or if the spec or TLC has a module of the same name. The name must be unique
-  /// because TLC finds modules by name.
+  /// name is invalid, or is that of a standard module or of a module that every model loads.
   private static void requireName(Path spec, Path beside) {
     String name = SpecModules.name(beside);
     if (!ModuleNames.isName(name)) {
       throw new UserError(
           beside + " is not a valid name for a TLA+ module: use letters, digits and _");
     }
-    if (ModuleNames.taken(spec).contains(name)) {
+    if (ModuleNames.standard().contains(name)
+        || (ModuleNames.taken(spec).contains(name) && loaded(spec).contains(name))) {
       throw new UserError(
           "%s has the same name as a module of the spec or of TLC; choose another name"
               .formatted(beside));

@@ -1,5 +1,8 @@
 package tern.checker.ceph.model;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.HexFormat;
+import tern.tla.support.Sha256;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedSet;
@@ -46,6 +49,18 @@ public record SpecModules(ParsedSpec parsed) {
         .filter(it -> !it.parameters())
         .map(Declaration::name)
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /// Returns a hash of the definition of an operator, and of all definitions that it uses.
+  String hash(String name) {
+    var used = new TreeSet<>(parsed.usedBy(name));
+    used.add(name);
+    var sha = Sha256.create();
+    used.stream()
+        .flatMap(it -> parsed.declarations(it).stream())
+        .map(it -> "%s%s == %s\n".formatted(it.name(), it.parameterNames(), it.body()))
+        .forEach(it -> sha.update(it.getBytes(UTF_8)));
+    return HexFormat.of().formatHex(sha.digest());
   }
 
   /// Whether two operators are equivalent: they are the same operator, the first is an alias of the

@@ -1,5 +1,8 @@
 package tern.checker.ceph.model;
 
+import java.util.SortedMap;
+import java.util.TreeMap;
+import tern.tla.support.Excerpt;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -7,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours;
 
-/// The properties that a model's `.cfg` file names and that only TLC can check, because the kernel
-/// does not define them. The kernel's own properties are checked in every model, whether the file
+/// The properties that a model's `.cfg` file names and that only TLC can evaluate, because the
+/// kernel does not define them. The kernel's own properties are checked in every model, whether the file
 /// names them or not.
 ///
 /// @param behaviours the specification formula that the file names; it must include fairness if a
@@ -27,7 +30,15 @@ public record SpecProperties(
   ///
   /// @param invariant true for an invariant, false for a temporal property
   /// @param place the position of the name, as `file:line`
-  public record Named(String name, boolean invariant, String place) {}
+  /// @param formula the body of its definition; empty for one of the kernel's properties
+  public record Named(String name, boolean invariant, String place, String formula) {
+    private static final int MAX_EXCERPT_LENGTH = 1_000;
+
+    /// Returns the formula, cut off if it is very long.
+    public String excerpt() {
+      return Excerpt.of(formula, MAX_EXCERPT_LENGTH);
+    }
+  }
 
   public SpecProperties {
     all = List.copyOf(all);
@@ -36,6 +47,33 @@ public record SpecProperties(
 
   public boolean has(String name) {
     return all.stream().anyMatch(property -> property.name().equals(name));
+  }
+
+  /// Returns the name of a module that defines or imports the properties.
+  public String moduleName() {
+    return module == null ? SpecModules.ROOT : SpecModules.name(module);
+  }
+
+  public List<Named> invariants() {
+    return all.stream().filter(Named::invariant).toList();
+  }
+
+  public List<String> invariantNames() {
+    return invariants().stream().map(Named::name).toList();
+  }
+
+  /// Returns a text for each invariant that changes whenever its meaning does. It has the start of
+  /// the formula, and a hash of all definitions that the invariant uses.
+  ///
+  /// @param spec the directory of the spec
+  public SortedMap<String, String> invariantTexts(Path spec) {
+    var texts = new TreeMap<String, String>();
+    if (!invariants().isEmpty()) {
+      var modules = module == null ? SpecModules.in(spec) : SpecModules.of(module, List.of(spec));
+      invariants()
+          .forEach(it -> texts.put(it.name(), it.excerpt() + "\n" + modules.hash(it.name())));
+    }
+    return texts;
   }
 
   /// Returns the names of the properties, separated by commas.

@@ -103,8 +103,20 @@ public sealed interface KernelViolation {
     return violations;
   }
 
+  /// Like [#in(Model, Cluster, Cluster)], followed by the violations of a user's `own` invariants.
+  static List<KernelViolation> in(Model model, List<Property> own, Cluster before, Cluster after) {
+    var violations = new ArrayList<>(in(model, before, after));
+    own.stream().filter(it -> !it.holds(model, after)).map(Broken::new).forEach(violations::add);
+    return violations;
+  }
+
   /// Returns the violations of the last step and the last state of a path.
   static List<KernelViolation> at(Model model, Path<Cluster, ?> path) {
-    return in(model, path.state(Math.max(0, path.length() - 1)), path.last());
+    return at(model, /* own= */ List.of(), path);
+  }
+
+  /// Like [#at(Model, Path)], followed by the violations of a user's `own` invariants.
+  static List<KernelViolation> at(Model model, List<Property> own, Path<Cluster, ?> path) {
+    return in(model, own, path.state(Math.max(0, path.length() - 1)), path.last());
   }
 }

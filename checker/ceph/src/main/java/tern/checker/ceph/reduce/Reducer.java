@@ -1,5 +1,6 @@
 package tern.checker.ceph.reduce;
 
+import tern.kernel.invariant.Property;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -45,17 +46,21 @@ public final class Reducer {
   /// Shortens a trace to the steps that are needed to reproduce the violations at its end. If there
   /// is no violation at the end, the earliest violations in the trace are used instead. Returns
   /// empty if the trace has no violation at all.
-  public static Optional<Reduced> reduce(Model model, Path<Cluster, Event> path) {
-    var violations = violationsToKeep(model, path);
+  ///
+  /// @param own a user's invariants
+  public static Optional<Reduced> reduce(
+      Model model, List<Property> own, Path<Cluster, Event> path) {
+    var violations = violationsToKeep(model, own, path);
     return violations.isEmpty()
         ? Optional.empty()
         : Optional.of(new Reducer(model, path, violations).reduced());
   }
 
-  private static List<KernelViolation> violationsToKeep(Model model, Path<Cluster, Event> path) {
-    var found = KernelViolation.at(model, path);
-    for (int step = 1; step <= path.length() && found.isEmpty(); step++) {
-      found = KernelViolation.in(model, path.state(step - 1), path.state(step));
+  private static List<KernelViolation> violationsToKeep(
+      Model model, List<Property> own, Path<Cluster, Event> path) {
+    var found = KernelViolation.at(model, own, path);
+    for (int step = 0; step <= path.length() && found.isEmpty(); step++) {
+      found = KernelViolation.in(model, own, path.state(Math.max(0, step - 1)), path.state(step));
     }
     return found;
   }

@@ -1,5 +1,10 @@
 package tern.checker.ceph.situation;
 
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import tern.kernel.invariant.Property;
 import java.util.function.Predicate;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
@@ -47,9 +52,16 @@ public record Situation(Predicate<PredicateInput> test) {
 
   /// Returns a thread-safe test that evaluates this predicate on a state of `model`.
   public Predicate<Cluster> in(Model model) {
+    return in(model, /* own= */ List.of());
+  }
+
+  /// Like [#in(Model)], for a predicate that may name a user's `own` invariants.
+  public Predicate<Cluster> in(Model model, List<Property> own) {
+    var byName = own.stream().collect(Collectors.toMap(Property::name, it -> it));
+    Function<String, Property> named =
+        name -> Objects.requireNonNullElseGet(byName.get(name), () -> Vocabulary.property(name));
     return cluster ->
-        test.test(
-            new PredicateInput(cluster, name -> Vocabulary.property(name).holds(model, cluster)));
+        test.test(new PredicateInput(cluster, name -> named.apply(name).holds(model, cluster)));
   }
 
   /// Thrown if a text is not a valid predicate.

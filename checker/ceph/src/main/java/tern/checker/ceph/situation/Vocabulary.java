@@ -1,5 +1,6 @@
 package tern.checker.ceph.situation;
 
+import java.util.HashSet;
 import static java.util.stream.Collectors.toSet;
 
 import io.vavr.collection.TreeMap;
@@ -56,6 +57,13 @@ public record Vocabulary(ModelIdentifiers names, Set<String> assertions, Set<Str
         ModelIdentifiers.of(model.shape()),
         Arrays.stream(Assertion.values()).map(Assertion::toString).collect(toSet()),
         PROPERTIES.keySet().toJavaSet());
+  }
+
+  /// Returns a vocabulary that also has the names of a user's `own` invariants.
+  public Vocabulary with(List<String> own) {
+    var all = new HashSet<>(properties);
+    all.addAll(own);
+    return new Vocabulary(names, assertions, all);
   }
 
   static Property property(String name) {

@@ -17,6 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param validator the validator that has checked the log on the kernel
 public record Validation(String model, Established start, Validator validator, LogReport report) {
   private static final String IN_LAST_STATE = "in the last state";
+  private static final String IN_ALLOWED_STEPS = "in the allowed steps of this log";
 
   private boolean isGenerated() {
     return validator.mode() == Validator.Mode.GENERATED;
@@ -32,7 +33,8 @@ public record Validation(String model, Established start, Validator validator, L
         .on(report.tlc() == null ? Sides.KERNEL : sides)
         .sampled(
             it -> !isGenerated() || (report.mismatch().isEmpty() && validator.isChecked(it)),
-            isGenerated() ? IN_LAST_STATE : "in the allowed steps of this log")
+            isGenerated() ? IN_LAST_STATE : IN_ALLOWED_STEPS)
+        .sampledOwn(validator.ownNames(), IN_ALLOWED_STEPS)
         .violating(violated.toList());
   }
 

@@ -1,5 +1,7 @@
 package tern.checker.ceph.validate;
 
+import tern.kernel.invariant.Property;
+import tern.checker.ceph.own.UnevaluableException;
 import io.vavr.collection.Seq;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +34,7 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
   private static final Seq<Taken> NO_STEPS = io.vavr.collection.List.empty();
 
   private final Model model;
+  private final List<Property> own;
   private final Mode mode;
   private final LoggedSteps lines;
   private final PropertyCheck properties;
@@ -51,9 +54,13 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
   /// An event of the kernel, and the number of the line that it matches.
   public record Taken(int line, Event event) {}
 
-  public Validator(Model model, LogReader log, Mode mode) {
+  /// Creates a validator that has read only the log's header.
+  ///
+  /// @param own a user's invariants, which may throw an [UnevaluableException]
+  public Validator(Model model, List<Property> own, LogReader log, Mode mode) {
     super(log.header(), MAX_CANDIDATES);
     this.model = model;
+    this.own = own;
     this.mode = mode;
     this.lines = new LoggedSteps(model, log);
     this.properties = new PropertyCheck(model);
@@ -207,14 +214,42 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
     corrections.followStep(step, before, new Cluster.Step(candidate.past().head().event(), after));
     return mode == Mode.GENERATED
         ? candidate
-        : candidate.violating(
-            properties.violatedBy(before, after, candidate.violated()), line, step);
+        : withOwnViolations(
+            candidate.violating(
+                properties.violatedBy(before, after, candidate.violated()), line, step),
+            line,
+            step);
   }
 
   /// Returns a copy of a candidate that also has the invariants that its state violates.
   private Candidate<Cluster, Seq<Taken>> withStateViolations(
       Candidate<Cluster, Seq<Taken>> candidate, int line) {
-    return candidate.violating(properties.violatedIn(candidate.state()), line, steps());
+    var violated = properties.violatedIn(candidate.state());
+    return withOwnViolations(candidate.violating(violated, line, steps()), line, steps());
+  }
+
+  /// Returns a copy of a candidate that also has the user's invariants that its state violates.
+  private Candidate<Cluster, Seq<Taken>> withOwnViolations(
+      Candidate<Cluster, Seq<Taken>> candidate, int line, int step) {
+    if (own.isEmpty()) {
+      return candidate;
+    }
+    try {
+      var violated =
+          own.stream()
+              .filter(it -> !it.holds(model, candidate.state()))
+              .map(Property::name)
+              .filter(it -> !candidate.violated().contains(it));
+      return candidate.violating(violated.toList(), line, step);
+    } catch (UnevaluableException e) {
+      throw e.in(
+          step == 0 ? "the initial state" : "the state after step %s, on line %s of the log".formatted(step, line));
+    }
+  }
+
+  /// Returns the names of the user's invariants that this validator tests.
+  List<String> ownNames() {
+    return own.stream().map(Property::name).toList();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package tern.checker.ceph.verdict;
 
+import tern.checker.binding.report.ResultJson;
 import io.vavr.Tuple;
 import io.vavr.collection.LinkedHashMap;
 import java.util.Collection;
@@ -31,13 +32,16 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param bounds the model's limits; null if the run drew many models
 /// @param isSelectable whether `head` selects exactly these bounds, so that advice can name it
 /// @param byName every property that the model has
+/// @param listed the properties that the model's file names, apart from the kernel's safety
+///   properties
 public record Established(
     TraceHeader head,
     EnabledRepairs protocol,
     @Nullable Bounds bounds,
     boolean isSelectable,
     Sides sides,
-    LinkedHashMap<String, PropertyStatus> byName) {
+    LinkedHashMap<String, PropertyStatus> byName,
+    List<String> listed) {
   /// The invariant that no assertion fails.
   public static final String NO_ASSERTION = "NoAssertionInv";
 
@@ -46,6 +50,9 @@ public record Established(
 
   /// The note of a property whose definition in the spec TLC has not evaluated.
   public static final String KERNEL_ONLY = "in the Java code only";
+
+  /// The note of a property that a search has not decided, because a limit has stopped it.
+  public static final String BEFORE_LIMIT = "in the states reached before the limit";
 
   /// Returns the value for a run on the kernel that has left out every property.
   ///
@@ -73,23 +80,24 @@ public record Established(
         new Bounds(model),
         /* isSelectable= */ true,
         Sides.KERNEL,
-        byName);
+        byName,
+        own.all().stream().map(SpecProperties.Named::name).toList());
   }
 
   public Established on(Sides examined) {
-    return new Established(head, protocol, bounds, isSelectable, examined, byName);
+    return new Established(head, protocol, bounds, isSelectable, examined, byName, listed);
   }
 
   /// Returns a copy with other bounds, which are null if the run has drawn many models.
   public Established within(@Nullable Bounds other) {
     boolean isSame = isSelectable && Objects.equals(bounds, other);
-    return new Established(head, protocol, other, isSame, sides, byName);
+    return new Established(head, protocol, other, isSame, sides, byName, listed);
   }
 
   /// Returns a copy in which the property `name`, if the model has it, has another status.
   public Established with(String name, Status status, String note) {
     var changed = byName.computeIfPresent(name, (_, it) -> it.with(status, note))._2;
-    return new Established(head, protocol, bounds, isSelectable, sides, changed);
+    return new Established(head, protocol, bounds, isSelectable, sides, changed, listed);
   }
 
   /// Returns a copy in which a property is decided. A true one is exempted if the bounds allow a
@@ -115,7 +123,7 @@ public record Established(
 
   /// Returns a copy with the results of an exhaustive search, which a limit may have stopped.
   public Established searched(List<PropertyReport> reports) {
-    return sampled(_ -> true, "in the states reached before the limit").deciding(reports);
+    return sampled(_ -> true, BEFORE_LIMIT).deciding(reports);
   }
 
   /// Returns a copy with the results of those `reports` that are decided.
@@ -142,6 +150,15 @@ public record Established(
     return result;
   }
 
+  /// Returns a copy in which these invariants of the model's file are sampled.
+  public Established sampledOwn(List<String> names, String where) {
+    var result = this;
+    for (var name : names) {
+      result = result.with(name, Status.SAMPLED, where);
+    }
+    return result;
+  }
+
   /// Returns a copy in which the named properties or assertions are violated.
   public Established violating(Collection<String> names) {
     var result = this;
@@ -160,6 +177,11 @@ public record Established(
 
   public List<PropertyStatus> properties() {
     return byName.values().asJava();
+  }
+
+  /// Returns the properties that the model's file adds.
+  public Stream<PropertyStatus> own() {
+    return properties().stream().filter(PropertyStatus::isOwn);
   }
 
   /// Returns the note on a property; empty if it has none, or if `name` is no property.
@@ -200,8 +222,11 @@ public record Established(
     return inDoubt && weakest != Status.VIOLATED ? Status.LEFT_OUT : weakest;
   }
 
-  /// Adds this value to a command's result as the field `established`, and returns `result`.
+  /// Adds this value to a command's result as the field `established`, and returns `result`. Also
+  /// lists as `notChecked` the properties of the model's file that were left out.
   public ObjectNode addTo(ObjectNode result) {
+    var leftOut = listed.stream().filter(it -> status(it) == Status.LEFT_OUT);
+    ResultJson.addIfAny(result, "notChecked", leftOut.toList());
     var json = result.putObject("established").put("protocol", protocol.word());
     var repairs = json.put("reef", protocol.reef()).putArray("repairs");
     protocol.repairs().forEach(it -> repairs.add(it.toString()));

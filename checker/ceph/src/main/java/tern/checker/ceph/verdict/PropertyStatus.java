@@ -51,7 +51,7 @@ public record PropertyStatus(String name, Origin origin, Status status, String n
   }
 
   /// Whether the property comes from the model's file.
-  boolean isOwn() {
+  public boolean isOwn() {
     return origin == Origin.OWN_INVARIANT || origin == Origin.OWN_PROPERTY;
   }
 

@@ -1,5 +1,6 @@
 package tern.checker.ceph.verdict;
 
+import java.util.Optional;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
@@ -74,6 +75,9 @@ public final class Summary {
   /// Returns the lines that end the report on one trace, which makes no claim about other traces.
   public static List<String> ofTrace(Established run) {
     var summary = new Summary(List.of(run), Paper.PLAIN.width());
+    run.own()
+        .filter(it -> it.status() == Status.SAMPLED)
+        .forEach(it -> summary.add("%s holds %s.".formatted(it.name(), it.note())));
     summary.addOwnLeftOut();
     return summary.lines;
   }
@@ -133,13 +137,19 @@ public final class Summary {
   private void addSampled() {
     var parts = new ArrayList<String>();
     properties(Status.SAMPLED)
-        .collect(
-            groupingBy(
-                PropertyStatus::note, LinkedHashMap::new, mapping(PropertyStatus::name, toList())))
-        .forEach((where, names) -> parts.add(count(names) + " " + where));
+        .collect(groupingBy(PropertyStatus::note, LinkedHashMap::new, toList()))
+        .forEach((where, group) -> parts.add(names(group) + " " + where));
     if (!parts.isEmpty()) {
       add("Sampled, so not decided: " + String.join("; ", parts) + ".");
     }
+  }
+
+  /// Counts the built-in properties, and names those of the model's file.
+  private static String names(List<PropertyStatus> group) {
+    var builtIn = group.stream().filter(it -> !it.isOwn()).map(PropertyStatus::name).toList();
+    var own = group.stream().filter(PropertyStatus::isOwn).map(PropertyStatus::name);
+    return Stream.concat(builtIn.isEmpty() ? Stream.empty() : Stream.of(count(builtIn)), own)
+        .collect(joining(", "));
   }
 
   private static String count(List<String> names) {
@@ -204,10 +214,21 @@ public final class Summary {
     var ownAdvice =
         runs.stream()
             .filter(it -> it.sides() == Sides.KERNEL && it.isSelectable())
-            .filter(it -> it.properties().stream().anyMatch(PropertyStatus::isOwn))
-            .map(it -> "Only TLC can check that: " + command("check", List.of(it)))
+            .flatMap(it -> ownAdvice(it).stream())
             .distinct();
     addNotChecked(leftOut(PropertyStatus::isOwn), ownAdvice);
+  }
+
+  /// Returns the command that decides the file's properties that a run has left out, if any.
+  private static Optional<String> ownAdvice(Established run) {
+    var leftOut =
+        run.own().filter(it -> it.status() == Status.LEFT_OUT).map(PropertyStatus::origin).toList();
+    if (leftOut.contains(Origin.OWN_PROPERTY)) {
+      return Optional.of("Only TLC can check that: " + command("check", List.of(run)));
+    }
+    return leftOut.isEmpty()
+        ? Optional.empty()
+        : Optional.of("To check that: " + command("explore", List.of(run)));
   }
 
   /// Adds a line that names some parts and gives the first advice, and a line for any other advice.

@@ -25,7 +25,7 @@ final class DotTest {
 
   @Test
   void aSmallGraphHasABoxForEachStateAndAnArrowForEachStep() {
-    String dot = Dot.of("small", SMALL, Binding.MAX_DRAWN_STATES).orElseThrow();
+    String dot = Dot.of("small", SMALL, List.of(), Binding.MAX_DRAWN_STATES).orElseThrow();
     long states = count("^  \\d+ \\[label", dot);
     long steps = count("^  \\d+ -> \\d+ \\[label=\"\\w+\\(.*\\)\"", dot);
     var graph =
@@ -42,6 +42,6 @@ final class DotTest {
   @Test
   void aGraphOfManyStatesIsNotDrawn() {
     Model large = SmallModel.of("one").with("Exports", 1).with("Locks", 1).with("Stops", 1).model();
-    assertEquals(Optional.empty(), Dot.of("large", large, Binding.MAX_DRAWN_STATES));
+    assertEquals(Optional.empty(), Dot.of("large", large, List.of(), Binding.MAX_DRAWN_STATES));
   }
 }

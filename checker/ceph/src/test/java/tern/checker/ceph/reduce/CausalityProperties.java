@@ -78,7 +78,7 @@ final class CausalityProperties {
   @Property(tries = 40)
   @Tag("exhaustive")
   void aViolatingWalkIsReducedToAMinimalOneWithTheSameViolation(@ForAll("walks") Walks walk) {
-    var reduced = Reducer.reduce(walk.model(), walk.path());
+    var reduced = Reducer.reduce(walk.model(), List.of(), walk.path());
     if (reduced.isEmpty()) {
       return;
     }

@@ -20,7 +20,7 @@ final class ReducerTest {
       List.of(new KernelViolation.Death(Assertion.HandleExportCancelUnknown));
 
   private static Optional<Reduced> reduce(List<Event> events) {
-    return Reducer.reduce(MODEL, Schedules.path(events));
+    return Reducer.reduce(MODEL, List.of(), Schedules.path(events));
   }
 
   private static List<Event> with(int place, Event... more) {

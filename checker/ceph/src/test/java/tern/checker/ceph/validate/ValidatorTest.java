@@ -49,7 +49,7 @@ final class ValidatorTest {
     var behaviour = TraceReplay.run(trace, new KernelMachine(model)).behaviour();
     var text = NdjsonTrace.write(head, behaviour, true).getBytes(UTF_8);
     var log = TraceFile.log("log", new ByteArrayInputStream(text), Set.of());
-    var validator = new Validator(model, log, Validator.Mode.KERNEL);
+    var validator = new Validator(model, List.of(), log, Validator.Mode.KERNEL);
     assertEquals(Optional.empty(), validator.run(_ -> {}));
     assertEquals(trace.steps().size(), validator.steps());
     assertEquals(violations(model, behaviour), Set.copyOf(validator.violations()));

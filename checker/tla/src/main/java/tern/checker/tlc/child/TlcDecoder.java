@@ -1,5 +1,6 @@
 package tern.checker.tlc.child;
 
+import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.List;
 import tern.checker.value.ByteReader;
@@ -21,12 +22,18 @@ final class TlcDecoder {
   private static final Domain PLACEHOLDER = Domain.of(new Value[0]);
 
   private final ByteReader in;
+  private final Function<String, Value> valueOfString;
   final List<Value> strings = new ArrayList<>();
   final List<Domain> domains = new ArrayList<>();
   final List<Value> composites = new ArrayList<>();
 
   TlcDecoder(ByteReader in) {
+    this(in, ModelValues::receive);
+  }
+
+  TlcDecoder(ByteReader in, Function<String, Value> valueOfString) {
     this.in = in;
+    this.valueOfString = valueOfString;
   }
 
   Value read() {
@@ -36,7 +43,7 @@ final class TlcDecoder {
       case Tag.TRUE -> BoolValue.ValTrue;
       case Tag.INT -> IntValue.gen(Math.toIntExact(in.readNumber()));
       case Tag.NEW_STRING -> {
-        Value string = ModelValues.receive(in.readString());
+        Value string = valueOfString.apply(in.readString());
         strings.add(string);
         yield string;
       }

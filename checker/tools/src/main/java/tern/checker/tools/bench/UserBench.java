@@ -34,10 +34,12 @@ public record UserBench(Path home, TlcJar tlc, Consumer<String> print) {
   private List<Figure> figuresOfClone() {
     var module = home.resolve("checker/tools/src/main/tla/KRaft.tla");
     if (!Files.isRegularFile(module)) {
-      print.accept("Skipped the spec and History: there is no " + module);
+      print.accept("Skipped the spec, the invariant and History: there is no " + module);
       return List.of();
     }
     var figures = new ArrayList<>(new SpecBench(module, tlc, print).run());
+    var invariant = new InvariantBench(module.resolveSibling("Paired.cfg"), tlc);
+    invariant.run().forEach(it -> figures.add(report(it)));
     figures.add(report(HistoryBench.run(home.resolve("checker/tools/target/history.txt"))));
     return figures;
   }

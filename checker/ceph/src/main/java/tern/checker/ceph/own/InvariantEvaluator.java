@@ -1,0 +1,85 @@
+package tern.checker.ceph.own;
+
+import tern.checker.ceph.model.SpecProperties.Named;
+import tern.checker.engine.liveness.QuiescenceResult;
+import tern.checker.ceph.reduce.KernelViolation;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import tern.checker.binding.Installation;
+import tern.checker.ceph.model.RootModule;
+import tern.checker.ceph.model.SpecProperties;
+import tern.checker.tlc.SpecService;
+import tern.checker.tlc.TlcException;
+import tern.checker.tlc.TlcJar;
+import tern.tla.UserError;
+import tern.tla.config.Config;
+
+/// The TLC that evaluates a user's invariants for one command. It starts when it is first needed,
+/// and starts again if the command turns to another model. Thread-safe within one model.
+public final class InvariantEvaluator implements AutoCloseable {
+  private final Consumer<String> notes;
+  private final Set<String> printed = new HashSet<>();
+  private @Nullable Running running;
+
+  private record Running(SpecProperties properties, Config config, SpecService service) {}
+
+  /// Creates an evaluator that has not started TLC.
+  ///
+  /// @param notes prints a line for the user
+  public InvariantEvaluator(Consumer<String> notes) {
+    this.notes = notes;
+  }
+
+  /// Returns a TLC that has loaded these invariants with these constants.
+  ///
+  /// @throws UserError if TLC cannot load them
+  synchronized SpecService service(SpecProperties properties, Config config) {
+    if (running == null
+        || !running.properties().equals(properties)
+        || !running.config().equals(config)) {
+      close();
+      running = new Running(properties, config, start(properties, config));
+      running.service().warnings().forEach(it -> noteOnce("warning: " + it));
+    }
+    return running.service();
+  }
+
+  private static SpecService start(SpecProperties properties, Config config) {
+    properties.invariants().forEach(InvariantEvaluator::requireDistinctName);
+    var root = RootModule.of(Installation.spec(), properties.module(), config.definitions());
+    var text = config.checking(properties.invariantNames(), List.of()).text();
+    try {
+      return SpecService.openForFewRequests(TlcJar.bundled(), root.with(text));
+    } catch (TlcException e) {
+      var place = e.fault().spots().isEmpty() ? properties.invariants().getFirst().place() : "TLC";
+      throw new UserError(place + ": " + e.fault(), e);
+    }
+  }
+
+  /// Refuses a name that the spec leaves free, but under which Tern reports something else.
+  private static void requireDistinctName(Named invariant) {
+    var name = invariant.name();
+    if (name.equals(QuiescenceResult.PROPERTY) || KernelViolation.named(name).isPresent()) {
+      throw new UserError(
+          "%s: %s is also the name of a built-in property or assertion; choose another name"
+              .formatted(invariant.place(), name));
+    }
+  }
+
+  synchronized void noteOnce(String line) {
+    if (printed.add(line)) {
+      notes.accept(line);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    if (running != null) {
+      running.service().close();
+      running = null;
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package tern.checker.ceph.own;
+
+import java.util.Map;
+import java.util.LinkedHashMap;
+import tern.checker.ceph.describe.KernelMachine;
+import tern.tla.trace.ValuePath;
+import static java.util.stream.Collectors.joining;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.model.SpecProperties;
+import tern.checker.ceph.model.SpecProperties.Named;
+import tern.checker.engine.Path;
+import tern.checker.engine.Question;
+import tern.checker.engine.Text;
+import tern.checker.explore.Member;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.invariant.Check;
+import tern.kernel.invariant.Property;
+import tern.tla.UserError;
+import tern.tla.config.Config;
+import tern.tla.support.Excerpt;
+
+/// The `INVARIANT`s of a model's file that the kernel does not define, for one set of constants.
+///
+/// An invariant counts as violated where TLC cannot evaluate it. A command must therefore call
+/// [#requireEvaluable] on a trace before it reports the trace.
+public final class OwnInvariants {
+  /// The value for a command that leaves such invariants out.
+  public static final OwnInvariants NONE = new OwnInvariants(_ -> List.of(), List.of());
+
+  private final Function<Config, List<OwnInvariant>> factory;
+  private final List<OwnInvariant> all;
+
+  private OwnInvariants(Function<Config, List<OwnInvariant>> factory, List<OwnInvariant> all) {
+    this.factory = factory;
+    this.all = all;
+  }
+
+  /// Returns the invariants among a model's properties, without starting TLC.
+  public static OwnInvariants of(SpecProperties properties, Config config, InvariantEvaluator tlc) {
+    Function<Config, List<OwnInvariant>> factory =
+        constants ->
+            properties.invariants().stream()
+                .map(it ->
+                    new OwnInvariant(it, () -> tlc.service(properties, constants), tlc::noteOnce, OwnInvariant.Tuning.DEFAULT))
+                .toList();
+    return new OwnInvariants(factory, factory.apply(config));
+  }
+
+  /// Returns the same invariants for other constants.
+  public OwnInvariants with(Config changed) {
+    return new OwnInvariants(factory, factory.apply(changed));
+  }
+
+  public List<String> names() {
+    return all.stream().map(it -> it.named().name()).toList();
+  }
+
+  /// Returns the invariants for the explorer and the fuzzer.
+  public List<Question<Cluster, Member>> questions() {
+    return all.stream()
+        .map(it -> Question.<Cluster, Member>ofState(it.named().name(), Question.Kind.INVARIANT, it))
+        .toList();
+  }
+
+  /// Returns the invariants in the form of the kernel's own, each described by its formula.
+  public List<Property> properties() {
+    return all.stream().map(it -> property(it.named(), it)).toList();
+  }
+
+  /// Like [#properties], but each throws an [UnevaluableException] where TLC cannot evaluate it.
+  public List<Property> strictProperties() {
+    return all.stream().map(it -> property(it.named(), it::holds)).toList();
+  }
+
+  private static Property property(Named named, Predicate<Cluster> test) {
+    var ofWholeState = new Check.AtRest((_, cluster) -> test.test(cluster));
+    return new Property(named.name(), Property.Kind.INV, named.excerpt(), /* withoutIt= */ "", ofWholeState);
+  }
+
+  /// Extends the goal of a search, which uses [#strictProperties], to the states in which TLC cannot
+  /// evaluate them. The search then finds a trace to the error.
+  public static Predicate<Cluster> orUnevaluable(Predicate<Cluster> goal) {
+    return cluster -> {
+      try {
+        return goal.test(cluster);
+      } catch (UnevaluableException _) {
+        return true;
+      }
+    };
+  }
+
+  /// Returns the number of steps after which a path first violates each violated invariant.
+  public Map<String, Integer> firstViolations(Path<Cluster, Event> path) {
+    var first = new LinkedHashMap<String, Integer>();
+    for (var invariant : all) {
+      IntStream.rangeClosed(0, path.length())
+          .filter(steps -> !invariant.test(path.state(steps)))
+          .findFirst()
+          .ifPresent(steps -> first.put(invariant.named().name(), steps));
+    }
+    return first;
+  }
+
+  /// Throws a [UserError] if TLC cannot evaluate an invariant in some state of a behaviour. The
+  /// message has the steps to the first such state.
+  public void requireEvaluable(ValuePath behaviour) {
+    if (all.isEmpty()) {
+      return;
+    }
+    var states = KernelMachine.states(behaviour);
+    for (int steps = 0; steps < states.size(); steps++) {
+      for (var invariant : all) {
+        try {
+          var _ = invariant.holds(states.get(steps));
+        } catch (UnevaluableException e) {
+          throw e.in(stateAfter(behaviour, steps));
+        }
+      }
+    }
+  }
+
+  private static String stateAfter(ValuePath behaviour, int steps) {
+    if (steps == 0) {
+      return "the initial state";
+    }
+    var calls = behaviour.moves().stream().limit(steps).map(it -> String.valueOf(it.call()));
+    return "the state after %s: %s".formatted(Text.count(steps, "step"), calls.collect(joining("; ")));
+  }
+}

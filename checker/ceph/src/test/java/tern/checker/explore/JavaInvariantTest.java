@@ -1,0 +1,72 @@
+package tern.checker.explore;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
+import tern.checker.scenario.Scenario;
+import tern.harness.Check;
+import tern.harness.Fuzz;
+import tern.harness.Schedule;
+import tern.jqwik.Schedules;
+import tern.kernel.Event;
+import tern.kernel.Mds;
+import tern.kernel.cluster.Budget.Kind;
+import tern.kernel.cluster.Cluster;
+
+/// Checks an invariant that is written in Java, as `docs/verify.md` shows it.
+final class JavaInvariantTest {
+  private final ClusterSystem system =
+      new ClusterSystem(Scenario.given("attempts").allowing(Kind.EXPORTS, 2).model());
+
+  private static boolean isPaired(Cluster cluster) {
+    for (Mds importer : cluster.mds().values()) {
+      for (var entry : importer.imports()) {
+        var peer = entry._2.peer();
+        var exporter = cluster.mds().get(peer).get();
+        var inFlight = cluster.net().get(peer).get().get(importer.rank()).get();
+        if (!exporter.exports().containsKey(entry._1) && inFlight.isEmpty()) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  @Test
+  void importsArePairedInEveryState() {
+    Check.of(system).always("Paired", cluster -> isPaired(cluster)).requireHolds();
+  }
+
+  @Property(tries = 100)
+  void importsArePairedInRandomOrders(@ForAll("orders") Schedule<Cluster, Event> order) {
+    order.requireHolds();
+  }
+
+  @Provide
+  Arbitrary<Schedule<Cluster, Event>> orders() {
+    return Schedules.of(Fuzz.of(system).always("Paired", cluster -> isPaired(cluster)), 100);
+  }
+
+  @Test
+  void aCounterexampleNamesTheRanksAsTheCommandsDo() {
+    var check =
+        Check.of(system).always("NoImport", it -> it.mds().forAll(m -> m._2.imports().isEmpty()));
+    var message = String.valueOf(assertThrows(AssertionError.class, check::requireHolds).getMessage());
+    assertTrue(message.matches("(?s).*\\br0 +r1\\b.*"), message);
+  }
+
+  @Test
+  void theMonitorAndTheClientsHaveTheirNames() {
+    var withClient = new ClusterSystem(Scenario.given("client").model());
+    var names = IntStream.range(0, withClient.nodes().size()).mapToObj(withClient::name).toList();
+    assertEquals(List.of("r0", "r1", "monitor", "c1"), names);
+  }
+}

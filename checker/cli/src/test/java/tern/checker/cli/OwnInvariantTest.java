@@ -1,0 +1,191 @@
+package tern.checker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.binding.Installation;
+import tern.checker.cli.MainTest.Outcome;
+import tern.checker.tlc.TlcJar;
+import tern.checker.tlc.TlcOptions;
+import tern.checker.tlc.TlcRun;
+import tern.checker.tlc.TlcSpec;
+import tern.checker.tlc.Verdict;
+import tern.testing.Sharded;
+
+/// Runs the commands on a model whose file adds invariants. The module has the name of one of the
+/// spec's modules, which it replaces.
+final class OwnInvariantTest {
+  private static final String MODULE =
+      """
+      ---- MODULE Guarantees ----
+      EXTENDS Liveness
+      PairedInv == DOMAIN mds[1].imports \\subseteq DOMAIN mds[0].exports
+      Limit == 1
+      OneExportInv == \\A r \\in Ranks : Cardinality(DOMAIN mds[r].exports) <= Limit
+      FaultyInv == DOMAIN mds[1].imports = {} \\/ mds[1].imports["/a"].phase = "x"
+      EndsProp == <>[](DOMAIN mds[0].exports = {})
+      ====
+      """;
+
+  /// Six steps, of which the fourth violates `PairedInv`.
+  private static final String TRACE =
+      """
+      {"tern":1,"model":"Guarantees.cfg","protocol":"sound","revision":4}
+      {"action":"ExportDir","params":{"r":0,"d":"/a","p":1}}
+      {"action":"HandleExportDiscover","params":{"r":1,"p":0}}
+      {"action":"RemoteWaiter","params":{"r":0,"d":"/a"}}
+      {"action":"FindStaleExportFreeze","params":{"r":0,"d":"/a"}}
+      {"action":"HandleDiscover","params":{"r":0,"p":1}}
+      {"action":"HandleExportCancel","params":{"r":1,"p":0}}
+      """;
+
+  private static final String MODEL = "TMP/Guarantees.cfg --protocol sound";
+
+  @TempDir private Path directory = Path.of("");
+
+  @BeforeEach
+  void writeFiles() throws IOException {
+    Files.writeString(directory.resolve("Guarantees.tla"), MODULE);
+    Files.writeString(directory.resolve("t.ndjson"), TRACE);
+    checking("INVARIANTS PairedInv OneExportInv PROPERTY EndsProp");
+  }
+
+  private void checking(String properties) throws IOException {
+    Files.writeString(
+        directory.resolve("Guarantees.cfg"),
+        "SPECIFICATION FairSpec\nCONSTANTS Shape = \"one\" MaxExports = 1 MaxWaiters = 1\n"
+            + properties);
+  }
+
+  private Outcome tern(int status, String command) {
+    return MainTest.tern(status, command, directory);
+  }
+
+  private static void assertContains(String text, String... parts) {
+    for (var part : parts) {
+      assertTrue(text.replaceAll("\n +", " ").contains(part), part + " is not in:\n" + text);
+    }
+  }
+
+  @Test
+  void exploreDecidesTheInvariantsAndNamesTheUncheckedProperty() {
+    var outcome = tern(1, "explore " + MODEL);
+    assertContains(
+        outcome.out(),
+        "PairedInv, in 4 steps",
+        "✗ PairedInv is violated.\nOneExportInv holds in every state.\nAll 46 built-in",
+        "Not checked: EndsProp. Only TLC can check that:",
+        "'PairedInv fails'");
+    assertEquals("", outcome.err());
+  }
+
+  @Test
+  void withoutTlcTheVerdictSaysThatTheInvariantsAreUnchecked() throws IOException {
+    checking("INVARIANT PairedInv");
+    var validated = tern(0, "validate TMP/t.ndjson --kernel-only");
+    assertContains(validated.out(), "Not checked: PairedInv. To check that:", " explore ");
+    var checked = tern(0, "check " + MODEL + " --kernel-only --json");
+    assertContains(checked.out(), "\"notChecked\":[\"PairedInv\"]", "\"PairedInv\":\"left out\"");
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void fuzzShrinksAViolationAndClaimsNoRepair() {
+    var out = tern(1, "fuzz " + MODEL + " --scale 2 --events 2000 --random-seed 1").out();
+    assertContains(
+        out,
+        "✗ PairedInv is violated.",
+        "✗ PairedInv: 4 steps (shortest)",
+        "46 properties, OneExportInv at every step");
+    assertFalse(out.contains("no single repair"), out);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aStoredTraceIsTestedInEveryState() {
+    assertContains(
+        tern(0, "validate TMP/t.ndjson").out(),
+        "step 4, on line 5, violates PairedInv",
+        "OneExportInv holds in the allowed steps");
+    var replayed = tern(2, "replay TMP/t.ndjson --as-test TMP/PairedTest.java");
+    assertContains(replayed.out(), "✗ PairedInv is violated after step 4.");
+    assertContains(replayed.err(), "the trace violates PairedInv, which a generated test cannot");
+    assertFalse(Files.exists(directory.resolve("PairedTest.java")));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void tlcConfirmsAReducedTrace() throws IOException {
+    tern(0, "explain TMP/t.ndjson --reduce --format tla --output TMP/Reduced.tla");
+    var module = directory.resolve("Reduced.tla");
+    assertContains(Files.readString(module), "4 steps", "EXTENDS Guarantees");
+    var config = Files.readString(directory.resolve("Reduced.cfg"));
+    var spec = new TlcSpec(module, config, List.of(Installation.spec()));
+    try (var run = TlcRun.start(TlcJar.bundled(), spec, TlcOptions.workers(1), _ -> {})) {
+      var verdict = assertInstanceOf(Verdict.InvariantViolated.class, run.await().verdict());
+      assertContains(verdict.toString(), "PairedInv");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "explore " + MODEL,
+        "fuzz " + MODEL + " --events 2000",
+        "find " + MODEL + " \"FaultyInv holds and r1 owns /a\"",
+        "replay TMP/t.ndjson",
+        "explain TMP/t.ndjson",
+        "validate TMP/t.ndjson"
+      })
+  @Tag("exhaustive")
+  @Sharded(3)
+  void anInvariantThatTlcCannotEvaluateIsReportedWithItsPlaceAndState(String command)
+      throws IOException {
+    checking("INVARIANT FaultyInv");
+    var lines = tern(2, command).err().lines().filter(it -> it.startsWith("tern: ")).toList();
+    assertContains(
+        lines.getLast(),
+        "tern: Guarantees.tla:6:",
+        "TLC cannot evaluate FaultyInv",
+        "phase",
+        command.startsWith("validate")
+            ? "after step 2, on line 3"
+            : "after 2 steps: ExportDir(r0, /a, r1); HandleExportDiscover(r1, r0)");
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void anUnknownOperatorIsReportedInOneLine() throws IOException {
+    Files.writeString(directory.resolve("Guarantees.tla"), MODULE.replace("<= Limit", "<= Most"));
+    assertEquals(
+        "tern: TLC: Guarantees.tla:5:72: Unknown operator: `Most'.\n",
+        tern(2, "explore " + MODEL).err());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aCheckpointIsResumedOnlyWithItsInvariants() throws IOException {
+    checking("INVARIANT OneExportInv");
+    tern(0, "explore " + MODEL + " --max-states 10 --checkpoint TMP/c.ckpt");
+    var module = directory.resolve("Guarantees.tla");
+    Files.writeString(module, MODULE.replace("Limit == 1", "Limit == 0"));
+    var resume = "explore --resume TMP/c.ckpt";
+    assertContains(tern(2, resume).err(), "the invariant OneExportInv has changed");
+    Files.writeString(module, MODULE.replace("Limit == 1", "Limit == (* the same *) 1"));
+    assertContains(tern(0, resume).out(), "complete\nOneExportInv holds in every state.");
+    checking("");
+    assertContains(tern(2, resume).err(), "the invariant OneExportInv has been removed");
+  }
+}
