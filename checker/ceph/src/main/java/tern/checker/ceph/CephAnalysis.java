@@ -16,7 +16,6 @@ import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.explain.FewestFaults;
 import tern.checker.ceph.explain.Reduction;
 import tern.checker.ceph.liveness.FairSource;
-import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.engine.Limits;
 import tern.kernel.Event;
@@ -48,7 +47,8 @@ record CephAnalysis(CephBinding ceph) implements Capabilities.Analysis<Cluster, 
   @Override
   public String describeFewestFaults(ValuePath behaviour, TraceConclusion conclusion) {
     var model = ceph.model();
-    var violations = KernelViolation.at(model, ceph.own().properties(), KernelMachine.path(behaviour));
+    var violations =
+        KernelViolation.at(model, ceph.own().properties(), KernelMachine.path(behaviour));
     if (violations.isEmpty() && conclusion.bad()) {
       return "The minimum number of faults is unknown: --fewest-faults needs a trace whose last state violates a safety property.";
     }

@@ -1,11 +1,11 @@
 package tern.checker.ceph;
 
-import tern.checker.ceph.own.OwnInvariants;
-import tern.checker.ceph.verdict.PropertyStatus.Status;
-import java.util.stream.Stream;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
@@ -40,9 +41,12 @@ import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
+import tern.checker.ceph.own.OwnInvariants;
+import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.situation.Situation;
 import tern.checker.ceph.situation.Vocabulary;
 import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Path;
@@ -179,29 +183,50 @@ public record CephBinding(
         : established();
   }
 
-  /// Returns the verdict on a behaviour that the kernel allows. Of all properties, only the file's
-  /// own invariants are tested.
+  /// Returns the verdict on a behaviour that the kernel allows. Of all properties, only the safety
+  /// properties that the model's file names are tested.
   public Established replayed(ValuePath behaviour) {
-    if (own.names().isEmpty()) {
-      return established();
-    }
-    var steps = behaviour.withoutStuttering();
-    own.requireEvaluable(steps);
-    var result = established().sampledOwn(own.names(), "in every state of this trace");
-    for (var violation : own.firstViolations(KernelMachine.path(steps)).entrySet()) {
-      int step = violation.getValue();
-      var where = step == 0 ? "in the initial state" : "after step " + step;
-      result = result.with(violation.getKey(), Status.VIOLATED, where);
+    var builtIn = file.properties().ofKernel();
+    var where = "in every state of this trace";
+    var result = established().sampled(builtIn::contains, where).sampledOwn(own.names(), where);
+    for (var violation : firstViolations(behaviour.withoutStuttering()).entrySet()) {
+      result = result.with(violation.getKey(), Status.VIOLATED, violation.getValue());
     }
     return result;
+  }
+
+  /// Says where a behaviour first violates each safety property that the model's file names.
+  private Map<String, String> firstViolations(ValuePath behaviour) {
+    own.requireEvaluable(behaviour);
+    var named = new ArrayList<KernelViolation>();
+    own.properties().forEach(it -> named.add(new KernelViolation.Broken(it)));
+    file.properties().ofKernel().forEach(it -> KernelViolation.named(it).ifPresent(named::add));
+    var places = new LinkedHashMap<String, String>();
+    if (!named.isEmpty()) {
+      var path = KernelMachine.path(behaviour);
+      for (var violation : named) {
+        violation
+            .firstStepIn(model, path)
+            .ifPresent(step ->
+                places.put(
+                    violation.name(), step == 0 ? "in the initial state" : "after step " + step));
+      }
+    }
+    return places;
   }
 
   /// Explains the end of a behaviour, which has no stuttering steps.
   ///
   /// @param unfair the sources of steps that get no weak fairness
   TraceConclusion conclusion(ValuePath behaviour, Set<FairSource> unfair) {
-    own.requireEvaluable(behaviour);
-    return new TraceEnding(model, own.properties(), unfair, repairs(behaviour)).of(behaviour);
+    var violations = firstViolations(behaviour);
+    var ending = new TraceEnding(model, own.properties(), unfair, repairs(behaviour)).of(behaviour);
+    var mentioned = List.of(ending.headline().split("\\W+"));
+    return ending.with(
+        violations.entrySet().stream()
+            .filter(it -> !mentioned.contains(it.getKey()))
+            .map(it -> "%s is violated, too, %s.".formatted(it.getKey(), it.getValue()))
+            .toList());
   }
 
   @Override

@@ -1,11 +1,10 @@
 package tern.checker.ceph;
 
-import tern.checker.ceph.describe.KernelMachine;
-import java.util.stream.Stream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.Installation;
@@ -13,6 +12,7 @@ import tern.checker.binding.JavaSources;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.correction.Corrections;
+import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.fuzz.ClusterTarget;
@@ -65,7 +65,10 @@ final class CephFuzzTarget implements FuzzTarget {
     // A situation is found as a violation of the invariant that it never occurs.
     List<Question<Cluster, Member>> questions =
         situation.isEmpty()
-            ? Stream.concat(ClusterTarget.properties(ceph.model()).stream(), ceph.own().questions().stream()).toList()
+            ? Stream.concat(
+                    ClusterTarget.properties(ceph.model()).stream(),
+                    ceph.own().questions().stream())
+                .toList()
             : List.of(
                 Question.ofState(
                     situation, Question.Kind.INVARIANT, ceph.situation(situation).negate()));
@@ -75,7 +78,8 @@ final class CephFuzzTarget implements FuzzTarget {
             .map(it -> FuzzCoverage.of(Manifest.installed().entry(ceph.name()).orElseThrow(), it))
             .orElse(null);
     // A walk would record an error in the model's module as a violation.
-    ceph.own().requireEvaluable(new ValuePath(new KernelMachine(ceph.model()).initial(), List.of()));
+    ceph.own()
+        .requireEvaluable(new ValuePath(new KernelMachine(ceph.model()).initial(), List.of()));
     var census = coverageOfModel == null ? null : coverageOfModel.census();
     this.target =
         faults.isEmpty()
@@ -120,7 +124,9 @@ final class CephFuzzTarget implements FuzzTarget {
             !cause.isEmpty() && violated.equals(name) ? Optional.of(cause) : Optional.empty();
     var violates = KernelViolation.named(name).map(KernelViolation::name).orElse(null);
     var withViolationInHeader = ceph.with(ceph.config(), ceph.head().set(), violates);
-    var conclusion = TraceConclusions.of(ceph.model(), ceph.own().properties(), behaviour, repairs, fallbackHeadline);
+    var conclusion =
+        TraceConclusions.of(
+            ceph.model(), ceph.own().properties(), behaviour, repairs, fallbackHeadline);
     return withViolationInHeader.explainer().explain(behaviour, conclusion);
   }
 
@@ -130,7 +136,9 @@ final class CephFuzzTarget implements FuzzTarget {
       FaultyTarget faulty, List<String> schedule, ValuePath behaviour, String fallbackHeadline) {
     var violated =
         TraceConclusions.at(
-            behaviour.last(), faulty.violations(schedule, ceph.own().properties()), TraceConclusions.Repairs.NONE);
+            behaviour.last(),
+            faulty.violations(schedule, ceph.own().properties()),
+            TraceConclusions.Repairs.NONE);
     var conclusion =
         violated.bad() ? violated : new TraceConclusion(/* bad= */ false, fallbackHeadline);
     var explained = ceph.explainer().explain(behaviour, conclusion).explained();

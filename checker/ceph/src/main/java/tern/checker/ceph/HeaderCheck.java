@@ -1,6 +1,5 @@
 package tern.checker.ceph;
 
-import tern.checker.ceph.verdict.PropertyStatus.Status;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +7,7 @@ import tern.checker.ceph.explain.HeaderValidation;
 import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.TraceHeader;
@@ -60,7 +60,9 @@ record HeaderCheck(CephBinding ceph) {
   private void requireOwnViolation(Trace trace, ValuePath behaviour, String invariant) {
     if (ceph.replayed(behaviour).status(invariant) != Status.VIOLATED) {
       throw new TraceFormatException(
-          trace.file(), trace.line(), "violates: " + invariant + " holds in every state of the trace");
+          trace.file(),
+          trace.line(),
+          "violates: " + invariant + " holds in every state of the trace");
     }
   }
 

@@ -77,7 +77,12 @@ public final class TestFile implements Capabilities.TestWriter {
               .formatted(file, ceph.file().path()));
     }
     var path = KernelMachine.path(steps);
-    var violated = ceph.own().firstViolations(path).keySet();
+    var violated =
+        ceph.own().properties().stream()
+            .map(KernelViolation.Broken::new)
+            .filter(it -> it.firstStepIn(ceph.model(), path).isPresent())
+            .map(KernelViolation::name)
+            .toList();
     if (!violated.isEmpty() && KernelViolation.at(ceph.model(), path).isEmpty()) {
       throw new UserError(
           "the trace violates %s, which a generated test cannot evaluate; keep the trace, and use tern explain"

@@ -1,6 +1,5 @@
 package tern.checker.ceph;
 
-import tern.checker.ceph.model.SpecProperties;
 import java.util.List;
 import java.util.Set;
 import tern.checker.binding.report.TraceConclusion;
@@ -9,8 +8,8 @@ import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.format.ExplainedTrace;
 import tern.checker.ceph.format.Legend;
-import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.model.SpecProperties;
 import tern.checker.engine.diff.Change;
 import tern.kernel.Event;
 import tern.kernel.Repair;
@@ -27,7 +26,14 @@ public record TraceExplainer(CephBinding ceph) {
     var head = headWithAllRepairs();
     var legend = Legend.of(head, ceph.file().purpose().replace('\n', ' '), behaviour);
     var cautioned = ExplainedTrace.cautioned(ceph.head(), conclusion);
-    return new CephTrace(new ExplainedTrace(head, ceph.config(), ceph.file().properties(), behaviour, legend, cautioned));
+    return new CephTrace(
+        new ExplainedTrace(
+            head,
+            ceph.config(),
+            ceph.file().properties().invariantModules(),
+            behaviour,
+            legend,
+            cautioned));
   }
 
   /// Explains a behaviour, and concludes with its violation, or with `headline` if there is no
@@ -35,7 +41,8 @@ public record TraceExplainer(CephBinding ceph) {
   CephTrace explainViolation(ValuePath behaviour, String headline, List<String> notes) {
     ceph.own().requireEvaluable(behaviour);
     var conclusion =
-        TraceConclusions.of(ceph.model(), ceph.own().properties(), behaviour, ceph.repairs(behaviour), headline);
+        TraceConclusions.of(
+            ceph.model(), ceph.own().properties(), behaviour, ceph.repairs(behaviour), headline);
     return explain(behaviour, conclusion.with(notes));
   }
 

@@ -63,7 +63,8 @@ record CaseCheckRun(
   private void suggestCounterexample(CaseReport report) {
     var model = report.work().head().words();
     if (Browser.isTerminal()) {
-      CounterexamplePage.command(model, report.violations(), report.work().properties().invariantNames())
+      CounterexamplePage.command(
+              model, report.violations(), report.work().properties().invariantNames())
           .ifPresent(it -> PageHint.print(it, command.out()));
     } else {
       // The report has already drawn the violation of an invariant of the model's file.

@@ -1,7 +1,5 @@
 package tern.checker.cli;
 
-import tern.checker.ceph.own.OwnInvariants;
-import tern.checker.ceph.own.InvariantEvaluator;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +19,8 @@ import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.model.ModelPath;
+import tern.checker.ceph.own.InvariantEvaluator;
+import tern.checker.ceph.own.OwnInvariants;
 import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 import tern.harness.Plain;
@@ -29,8 +29,8 @@ import tern.tla.UserError;
 import tern.tla.support.FilesInUse;
 import tern.tla.trace.TraceHeader;
 
-/// The options `--protocol`, `--repair` and `--set` of the commands that take a model. They own
-/// the TLC that evaluates the invariants of a user's model, until the command closes them.
+/// The options `--protocol`, `--repair` and `--set` of the commands that take a model. They own the
+/// TLC that evaluates the invariants of a user's model, until the command closes them.
 public final class ModelOptions {
   /// The values of `--protocol`, for the help of each command that takes it.
   static final String PROTOCOLS =

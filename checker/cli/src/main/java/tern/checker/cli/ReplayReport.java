@@ -1,11 +1,11 @@
 package tern.checker.cli;
 
-import tern.checker.ceph.verdict.PropertyStatus.Status;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.Text;
 import tern.checker.value.Value;
@@ -67,8 +67,7 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
                 loopClause(outcome.behaviour())));
     if (binding instanceof CephBinding ceph) {
       var established = ceph.replayed(outcome.behaviour());
-      established
-          .own()
+      established.properties().stream()
           .filter(it -> it.status() == Status.VIOLATED)
           .forEach(it -> lines.add("✗ %s is violated %s.".formatted(it.name(), it.note())));
       lines.addAll(Summary.ofTrace(established));

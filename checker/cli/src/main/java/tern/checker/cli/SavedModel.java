@@ -1,17 +1,17 @@
 package tern.checker.cli;
 
-import java.util.Objects;
-import java.util.TreeSet;
-import tern.checker.binding.Installation;
 import static java.util.stream.Collectors.joining;
 
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import tern.checker.binding.Binding;
+import tern.checker.binding.Installation;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.model.Manifest.Protocol;
@@ -82,8 +82,8 @@ record SavedModel(CephBinding chosen, boolean current) {
   }
 
   /// Returns the model that was being explored when a checkpoint was saved. Throws a [UserError] if
-  /// the model's constants or invariants now differ from the saved ones, because of the command line or an edit
-  /// to the model file.
+  /// the model's constants or invariants now differ from the saved ones, because of the command
+  /// line or an edit to the model file.
   ///
   /// @param name the model named on the command line; empty if there is none
   /// @param path the checkpoint file

@@ -1,7 +1,7 @@
 package tern.checker.cli;
 
-import java.util.HashSet;
 import java.nio.file.Path;
+import java.util.HashSet;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.correction.StoredTrace;

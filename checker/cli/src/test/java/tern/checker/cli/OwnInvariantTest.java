@@ -175,6 +175,31 @@ final class OwnInvariantTest {
   }
 
   @Test
+  void aRenamedCopyOfAModuleIsRefusedIfItChangesABuiltInInvariant() throws IOException {
+    var copy =
+        Files.readString(Installation.spec().resolve("PropertiesOfOwnership.tla"))
+            .replace("MODULE PropertiesOfOwnership", "MODULE Guarantees");
+    checking("INVARIANT SingleCandidateInv");
+    Files.writeString(
+        directory.resolve("Guarantees.tla"),
+        copy.replaceFirst("(LOCAL Claims.*?==)", "$1 IF FALSE THEN {} ELSE"));
+    assertContains(
+        tern(2, "explore " + MODEL).err(), "SingleCandidateInv has different definitions");
+  }
+
+  @Test
+  void replayTestsABuiltInInvariantThatTheFileNames() throws IOException {
+    var cancel = Files.readString(Installation.models().resolve("cancel.cfg"));
+    Files.writeString(directory.resolve("C.cfg"), cancel + "INVARIANT StoppedReplicasInv");
+    Files.copy(
+        Installation.spec().resolve("findings/stopped-replica.ndjson"),
+        directory.resolve("s.ndjson"));
+    assertContains(
+        tern(0, "replay TMP/s.ndjson --model TMP/C.cfg").out(),
+        "✗ StoppedReplicasInv is violated after step ");
+  }
+
+  @Test
   @Tag("exhaustive")
   void aCheckpointIsResumedOnlyWithItsInvariants() throws IOException {
     checking("INVARIANT OneExportInv");

@@ -89,7 +89,8 @@ final class PropertyEvaluator<S, N> {
     for (int index = 0; index < questions.size(); index++) {
       addToGroup(questions.get(index), index);
     }
-    int globalQuestions = ofState.cardinality() + atEnd.cardinality() + ofStatePairs.size() + projected.size();
+    int globalQuestions =
+        ofState.cardinality() + atEnd.cardinality() + ofStatePairs.size() + projected.size();
     this.readsNodes = globalQuestions < questions.size();
   }
 

@@ -1,6 +1,5 @@
 package tern.checker.tlc;
 
-import tern.checker.engine.Internal;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -9,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
+import tern.checker.engine.Internal;
 import tern.tla.UserError;
 import tern.tla.support.TextFiles;
 import tla2sany.parser.SimpleCharStream;

@@ -4,11 +4,16 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.StringReader;
+import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 import tern.tla.support.FilesInUse;
 import tern.tla.support.TextFiles;
@@ -31,6 +36,11 @@ import util.ToolIO;
 record ParsedModule(String text, @Nullable TreeNode tree, @Nullable String error) {
   private static final Set<String> LISTS = Set.of("EXTENDS", "CONSTANT", "CONSTANTS");
 
+  /// The valid modules that are still in memory, by their text. A model's own module and the spec
+  /// import the same ones.
+  private static final Map<String, WeakReference<ParsedModule>> IN_USE =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
   static {
     try {
       Configuration.load(new Errors()); // the table of operators
@@ -48,10 +58,16 @@ record ParsedModule(String text, @Nullable TreeNode tree, @Nullable String error
     } catch (IOException e) {
       throw TextFiles.unreadable(file.toString(), e);
     }
+    var known = Optional.ofNullable(IN_USE.get(text)).map(WeakReference::get);
+    if (known.isPresent()) {
+      return known.get();
+    }
     var parser = new TLAplusParser(new StringReader(text));
     var tree = parse(parser);
     if (tree != null) {
-      return new ParsedModule(text, tree, null);
+      var module = new ParsedModule(text, tree, null);
+      IN_USE.put(text, new WeakReference<>(module));
+      return module;
     }
     // The parser stops just before the unexpected token.
     var at = parser.token.next == null ? parser.token : parser.token.next;

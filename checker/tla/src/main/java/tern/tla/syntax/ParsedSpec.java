@@ -9,12 +9,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +30,9 @@ public final class ParsedSpec {
   private final List<Path> directories;
   private final List<ParsedModule> modules = new ArrayList<>();
   private final List<Declaration> allDeclarations = new ArrayList<>();
+
+  /// The statement that has introduced each of `allDeclarations`.
+  private final Map<Declaration, TreeNode> statements = new IdentityHashMap<>();
 
   /// For each module that has been read, the declarations that others can import, by name.
   private final Map<String, Map<String, Declaration>> exports = new HashMap<>();
@@ -80,6 +85,22 @@ public final class ParsedSpec {
           .forEach(open::add);
     }
     return used;
+  }
+
+  /// Returns a text that changes whenever the meaning of an operator may change, but not with
+  /// comments or other layout. It has every definition that the operator may use, which includes
+  /// all infix, prefix and postfix operators, since one symbol can have several spellings.
+  public String meaning(String name) {
+    var used = new TreeSet<>(Set.of(name));
+    allDeclarations.stream()
+        .map(Declaration::name)
+        .filter(it -> !it.matches("\\w+"))
+        .forEach(used::add);
+    List.copyOf(used).forEach(it -> used.addAll(usedBy(it)));
+    return used.stream()
+        .flatMap(it -> declarations(it).stream())
+        .map(it -> statements.containsKey(it) ? Trees.structure(statements.get(it)) : it.body())
+        .collect(Collectors.joining("\n"));
   }
 
   /// Returns the text of each module.
@@ -140,9 +161,13 @@ public final class ParsedSpec {
   /// Returns the imported files that hide a module of the library, from which they differ in more
   /// than comments and layout.
   public List<Path> editedCopies() {
-    Function<Path, List<String>> tokens = it -> ParsedModule.tokens(ParsedModule.read(it).text());
+    Function<Path, String> structure =
+        file -> {
+          var module = ParsedModule.read(file);
+          return module.tree() == null ? module.text() : Trees.structure(module.tree());
+        };
     return copies.stream()
-        .filter(files -> files.size() > 1 && files.stream().map(tokens).distinct().count() > 1)
+        .filter(files -> files.size() > 1 && files.stream().map(structure).distinct().count() > 1)
         .map(List::getFirst)
         .toList();
   }
@@ -168,6 +193,7 @@ public final class ParsedSpec {
           Trees.tokens(statement).limit(1).anyMatch(it -> Trees.text(it).equals("LOCAL"));
       for (var declaration : readStatement(file, statement)) {
         allDeclarations.add(declaration);
+        statements.put(declaration, statement);
         scope.put(declaration.name(), declaration);
         if (!local) {
           exported.put(declaration.name(), declaration);

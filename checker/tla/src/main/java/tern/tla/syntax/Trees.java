@@ -1,8 +1,9 @@
 package tern.tla.syntax;
 
 import java.util.ArrayList;
-import java.util.Set;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tern.checker.value.Value;
 import tla2sany.st.SyntaxTreeConstants;
@@ -56,6 +57,14 @@ final class Trees {
       end = at;
     }
     return text.toString();
+  }
+
+  /// Returns the tokens with brackets around each node. Unlike [#text], this shows how indentation
+  /// has nested the lists of conjuncts and disjuncts.
+  static String structure(TreeNode node) {
+    return node.heirs().length == 0
+        ? node.getImage()
+        : Stream.of(node.heirs()).map(Trees::structure).collect(Collectors.joining(" ", "(", ")"));
   }
 
   /// Returns the conjuncts of an expression, apart from `WF_` and `SF_` formulas.

@@ -117,7 +117,8 @@ public final class ConformReport implements CommandResult {
 
   @Override
   public Optional<String> pageCommand() {
-    return CounterexamplePage.command(work.head().words(), violations, work.properties().invariantNames());
+    return CounterexamplePage.command(
+        work.head().words(), violations, work.properties().invariantNames());
   }
 
   /// Whether spec and kernel are equal, and the properties that the file names hold. Throws a

@@ -30,7 +30,8 @@ public final class CounterexamplePage {
 
   /// Returns the arguments that draw, as text, the first of `violations` that `tern find` can
   /// search for.
-  public static Optional<String> search(String model, List<Counterexample> violations, List<String> own) {
+  public static Optional<String> search(
+      String model, List<Counterexample> violations, List<String> own) {
     return ofKernel(violations)
         .flatMap(it -> situation(it.property(), own).stream())
         .findFirst()

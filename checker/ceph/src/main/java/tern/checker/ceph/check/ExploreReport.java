@@ -1,7 +1,5 @@
 package tern.checker.ceph.check;
 
-import static java.util.stream.Collectors.partitioningBy;
-import tern.checker.ceph.verdict.PropertyStatus;
 import static java.util.stream.Collectors.joining;
 import static tern.checker.binding.report.Units.number;
 
@@ -15,10 +13,10 @@ import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.MemoryReport;
 import tern.checker.binding.report.PropertyReport;
-import tern.checker.binding.report.ResultJson;
 import tern.checker.binding.report.TextTable;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
@@ -122,21 +120,20 @@ public final class ExploreReport implements CommandResult {
   /// Returns a line for each decided invariant of the model's file, and one that counts the
   /// built-in properties that hold.
   private List<String> holdingSummary() {
-    var holding =
-        established.properties().stream()
-            .filter(it -> it.status().isTrue())
-            .collect(partitioningBy(PropertyStatus::isOwn));
     var lines = new ArrayList<String>();
-    violations.stream()
-        .map(Counterexample::property)
-        .filter(ownNames::contains)
-        .forEach(it -> lines.add("✗ " + it + " is violated."));
-    holding.get(true).forEach(it -> lines.add(it.name() + " holds in every state."));
-    if (!holding.get(false).isEmpty()) {
+    for (var it : established.own().toList()) {
+      if (it.status() == Status.VIOLATED) {
+        lines.add("✗ " + it.name() + " is violated.");
+      } else if (it.status().isTrue()) {
+        lines.add(it.name() + " holds in every state.");
+      }
+    }
+    long count =
+        established.properties().stream().filter(it -> !it.isOwn() && it.status().isTrue()).count();
+    if (count > 0) {
       boolean allHold = violations.stream().allMatch(it -> ownNames.contains(it.property()));
-      lines.add(
-          "%s %s built-in properties hold in the Java code."
-              .formatted(allHold ? "All" : "The other", holding.get(false).size()));
+      var subject = allHold ? "All" : "The other";
+      lines.add("%s %s built-in properties hold in the Java code.".formatted(subject, count));
     }
     return lines;
   }

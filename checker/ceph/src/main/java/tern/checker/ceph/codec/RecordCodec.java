@@ -1,7 +1,5 @@
 package tern.checker.ceph.codec;
 
-import java.util.Optional;
-import java.util.function.BiFunction;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
@@ -9,7 +7,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Fn;

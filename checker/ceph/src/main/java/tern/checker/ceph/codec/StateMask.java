@@ -1,15 +1,15 @@
 package tern.checker.ceph.codec;
 
-import java.util.List;
-import java.util.stream.Stream;
 import static java.util.Objects.requireNonNull;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.wire.Placeholder;
 import tern.checker.value.Value;

@@ -1,10 +1,10 @@
 package tern.checker.ceph.explain;
 
 import java.util.List;
-import tern.kernel.invariant.Property;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.reduce.Reducer;
 import tern.kernel.cluster.Model;
+import tern.kernel.invariant.Property;
 import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.ValuePath;
 

@@ -1,7 +1,5 @@
 package tern.checker.ceph.format;
 
-import tern.kernel.invariant.Property;
-import tern.checker.ceph.reduce.KernelViolation;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
@@ -13,10 +11,11 @@ import tern.checker.binding.report.DotGraph;
 import tern.checker.binding.report.DotGraph.Mark;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.describe.MigrationSide;
+import tern.checker.ceph.reduce.KernelViolation;
 import tern.kernel.Mds;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
 
 /// Writes the state graph of a small model for Graphviz: a box for each state, listing its
 /// migrations, and an arrow for each transition.

@@ -1,8 +1,8 @@
 package tern.checker.ceph.format;
 
-import tern.checker.ceph.model.SpecProperties;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +17,13 @@ import tern.tla.trace.ValuePath;
 ///
 /// @param head the model and protocol that the trace belongs to
 /// @param config the model's configuration with all overrides; null if unknown
-/// @param own the properties that the model's file adds
+/// @param ownInvariants the module that defines each invariant that the model's file adds
 /// @param legend the lines to print before the first step
 /// @param ending the outcome of the trace
 public record ExplainedTrace(
     TraceHeader head,
     @Nullable Config config,
-    SpecProperties own,
+    Map<String, String> ownInvariants,
     ValuePath behaviour,
     List<String> legend,
     TraceConclusion ending) {
@@ -34,24 +34,24 @@ public record ExplainedTrace(
     legend = List.copyOf(legend);
   }
 
-  /// Creates a trace of a model whose file adds no properties.
+  /// Creates a trace of a model whose file adds no invariants.
   public ExplainedTrace(
       TraceHeader head,
       @Nullable Config config,
       ValuePath behaviour,
       List<String> legend,
       TraceConclusion ending) {
-    this(head, config, SpecProperties.NONE, behaviour, legend, ending);
+    this(head, config, Map.of(), behaviour, legend, ending);
   }
 
   /// Returns a copy with another header.
   public ExplainedTrace withHead(TraceHeader other) {
-    return new ExplainedTrace(other, config, own, behaviour, legend, ending);
+    return new ExplainedTrace(other, config, ownInvariants, behaviour, legend, ending);
   }
 
   /// Returns a copy with another legend.
   public ExplainedTrace withLegend(List<String> lines) {
-    return new ExplainedTrace(head, config, own, behaviour, lines, ending);
+    return new ExplainedTrace(head, config, ownInvariants, behaviour, lines, ending);
   }
 
   /// Returns the repairs (protocol fixes) that were enabled when a trace was recorded. Unknown

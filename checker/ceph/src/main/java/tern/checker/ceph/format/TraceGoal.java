@@ -51,8 +51,9 @@ record TraceGoal(
       return reachesEnd(trace.behaviour());
     }
     String first = conclusion.violated().getFirst();
-    if (trace.own().invariantNames().contains(first)) {
-      return safety(trace.own().moduleName(), first, /* ofSteps= */ false);
+    String ownModule = trace.ownInvariants().get(first);
+    if (ownModule != null) {
+      return safety(ownModule, first, /* ofSteps= */ false);
     }
     boolean aborts = List.of(Assertion.values()).stream().anyMatch(a -> a.toString().equals(first));
     String name = aborts ? NO_ASSERTION : first;

@@ -1,6 +1,5 @@
 package tern.checker.ceph.fuzz;
 
-import tern.kernel.invariant.Property;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +33,7 @@ import tern.kernel.Event;
 import tern.kernel.Input;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.kernel.invariant.Property;
 import tern.tla.trace.NamedCall;
 import tern.tla.trace.ValuePath;
 

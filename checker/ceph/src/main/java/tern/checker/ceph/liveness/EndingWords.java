@@ -1,6 +1,5 @@
 package tern.checker.ceph.liveness;
 
-import tern.kernel.invariant.Property;
 import io.vavr.collection.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,6 +16,7 @@ import tern.checker.engine.liveness.QuiescenceResult;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.kernel.invariant.Property;
 
 /// Builds the sentences of a [TraceEnding].
 record EndingWords(Model model, Set<FairSource> without) {

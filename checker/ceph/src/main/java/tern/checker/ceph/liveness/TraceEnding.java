@@ -1,6 +1,5 @@
 package tern.checker.ceph.liveness;
 
-import tern.kernel.invariant.Property;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,6 +16,7 @@ import tern.checker.engine.liveness.QuiescenceResult;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.kernel.invariant.Property;
 import tern.tla.trace.ValuePath;
 
 /// Explains the end of a behaviour. If its last steps repeat forever, the explanation names the

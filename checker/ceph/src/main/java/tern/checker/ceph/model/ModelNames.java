@@ -1,10 +1,11 @@
 package tern.checker.ceph.model;
 
 import static java.util.Objects.requireNonNull;
-import tern.tla.syntax.Declaration;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
@@ -20,6 +21,7 @@ import tern.tla.config.ConfigFile;
 import tern.tla.config.ConfigSubset;
 import tern.tla.config.ConfigToken;
 import tern.tla.support.Suggestions;
+import tern.tla.syntax.Declaration;
 
 /// Resolves the operator names that a model file uses. An operator is defined either in the spec,
 /// or in a module beside the model file with the same base name. The TLA+ Toolbox writes such
@@ -102,9 +104,9 @@ final class ModelNames {
     }
   }
 
-  /// Returns the properties that a model file names and that the kernel lacks. Throws a
-  /// [UserError] if the file names an undefined operator, or if the behaviours that it specifies
-  /// differ from those of Tern's spec.
+  /// Returns the properties that a model file names and that the kernel lacks. Throws a [UserError]
+  /// if the file names an undefined operator, or if the behaviours that it specifies differ from
+  /// those of Tern's spec.
   SpecProperties properties(ConfigFile file) {
     var behaviours = behaviours(file);
     var all = new ArrayList<Named>();
@@ -148,7 +150,7 @@ final class ModelNames {
   private void requireOneMeaning(ConfigToken token) {
     var definition = companion.exists() ? companion.modules().operator(token.text()) : null;
     var other = definition == null ? null : specModules().operator(token.text());
-    if (definition != null && other != null && !other.isLike(definition)) {
+    if (definition != null && other != null && !meansTheSame(definition, other)) {
       throw error(
           token,
           "%s has different definitions in %s and in the spec; choose another name"
@@ -192,7 +194,15 @@ final class ModelNames {
     var known = specModules().parsed().declarations(name);
     return specModules().names().contains(name)
         && companion.modules().parsed().declarations(name).stream()
-            .allMatch(it -> known.stream().anyMatch(it::isLike));
+            .allMatch(it -> known.stream().anyMatch(ofSpec -> meansTheSame(it, ofSpec)));
+  }
+
+  /// Whether a definition that the model's own module sees is one of the spec. In a module of
+  /// another name, the definitions that it uses must be those of the spec, too.
+  private boolean meansTheSame(Declaration own, Declaration ofSpec) {
+    return own.isLike(ofSpec)
+        && (Objects.equals(own.file().getFileName(), ofSpec.file().getFileName())
+            || companion.modules().hash(own.name()).equals(specModules().hash(ofSpec.name())));
   }
 
   private Behaviours behaviours(ConfigFile file) {

@@ -1,18 +1,18 @@
 package tern.checker.ceph.model;
 
-import java.util.Set;
-import java.util.TreeSet;
-import tern.tla.syntax.ParsedSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ModuleNames;
 import tern.checker.tlc.TlcSpec;
 import tern.tla.UserError;
 import tern.tla.support.Cleanup;
 import tern.tla.support.TextFiles;
+import tern.tla.syntax.ParsedSpec;
 
 /// The root module that TLC checks for a model. Usually this is the spec's own root module. Some
 /// models have a module beside their `.cfg` file, or constants that a configuration cannot express.
@@ -53,9 +53,11 @@ public record RootModule(Path file, List<Path> library) {
     var directory = beside.resolveSibling("");
     var ownFirst = List.of(directory, spec);
     boolean sharesName =
-        ModuleNames.taken(spec).stream().anyMatch(it -> Files.exists(directory.resolve(it + ".tla")));
+        ModuleNames.taken(spec).stream()
+            .anyMatch(it -> Files.exists(directory.resolve(it + ".tla")));
     var copies = sharesName ? new ParsedSpec(root, ownFirst).editedCopies() : List.<Path>of();
-    if (copies.isEmpty() || copies.stream().map(SpecModules::name).allMatch(loaded(spec)::contains)) {
+    if (copies.isEmpty()
+        || copies.stream().map(SpecModules::name).allMatch(loaded(spec)::contains)) {
       return List.of(spec, directory);
     }
     refuseEditedCopies(spec, copies);

@@ -1,14 +1,15 @@
 package tern.checker.ceph.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.HexFormat;
-import tern.tla.support.Sha256;
+
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tern.tla.support.Sha256;
 import tern.tla.syntax.Declaration;
 import tern.tla.syntax.Declaration.Kind;
 import tern.tla.syntax.ParsedSpec;
@@ -53,14 +54,7 @@ public record SpecModules(ParsedSpec parsed) {
 
   /// Returns a hash of the definition of an operator, and of all definitions that it uses.
   String hash(String name) {
-    var used = new TreeSet<>(parsed.usedBy(name));
-    used.add(name);
-    var sha = Sha256.create();
-    used.stream()
-        .flatMap(it -> parsed.declarations(it).stream())
-        .map(it -> "%s%s == %s\n".formatted(it.name(), it.parameterNames(), it.body()))
-        .forEach(it -> sha.update(it.getBytes(UTF_8)));
-    return HexFormat.of().formatHex(sha.digest());
+    return HexFormat.of().formatHex(Sha256.create().digest(parsed.meaning(name).getBytes(UTF_8)));
   }
 
   /// Whether two operators are equivalent: they are the same operator, the first is an alias of the

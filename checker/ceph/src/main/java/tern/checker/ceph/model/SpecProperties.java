@@ -1,18 +1,19 @@
 package tern.checker.ceph.model;
 
-import java.util.SortedMap;
-import java.util.TreeMap;
-import tern.tla.support.Excerpt;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours;
+import tern.tla.support.Excerpt;
 
 /// The properties that a model's `.cfg` file names and that only TLC can evaluate, because the
-/// kernel does not define them. The kernel's own properties are checked in every model, whether the file
-/// names them or not.
+/// kernel does not define them. The kernel's own properties are checked in every model, whether the
+/// file names them or not.
 ///
 /// @param behaviours the specification formula that the file names; it must include fairness if a
 ///   liveness property is checked
@@ -49,9 +50,10 @@ public record SpecProperties(
     return all.stream().anyMatch(property -> property.name().equals(name));
   }
 
-  /// Returns the name of a module that defines or imports the properties.
-  public String moduleName() {
-    return module == null ? SpecModules.ROOT : SpecModules.name(module);
+  /// Returns, for each invariant, the name of a module that defines or imports it.
+  public Map<String, String> invariantModules() {
+    var name = module == null ? SpecModules.ROOT : SpecModules.name(module);
+    return invariants().stream().collect(Collectors.toMap(Named::name, _ -> name));
   }
 
   public List<Named> invariants() {

@@ -1,8 +1,5 @@
 package tern.checker.ceph.own;
 
-import tern.checker.ceph.model.SpecProperties.Named;
-import tern.checker.engine.liveness.QuiescenceResult;
-import tern.checker.ceph.reduce.KernelViolation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -11,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.model.RootModule;
 import tern.checker.ceph.model.SpecProperties;
+import tern.checker.ceph.model.SpecProperties.Named;
+import tern.checker.ceph.reduce.KernelViolation;
+import tern.checker.engine.liveness.QuiescenceResult;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
@@ -49,13 +49,21 @@ public final class InvariantEvaluator implements AutoCloseable {
 
   private static SpecService start(SpecProperties properties, Config config) {
     properties.invariants().forEach(InvariantEvaluator::requireDistinctName);
-    var root = RootModule.of(Installation.spec(), properties.module(), config.definitions());
-    var text = config.checking(properties.invariantNames(), List.of()).text();
+    // TLC need not prepare the spec's actions.
+    var definitions = config.definitions() + "TernStutter == UNCHANGED vars\n";
+    var root = RootModule.of(Installation.spec(), properties.module(), definitions);
+    var text =
+        config
+            .over(new Config.Behaviours.InitNext("Init", "TernStutter"))
+            .checking(properties.invariantNames(), List.of())
+            .text();
     try {
       return SpecService.openForFewRequests(TlcJar.bundled(), root.with(text));
     } catch (TlcException e) {
-      var place = e.fault().spots().isEmpty() ? properties.invariants().getFirst().place() : "TLC";
-      throw new UserError(place + ": " + e.fault(), e);
+      var words = List.of(e.fault().message().split("\\W+"));
+      var named = properties.invariants().stream().filter(it -> words.contains(it.name()));
+      var place = named.map(Named::place).filter(_ -> e.fault().spots().isEmpty()).findFirst();
+      throw new UserError(place.orElse("TLC") + ": " + e.fault(), e);
     }
   }
 

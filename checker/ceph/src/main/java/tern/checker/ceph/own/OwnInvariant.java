@@ -1,16 +1,16 @@
 package tern.checker.ceph.own;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import tern.checker.ceph.codec.StateMask;
 import tern.checker.ceph.model.SpecProperties.Named;
-import tern.checker.engine.Interner;
 import tern.checker.engine.ProjectedTest;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
@@ -18,7 +18,6 @@ import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Placeholder;
 import tern.checker.value.Bool;
 import tern.checker.value.Value;
-import tern.checker.value.ValueSizes;
 import tern.kernel.cluster.Cluster;
 import tern.tla.UserError;
 import tern.tla.support.Excerpt;
@@ -28,15 +27,28 @@ import tern.tla.support.Excerpt;
 /// TLC receives each state through a [StateMask], which at first hides everything. If TLC needs a
 /// hidden part, it names that part instead of answering, and the mask shows it from then on. An
 /// answer therefore applies to every state that looks the same through the mask.
+///
+/// Earlier masks are tried first. An invariant often needs most of its fields only in a few states,
+/// such as those with a certain message in flight.
 final class OwnInvariant implements ProjectedTest<Cluster> {
-  /// The number of reuses for each evaluation below which TLC takes most of a search's time.
-  private static final int MIN_REUSES = 10;
+  /// The ratio below which TLC takes most of a search's time.
+  private static final int MIN_STATES_PER_EVALUATION = 10;
+
+  /// The number of answers from which an earlier mask is kept. Others were only a step to the next.
+  private static final int MIN_ANSWERS_TO_KEEP = 8;
+
+  /// The memory that the engine may spend on remembering the result of one test.
+  private static final int BYTES_PER_RESULT = 64;
+
+  /// The answer for a masked state on which TLC has failed without naming a hidden part.
+  private static final Value FAILED = Value.of("failed");
 
   /// The maximum length of a quoted TLC error, which may contain whole values.
   private static final int MAX_ERROR_LENGTH = 250;
 
   /// The place with which some of TLC's messages end. Tern's message begins with it instead.
-  private static final String PLACE_IN_MESSAGE = " line \\d+, col \\d+ to line .* of module \\w+ ?$";
+  private static final String PLACE_IN_MESSAGE =
+      " line \\d+, col \\d+ to line .* of module \\w+ ?$";
 
   private final Named named;
   private final Supplier<SpecService> tlc;
@@ -44,8 +56,22 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
   private final Tuning tuning;
   private final AtomicBoolean hasWarned = new AtomicBoolean();
   private final AtomicLong evaluations = new AtomicLong();
-  private final LongAdder reusesInWindow = new LongAdder();
-  private volatile Cache cache = new Cache(StateMask.HIDING_ALL);
+  private final LongAdder statesInWindow = new LongAdder();
+  private final LongAdder resultBytes = new LongAdder();
+
+  private volatile Caches caches = new Caches(List.of(new AnswerCache(StateMask.HIDING_ALL)));
+
+  /// The caches, of which each has a mask that shows more than those before it.
+  private record Caches(List<AnswerCache> all) implements ToIntFunction<Cluster> {
+    StateMask widest() {
+      return all.getLast().mask();
+    }
+
+    @Override
+    public int applyAsInt(Cluster cluster) {
+      return all.getLast().id(cluster);
+    }
+  }
 
   /// The limits of the cache.
   ///
@@ -53,29 +79,6 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
   /// @param window the number of TLC's evaluations over which the cache's benefit is measured
   record Tuning(long maxBytes, int window) {
     static final Tuning DEFAULT = new Tuning(128L << 20, 5_000);
-  }
-
-  /// The masked states for one mask, and TLC's answers by their ids.
-  private static final class Cache implements ToIntFunction<Cluster> {
-    private final StateMask mask;
-    private final Interner<Value> states = new Interner<>();
-    private final Map<Integer, Boolean> answers = new ConcurrentHashMap<>();
-    private final LongAdder bytes = new LongAdder();
-
-    Cache(StateMask mask) {
-      this.mask = mask;
-    }
-
-    @Override
-    public int applyAsInt(Cluster cluster) {
-      var state = mask.encode(cluster);
-      int id = states.find(state);
-      if (id != Interner.ABSENT) {
-        return id;
-      }
-      bytes.add(ValueSizes.unshared(state, /* before= */ null));
-      return states.intern(state);
-    }
   }
 
   OwnInvariant(Named named, Supplier<SpecService> tlc, Consumer<String> notes, Tuning tuning) {
@@ -91,21 +94,23 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
 
   @Override
   public ToIntFunction<Cluster> projection() {
-    return cache;
+    return caches;
   }
 
   @Override
   public void countReuse() {
-    reusesInWindow.increment();
+    statesInWindow.increment();
   }
 
   /// Like [#holds], but false where TLC cannot evaluate the invariant. A search then finds a trace
   /// to that state, as it does to a violation.
   @Override
   public boolean test(Cluster cluster) {
+    resultBytes.add(BYTES_PER_RESULT);
     try {
       return holds(cluster);
     } catch (UnevaluableException _) {
+      replaceProjection(); // the error may depend on a hidden part
       return false;
     }
   }
@@ -114,74 +119,86 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
   ///
   /// @throws UnevaluableException if it is neither true nor false there
   boolean holds(Cluster cluster) {
+    statesInWindow.increment();
+    forgetIfFull();
     while (true) {
-      var known = cache;
-      int id = known.applyAsInt(cluster);
-      var answer = known.answers.get(id);
-      if (answer != null) {
-        countReuse();
-        return answer;
-      }
-      try {
-        var value = evaluate(known.states.value(id));
-        var needed = Placeholder.name(value);
-        if (needed.isEmpty()) {
-          return remember(known, id, truthOf(value));
+      var known = caches;
+      var answer = FAILED;
+      for (var cache : known.all()) {
+        answer = cache.answer(cluster, this::evaluateMasked);
+        if (answer instanceof Bool) {
+          return answer.equals(Bool.TRUE);
         }
-        show(needed.get());
-      } catch (UnevaluableException _) {
-        widenAfterFailure(known.mask, cluster);
       }
+      var needed = Placeholder.name(answer);
+      if (needed.isEmpty()) {
+        return holdsAfterFailure(known.widest(), cluster);
+      }
+      widen(mask -> mask.showing(needed.get()));
     }
   }
 
-  /// Shows more of the state after TLC has failed without naming a hidden part, as it does in
-  /// arithmetic. Tries each hidden part on its own to see which ones the invariant needs.
+  /// Decides the invariant on the whole state after TLC has failed without naming a hidden part, as
+  /// it does in arithmetic. Then hides each part on its own, and shows those that TLC needs.
   ///
   /// @throws UnevaluableException if TLC also fails on the whole state
-  private void widenAfterFailure(StateMask mask, Cluster cluster) {
-    var _ = truthOf(evaluate(StateMask.SHOWING_ALL.encode(cluster)));
-    var needed = mask.hiddenPaths().stream().filter(it -> needs(it, cluster)).toList();
+  private boolean holdsAfterFailure(StateMask mask, Cluster cluster) {
+    var value = evaluate(StateMask.SHOWING_ALL.encode(cluster));
+    if (!(value instanceof Bool)) {
+      var reason = "its value is %s, not TRUE or FALSE".formatted(Excerpt.of(value.toString()));
+      throw new UnevaluableException(named.place(), named.name(), reason);
+    }
+    var needed =
+        mask.hiddenPaths().stream()
+            .filter(
+                it -> !(evaluateMasked(StateMask.hidingOnly(it).encode(cluster)) instanceof Bool))
+            .toList();
     if (needed.isEmpty()) {
-      restart(StateMask.SHOWING_ALL);
+      widen(_ -> StateMask.SHOWING_ALL);
     }
-    needed.forEach(this::show);
+    needed.forEach(path -> widen(it -> it.showing(path)));
+    return value.equals(Bool.TRUE);
   }
 
-  private boolean needs(String path, Cluster cluster) {
+  private synchronized void widen(UnaryOperator<StateMask> change) {
+    var widest = caches.widest();
+    var wider = change.apply(widest);
+    if (!wider.equals(widest)) { // another thread may have needed the same part
+      var kept = caches.all().stream().filter(it -> it.answers() >= MIN_ANSWERS_TO_KEEP);
+      caches = new Caches(Stream.concat(kept, Stream.of(new AnswerCache(wider))).toList());
+    }
+  }
+
+  /// Keeps the engine from applying the latest result to other states.
+  private synchronized void replaceProjection() {
+    caches = new Caches(caches.all());
+  }
+
+  private boolean isFull() {
+    long states = caches.all().stream().mapToLong(AnswerCache::bytes).sum();
+    return states + resultBytes.sum() > tuning.maxBytes();
+  }
+
+  private void forgetIfFull() {
+    if (isFull()) {
+      synchronized (this) {
+        caches = new Caches(caches.all().stream().map(it -> new AnswerCache(it.mask())).toList());
+        resultBytes.reset();
+      }
+    }
+  }
+
+  private Value evaluateMasked(Value state) {
     try {
-      return !(evaluate(StateMask.hidingOnly(path).encode(cluster)) instanceof Bool);
+      return evaluate(state);
     } catch (UnevaluableException _) {
-      return true;
+      return FAILED;
     }
-  }
-
-  private boolean remember(Cache known, int id, boolean holds) {
-    known.answers.put(id, holds);
-    if (known.bytes.sum() > tuning.maxBytes()) {
-      forget();
-    }
-    return holds;
-  }
-
-  private synchronized void forget() {
-    restart(cache.mask);
-  }
-
-  private synchronized void show(String path) {
-    var wider = cache.mask.showing(path);
-    if (!wider.equals(cache.mask)) { // another thread may have needed the same part
-      restart(wider);
-    }
-  }
-
-  private synchronized void restart(StateMask mask) {
-    cache = new Cache(mask);
   }
 
   private void countEvaluation() {
     if (evaluations.incrementAndGet() % tuning.window() == 0
-        && reusesInWindow.sumThenReset() < (long) tuning.window() * MIN_REUSES
+        && statesInWindow.sumThenReset() < (long) tuning.window() * MIN_STATES_PER_EVALUATION
         && !hasWarned.getAndSet(true)) {
       notes.accept(
           "%s: %s reads so much of the state that TLC must evaluate it in many states, which is slow; if you can, split it or read fewer fields"
@@ -201,14 +218,6 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
       var place = fault.spots().isEmpty() ? named.place() : fault.spots().getLast().toString();
       throw new UnevaluableException(place, named.name(), shortened(fault.message()));
     }
-  }
-
-  private boolean truthOf(Value value) {
-    if (!(value instanceof Bool)) {
-      var reason = "its value is %s, not TRUE or FALSE".formatted(Excerpt.of(value.toString()));
-      throw new UnevaluableException(named.place(), named.name(), reason);
-    }
-    return value.equals(Bool.TRUE);
   }
 
   private static String shortened(String message) {

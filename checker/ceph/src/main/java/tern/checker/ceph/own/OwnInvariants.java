@@ -1,30 +1,21 @@
 package tern.checker.ceph.own;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
-import tern.checker.ceph.describe.KernelMachine;
-import tern.tla.trace.ValuePath;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
-import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.model.SpecProperties;
 import tern.checker.ceph.model.SpecProperties.Named;
-import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.Text;
 import tern.checker.explore.Member;
-import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.invariant.Check;
 import tern.kernel.invariant.Property;
-import tern.tla.UserError;
 import tern.tla.config.Config;
-import tern.tla.support.Excerpt;
+import tern.tla.trace.ValuePath;
 
 /// The `INVARIANT`s of a model's file that the kernel does not define, for one set of constants.
 ///
@@ -48,7 +39,11 @@ public final class OwnInvariants {
         constants ->
             properties.invariants().stream()
                 .map(it ->
-                    new OwnInvariant(it, () -> tlc.service(properties, constants), tlc::noteOnce, OwnInvariant.Tuning.DEFAULT))
+                    new OwnInvariant(
+                        it,
+                        () -> tlc.service(properties, constants),
+                        tlc::noteOnce,
+                        OwnInvariant.Tuning.DEFAULT))
                 .toList();
     return new OwnInvariants(factory, factory.apply(config));
   }
@@ -65,7 +60,8 @@ public final class OwnInvariants {
   /// Returns the invariants for the explorer and the fuzzer.
   public List<Question<Cluster, Member>> questions() {
     return all.stream()
-        .map(it -> Question.<Cluster, Member>ofState(it.named().name(), Question.Kind.INVARIANT, it))
+        .map(
+            it -> Question.<Cluster, Member>ofState(it.named().name(), Question.Kind.INVARIANT, it))
         .toList();
   }
 
@@ -81,11 +77,12 @@ public final class OwnInvariants {
 
   private static Property property(Named named, Predicate<Cluster> test) {
     var ofWholeState = new Check.AtRest((_, cluster) -> test.test(cluster));
-    return new Property(named.name(), Property.Kind.INV, named.excerpt(), /* withoutIt= */ "", ofWholeState);
+    return new Property(
+        named.name(), Property.Kind.INV, named.excerpt(), /* withoutIt= */ "", ofWholeState);
   }
 
-  /// Extends the goal of a search, which uses [#strictProperties], to the states in which TLC cannot
-  /// evaluate them. The search then finds a trace to the error.
+  /// Extends the goal of a search, which uses [#strictProperties], to the states in which TLC
+  /// cannot evaluate them. The search then finds a trace to the error.
   public static Predicate<Cluster> orUnevaluable(Predicate<Cluster> goal) {
     return cluster -> {
       try {
@@ -94,18 +91,6 @@ public final class OwnInvariants {
         return true;
       }
     };
-  }
-
-  /// Returns the number of steps after which a path first violates each violated invariant.
-  public Map<String, Integer> firstViolations(Path<Cluster, Event> path) {
-    var first = new LinkedHashMap<String, Integer>();
-    for (var invariant : all) {
-      IntStream.rangeClosed(0, path.length())
-          .filter(steps -> !invariant.test(path.state(steps)))
-          .findFirst()
-          .ifPresent(steps -> first.put(invariant.named().name(), steps));
-    }
-    return first;
   }
 
   /// Throws a [UserError] if TLC cannot evaluate an invariant in some state of a behaviour. The
@@ -131,6 +116,7 @@ public final class OwnInvariants {
       return "the initial state";
     }
     var calls = behaviour.moves().stream().limit(steps).map(it -> String.valueOf(it.call()));
-    return "the state after %s: %s".formatted(Text.count(steps, "step"), calls.collect(joining("; ")));
+    return "the state after %s: %s"
+        .formatted(Text.count(steps, "step"), calls.collect(joining("; ")));
   }
 }

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.engine.Path;
 import tern.kernel.Assertion;
@@ -23,6 +25,14 @@ public sealed interface KernelViolation {
 
   /// Whether this violation occurs in the step from `before` to `after`, or in the state `after`.
   boolean isIn(Model model, Cluster before, Cluster after);
+
+  /// Returns the number of the first step of a path that has this violation, or 0 if the initial
+  /// state has it.
+  default OptionalInt firstStepIn(Model model, Path<Cluster, ?> path) {
+    return IntStream.rangeClosed(0, path.length())
+        .filter(step -> isIn(model, path.state(Math.max(0, step - 1)), path.state(step)))
+        .findFirst();
+  }
 
   /// An assertion has failed at a rank or a client.
   record Death(Assertion assertion) implements KernelViolation {

@@ -1,6 +1,5 @@
 package tern.checker.ceph.reduce;
 
-import tern.kernel.invariant.Property;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +8,7 @@ import tern.checker.engine.fuzz.Cut;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.kernel.invariant.Property;
 
 /// Shortens a counterexample by dropping the steps that its violation does not need. Each shortened
 /// trace is replayed on the kernel, and is kept only if it ends in the same violations.

@@ -3,11 +3,11 @@ package tern.checker.ceph.situation;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import tern.kernel.invariant.Property;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.kernel.invariant.Property;
 
 /// A predicate on states, written in the language of `tern find`.
 ///

@@ -1,6 +1,7 @@
 package tern.checker.ceph.situation;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -80,10 +81,13 @@ final class SituationLexer {
     return word;
   }
 
-  /// Returns the element of `texts` that equals the next word, without consuming the word.
+  /// Returns the element of `texts` that equals the next word, without consuming the word. Case
+  /// matters only if several elements match.
   Optional<String> among(Collection<String> texts) {
     addCompletions(texts);
-    return texts.stream().filter(next.text()::equalsIgnoreCase).findFirst();
+    return texts.contains(next.text())
+        ? Optional.of(next.text())
+        : texts.stream().filter(next.text()::equalsIgnoreCase).min(Comparator.naturalOrder());
   }
 
   /// Records the words in `texts` as suggestions for auto-completion. Does nothing unless the lexer

@@ -1,11 +1,11 @@
 package tern.checker.ceph.situation;
 
-import java.util.HashSet;
 import static java.util.stream.Collectors.toSet;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import tern.checker.ceph.codec.ModelIdentifiers;

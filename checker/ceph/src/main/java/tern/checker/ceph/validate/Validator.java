@@ -1,7 +1,5 @@
 package tern.checker.ceph.validate;
 
-import tern.kernel.invariant.Property;
-import tern.checker.ceph.own.UnevaluableException;
 import io.vavr.collection.Seq;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,12 +11,14 @@ import tern.checker.ceph.codec.PartialState;
 import tern.checker.ceph.correction.Corrections;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.liveness.TraceEnding;
+import tern.checker.ceph.own.UnevaluableException;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.engine.Text;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.kernel.invariant.Property;
 import tern.tla.log.Candidate;
 import tern.tla.log.LogSearch;
 import tern.tla.log.RejectedLine;
@@ -243,7 +243,9 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
       return candidate.violating(violated.toList(), line, step);
     } catch (UnevaluableException e) {
       throw e.in(
-          step == 0 ? "the initial state" : "the state after step %s, on line %s of the log".formatted(step, line));
+          step == 0
+              ? "the initial state"
+              : "the state after step %s, on line %s of the log".formatted(step, line));
     }
   }
 

@@ -1,6 +1,5 @@
 package tern.checker.ceph.verdict;
 
-import tern.checker.binding.report.ResultJson;
 import io.vavr.Tuple;
 import io.vavr.collection.LinkedHashMap;
 import java.util.Collection;
@@ -13,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.report.PropertyReport;
+import tern.checker.binding.report.ResultJson;
 import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.model.SpecProperties;
 import tern.checker.ceph.reduce.KernelViolation;

@@ -1,15 +1,14 @@
 package tern.checker.ceph.verdict;
 
-import java.util.Optional;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 import static tern.checker.ceph.verdict.Established.KERNEL_ONLY;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.binding.Installation;

@@ -79,7 +79,8 @@ final class StrangeNamesTest {
   @Test
   void aGraphsNameIsEscaped() {
     var graph =
-        Dot.of("a\"\n&amp;\\", SmallModel.of("one").model(), List.of(), Binding.MAX_DRAWN_STATES).orElse("");
+        Dot.of("a\"\n&amp;\\", SmallModel.of("one").model(), List.of(), Binding.MAX_DRAWN_STATES)
+            .orElse("");
     assertEquals("digraph \"a\\\"\\\\u000a&amp;amp;\\\\\" {", graph.lines().findFirst().orElse(""));
   }
 }

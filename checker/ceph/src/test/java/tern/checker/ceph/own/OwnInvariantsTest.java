@@ -1,6 +1,5 @@
 package tern.checker.ceph.own;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,7 +82,8 @@ final class OwnInvariantsTest {
     var model = ModelFile.find(Installation.models(), name).model(Protocol.SEED);
     var codec = ClusterCodec.remembering();
     var whole = states(OwnModel.explore(model, List.of())).stream().map(codec::encode).toList();
-    var generator = new RandomInvariants(new SplittableRandom(TestSeed.VALUE + name.hashCode()), whole);
+    var generator =
+        new RandomInvariants(new SplittableRandom(TestSeed.VALUE + name.hashCode()), whole);
     var formulas = new LinkedHashMap<String, String>();
     IntStream.range(0, GENERATED_PER_MODEL).forEach(i -> formulas.put("Inv" + i, generator.next()));
     try (var own = new OwnModel(name, formulas, directory)) {
@@ -116,7 +117,8 @@ final class OwnInvariantsTest {
   @Test
   void theCacheSavesEvaluationsOrElseSaysSoAndStaysSmall() throws IOException {
     var formulas = new LinkedHashMap<>(Map.of("Whole", "Len(ToString(vars)) % 2 = 0"));
-    formulas.put("Narrow", "\\A r \\in Ranks : Cardinality(DOMAIN mds[r].exports) <= mds[r].lastTid + 1");
+    formulas.put(
+        "Narrow", "\\A r \\in Ranks : Cardinality(DOMAIN mds[r].exports) <= mds[r].lastTid + 1");
     try (var own = new OwnModel("handover", formulas, directory)) {
       var named = own.file.properties().invariants();
       var limits = new OwnInvariant.Tuning(/* maxBytes= */ 100_000, /* window= */ 100);

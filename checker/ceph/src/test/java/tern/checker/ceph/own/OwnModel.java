@@ -45,7 +45,9 @@ final class OwnModel implements AutoCloseable {
         Files.readString(Installation.models().resolve(name + ".cfg"))
             + "INVARIANTS "
             + String.join(" ", formulas.keySet());
-    file = ModelFile.read(Files.writeString(directory.resolve("Own.cfg"), config), Installation.spec());
+    file =
+        ModelFile.read(
+            Files.writeString(directory.resolve("Own.cfg"), config), Installation.spec());
     model = file.model(Protocol.SEED);
   }
 

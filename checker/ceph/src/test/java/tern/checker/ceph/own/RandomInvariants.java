@@ -38,7 +38,8 @@ final class RandomInvariants {
   String next() {
     return switch (random.nextInt(10)) {
       case 0 -> "(\\E r, p \\in Ranks : ENABLED %s)".formatted(pick(ACTIONS));
-      case 1, 2 -> "(%s %s %s)".formatted(ofVariable(), pick(List.of("/\\", "\\/", "=>", "#")), next());
+      case 1, 2 ->
+          "(%s %s %s)".formatted(ofVariable(), pick(List.of("/\\", "\\/", "=>", "#")), next());
       case 3, 4 -> ofAllRanks();
       default -> ofVariable();
     };
@@ -79,8 +80,9 @@ final class RandomInvariants {
       case Tuple tuple when descends && tuple.size() > 0 ->
           quantified(it, pick(tuple.elements()), other);
       case Fn _, Tuple _ -> aboutWhole(it, value);
-      case SetOf set -> pick(List.of(it + " \\subseteq " + set, "Cardinality(%s) = 1".formatted(it)));
-      case Int number when random.nextBoolean() -> 
+      case SetOf set ->
+          pick(List.of(it + " \\subseteq " + set, "Cardinality(%s) = 1".formatted(it)));
+      case Int number when random.nextBoolean() ->
           pick(List.of(it + " <= " + number, "(%s + 1) %% 2 = 0".formatted(it)));
       default -> it + " = " + value;
     };

@@ -140,6 +140,13 @@ final class SituationTest {
   }
 
   @Test
+  void caseTellsInvariantsOfTheSameNameApart() {
+    var situation =
+        Situation.parse("SAFE fails and Safe holds", VOCABULARY.with(List.of("Safe", "SAFE")));
+    assertTrue(situation.test().test(new PredicateInput(START, "Safe"::equals)));
+  }
+
+  @Test
   void claimsAboutMigrationsAreEvaluated() {
     assertHolds("r0 exporting /a");
     assertHolds("r0 exporting /a to r1 is WARNING");

@@ -45,7 +45,7 @@ final class OmittedValues {
   private static final class OmittedValue extends UserValue {
     private static final long serialVersionUID = 1;
 
-    private final Use use;
+    private final transient Use use;
 
     OmittedValue(Use use) {
       super(use);

@@ -1,8 +1,8 @@
 package tern.checker.tlc.child;
 
-import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import tern.checker.value.ByteReader;
 import tern.checker.value.Tag;
 import tlc2.value.impl.BoolValue;

@@ -175,7 +175,8 @@ public final class FuzzBench {
             "validate with parsing, " + size,
             () -> {
               var log = TraceFile.log("log", new ByteArrayInputStream(text), Set.of());
-              var validator = new Validator(model, /* own= */ List.of(), log, Validator.Mode.GENERATED);
+              var validator =
+                  new Validator(model, /* own= */ List.of(), log, Validator.Mode.GENERATED);
               validator
                   .run(_ -> {})
                   .ifPresent(mismatch -> {

@@ -1,11 +1,11 @@
 package tern.checker.tools.bench;
 
-import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
@@ -50,7 +50,8 @@ record InvariantBench(Path model, TlcJar tlc) {
 
   private static Sample explore(Path file) {
     var sound = new BenchModel(file.toString(), /* set= */ Map.of());
-    return TernProcess.run(sound.command("explore", "--threads", "" + THREADS, "--json")).explored();
+    return TernProcess.run(sound.command("explore", "--threads", "" + THREADS, "--json"))
+        .explored();
   }
 
   private static Figure figure(String what, Sample sample) {

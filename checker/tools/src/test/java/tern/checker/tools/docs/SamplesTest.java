@@ -172,6 +172,7 @@ final class SamplesTest {
         commands++;
         command.unknownWords().stream()
             .filter(word -> !files.contains(word + ".java"))
+            .filter(word -> !page.text().contains("INVARIANT " + word.replace(" fails", "\n")))
             .forEach(word -> unknown.add(page + ": " + word + " in " + command));
       }
     }
