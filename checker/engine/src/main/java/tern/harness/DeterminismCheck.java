@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.checker.engine.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ final class DeterminismCheck {
   }
 
   /// Replays steps twice, and returns a warning if the replays differ.
-  static Optional<String> warning(Subject subject, List<String> steps) {
+  static Optional<Warning> warning(Subject subject, List<String> steps) {
     var first = observe(subject, steps);
     var second = observe(subject, steps);
     return IntStream.range(0, Math.min(first.size(), second.size()))
@@ -30,7 +31,8 @@ final class DeterminismCheck {
         .mapToObj(i ->
             "two replays of the same steps differed %s: %s"
                 .formatted(i == 0 ? "at the start" : "after step " + i, diagnosis(subject)))
-        .findFirst();
+        .findFirst()
+        .map(Warning::lasting);
   }
 
   /// Returns the clause that says that a subject is not deterministic.

@@ -1,5 +1,7 @@
 package tern.harness;
 
+import tern.checker.engine.Warning;
+import tern.checker.engine.fuzz.WalkSummary;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -237,9 +239,7 @@ public final class Fuzz<S, E> {
     if (system.isBounded()) {
       notes.add("Walks end at the protocol's bound: no state beyond it was searched.");
     }
-    if (found.violations().isEmpty()) {
-      warnings(campaign).forEach(it -> notes.add(Warnings.line(it)));
-    }
+    warnings(campaign, !found.violations().isEmpty()).forEach(it -> notes.add(it.sentence()));
     var unchecked = PropertyLists.names(PropertyLists.liveness(properties));
     return new FuzzResult<>(
         seed, campaign.events(), found.violations(), unreached, unchecked, notes);
@@ -255,17 +255,28 @@ public final class Fuzz<S, E> {
         strategy);
   }
 
-  /// Returns a sentence for each reason to doubt a campaign that has found nothing.
+  /// Returns the reasons to doubt the result of a campaign on the [#subject].
   @Internal
-  public List<String> warnings(Campaign campaign) {
-    var warnings = new ArrayList<>(system.warnings());
-    warnings.addAll(declarationWarnings());
-    if (system.lacksResults() && !campaign.isRemote()) {
-      warnings.add(History.NO_RESULT);
+  public List<Warning> warnings(Campaign campaign, boolean hasViolation) {
+    if (campaign.isBroken()) { // the protocol must not run again
+      return system.threadWarning().stream().toList();
     }
-    system.calmPhase().flatMap(CalmPhase::takeWarning).ifPresent(warnings::add);
-    campaign.warning().ifPresent(warnings::add);
-    return warnings;
+    return campaign.watch(() -> warnings(campaign.summary(), hasViolation));
+  }
+
+  /// Returns the reasons to doubt the result of some walks. This is the one list of warnings for
+  /// [#run], for a [Sampler] and for the command line.
+  private List<Warning> warnings(WalkSummary walks, boolean hasViolation) {
+    var warnings = new ArrayList<Warning>();
+    DeterminismCheck.warning(plainReplayer().subject, walks.longest()).ifPresent(warnings::add);
+    warnings.addAll(system.warnings());
+    warnings.addAll(Warning.all(declarationWarnings()));
+    if (system.lacksResults() && !walks.isRemote()) {
+      warnings.add(Warning.of(History.NO_RESULT));
+    }
+    system.calmPhase().flatMap(CalmPhase::takeWarning).map(Warning::of).ifPresent(warnings::add);
+    walks.warning().ifPresent(warnings::add);
+    return warnings.stream().filter(it -> !hasViolation || it.outlastsViolation()).toList();
   }
 
   private List<String> declarationWarnings() {
@@ -338,20 +349,18 @@ public final class Fuzz<S, E> {
               }
               return true;
             });
+    var ofDeclarations = Warning.all(declarationWarnings());
     return new Sampler<>(
-        noting, declarationWarnings(), system::threadWarning, () -> warningsOfWalks(reached));
-  }
-
-  /// Returns the warnings that hold only after all of a sampler's walks.
-  private List<String> warningsOfWalks(Set<Predicate<S>> reachedGoals) {
-    var warnings = new ArrayList<>(system.warnings());
-    if (system.lacksResults()) {
-      warnings.add(History.NO_RESULT);
-    }
-    ofKind(Kind.SOMETIMES)
-        .filter(goal -> !reachedGoals.contains(goal.test()))
-        .forEach(goal -> warnings.add("no walk reached " + goal.name()));
-    return warnings;
+        noting,
+        () ->
+            Stream.concat(ofDeclarations.stream(), system.threadWarning().stream())
+                .toList(),
+        this::warnings,
+        () ->
+            ofKind(Kind.SOMETIMES)
+                .filter(it -> !reached.contains(it.test()))
+                .map(Property::name)
+                .toList());
   }
 
   /// Returns a replayer for which a `sometimes` property is violated only if it throws.

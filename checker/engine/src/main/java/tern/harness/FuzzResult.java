@@ -1,5 +1,7 @@
 package tern.harness;
 
+import tern.checker.engine.Warning;
+import java.util.Optional;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -49,8 +51,8 @@ public record FuzzResult<S, E>(
   /// Returns a sentence for each reason why the run may have been unable to find a violation.
   public List<String> warnings() {
     return notes.stream()
-        .filter(it -> it.startsWith(Warnings.PREFIX))
-        .map(Warnings::inLine)
+        .flatMap(it -> Warning.textIn(it).stream())
+        .map(it -> it.replaceFirst("\\.$", ""))
         .toList();
   }
 
@@ -63,11 +65,21 @@ public record FuzzResult<S, E>(
       var commands = violations.values().stream().map(Schedule::save).collect(Collectors.joining());
       throw new AssertionError(("\n" + this + "\n" + commands).stripTrailing());
     }
-    warnings().forEach(Warnings::print);
-    if (!unreached.isEmpty()) {
-      Warnings.print("no walk reached " + String.join(", ", unreached));
-    }
+    Warning.all(warnings()).forEach(FuzzResult::print);
+    unreachedWarning(unreached).ifPresent(FuzzResult::print);
     return this;
+  }
+
+  /// Returns a warning that names some `sometimes` properties, unless there are none.
+  static Optional<Warning> unreachedWarning(List<String> names) {
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Warning.of("no walk reached " + String.join(", ", names)));
+  }
+
+  /// Prints a warning on standard error, with its invisible characters escaped.
+  static void print(Warning warning) {
+    System.err.println(Plain.of(warning.sentence()));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.checker.engine.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -79,10 +80,6 @@ final class FuzzSearch<S, E> {
       settings.progress().accept(campaign.events());
       return isDone();
     });
-    campaign
-        .watch(
-            () -> DeterminismCheck.warning(settings.replayers().get().subject, campaign.longest()))
-        .ifPresent(it -> notes.add(Warnings.line(it)));
   }
 
   private Findings<S, E> afterOutOfMemory(OutOfMemoryError e) {
@@ -102,7 +99,7 @@ final class FuzzSearch<S, E> {
     if (triage.found().isEmpty()) {
       throw e;
     }
-    notes.add(Warnings.line(String.valueOf(e.getMessage())));
+    notes.add(Warning.lasting(String.valueOf(e.getMessage())).sentence());
     return findings(HANG);
   }
 

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.checker.engine.Warning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -225,7 +226,7 @@ public final class History<O, R extends @Nullable Object> {
   public synchronized String describe(Sequential<?, O, R> model) {
     return failure(model)
         .map(it -> diagram().drawFailure(it, model))
-        .orElseGet(() -> this + Warnings.lines(warnings()));
+        .orElseGet(() -> this + Warning.sentences(warnings()));
   }
 
   /// Draws the operations on a time line, one in each row.

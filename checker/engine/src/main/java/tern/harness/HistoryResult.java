@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.checker.engine.Warning;
 import java.util.List;
 
 /// The result of [History#check]: linearizable, not linearizable, or undecided.
@@ -42,13 +43,13 @@ public final class HistoryResult {
     if (!holds()) {
       throw new AssertionError("\n" + this);
     }
-    System.err.print(Warnings.lines(warnings));
+    System.err.print(Warning.sentences(warnings));
     return this;
   }
 
   /// Returns the verdict and any warnings, with a drawing if the history is not linearizable.
   @Override
   public String toString() {
-    return text + Warnings.lines(warnings);
+    return text + Warning.sentences(warnings);
   }
 }

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.checker.engine.Warning;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ public record Result<S, E>(
       graph.caught().forEach(it -> error.addSuppressed(it.thrown().exception()));
       throw error;
     }
-    warnings.forEach(it -> System.err.println("Warning: " + Plain.of(it) + "."));
+    Warning.all(warnings).forEach(FuzzResult::print);
     return this;
   }
 
@@ -138,7 +139,7 @@ public record Result<S, E>(
   private String summaryWith(Optional<String> holding) {
     long cuts = graph.extent().outside();
     long states = graph.extent().size() - cuts;
-    return warnings.stream().map(it -> "Warning: " + Plain.of(it) + ".\n").collect(joining())
+    return Warning.sentences(warnings.stream().map(Plain::of).toList())
         + (fairness.isEmpty() ? "" : "Liveness assumes " + Plain.of(fairness) + ".\n")
         + (cuts == 0
             ? ""

@@ -1,5 +1,9 @@
 package tern.harness;
 
+import tern.checker.engine.Warning;
+import tern.checker.engine.fuzz.WalkSummary;
+import java.util.function.BiFunction;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -27,53 +31,74 @@ public final class Sampler<S, E> {
   private final Replayer<S, E> replayer;
   private final Subject subject;
 
-  /// The warnings that no schedule has printed yet.
-  private final Queue<String> warnings;
+  /// The source of the warnings that hold however many walks follow.
+  private final Supplier<List<Warning>> earlyWarnings;
 
-  /// The source of the warning that another thread has called the simulator during a walk.
-  private final Supplier<Optional<String>> threadWarning;
+  /// The source of all warnings, given the walks and whether one of them has a violation.
+  private final BiFunction<WalkSummary, Boolean, List<Warning>> allWarnings;
 
-  /// The source of the warnings that hold only once no further walk follows.
-  private final Supplier<List<String>> finalWarnings;
+  /// The source of the `sometimes` properties that no walk has reached.
+  private final Supplier<List<String>> unreached;
 
-  /// The warnings that `threadWarning` and `finalWarnings` have given so far.
-  private final Set<String> issued = new HashSet<>();
-
+  private final Set<Warning> printed = ConcurrentHashMap.newKeySet();
+  private List<String> longest = List.of();
+  private int maxSteps;
+  private boolean hasEnded;
   private boolean hasDrawnViolation;
 
   Sampler(
       Replayer<S, E> replayer,
-      List<String> warnings,
-      Supplier<Optional<String>> threadWarning,
-      Supplier<List<String>> finalWarnings) {
-    this.threadWarning = threadWarning;
-    this.finalWarnings = finalWarnings;
-    this.warnings = new ConcurrentLinkedQueue<>(warnings);
+      Supplier<List<Warning>> earlyWarnings,
+      BiFunction<WalkSummary, Boolean, List<Warning>> allWarnings,
+      Supplier<List<String>> unreached) {
     this.replayer = replayer;
     this.subject = replayer.subject;
+    this.earlyWarnings = earlyWarnings;
+    this.allWarnings = allWarnings;
+    this.unreached = unreached;
   }
 
   /// Returns a random schedule of at most `steps` steps. The same seed gives the same schedule.
   public Schedule<S, E> draw(long seed, int steps) {
+    maxSteps = Math.max(maxSteps, steps);
     var schedule = replayer.observe(() -> walk(seed, steps));
     hasDrawnViolation |= !schedule.holds();
-    threadWarning.get().filter(issued::add).ifPresent(warnings::add);
-    return schedule.sharingWarnings(warnings);
+    return schedule.whenItHolds(() -> print(earlyWarnings.get()));
   }
 
-  /// Prints the reasons to doubt the schedules so far, such as a goal that none has reached. Prints
-  /// nothing if one of them had a violation.
+  /// Prints the reasons to doubt the schedules so far that no schedule has printed yet.
   @Internal
   public void printWarnings() {
-    if (!hasDrawnViolation) {
-      finalWarnings.get().stream().filter(issued::add).forEach(Warnings::print);
+    if (maxSteps == 0) {
+      return; // nothing has been drawn
     }
+    var walks = new WalkSummary(!longest.isEmpty(), longest, maxSteps, hasEnded, /* isRemote= */ false);
+    print(allWarnings.apply(walks, hasDrawnViolation));
+    if (!hasDrawnViolation) {
+      print(FuzzResult.unreachedWarning(unreached.get()).stream().toList());
+    }
+  }
+
+  private void print(List<Warning> warnings) {
+    warnings.stream().filter(printed::add).forEach(FuzzResult::print);
   }
 
   /// Takes random steps from the start, and returns the names of those that changed the state.
   private List<String> walk(long seed, int steps) {
     var random = new SplittableRandom(seed);
     var scheduler = new Scheduler(random, subject, Strategy.GUIDED, steps);
+    var taken = walkUntilCalm(random, scheduler, steps);
+    // A schedule depends only on its seed, so only its own first walk can show that walks are short.
+    if (!isViolated() && scheduler.end(subject)) {
+      taken = walkUntilCalm(random, scheduler, steps);
+    }
+    if (!isViolated()) {
+      takeUnlisted(subject.calm()).ifPresent(taken::add);
+    }
+    return taken;
+  }
+
+  private List<String> walkUntilCalm(SplittableRandom random, Scheduler scheduler, int steps) {
     scheduler.begin();
     subject.tidy();
     subject.reset();
@@ -85,6 +110,7 @@ public final class Sampler<S, E> {
     while (taken.size() < limit && !isViolated()) {
       int wait = subject.waiting(random);
       if (!isStep(wait) && stuttering.cardinality() >= subject.steps()) {
+        hasEnded = true;
         break;
       }
       int step = isStep(wait) ? wait : scheduler.pick(subject, stuttering);
@@ -98,9 +124,8 @@ public final class Sampler<S, E> {
         taken.add(name);
       }
     }
-    if (!isViolated()) {
-      takeUnlisted(subject.calm()).ifPresent(taken::add);
-    }
+    hasEnded = hasEnded || subject.steps() == 0 || WalkSummary.hasPeriodicTimer(subject, taken);
+    longest = taken.size() > longest.size() ? List.copyOf(taken) : longest;
     return taken;
   }
 
@@ -126,7 +151,7 @@ public final class Sampler<S, E> {
   /// Returns shorter variants of a schedule, as candidates for shrinking. If the schedule has a
   /// violation, the first candidate is the shortest schedule with that violation that the shrinker
   /// finds. Each other candidate omits some consecutive steps, and any later steps that this
-  /// omission disables.
+  /// omission disables. A candidate that has a violation also has the schedule's own.
   public Stream<Schedule<S, E>> shorter(Schedule<S, E> schedule) {
     var steps = subject.replay(schedule.steps());
     subject.end();
@@ -146,6 +171,12 @@ public final class Sampler<S, E> {
         .peek(unused -> subject.end())
         .filter(it -> it.size() < steps.size())
         .distinct()
-        .map(rest -> replayer.observe(() -> Shrinker.follow(subject, rest, () -> false)));
+        .map(rest -> replayer.observe(() -> Shrinker.follow(subject, rest, () -> false)))
+        .filter(it -> it.holds() || keepsViolation(schedule, it))
+        .map(it -> it.shortening(schedule));
+  }
+
+  private static boolean keepsViolation(Schedule<?, ?> longer, Schedule<?, ?> shorter) {
+    return longer.holds() || shorter.violations.contains(longer.violations.getFirst());
   }
 }

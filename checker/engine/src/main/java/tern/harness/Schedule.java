@@ -1,5 +1,7 @@
 package tern.harness;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import tern.checker.engine.ShrinkingFailure;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayDeque;
@@ -21,8 +23,15 @@ public final class Schedule<S, E> {
   private final Replayer.Run<S, E> run;
   private final String remarks;
 
-  /// The warnings that [#requireHolds] prints and removes. Other schedules may share the queue.
-  private Queue<String> warnings = new ArrayDeque<>(0);
+  /// Whether a shorter variant of this schedule has failed.
+  private final AtomicBoolean isShrunk = new AtomicBoolean();
+
+  // What requireHolds does besides returning or throwing.
+  private Runnable onSuccess = () -> {};
+  private Runnable onFailure = () -> {};
+
+  /// Whether an error has shown the diagram.
+  private volatile boolean hasFailed;
 
   /// The violations under the fuzzer's own names, in which each exception has its [ThrowSite].
   final List<String> violations;
@@ -44,9 +53,16 @@ public final class Schedule<S, E> {
     return new Schedule<>(steps, shortened, prefix.violations, prefix.remarks);
   }
 
-  /// Makes [#requireHolds] print and remove warnings, which other schedules may share.
-  Schedule<S, E> sharingWarnings(Queue<String> warnings) {
-    this.warnings = warnings;
+  /// Makes [#requireHolds] run an action if it passes.
+  Schedule<S, E> whenItHolds(Runnable action) {
+    onSuccess = action;
+    return this;
+  }
+
+  /// Marks this schedule as a shorter variant of another, whose failure its own then replaces.
+  Schedule<S, E> shortening(Schedule<S, E> longer) {
+    var longerIsShrunk = longer.isShrunk; // keeps no chain of schedules in memory
+    onFailure = () -> longerIsShrunk.set(true);
     return this;
   }
 
@@ -81,14 +97,27 @@ public final class Schedule<S, E> {
 
   /// Checks that nothing is [violated][#violated]. Intended for tests.
   ///
-  /// @throws AssertionError with the schedule's diagram, and the command that opens it in a browser
+  /// @throws AssertionError with the violations, the diagram, the call that replays the schedule,
+  ///   and the command that opens it in a browser
   public void requireHolds() {
-    if (!holds()) {
-      throw new AssertionError("\n" + this + save());
+    if (holds()) {
+      onSuccess.run();
+      return;
     }
-    for (var it = warnings.poll(); it != null; it = warnings.poll()) {
-      Warnings.print(it);
-    }
+    hasFailed = true;
+    onFailure.run();
+    throw new ShrinkingFailure(verdict() + "\n" + this + save(), /* cause= */ null, isShrunk);
+  }
+
+  private String verdict() {
+    var names = violated().stream().map(OneLine::of).collect(joining(", "));
+    return "Violation after %s: %s".formatted(Text.count(run.length(), "step"), names);
+  }
+
+  /// Returns the text for a report that also has the error of [#requireHolds], if there was one.
+  @Internal
+  public String asSample() {
+    return hasFailed ? Text.count(run.length(), "step") : toString();
   }
 
   /// Saves the trace, and returns a line with the command that opens it.

@@ -79,6 +79,10 @@ public final class SimulatedNetwork<M> {
     }
   }
 
+  boolean isOrdered() {
+    return ordered;
+  }
+
   /// Returns the messages in flight, by sender and receiver.
   public List<M> inFlight() {
     return channels.values().stream().flatMap(List::stream).map(Packet::message).toList();

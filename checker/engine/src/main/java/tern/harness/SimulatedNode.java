@@ -1,5 +1,6 @@
 package tern.harness;
 
+import java.util.concurrent.ScheduledExecutorService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,8 +31,13 @@ public final class SimulatedNode implements Executor {
   private final String name;
   private final NavigableSet<Alarm> timers = new TreeSet<>(ORDER);
   private final List<Action> actions = new ArrayList<>();
+  private final List<SimulatedExecutor> executors = new ArrayList<>();
   private @Nullable Crashes crashes;
   private boolean up = true;
+
+  /// Whether each task of the executors is a step of its own, even if it has no delay.
+  private boolean isBusy;
+
   private long alarmsSet;
 
   private record Crashes(Budget budget, Runnable crash, Runnable restart) {}
@@ -167,15 +173,66 @@ public final class SimulatedNode implements Executor {
   /// @param timer the timer's name in steps, such as `Heartbeat`; several timers may share it
   /// @param delay the time from now; a negative delay counts as zero
   public Alarm schedule(String timer, Duration delay, Runnable task) {
-    simulator.checkThread();
-    var alarm =
-        new Alarm(
-            timer, simulator.time.now().plus(delay.isNegative() ? Duration.ZERO : delay), task);
+    return setTimer(
+        timer, simulator.time.now().plus(delay.isNegative() ? Duration.ZERO : delay), task);
+  }
+
+  Alarm setTimer(String timer, Duration due, Runnable task) {
+    var alarm = setAlarm(timer, due, task);
     if (up) {
-      timers.add(alarm);
+      simulator.time.noteTimer();
       simulator.warnings.noteOffered(timer);
     }
     return alarm;
+  }
+
+  /// Makes a task a step, without counting it among the code's timers.
+  Alarm setAlarm(String label, Duration due, Runnable task) {
+    simulator.checkThread();
+    var alarm = new Alarm(label, due, task);
+    if (up) {
+      timers.add(alarm);
+    }
+    return alarm;
+  }
+
+  /// Returns an executor for code that would use `Executors.newSingleThreadScheduledExecutor()`.
+  ///
+  /// A task with a delay is a [timer][#schedule] that is named after the task's class. Any other
+  /// task runs at the end of the current step. But after the optional step `Busy`, each such task is
+  /// a step of its own, which messages can overtake, until none is left.
+  ///
+  /// A crash discards the tasks that have not run, and their futures never complete. A node that is
+  /// down ignores new tasks. The executor can be used again after a restart.
+  ///
+  /// It differs from the JDK's pool in these ways:
+  ///
+  /// - An `Error` in any task, or an exception in a `Runnable`, is a violation. An exception in a
+  ///   `Callable` goes to its future.
+  /// - Waiting for a task that is not done is refused, even with a timeout, and so are `invokeAll`
+  ///   and `invokeAny`. `awaitTermination` and `close` return at once.
+  /// - Nothing is interrupted.
+  /// - A task without a delay may overtake a timer that is overdue.
+  /// - A cancelled task leaves the queue at once, so `shutdownNow` does not return it.
+  /// - Tasks take no time, and no two run at once, even if they belong to different executors.
+  ///
+  /// @param delays limits the steps `Busy`, of which 2 in a walk are usually enough. Only the first
+  ///   executor of a node sets this budget.
+  public ScheduledExecutorService newExecutor(Budget delays) {
+    Objects.requireNonNull(delays, "delays");
+    if (executors.isEmpty()) {
+      step("Busy", () -> isBusy = true).when(() -> !isBusy).costs(delays);
+    }
+    executors.add(new SimulatedExecutor(simulator.time, this));
+    return executors.getLast();
+  }
+
+  boolean isBusy() {
+    return isBusy;
+  }
+
+  void endBusyIfIdle() {
+    isBusy = executors.stream().anyMatch(SimulatedExecutor::hasBacklog);
   }
 
   /// Declares a step that the node can take any number of times.
@@ -239,7 +296,9 @@ public final class SimulatedNode implements Executor {
 
   private void crash(Crashes handlers) {
     up = false;
+    isBusy = false;
     timers.clear();
+    executors.forEach(SimulatedExecutor::withdrawAll);
     handlers.crash.run();
   }
 

@@ -18,8 +18,11 @@ final class SimulatedTime {
 
   private Duration now = Duration.ZERO;
 
-  /// Whether the code has asked for the clock. A wait could otherwise have no effect.
+  /// Whether the code can tell how much time has passed.
   private boolean isObserved;
+
+  /// Whether the code has set a timer. A wait then changes its order with timers that are set later.
+  private boolean hasTimer;
 
   private boolean hasWaited;
 
@@ -50,6 +53,10 @@ final class SimulatedTime {
     isObserved = true;
   }
 
+  void noteTimer() {
+    hasTimer = true;
+  }
+
   void limitWaits(Duration longest) {
     if (longest.isNegative() || longest.toDays() > MAX_WAIT_DAYS) {
       throw new InvalidProtocolException(
@@ -60,13 +67,18 @@ final class SimulatedTime {
 
   /// Returns the longest time that the next step may let pass, in milliseconds.
   long longestWaitMillis() {
-    return isObserved
+    return isObserved || hasTimer
         ? Objects.requireNonNullElse(longestWait, DEFAULT_LONGEST_WAIT).toMillis()
         : 0;
   }
 
   /// Whether a calm phase that reaches one of its limits has failed; see [Simulator#waits].
   boolean mustRecoverInTime() {
-    return !hasWaited || longestWait != null;
+    return !isObserved || !hasUndeclaredWait();
+  }
+
+  /// Whether time has passed by a `Wait` step, although the simulation has set no limit on those.
+  boolean hasUndeclaredWait() {
+    return hasWaited && longestWait == null;
   }
 }

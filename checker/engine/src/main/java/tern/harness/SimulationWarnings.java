@@ -1,5 +1,7 @@
 package tern.harness;
 
+import tern.checker.engine.Warning;
+import java.util.Comparator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +14,24 @@ import org.jspecify.annotations.Nullable;
 /// Collects the warnings about the walks of mutable code. All walks of one [Fuzz] share an
 /// instance. This class is thread-safe.
 final class SimulationWarnings {
-  /// The instance for which the current thread takes a step, if any.
-  private static final ThreadLocal<@Nullable SimulationWarnings> CURRENT = new ThreadLocal<>();
+  /// The instance for which the current thread takes a step, if any. It is inheritable only so that
+  /// it learns of each thread that a step creates.
+  private static final ThreadLocal<@Nullable SimulationWarnings> CURRENT =
+      new InheritableThreadLocal<>() {
+        @Override
+        protected @Nullable SimulationWarnings childValue(@Nullable SimulationWarnings parent) {
+          if (parent != null) {
+            parent.noteNewThread();
+          }
+          return null;
+        }
+      };
+
+  /// The number of stack frames in which the creator of a thread is sought.
+  private static final int MAX_FRAMES = 30;
+
+  /// The first place at which a step has created a platform thread.
+  private volatile @Nullable String threadSite;
 
   /// The name of a thread that has called the simulator although it does not run the walk.
   private volatile @Nullable String foreignThread;
@@ -35,7 +53,7 @@ final class SimulationWarnings {
   private volatile boolean hasListedStep;
 
   /// The mistakes in setting up a simulation, each as a warning.
-  private final Set<String> mistakes = new ConcurrentSkipListSet<>();
+  private final Set<Warning> mistakes = new ConcurrentSkipListSet<>(Comparator.comparing(Warning::text));
 
   /// Runs a step with its test of the invariants, and notes the histories that they check.
   void during(Runnable step) {
@@ -63,13 +81,30 @@ final class SimulationWarnings {
     return CURRENT.get() != null;
   }
 
-  void noteMistake(String warning) {
+  void noteMistake(Warning warning) {
     mistakes.add(warning);
   }
 
   /// Notes that a thread has called the simulator, although another one runs the walk.
   void noteForeignCall() {
     foreignThread = Thread.currentThread().getName();
+  }
+
+  /// Notes that the current thread creates another. A virtual thread is taken for a coroutine.
+  private void noteNewThread() {
+    if (threadSite != null) {
+      return;
+    }
+    var frames = StackWalker.getInstance().walk(all -> all.limit(MAX_FRAMES).toList());
+    if (frames.stream().noneMatch(it -> it.getClassName().contains("VirtualThread"))) {
+      threadSite =
+          frames.stream()
+              .dropWhile(it -> it.getClassName().startsWith(SimulationWarnings.class.getName()))
+              .filter(it -> !it.getClassName().matches("(java|jdk|sun)\\..*"))
+              .map(it -> "%s.%s".formatted(it.getClassName(), it.getMethodName()))
+              .findFirst()
+              .orElse("the code");
+    }
   }
 
   /// Notes that the code has set a timer, or declared a step.
@@ -99,19 +134,27 @@ final class SimulationWarnings {
     return end == 0 ? label : label.substring(0, end);
   }
 
-  Optional<String> threadWarning() {
-    return Optional.ofNullable(foreignThread)
-        .map(
-            "the thread \"%s\" has called the simulator, so its work was not ordered or checked; give the code a node as its executor"
-                ::formatted);
+  /// Returns a warning if the code has used a real thread.
+  Optional<Warning> threadWarning() {
+    var ofCall =
+        Optional.ofNullable(foreignThread)
+            .map(
+                "the thread \"%s\" has called the simulator, so its work was not ordered or checked; give the code a node as its executor"
+                    ::formatted);
+    var ofCreation =
+        Optional.ofNullable(threadSite)
+            .map(
+                "%s has created a thread, whose tasks and timers were not ordered or checked; give the code an executor of its node"
+                    ::formatted);
+    return ofCall.or(() -> ofCreation).map(Warning::lasting);
   }
 
   /// Returns the warnings about the walks since the last call.
-  List<String> takeWarnings() {
+  List<Warning> takeWarnings() {
     var warnings = new ArrayList<>(threadWarning().stream().toList());
     warnings.addAll(mistakes);
     if (hasHistory && !hasResult) {
-      warnings.add(History.NO_RESULT);
+      warnings.add(Warning.of(History.NO_RESULT));
     }
     var missed =
         taken.entrySet().stream()
@@ -120,9 +163,9 @@ final class SimulationWarnings {
             .sorted()
             .toList();
     if (hasUnlistedStep && !hasListedStep) {
-      warnings.add("no walk took a step of the code, so only the start was checked");
+      warnings.add(Warning.of("no walk took a step of the code, so only the start was checked"));
     } else if (hasListedStep && !missed.isEmpty()) {
-      warnings.add("these timers and steps never ran: " + String.join(", ", missed));
+      warnings.add(Warning.of("these timers and steps never ran: " + String.join(", ", missed)));
     }
     clear();
     return warnings;
@@ -134,6 +177,7 @@ final class SimulationWarnings {
     hasUnlistedStep = false;
     hasListedStep = false;
     foreignThread = null;
+    threadSite = null;
     hasHistory = false;
     hasResult = false;
   }

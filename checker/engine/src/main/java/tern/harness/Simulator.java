@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.checker.engine.Warning;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -149,12 +150,12 @@ public final class Simulator {
     return source.withZone(ZoneOffset.UTC);
   }
 
-  /// Sets the longest time that one `Wait` step lets pass (default: a day). With zero, only timers
-  /// move the clock.
+  /// Sets the longest time that one `Wait` step lets pass (default: a day). Walks may wait once the
+  /// code has set a timer or asked for the clock. With zero, only timers move the clock.
   ///
   /// Correct code may take long to recover from a wait, for example if it adapts its timeouts. So
-  /// after a wait, the limits of the [calm phase][Fuzz#afterCalm] end it without a violation,
-  /// unless this method has been called.
+  /// if code that reads the clock has waited, the limits of the [calm phase][Fuzz#afterCalm] end it
+  /// without a violation, unless this method has been called.
   public void waits(Duration longest) {
     time.limitWaits(longest);
   }
@@ -197,7 +198,7 @@ public final class Simulator {
     boolean isStale = isEnded && SimulationWarnings.isSimulating();
     if (isStale) {
       warnings.noteMistake(
-          "a walk has used a clock or a node of an earlier walk, where time stands still; keep nothing of a simulation in a static field");
+          Warning.lasting("a walk has used a clock or a node of an earlier walk, where time stands still; keep nothing of a simulation in a static field"));
     }
     return isStale;
   }
@@ -205,7 +206,7 @@ public final class Simulator {
   /// Notes that the setup has replaced one of its own declarations, which therefore never runs.
   void noteReplaced(@Nullable Object former, String call) {
     if (former != null && !hasTakenStep) {
-      warnings.noteMistake("a second call of " + call + " has replaced the first, which never ran");
+      warnings.noteMistake(Warning.of("a second call of " + call + " has replaced the first, which never ran"));
     }
   }
 
@@ -216,6 +217,10 @@ public final class Simulator {
 
   void beginCalm() {
     calm = true;
+  }
+
+  boolean isUnordered() {
+    return network != null && !network.isOrdered();
   }
 
   boolean usesRandom() {

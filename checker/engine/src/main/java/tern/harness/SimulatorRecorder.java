@@ -33,8 +33,8 @@ final class SimulatorRecorder {
   /// The view of each node before the first step, by the node's index.
   private final Map<Integer, @Nullable Object> initialViews = new HashMap<>();
 
-  /// The sentence that follows the steps, if any.
-  private Optional<String> conclusion = Optional.empty();
+  /// The sentences that follow the steps.
+  private final List<String> conclusions = new ArrayList<>();
 
   /// The view of each node after the last step in which it was up.
   private final Map<SimulatedNode, @Nullable Object> latestViews = new HashMap<>();
@@ -194,9 +194,9 @@ final class SimulatorRecorder {
     maxDrawn = entries.size() + STEPS_AFTER_HIGHLIGHT;
   }
 
-  /// Sets a sentence that follows the diagram.
+  /// Adds a sentence that follows the diagram.
   void conclude(String sentence) {
-    conclusion = Optional.of(sentence);
+    conclusions.add(sentence);
   }
 
   /// Returns all steps as JSON for the browser page.
@@ -204,7 +204,7 @@ final class SimulatorRecorder {
   /// @param ending the lines that say how the trace ends
   String pageJson(List<SimulatedNode> nodes, List<String> ending) {
     var lines = new ArrayList<>(ending);
-    conclusion.ifPresent(sentence -> lines.addAll(sentence.lines().toList()));
+    lines.addAll(conclusions);
     var steps = entries.stream().map(Entry::forPage).toList();
     return new SimulatorPage(nodes, initialViews, start.sentMessages).json(steps, lines);
   }
@@ -224,8 +224,9 @@ final class SimulatorRecorder {
       text.append(
           "... %s not shown, ending with %s\n"
               .formatted(Text.count(more, "step"), Plain.of(current.name)));
+      finalState(nodes).forEach(it -> text.append(Plain.of(it)).append('\n'));
     }
-    conclusion.ifPresent(it -> text.append(it).append('\n'));
+    conclusions.forEach(it -> text.append(it).append('\n'));
     return text.toString();
   }
 

@@ -296,6 +296,11 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   }
 
   @Override
+  public boolean isUnordered() {
+    return simulator.isUnordered();
+  }
+
+  @Override
   public boolean hasTimers() {
     return true;
   }
@@ -327,6 +332,10 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
         take(step);
       }
       var recorded = recorder;
+      if (!violated().isEmpty() && simulator.time.hasUndeclaredWait()) {
+        recorded.conclude(
+            "Time passes in a Wait step. If the code may assume a bound on delays, declare it with Simulator.waits.");
+      }
       var nodes = simulator.nodes;
       return new Replayer.Run<>(
           steps.size(),

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.checker.engine.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,15 +18,15 @@ sealed interface SystemUnderTest<S, E> {
   Replayer<S, E> replayer(List<Property<S>> checked, List<Property<S>> shown);
 
   /// Returns the warnings that the walks so far have given rise to.
-  List<String> warnings();
+  List<Warning> warnings();
 
   /// Returns the warnings about declarations that have no effect.
   default List<String> declarationWarnings(List<Property<S>> checked) {
     return List.of();
   }
 
-  /// Returns a warning if another thread has called the simulator.
-  default Optional<String> threadWarning() {
+  /// Returns a warning if the code has used a real thread.
+  default Optional<Warning> threadWarning() {
     return Optional.empty();
   }
 
@@ -75,8 +76,8 @@ sealed interface SystemUnderTest<S, E> {
     }
 
     @Override
-    public List<String> warnings() {
-      return purityWarnings.get();
+    public List<Warning> warnings() {
+      return Warning.all(purityWarnings.get());
     }
 
     @Override
@@ -105,8 +106,13 @@ sealed interface SystemUnderTest<S, E> {
     }
 
     @Override
-    public List<String> warnings() {
+    public List<Warning> warnings() {
       return collected.takeWarnings();
+    }
+
+    @Override
+    public Optional<Warning> threadWarning() {
+      return collected.threadWarning();
     }
   }
 
@@ -121,12 +127,12 @@ sealed interface SystemUnderTest<S, E> {
     }
 
     @Override
-    public List<String> warnings() {
+    public List<Warning> warnings() {
       return collected.takeWarnings();
     }
 
     @Override
-    public Optional<String> threadWarning() {
+    public Optional<Warning> threadWarning() {
       return collected.threadWarning();
     }
 

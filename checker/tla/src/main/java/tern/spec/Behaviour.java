@@ -72,6 +72,9 @@ public final class Behaviour {
         // jqwik does not shrink to an error of another class.
         throw new AssertionError(found.getMessage(), found.getCause());
       }
+      if (longerFailure != null) {
+        longerFailure.markShrunk();
+      }
       failure = found;
       throw found;
     }

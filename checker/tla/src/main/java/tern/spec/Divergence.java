@@ -1,5 +1,7 @@
 package tern.spec;
 
+import tern.checker.engine.ShrinkingFailure;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Text;
 
 /// The failure of a test: a behaviour at whose end the code differs from the spec.
-final class Divergence extends AssertionError {
+final class Divergence extends ShrinkingFailure {
   private static final long serialVersionUID = 1;
 
   private static final int MAX_PROBLEMS = 20;
@@ -26,7 +28,7 @@ final class Divergence extends AssertionError {
 
   private Divergence(
       String message, @Nullable Behaviour behaviour, Kind kind, @Nullable Throwable cause) {
-    super(message, cause);
+    super(message, cause, new AtomicBoolean());
     this.behaviour = behaviour;
     this.kind = kind;
   }
@@ -49,6 +51,7 @@ final class Divergence extends AssertionError {
     if (problems.size() > MAX_PROBLEMS) {
       lines.add(Text.format("  and %,d more", problems.size() - MAX_PROBLEMS));
     }
+    lines.addAll(StepTable.finalState(behaviour));
     driver
         .replayStatement(behaviour.text(edge -> driver.command(edge).call()))
         .ifPresent(it -> lines.add("Replay: " + it));

@@ -1,5 +1,6 @@
 package tern.spec;
 
+import tern.checker.engine.Warning;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +21,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// The result of checking a log against a spec. Its `toString` is the report of `tern validate`.
 public final class LogResult {
-  private static final String WARNING = "Warning: ";
-
   /// One behaviour is enough to accept a log, so cheap searches that drop states come first.
   private static final List<Integer> WIDTHS = List.of(1, 16, 256, LogSearch.MAX_CANDIDATES);
 
@@ -92,8 +91,8 @@ public final class LogResult {
   }
 
   private void warn(String warning) {
-    lines.add(WARNING + warning);
-    warningLines.add(WARNING + warning);
+    lines.add(Warning.of(warning).line());
+    warningLines.add(Warning.of(warning).line());
     json.withArrayProperty("warnings").add(warning);
   }
 

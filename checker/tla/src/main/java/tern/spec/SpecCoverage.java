@@ -1,5 +1,6 @@
 package tern.spec;
 
+import tern.checker.engine.Warning;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,8 +12,6 @@ import tern.checker.engine.Text;
 /// An *edge* is a call in a state, such as `Borrow` in a full pool. An *outcome* is one result and
 /// next state that the spec allows for an edge. Correct code may leave outcomes untaken.
 public final class SpecCoverage {
-  private static final String WARNING = "Warning: ";
-
   private final String spec;
   private final Counts covered;
   private final @Nullable Counts offered;
@@ -104,7 +103,7 @@ public final class SpecCoverage {
   }
 
   static void warn(String sentence) {
-    System.err.println(WARNING + sentence);
+    System.err.println(Warning.of(sentence).line());
   }
 
   private Stream<String> warnings() {
@@ -116,7 +115,7 @@ public final class SpecCoverage {
   /// Returns a line that sums up the coverage, followed by a line for each warning.
   @Override
   public String toString() {
-    return summary() + warnings().map(it -> "\n" + WARNING + it).collect(Collectors.joining());
+    return summary() + warnings().map(it -> "\n" + Warning.of(it).line()).collect(Collectors.joining());
   }
 
   private String summary() {

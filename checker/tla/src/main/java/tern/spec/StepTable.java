@@ -45,6 +45,15 @@ final class StepTable {
     return table.stream().allMatch(line -> line.length() <= WIDTH) ? table : below(rows);
   }
 
+  /// Returns the spec's state after the last step, unless there is no step.
+  static List<String> finalState(Behaviour behaviour) {
+    if (behaviour.edges.isEmpty()) {
+      return List.of();
+    }
+    var state = behaviour.edges.getLast().to.state.toString();
+    return wrap("Final state of the spec: " + Excerpt.of(state, MAX_LENGTH), 4);
+  }
+
   /// Wraps each line of `text` at spaces, but not between a field's name and its value. Indents the
   /// continuations by `hang`.
   static List<String> wrap(String text, int hang) {

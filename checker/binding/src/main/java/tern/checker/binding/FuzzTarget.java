@@ -1,5 +1,6 @@
 package tern.checker.binding;
 
+import tern.checker.engine.Warning;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -44,9 +45,9 @@ public interface FuzzTarget {
   /// @param early whether the run stopped at its first violation
   Coverage coverage(Campaign campaign, boolean early);
 
-  /// Returns a sentence for each reason to doubt a campaign that has found nothing.
-  default List<String> warnings(Campaign campaign) {
-    return campaign.warning().stream().toList();
+  /// Returns the reasons to doubt the result of a campaign.
+  default List<Warning> warnings(Campaign campaign, boolean hasViolation) {
+    return hasViolation ? List.of() : campaign.summary().warning().stream().toList();
   }
 
   /// Returns a short description of the coverage so far, for the progress line.

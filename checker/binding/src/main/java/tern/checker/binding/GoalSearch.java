@@ -1,5 +1,6 @@
 package tern.checker.binding;
 
+import tern.checker.engine.Warning;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -65,7 +66,7 @@ public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states, boolean a
 
   /// Prints a warning if the graph has states that are equal but distinguishable, and returns it.
   private static <S, E> StateGraph<S, E> warn(StateGraph<S, E> graph) {
-    graph.mergeWarning(false).ifPresent(it -> System.err.println("Warning: " + it + "."));
+    graph.mergeWarning(false).ifPresent(it -> System.err.println(Warning.of(it).sentence()));
     return graph;
   }
 

@@ -1,5 +1,6 @@
 package tern.checker.ceph;
 
+import tern.checker.engine.Warning;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -36,7 +37,7 @@ record CephLiveness(CephBinding binding, LivenessReport report) implements Comma
     return binding.file().properties().behaviours() instanceof Specification(var name)
             && name.startsWith("Without")
         ? Optional.of(
-            "Warning: SPECIFICATION %s was ignored; --without drops fairness.".formatted(name))
+            Warning.of("SPECIFICATION %s was ignored; --without drops fairness".formatted(name)).sentence())
         : Optional.empty();
   }
 

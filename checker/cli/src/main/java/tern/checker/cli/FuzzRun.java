@@ -1,5 +1,6 @@
 package tern.checker.cli;
 
+import tern.checker.engine.Warning;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -110,7 +111,7 @@ final class FuzzRun {
   }
 
   /// Runs the campaign to its end, and returns the warnings for the report.
-  private List<String> runCampaign() {
+  private List<Warning> runCampaign() {
     Cleanup.onInterrupt(this::unpublishedLines);
     try {
       campaign.run(violations -> {
@@ -119,12 +120,12 @@ final class FuzzRun {
         report.show(() -> traces.size() + " found, " + target.progress(campaign));
         return isDone() || (isLocal && target.isExhausted());
       });
-      return traces.isEmpty() ? target.warnings(campaign) : List.of();
+      return target.warnings(campaign, /* hasViolation= */ !traces.isEmpty());
     } catch (HangException e) {
       if (traces.isEmpty()) {
         throw e;
       }
-      return List.of(String.valueOf(e.getMessage()));
+      return List.of(Warning.lasting(String.valueOf(e.getMessage())));
     } finally {
       Cleanup.onInterrupt(() -> ""); // an interrupt has nothing more to report
     }
@@ -229,7 +230,7 @@ final class FuzzRun {
   }
 
   /// Prints the summary of the run, and returns whether it found anything.
-  private boolean finishReport(List<String> warnings) {
+  private boolean finishReport(List<Warning> warnings) {
     traces.keySet().stream().sorted(target.order()).forEach(this::summarise);
     if (task.binding() instanceof CephBinding ceph) {
       var where = "at every step of these walks";
@@ -249,8 +250,8 @@ final class FuzzRun {
     fields.setAll(coverage.json());
     var notes = new ArrayList<>(coverage.lines());
     for (var warning : warnings) {
-      notes.add("Warning: " + warning + ".");
-      fields.withArray("warnings").add(warning);
+      notes.add(warning.sentence());
+      fields.withArray("warnings").add(warning.text());
     }
     return report.finish(
         campaign.walks(), Text.format(", %,d novel states", campaign.corpus()), notes, fields);

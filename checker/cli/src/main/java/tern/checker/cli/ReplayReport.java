@@ -1,5 +1,6 @@
 package tern.checker.cli;
 
+import tern.checker.engine.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
   List<String> warnings() {
     var warnings = new ArrayList<String>();
     if (outcome instanceof TraceReplay.Agreement(var behaviour) && behaviour.moves().isEmpty()) {
-      warnings.add("Warning: the trace has no step, so only its initial state was checked");
+      warnings.add(Warning.of("the trace has no step, so only its initial state was checked").line());
     }
     var first = trace.steps().getFirst().call();
     if (trace.format() == Trace.Format.NDJSON
@@ -32,8 +33,8 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
         && first != null
         && !first.action().equals(NamedCall.INIT)) {
       warnings.add(
-          "Warning: the first step was read as the initial state, so %s was not checked"
-              .formatted(first));
+          Warning.of("the first step was read as the initial state, so %s was not checked"
+              .formatted(first)).line());
     }
     var violated = trace.head().violates();
     if (violated != null && !binding.requiresNamedViolation()) {
@@ -47,8 +48,8 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
   }
 
   static String uncheckedViolationWarning(String violated, String subject) {
-    return "Warning: the header names a violation of %s, which is not checked for %s"
-        .formatted(violated, subject);
+    return Warning.of("the header names a violation of %s, which is not checked for %s"
+        .formatted(violated, subject)).line();
   }
 
   /// Returns the verdict as text, without the warnings.

@@ -1,5 +1,6 @@
 package tern.checker.cli;
 
+import tern.checker.engine.Warning;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -215,7 +216,7 @@ final class ValidateCommand extends Subcommand {
             : Optional.ofNullable(head.violates())
                 .map(it -> ReplayReport.uncheckedViolationWarning(it, "another model or protocol"));
     return violationWarning.isEmpty() && log.loops()
-        ? Optional.of("Warning: the log ends in a loop, which only tern replay checks")
+        ? Optional.of(Warning.of("the log ends in a loop, which only tern replay checks").line())
         : violationWarning;
   }
 

@@ -1,5 +1,6 @@
 package tern.checker.cli;
 
+import net.jqwik.api.Tuple;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -44,6 +45,9 @@ class RefereeProperties {
   private static final String LITTLE_LOAD =
       " --set MaxExports=1 --set MaxPins=0 --set MaxLocks=0 --set MaxWaiters=0 --set MaxTrims=0";
 
+  /// The first seed that draws an invariant of the user's, which makes a case ten times as slow.
+  private static final long SEED_WITH_OWN_INVARIANT = 33;
+
   private static final TlcPool TLC = new TlcPool(TlcJar.bundled());
 
   @AfterContainer
@@ -53,7 +57,12 @@ class RefereeProperties {
 
   @Data
   Iterable<Tuple1<Long>> seeds() {
-    return Seeds.of(2, 24);
+    var seeds = new ArrayList<Tuple1<Long>>();
+    Seeds.of(2, 23).forEach(seeds::add);
+    if (seeds.size() > 2) {
+      seeds.add(Tuple.of(SEED_WITH_OWN_INVARIANT));
+    }
+    return seeds;
   }
 
   @Property

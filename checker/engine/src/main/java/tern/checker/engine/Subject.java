@@ -65,6 +65,11 @@ public interface Subject {
     return NO_STEP;
   }
 
+  /// Whether the system is a simulation whose messages may overtake each other.
+  default boolean isUnordered() {
+    return false;
+  }
+
   /// Whether the system marks its timers and faults in [Choice#kind].
   default boolean hasTimers() {
     return false;

@@ -1,5 +1,6 @@
 package tern.checker.spark;
 
+import tern.checker.engine.Warning;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.util.ArrayList;
@@ -52,8 +53,8 @@ final class DistributedSearch<S, E> {
       var parts = Collections.nCopies(session.cores(), Level.Part.EMPTY);
       if (!Master.knowsCores(session.context().getConf())) {
         notes.accept(
-            "Warning: this search keeps %s partitions, however many executors join later; to choose their number, set spark.default.parallelism and name a new --work-dir"
-                .formatted(parts.size()));
+            Warning.of("this search keeps %s partitions, however many executors join later; to choose their number, set spark.default.parallelism and name a new --work-dir"
+                .formatted(parts.size())).line());
       }
       stored.finish(parts, initial, SharedCounts.NONE);
     }

@@ -1,5 +1,6 @@
 package tern.checker.conform;
 
+import tern.checker.engine.Warning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -267,7 +268,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
     if (!bounds.isEmpty()) {
       notes.add("the class's steps beyond its own bound were not compared");
     }
-    warnings.forEach(it -> notes.add(ComparisonScope.WARNING + it));
+    warnings.forEach(it -> notes.add(Warning.of(it).line()));
     translation.inferred().forEach(it -> notes.add("in the spec, the record " + it));
     return notes;
   }

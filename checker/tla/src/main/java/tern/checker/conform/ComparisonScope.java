@@ -1,5 +1,6 @@
 package tern.checker.conform;
 
+import tern.checker.engine.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import tern.checker.engine.Internal;
@@ -30,8 +31,7 @@ public record ComparisonScope(
     List<String> notes,
     List<TlcWarning> warnings) {
 
-  /// The beginning of a note about something that may make the result wrong.
-  static final String WARNING = "Warning: ";
+
 
   /// The note on a comparison that ignores the names of steps.
   static final String WITHOUT_NAMES =
@@ -91,7 +91,7 @@ public record ComparisonScope(
   /// Returns the lines that accompany any result: the notes, TLC's version, and the warnings.
   public List<String> caveats() {
     var lines = new ArrayList<String>();
-    notes.forEach(note -> lines.add((note.startsWith(WARNING) ? "" : "note: ") + Plain.of(note)));
+    notes.forEach(note -> lines.add((Warning.textIn(note).isPresent() ? "" : "note: ") + Plain.of(note)));
     if (!tlcVersion.equals(UNKNOWN_VERSION)) {
       lines.add("TLC " + tlcVersion);
     }
@@ -103,8 +103,7 @@ public record ComparisonScope(
   /// stable, so such warnings cannot have one of their own.
   List<String> warningsInNotes() {
     return notes.stream()
-        .filter(it -> it.startsWith(WARNING))
-        .map(it -> it.substring(WARNING.length()))
+        .flatMap(it -> Warning.textIn(it).stream())
         .toList();
   }
 

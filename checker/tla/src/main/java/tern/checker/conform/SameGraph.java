@@ -1,5 +1,6 @@
 package tern.checker.conform;
 
+import tern.checker.engine.Warning;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -179,7 +180,7 @@ public final class SameGraph<S, E> {
     var result = comparison.run(tlc == null ? TlcJar.bundled() : tlc, limits, ConformProgress.NONE);
     // A test that passes shows nothing of its certificate.
     result.scope().warnings().forEach(warning -> System.err.println("tern: warning: " + warning));
-    result.warnings().forEach(it -> System.err.println(ComparisonScope.WARNING + it));
+    result.warnings().forEach(it -> System.err.println(Warning.of(it).line()));
     return result;
   }
 

@@ -1,5 +1,6 @@
 package tern.checker.conform;
 
+import tern.checker.engine.Warning;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -73,7 +74,7 @@ record ScopeFinder(
     names.forEach(specOnly::remove);
     var notes = new ArrayList<>(configNotes());
     notes.addAll(sideNotes);
-    warnings().forEach(it -> notes.add(ComparisonScope.WARNING + it));
+    warnings().forEach(it -> notes.add(Warning.of(it).line()));
     if (graphs instanceof Outcome.Equal) {
       fairnessNote(properties).ifPresent(notes::add);
     }

@@ -1,5 +1,6 @@
 package tern.checker.binding.userclass;
 
+import tern.checker.engine.Warning;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -176,8 +177,8 @@ final class ClassFuzzTarget implements FuzzTarget {
   }
 
   @Override
-  public List<String> warnings(Campaign campaign) {
-    return fuzz.warnings(campaign);
+  public List<Warning> warnings(Campaign campaign, boolean hasViolation) {
+    return fuzz.warnings(campaign, hasViolation);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package tern.checker.binding.userclass;
 
+import tern.checker.engine.Warning;
 import static java.util.stream.Collectors.joining;
 
 import java.util.HashSet;
@@ -66,7 +67,7 @@ record ClassTraceFile(ClassBinding binding) {
     void warnIfUnresolvable() {
       if (hasIdenticalOutcomes) {
         System.err.println(
-            "Warning: two outcomes of a step look the same in a trace file, so it may replay the other one. Rename any record component called type, which the record's tag replaces.");
+            Warning.of("two outcomes of a step look the same in a trace file, so it may replay the other one. Rename any record component called type, which the record's tag replaces").sentence());
       }
     }
   }

@@ -1,5 +1,6 @@
 package tern.checker.ceph.validate;
 
+import tern.checker.engine.Warning;
 import io.vavr.collection.Seq;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,13 +91,13 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
     }
     var claim = "the header names a violation of " + name;
     if (!isChecked(name)) {
-      return Optional.of("Warning: " + claim + ", which validate does not check");
+      return Optional.of(Warning.of(claim + ", which validate does not check").line());
     }
     if (header.head().revision() >= TraceHeader.REVISION) {
       throw refusal(header.line(), claim + ", but the log has none");
     }
     return Optional.of(
-        "Warning: " + claim + ", but the log has none; it may predate a correction of the model");
+        Warning.of(claim + ", but the log has none; it may predate a correction of the model").line());
   }
 
   /// Whether a validation can find a violation of this property. It checks no liveness property,

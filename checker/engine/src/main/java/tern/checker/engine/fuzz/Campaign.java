@@ -217,18 +217,10 @@ public final class Campaign {
     return List.copyOf(notes);
   }
 
-  /// Returns a warning if no walk has taken a step, or the limit on steps has cut off every walk.
-  public Optional<String> warning() {
-    if (events() == 0) {
-      return Optional.of("no walk took a step, so only the start was checked");
-    }
-    if (fuzzers.stream().anyMatch(it -> it.hasEnded) || longest().size() < settings.steps()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        Text.format(
-            "every walk ended at the limit on its steps (%,d), so no later state was checked",
-            settings.steps()));
+  /// Returns the facts on which the warnings about the walks so far depend.
+  public WalkSummary summary() {
+    boolean hasEnded = fuzzers.stream().anyMatch(it -> it.hasEnded);
+    return new WalkSummary(events() > 0, longest(), settings.steps(), hasEnded, isRemote());
   }
 
   /// Fuzzes until a violation satisfies `wanted`, and returns it. Empty if a limit is reached

@@ -127,14 +127,6 @@ final class Fuzzer {
     }
   }
 
-  /// Whether a timer that has fired in this walk is set again.
-  private boolean hasPeriodicTimer() {
-    return IntStream.range(0, subject.steps())
-        .mapToObj(subject::choice)
-        .anyMatch(
-            it -> it.kind() == Subject.Choice.Kind.TIMER && prefix.schedule().contains(it.name()));
-  }
-
   private void walk() {
     walks++;
     maxLength = settings.steps();
@@ -176,8 +168,9 @@ final class Fuzzer {
     }
     if (!hasEnded) {
       boolean ranOutOfSteps = subject.steps() == 0 || canContinue(); // any steps left are barred
-      hasEnded = ranOutOfSteps || hasPeriodicTimer();
+      hasEnded = ranOutOfSteps || WalkSummary.hasPeriodicTimer(subject, prefix.schedule());
     }
+    var unused = scheduler.end(subject);
     endInCalm();
     if (stallSearch == null && strategy == Strategy.GUIDED && subject.nodes().size() > 1) {
       stallSearch = new StallSearch(this, subject, settings.threads(), random);

@@ -1,5 +1,6 @@
 package tern.checker.engine.fuzz;
 
+import org.jspecify.annotations.Nullable;
 import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -16,6 +17,9 @@ import tern.checker.engine.reflect.HashMixer;
 ///
 /// Each phase also draws a weight for each action. Unlike fixed priorities, weights suit a system
 /// in which some timer is always enabled.
+///
+/// On an unordered network, some walks have no conditions. They hold back [single
+/// messages][HeldMessages] instead, while all else runs on time.
 final class PhasedScheduler {
   /// The condition of the system during a phase.
   enum Condition {
@@ -57,6 +61,12 @@ final class PhasedScheduler {
   private static final int MAX_FAULT_EXPONENT = -1;
   private static final int MAX_OPTIONAL_EXPONENT = 2;
 
+  /// One in this many walks on an unordered network holds back single messages.
+  private static final int HOLDING_ODDS = 4;
+
+  /// The `deliveryBias` of such a walk, with which timers hardly ever overtake a message.
+  private static final int TIMELY_BIAS = 8;
+
   /// The factor by which a sender's index is combined with a receiver's into the key of a channel.
   private static final long SENDER_STRIDE = 1000;
 
@@ -80,6 +90,12 @@ final class PhasedScheduler {
   /// The binary logarithm of the factor by which deliveries are preferred to timers.
   private int deliveryBias;
 
+  /// Whether this walk has picked a step. Only then is its network sure to exist.
+  private boolean hasBegun;
+
+  /// The messages that this walk holds back, or null if it has conditions instead.
+  private @Nullable HeldMessages held;
+
   /// Creates a scheduler for walks of up to `steps` steps.
   PhasedScheduler(SplittableRandom random, Strategy strategy, int steps) {
     this.random = random;
@@ -94,6 +110,7 @@ final class PhasedScheduler {
 
   /// Starts a new walk.
   void begin() {
+    hasBegun = false;
     stepsLeft = 0;
     maxPhaseSteps =
         Math.max(MIN_PHASE_STEPS, steps >> random.nextInt(2, 5)); // 1/4, 1/8 or 1/16 of a walk
@@ -105,13 +122,24 @@ final class PhasedScheduler {
     if (barred.nextClearBit(0) >= subject.steps()) {
       return Subject.NO_STEP;
     }
+    if (!hasBegun) {
+      hasBegun = true;
+      boolean holds = subject.isUnordered() && random.nextInt(HOLDING_ODDS) == 0;
+      held = holds ? new HeldMessages(random, steps) : null;
+    }
     if (stepsLeft-- <= 0) {
       beginPhase(subject);
     }
     int step = draw(subject, barred);
     if (step == Subject.NO_STEP) {
       condition = Condition.NORMAL;
+      if (held != null) {
+        held.releaseAll();
+      }
       step = draw(subject, barred);
+    }
+    if (held != null) {
+      held.noteTaken(subject.choice(step));
     }
     return step;
   }
@@ -129,6 +157,9 @@ final class PhasedScheduler {
     var sample = subject.choice(random.nextInt(subject.steps()));
     victim =
         sample.from() != Choice.NO_SENDER && random.nextBoolean() ? sample.from() : sample.node();
+    if (held != null) {
+      deliveryBias = TIMELY_BIAS;
+    }
   }
 
   /// Draws a step by weight. Returns [Subject#NO_STEP] if steps are postponed, and all others are
@@ -156,6 +187,9 @@ final class PhasedScheduler {
   }
 
   private boolean isPostponed(Choice step) {
+    if (held != null) {
+      return isDelivery(step) && held.holds(step);
+    }
     if (condition == Condition.PAUSED) {
       return step.node() == victim && step.kind() != Choice.Kind.FAULT;
     }
@@ -187,7 +221,8 @@ final class PhasedScheduler {
     long channel = step.node() + SENDER_STRIDE * step.from();
     int channelSkew = phaseRandom(channel, CHANNEL_RANGE);
     if (step.kind() == Choice.Kind.FAULT) {
-      return MAX_FAULT_EXPONENT - phaseRandom(action, FAULT_RANGE) - channelSkew;
+      int max = MAX_FAULT_EXPONENT + (held == null ? 0 : TIMELY_BIAS); // keeps up with deliveries
+      return max - phaseRandom(action, FAULT_RANGE) - channelSkew;
     } else if (step.kind() == Choice.Kind.TIMER) {
       return -phaseRandom(action, TIMER_RANGE) - channelSkew;
     } else if (step.owed() || isDelivery(step)) {

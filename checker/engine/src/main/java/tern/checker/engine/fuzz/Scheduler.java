@@ -23,7 +23,7 @@ import tern.checker.engine.reflect.HashMixer;
 /// each abort, nearly every walk would contain an abort.
 ///
 /// The strategies for partitions and slow nodes use [PhasedScheduler] instead, and so do most walks
-/// of a system with timers.
+/// of a system with timers, unless they [run out of steps][#end].
 public final class Scheduler {
   /// The value of `changePoints` in a walk that uses POS rather than PCT.
   private static final int POS = -1;
@@ -36,6 +36,12 @@ public final class Scheduler {
 
   /// The denominator of `phasedWalks`.
   private static final int WALKS = 16;
+
+  /// The `RARITIES` of a walk that follows one that has run out of steps.
+  private static final int RARITIES_IF_SHORT = 2;
+
+  /// One in this many of those walks is scheduled as any other.
+  private static final int ORDINARY_ODDS_IF_SHORT = 4;
 
   /// The steps that are added to `meanLength`, so that short walks do not change at every step.
   private static final int LENGTH_MARGIN = 10;
@@ -85,6 +91,9 @@ public final class Scheduler {
 
   private boolean inPhases;
 
+  /// Whether the next walk uses POS, because the last one has run out of steps.
+  private boolean isShort;
+
   /// Creates a scheduler for a subject, and for any strategy but the uniform one.
   ///
   /// @param steps the maximum length of a walk
@@ -110,9 +119,17 @@ public final class Scheduler {
     return taken + furtherSteps;
   }
 
+  /// Notes the end of a walk, and returns whether the next one will use POS for that reason. Phases
+  /// suit endless walks, so POS takes over most walks of a simulation that runs out of steps.
+  public boolean end(Subject subject) {
+    boolean mayChoose = phasedWalks > 0 && phasedWalks < WALKS;
+    isShort = mayChoose && subject.steps() == 0 && random.nextInt(ORDINARY_ODDS_IF_SHORT) > 0;
+    return isShort;
+  }
+
   /// Starts a new walk, and draws its scheduling parameters.
   public void begin() {
-    inPhases = phasedWalks > 0 && random.nextInt(WALKS) < phasedWalks;
+    inPhases = !isShort && phasedWalks > 0 && random.nextInt(WALKS) < phasedWalks;
     if (inPhases) {
       phases.begin();
       return;
@@ -120,8 +137,8 @@ public final class Scheduler {
     meanLength += (stepsTaken - meanLength) / SMOOTHING;
     stepsTaken = 0;
     walkNumber++;
-    changePoints = CHANGE_POINTS[random.nextInt(CHANGE_POINTS.length)];
-    rarity = random.nextInt(RARITIES);
+    changePoints = isShort ? POS : CHANGE_POINTS[random.nextInt(CHANGE_POINTS.length)];
+    rarity = random.nextInt(isShort ? RARITIES_IF_SHORT : RARITIES);
     swarmSeed = random.nextInt(SWARM_ODDS) == 0 ? random.nextLong() : NO_SWARM;
   }
 

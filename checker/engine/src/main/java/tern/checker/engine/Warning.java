@@ -1,0 +1,49 @@
+package tern.checker.engine;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// A reason to doubt a result, which does not change the verdict.
+///
+/// @param text a sentence without its full stop
+/// @param outlastsViolation whether the warning matters even if a violation was found. It does if
+///   it is about threads or determinism, since the violation may then be false or not repeat.
+@Internal
+public record Warning(String text, boolean outlastsViolation) {
+  private static final String PREFIX = "Warning: ";
+
+  /// Returns a reason why a check may have missed a violation.
+  public static Warning of(String text) {
+    return new Warning(text, /* outlastsViolation= */ false);
+  }
+
+  public static List<Warning> all(List<String> texts) {
+    return texts.stream().map(Warning::of).toList();
+  }
+
+  /// Returns a warning about threads or determinism.
+  public static Warning lasting(String text) {
+    return new Warning(text, /* outlastsViolation= */ true);
+  }
+
+  /// Returns the warning as it stands among other lines of text.
+  public String line() {
+    return PREFIX + text;
+  }
+
+  /// Returns the [#line] with a full stop.
+  public String sentence() {
+    return line() + ".";
+  }
+
+  /// Returns the [#sentence] of each text, with a line break.
+  public static String sentences(List<String> texts) {
+    return all(texts).stream().map(it -> it.sentence() + "\n").collect(Collectors.joining());
+  }
+
+  /// Returns the rest of a line that begins as a warning does.
+  public static Optional<String> textIn(String line) {
+    return line.startsWith(PREFIX) ? Optional.of(line.substring(PREFIX.length())) : Optional.empty();
+  }
+}

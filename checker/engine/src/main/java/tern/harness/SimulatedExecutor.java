@@ -1,0 +1,300 @@
+package tern.harness;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Delayed;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.RunnableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.InvalidProtocolException;
+
+/// A pool of one thread whose tasks run in the steps of a node; see [SimulatedNode#newExecutor].
+final class SimulatedExecutor extends AbstractExecutorService implements ScheduledExecutorService {
+  private final SimulatedTime time;
+  private final SimulatedNode node;
+
+  /// The tasks that have been accepted, and have neither run nor been cancelled.
+  private final Set<Task<?>> waiting = new LinkedHashSet<>();
+
+  private boolean isShutdown;
+  private boolean isRunning;
+
+  /// What the running task has thrown, if that is to be a violation.
+  private @Nullable Throwable failure;
+
+  SimulatedExecutor(SimulatedTime time, SimulatedNode node) {
+    this.time = time;
+    this.node = node;
+  }
+
+  private final class Task<V> extends FutureTask<V> implements ScheduledFuture<V> {
+    private final String name;
+
+    /// Whether the task returns a result, so that its caller is likely to see an exception.
+    private final boolean hasResult;
+
+    /// For a periodic task, maps the time at which a run was due to that of the next.
+    private @Nullable UnaryOperator<Duration> nextDue;
+
+    private Duration due = Duration.ZERO;
+    private SimulatedNode.@Nullable Alarm alarm;
+
+    /// Whether the task has no delay, and waits only because the node is busy.
+    private boolean isBacklog;
+
+    Task(Callable<V> body) {
+      super(body);
+      this.name = nameOf(body);
+      this.hasResult = true;
+    }
+
+    Task(Runnable body, V result) {
+      super(Executors.callable(body, result));
+      this.name = nameOf(body);
+      this.hasResult = false;
+    }
+
+    Task<V> startIn(long delay, TimeUnit unit) {
+      long nanos = Math.max(0, unit.toNanos(delay));
+      if (isShutdown) {
+        throw new RejectedExecutionException("the executor of " + node + " is shut down");
+      }
+      due = time.now().plusNanos(nanos);
+      if (nanos > 0) {
+        setTimer();
+      } else if (node.isUp()) {
+        waiting.add(this);
+        isBacklog = node.isBusy();
+        if (isBacklog) {
+          alarm = node.setAlarm(name, due, this::fire);
+        } else {
+          node.execute(this::fire);
+        }
+      }
+      return this;
+    }
+
+    private void setTimer() {
+      alarm = node.setTimer(name, due, this::fire);
+      if (node.isUp()) {
+        waiting.add(this);
+      }
+    }
+
+    private void fire() {
+      if (!waiting.remove(this)) {
+        return;
+      }
+      if (isBacklog) {
+        isBacklog = false;
+        node.endBusyIfIdle();
+      }
+      isRunning = true;
+      if (nextDue == null) {
+        run();
+      } else if (runAndReset() && !isShutdown) {
+        due = nextDue.apply(due);
+        setTimer();
+      } else {
+        cancel(false);
+      }
+      isRunning = false;
+      throwFailure();
+    }
+
+    @Override
+    protected void setException(Throwable e) {
+      super.setException(e);
+      if (!hasResult || e instanceof Error || e instanceof InvalidProtocolException) {
+        failure = e; // a real pool would hide it in a future that is rarely read
+      }
+    }
+
+    void withdraw() {
+      if (waiting.remove(this) && alarm != null) {
+        alarm.cancel();
+      }
+    }
+
+    @Override
+    public boolean cancel(boolean mayInterrupt) {
+      withdraw();
+      return super.cancel(false); // an interrupt would hit the fuzzer's thread
+    }
+
+    @Override
+    public V get() throws InterruptedException, ExecutionException {
+      if (!isDone()) {
+        throw wouldBlock();
+      }
+      return super.get();
+    }
+
+    @Override
+    public V get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException {
+      return get();
+    }
+
+    @Override
+    public long getDelay(TimeUnit unit) {
+      time.noteObserved();
+      return unit.convert(due.minus(time.now()));
+    }
+
+    @Override
+    public int compareTo(Delayed other) {
+      return Long.compare(getDelay(NANOSECONDS), other.getDelay(NANOSECONDS));
+    }
+  }
+
+  /// Returns the name of a task's class. That of a lambda or of an anonymous class varies between
+  /// builds, so such a task is named after the top-level class that contains it.
+  private static String nameOf(Object task) {
+    var type = task.getClass();
+    var name = type.getName().substring(type.getName().lastIndexOf('.') + 1);
+    return type.isHidden() || type.isAnonymousClass()
+        ? name.split("\\$", 2)[0]
+        : type.getSimpleName();
+  }
+
+  private void throwFailure() {
+    var thrown = failure;
+    failure = null;
+    switch (thrown) {
+      case null -> {}
+      case Error e -> throw e;
+      case RuntimeException e -> throw e;
+      default -> throw new IllegalStateException(thrown);
+    }
+  }
+
+  private static InvalidProtocolException wouldBlock() {
+    return new InvalidProtocolException(
+        "the code waits for a task that can only run later", "use a callback");
+  }
+
+  @Override
+  protected <V> RunnableFuture<V> newTaskFor(Callable<V> task) {
+    return new Task<>(task);
+  }
+
+  @Override
+  protected <V> RunnableFuture<V> newTaskFor(Runnable task, V result) {
+    return new Task<>(task, result);
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    var own = task instanceof Task<?> submitted ? submitted : withoutResult(task);
+    var unused = own.startIn(0, NANOSECONDS);
+  }
+
+  private Task<@Nullable Void> withoutResult(Runnable task) {
+    return new Task<@Nullable Void>(task, null);
+  }
+
+  @Override
+  public <V> ScheduledFuture<V> schedule(Callable<V> task, long delay, TimeUnit unit) {
+    return new Task<>(task).startIn(delay, unit);
+  }
+
+  @Override
+  public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+    return withoutResult(task).startIn(delay, unit);
+  }
+
+  @Override
+  public ScheduledFuture<?> scheduleAtFixedRate(
+      Runnable task, long initialDelay, long period, TimeUnit unit) {
+    time.noteObserved(); // after a wait, the task catches up on the runs that it has missed
+    return periodic(task, period, due -> due.plusNanos(unit.toNanos(period)))
+        .startIn(initialDelay, unit);
+  }
+
+  @Override
+  public ScheduledFuture<?> scheduleWithFixedDelay(
+      Runnable task, long initialDelay, long delay, TimeUnit unit) {
+    return periodic(task, delay, due -> time.now().plusNanos(unit.toNanos(delay)))
+        .startIn(initialDelay, unit);
+  }
+
+  private Task<?> periodic(Runnable body, long period, UnaryOperator<Duration> nextDue) {
+    if (period <= 0) {
+      throw new IllegalArgumentException("the period is not positive: " + period);
+    }
+    var task = withoutResult(body);
+    task.nextDue = nextDue;
+    return task;
+  }
+
+  @Override
+  public <V> V invokeAny(Collection<? extends Callable<V>> tasks) {
+    throw wouldBlock();
+  }
+
+  @Override
+  public <V> V invokeAny(Collection<? extends Callable<V>> tasks, long timeout, TimeUnit unit) {
+    throw wouldBlock();
+  }
+
+  @Override
+  public void shutdown() {
+    isShutdown = true;
+    for (var task : List.copyOf(waiting)) {
+      if (task.nextDue != null) {
+        task.cancel(false);
+      }
+    }
+  }
+
+  @Override
+  public List<Runnable> shutdownNow() {
+    isShutdown = true;
+    return List.copyOf(withdrawAll());
+  }
+
+  /// Removes the tasks that have not run, without completing their futures, and returns them.
+  List<? extends Runnable> withdrawAll() {
+    var tasks = List.copyOf(waiting);
+    tasks.forEach(Task::withdraw);
+    return tasks;
+  }
+
+  boolean hasBacklog() {
+    return waiting.stream().anyMatch(it -> it.isBacklog);
+  }
+
+  @Override
+  public boolean isShutdown() {
+    return isShutdown;
+  }
+
+  @Override
+  public boolean isTerminated() {
+    return isShutdown && waiting.isEmpty() && !isRunning;
+  }
+
+  @Override
+  public boolean awaitTermination(long timeout, TimeUnit unit) {
+    return isTerminated(); // as if the time had run out
+  }
+
+  @Override
+  public void close() {
+    shutdown(); // the inherited method would wait forever
+  }
+}

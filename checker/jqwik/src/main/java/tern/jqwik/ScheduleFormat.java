@@ -1,0 +1,20 @@
+package tern.jqwik;
+
+import net.jqwik.api.SampleReportingFormat;
+import tern.checker.engine.Internal;
+import tern.harness.Schedule;
+
+/// Keeps jqwik's report from repeating the diagram that an error shows. jqwik finds this class as
+/// a service.
+@Internal
+public final class ScheduleFormat implements SampleReportingFormat {
+  @Override
+  public boolean appliesTo(Object value) {
+    return value instanceof Schedule;
+  }
+
+  @Override
+  public Object report(Object value) {
+    return new StringBuilder(((Schedule<?, ?>) value).asSample()); // jqwik would quote a String
+  }
+}
