@@ -1,11 +1,11 @@
 package tern.harness;
 
-import tern.checker.engine.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.Watchdog;
 
 /// Tests whether two replays of the same steps look the same to the fuzzer.

@@ -1,7 +1,5 @@
 package tern.harness;
 
-import tern.checker.engine.Warning;
-import tern.checker.engine.fuzz.WalkSummary;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,7 +7,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -24,9 +21,11 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.CorpusDirectory;
+import tern.checker.engine.fuzz.WalkSummary;
 import tern.checker.engine.usercode.Watchdog;
 import tern.harness.Property.Kind;
 
@@ -352,9 +351,7 @@ public final class Fuzz<S, E> {
     var ofDeclarations = Warning.all(declarationWarnings());
     return new Sampler<>(
         noting,
-        () ->
-            Stream.concat(ofDeclarations.stream(), system.threadWarning().stream())
-                .toList(),
+        () -> Stream.concat(ofDeclarations.stream(), system.threadWarning().stream()).toList(),
         this::warnings,
         () ->
             ofKind(Kind.SOMETIMES)

@@ -1,13 +1,13 @@
 package tern.harness;
 
-import tern.checker.engine.Warning;
-import java.util.Optional;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 
 /// The result of a [Fuzz] run.
 ///

@@ -1,6 +1,5 @@
 package tern.harness;
 
-import tern.checker.engine.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -11,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.RawViolation;

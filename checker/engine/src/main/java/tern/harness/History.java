@@ -1,6 +1,5 @@
 package tern.harness;
 
-import tern.checker.engine.Warning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.MutationFingerprint;
+import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.HangException;
 import tern.checker.engine.usercode.Watchdog;
 import tern.harness.HistoryResult.Verdict;

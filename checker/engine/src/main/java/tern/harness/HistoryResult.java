@@ -1,7 +1,7 @@
 package tern.harness;
 
-import tern.checker.engine.Warning;
 import java.util.List;
+import tern.checker.engine.Warning;
 
 /// The result of [History#check]: linearizable, not linearizable, or undecided.
 public final class HistoryResult {

@@ -1,6 +1,5 @@
 package tern.harness;
 
-import tern.checker.engine.Warning;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import tern.checker.engine.Internal;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 
 /// The result of a [Check].
 ///

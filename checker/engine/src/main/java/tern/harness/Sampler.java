@@ -1,26 +1,23 @@
 package tern.harness;
 
-import tern.checker.engine.Warning;
-import tern.checker.engine.fuzz.WalkSummary;
-import java.util.function.BiFunction;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Cut;
 import tern.checker.engine.fuzz.Scheduler;
 import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.engine.fuzz.WalkSummary;
 
 /// Generates and shrinks random schedules of a protocol, for property-based testing libraries such
 /// as jqwik. Each schedule ends at its first violation. Not thread-safe.
@@ -72,7 +69,8 @@ public final class Sampler<S, E> {
     if (maxSteps == 0) {
       return; // nothing has been drawn
     }
-    var walks = new WalkSummary(!longest.isEmpty(), longest, maxSteps, hasEnded, /* isRemote= */ false);
+    var walks =
+        new WalkSummary(!longest.isEmpty(), longest, maxSteps, hasEnded, /* isRemote= */ false);
     print(allWarnings.apply(walks, hasDrawnViolation));
     if (!hasDrawnViolation) {
       print(FuzzResult.unreachedWarning(unreached.get()).stream().toList());
@@ -88,7 +86,8 @@ public final class Sampler<S, E> {
     var random = new SplittableRandom(seed);
     var scheduler = new Scheduler(random, subject, Strategy.GUIDED, steps);
     var taken = walkUntilCalm(random, scheduler, steps);
-    // A schedule depends only on its seed, so only its own first walk can show that walks are short.
+    // A schedule depends only on its seed, so only its own first walk can show that walks are
+    // short.
     if (!isViolated() && scheduler.end(subject)) {
       taken = walkUntilCalm(random, scheduler, steps);
     }

@@ -1,15 +1,13 @@
 package tern.harness;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import tern.checker.engine.ShrinkingFailure;
 import static java.util.stream.Collectors.joining;
 
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Queue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
+import tern.checker.engine.ShrinkingFailure;
 import tern.checker.engine.Text;
 import tern.checker.engine.usercode.ThrowSite;
 

@@ -1,6 +1,5 @@
 package tern.harness;
 
-import java.util.concurrent.ScheduledExecutorService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -199,8 +199,8 @@ public final class SimulatedNode implements Executor {
   /// Returns an executor for code that would use `Executors.newSingleThreadScheduledExecutor()`.
   ///
   /// A task with a delay is a [timer][#schedule] that is named after the task's class. Any other
-  /// task runs at the end of the current step. But after the optional step `Busy`, each such task is
-  /// a step of its own, which messages can overtake, until none is left.
+  /// task runs at the end of the current step. But after the optional step `Busy`, each such task
+  /// is a step of its own, which messages can overtake, until none is left.
   ///
   /// A crash discards the tasks that have not run, and their futures never complete. A node that is
   /// down ignores new tasks. The executor can be used again after a restart.

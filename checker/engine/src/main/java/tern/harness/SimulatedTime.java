@@ -21,7 +21,8 @@ final class SimulatedTime {
   /// Whether the code can tell how much time has passed.
   private boolean isObserved;
 
-  /// Whether the code has set a timer. A wait then changes its order with timers that are set later.
+  /// Whether the code has set a timer. A wait then changes its order with timers that are set
+  /// later.
   private boolean hasTimer;
 
   private boolean hasWaited;

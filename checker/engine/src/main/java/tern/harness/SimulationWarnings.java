@@ -1,8 +1,7 @@
 package tern.harness;
 
-import tern.checker.engine.Warning;
-import java.util.Comparator;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Warning;
 
 /// Collects the warnings about the walks of mutable code. All walks of one [Fuzz] share an
 /// instance. This class is thread-safe.
@@ -53,7 +53,8 @@ final class SimulationWarnings {
   private volatile boolean hasListedStep;
 
   /// The mistakes in setting up a simulation, each as a warning.
-  private final Set<Warning> mistakes = new ConcurrentSkipListSet<>(Comparator.comparing(Warning::text));
+  private final Set<Warning> mistakes =
+      new ConcurrentSkipListSet<>(Comparator.comparing(Warning::text));
 
   /// Runs a step with its test of the invariants, and notes the histories that they check.
   void during(Runnable step) {

@@ -1,6 +1,5 @@
 package tern.harness;
 
-import tern.checker.engine.Warning;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -18,6 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 
 /// The environment in which [Fuzz#simulate] runs real code: nodes with timers, a network, a clock
 /// and a source of random numbers. Each walk has a new simulator. The fuzzer chooses which message
@@ -198,7 +198,8 @@ public final class Simulator {
     boolean isStale = isEnded && SimulationWarnings.isSimulating();
     if (isStale) {
       warnings.noteMistake(
-          Warning.lasting("a walk has used a clock or a node of an earlier walk, where time stands still; keep nothing of a simulation in a static field"));
+          Warning.lasting(
+              "a walk has used a clock or a node of an earlier walk, where time stands still; keep nothing of a simulation in a static field"));
     }
     return isStale;
   }
@@ -206,7 +207,8 @@ public final class Simulator {
   /// Notes that the setup has replaced one of its own declarations, which therefore never runs.
   void noteReplaced(@Nullable Object former, String call) {
     if (former != null && !hasTakenStep) {
-      warnings.noteMistake(Warning.of("a second call of " + call + " has replaced the first, which never ran"));
+      warnings.noteMistake(
+          Warning.of("a second call of " + call + " has replaced the first, which never ran"));
     }
   }
 

@@ -1,6 +1,5 @@
 package tern.harness;
 
-import tern.checker.engine.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Warning;
 
 /// The system that a [Fuzz] runs: a protocol, a [Simulation], or code in a [Simulator].
 sealed interface SystemUnderTest<S, E> {

@@ -66,7 +66,8 @@ final class ReferenceSimulator implements RandomProgram.Effects {
       for (var step : state.steps(timePasses)) {
         var next = new ReferenceSimulator(state);
         step.accept(next);
-        if (seen.add(List.of(List.of(next.logs), next.links, next.timers, next.down, next.hadFault))) {
+        if (seen.add(
+            List.of(List.of(next.logs), next.links, next.timers, next.down, next.hadFault))) {
           queue.add(next);
         }
       }
@@ -90,7 +91,8 @@ final class ReferenceSimulator implements RandomProgram.Effects {
     return steps;
   }
 
-  private void addStepsOfMessage(int from, int to, int at, List<Consumer<ReferenceSimulator>> steps) {
+  private void addStepsOfMessage(
+      int from, int to, int at, List<Consumer<ReferenceSimulator>> steps) {
     if (at == 0 || !program.ordered()) {
       steps.add(next -> next.deliver(from, to, at));
     }

@@ -10,10 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Delayed;
@@ -105,7 +102,8 @@ final class SimulatedExecutorTest {
               futures.get(index).cancel(false);
             }
           };
-      futures.add(pool.scheduleAtFixedRate(counted, delay, random.nextInt(60, MAX_MINUTES), MINUTES));
+      futures.add(
+          pool.scheduleAtFixedRate(counted, delay, random.nextInt(60, MAX_MINUTES), MINUTES));
     }
 
     private void withFuture(Consumer<Future<?>> action) {
@@ -144,15 +142,17 @@ final class SimulatedExecutorTest {
       long programSeed = seed;
       var expected = onTheJdk(seed);
       var sampler =
-          Fuzz.simulate(sim -> {
-                sim.waits(Duration.ZERO);
-                var pool = sim.node("a").newExecutor(sim.budget("delays", 3));
-                return new Program(programSeed, pool, () -> 0);
-              })
+          Fuzz.simulate(
+                  sim -> {
+                    sim.waits(Duration.ZERO);
+                    var pool = sim.node("a").newExecutor(sim.budget("delays", 3));
+                    return new Program(programSeed, pool, () -> 0);
+                  })
               .sampler();
       for (int walk = 0; walk < 8; walk++) {
         var schedule = sampler.draw(walk, 200);
-        assertEquals(expected, schedule.states().getLast().result(), seed + ": " + schedule.steps());
+        assertEquals(
+            expected, schedule.states().getLast().result(), seed + ": " + schedule.steps());
       }
     }
   }
@@ -212,13 +212,14 @@ final class SimulatedExecutorTest {
   void afterAPauseOnlyAFixedRateCatchesUp() {
     for (boolean rate : List.of(true, false)) {
       var fuzz =
-          simulate((pool, log) -> {
-                var task =
-                    rate
-                        ? pool.scheduleAtFixedRate(new Work(log), 100, 100, MILLISECONDS)
-                        : pool.scheduleWithFixedDelay(new Work(log), 100, 100, MILLISECONDS);
-                pool.schedule(() -> task.cancel(true), 550, MILLISECONDS);
-              })
+          simulate(
+                  (pool, log) -> {
+                    var task =
+                        rate
+                            ? pool.scheduleAtFixedRate(new Work(log), 100, 100, MILLISECONDS)
+                            : pool.scheduleWithFixedDelay(new Work(log), 100, 100, MILLISECONDS);
+                    pool.schedule(() -> task.cancel(true), 550, MILLISECONDS);
+                  })
               .afterCalm("Never", log -> false);
       var log = fuzz.replay("Request at a", "Wait(500 ms)", "Calm").states().getLast();
       assertEquals(rate ? 5 : 1, log.size());
@@ -228,7 +229,12 @@ final class SimulatedExecutorTest {
 
   private static List<String> violations(Consumer<ScheduledExecutorService> request) {
     return List.copyOf(
-        simulate((pool, log) -> request.accept(pool)).events(200).seed(1).run().violations().keySet());
+        simulate((pool, log) -> request.accept(pool))
+            .events(200)
+            .seed(1)
+            .run()
+            .violations()
+            .keySet());
   }
 
   @Test

@@ -69,7 +69,8 @@ final class SimulatorOracleTest {
         var node = sim.node("n" + index);
         nodes.add(node);
         network.listen(node, (from, message) -> input(index, message));
-        node.crashes(crashes, () -> input(index, RandomProgram.CRASH), () -> input(index, "restart"));
+        node.crashes(
+            crashes, () -> input(index, RandomProgram.CRASH), () -> input(index, "restart"));
       }
       var requests = sim.budget("requests", program.requests());
       nodes.getFirst().step("Request", () -> input(0, "request")).costs(requests);

@@ -4,8 +4,8 @@ import net.jqwik.api.SampleReportingFormat;
 import tern.checker.engine.Internal;
 import tern.harness.Schedule;
 
-/// Keeps jqwik's report from repeating the diagram that an error shows. jqwik finds this class as
-/// a service.
+/// Keeps jqwik's report from repeating the diagram that an error shows. jqwik finds this class as a
+/// service.
 @Internal
 public final class ScheduleFormat implements SampleReportingFormat {
   @Override

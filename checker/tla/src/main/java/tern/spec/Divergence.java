@@ -1,12 +1,12 @@
 package tern.spec;
 
-import tern.checker.engine.ShrinkingFailure;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.ShrinkingFailure;
 import tern.checker.engine.Text;
 
 /// The failure of a test: a behaviour at whose end the code differs from the spec.

@@ -1,6 +1,5 @@
 package tern.spec;
 
-import tern.checker.engine.Warning;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.tla.UserError;
 import tern.tla.log.LogOptions;
 import tern.tla.log.LogReport;

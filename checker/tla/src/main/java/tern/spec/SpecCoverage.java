@@ -1,11 +1,11 @@
 package tern.spec;
 
-import tern.checker.engine.Warning;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 
 /// The part of a spec that a passing test has exercised.
 ///
@@ -115,7 +115,8 @@ public final class SpecCoverage {
   /// Returns a line that sums up the coverage, followed by a line for each warning.
   @Override
   public String toString() {
-    return summary() + warnings().map(it -> "\n" + Warning.of(it).line()).collect(Collectors.joining());
+    return summary()
+        + warnings().map(it -> "\n" + Warning.of(it).line()).collect(Collectors.joining());
   }
 
   private String summary() {

@@ -1,12 +1,12 @@
 package tern.checker.binding;
 
-import tern.checker.engine.Warning;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.ShrunkViolation;
 import tern.checker.engine.fuzz.Triage;

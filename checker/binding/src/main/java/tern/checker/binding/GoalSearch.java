@@ -1,6 +1,5 @@
 package tern.checker.binding;
 
-import tern.checker.engine.Warning;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -13,6 +12,7 @@ import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.tla.UserError;
 import tern.tla.support.StatusLine;
 

@@ -1,6 +1,5 @@
 package tern.checker.ceph;
 
-import tern.checker.engine.Warning;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -8,6 +7,7 @@ import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
 import tern.checker.ceph.liveness.LivenessReport;
+import tern.checker.engine.Warning;
 import tern.harness.Paper;
 import tern.tla.config.Config.Behaviours.Specification;
 import tools.jackson.databind.node.ObjectNode;
@@ -37,7 +37,8 @@ record CephLiveness(CephBinding binding, LivenessReport report) implements Comma
     return binding.file().properties().behaviours() instanceof Specification(var name)
             && name.startsWith("Without")
         ? Optional.of(
-            Warning.of("SPECIFICATION %s was ignored; --without drops fairness".formatted(name)).sentence())
+            Warning.of("SPECIFICATION %s was ignored; --without drops fairness".formatted(name))
+                .sentence())
         : Optional.empty();
   }
 

@@ -1,6 +1,5 @@
 package tern.checker.cli;
 
-import tern.checker.engine.Warning;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,6 +21,7 @@ import tern.checker.cli.ViolationFiles.TraceText;
 import tern.checker.cli.html.BuiltPage;
 import tern.checker.cli.html.PageHint;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.CorpusDirectory;

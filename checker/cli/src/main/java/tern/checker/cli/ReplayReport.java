@@ -1,6 +1,5 @@
 package tern.checker.cli;
 
-import tern.checker.engine.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +8,7 @@ import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.checker.value.Value;
 import tern.tla.trace.NamedCall;
 import tern.tla.trace.Trace;
@@ -25,7 +25,8 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
   List<String> warnings() {
     var warnings = new ArrayList<String>();
     if (outcome instanceof TraceReplay.Agreement(var behaviour) && behaviour.moves().isEmpty()) {
-      warnings.add(Warning.of("the trace has no step, so only its initial state was checked").line());
+      warnings.add(
+          Warning.of("the trace has no step, so only its initial state was checked").line());
     }
     var first = trace.steps().getFirst().call();
     if (trace.format() == Trace.Format.NDJSON
@@ -33,8 +34,10 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
         && first != null
         && !first.action().equals(NamedCall.INIT)) {
       warnings.add(
-          Warning.of("the first step was read as the initial state, so %s was not checked"
-              .formatted(first)).line());
+          Warning.of(
+                  "the first step was read as the initial state, so %s was not checked"
+                      .formatted(first))
+              .line());
     }
     var violated = trace.head().violates();
     if (violated != null && !binding.requiresNamedViolation()) {
@@ -48,8 +51,10 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
   }
 
   static String uncheckedViolationWarning(String violated, String subject) {
-    return Warning.of("the header names a violation of %s, which is not checked for %s"
-        .formatted(violated, subject)).line();
+    return Warning.of(
+            "the header names a violation of %s, which is not checked for %s"
+                .formatted(violated, subject))
+        .line();
   }
 
   /// Returns the verdict as text, without the warnings.

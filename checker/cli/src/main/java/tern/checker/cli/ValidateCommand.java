@@ -1,6 +1,5 @@
 package tern.checker.cli;
 
-import tern.checker.engine.Warning;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +23,7 @@ import tern.checker.ceph.validate.Validator.Mode;
 import tern.checker.cli.Topic.Heading;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;

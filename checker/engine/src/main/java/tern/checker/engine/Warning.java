@@ -44,6 +44,8 @@ public record Warning(String text, boolean outlastsViolation) {
 
   /// Returns the rest of a line that begins as a warning does.
   public static Optional<String> textIn(String line) {
-    return line.startsWith(PREFIX) ? Optional.of(line.substring(PREFIX.length())) : Optional.empty();
+    return line.startsWith(PREFIX)
+        ? Optional.of(line.substring(PREFIX.length()))
+        : Optional.empty();
   }
 }

@@ -1,6 +1,5 @@
 package tern.checker.spark;
 
-import tern.checker.engine.Warning;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.util.ArrayList;
@@ -27,6 +26,7 @@ import tern.checker.engine.SharedCounts;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.tla.support.StatusLine;
 
 /// The driver of an exact breadth-first search. Each level is one Spark job with one shuffle; see
@@ -53,8 +53,10 @@ final class DistributedSearch<S, E> {
       var parts = Collections.nCopies(session.cores(), Level.Part.EMPTY);
       if (!Master.knowsCores(session.context().getConf())) {
         notes.accept(
-            Warning.of("this search keeps %s partitions, however many executors join later; to choose their number, set spark.default.parallelism and name a new --work-dir"
-                .formatted(parts.size())).line());
+            Warning.of(
+                    "this search keeps %s partitions, however many executors join later; to choose their number, set spark.default.parallelism and name a new --work-dir"
+                        .formatted(parts.size()))
+                .line());
       }
       stored.finish(parts, initial, SharedCounts.NONE);
     }

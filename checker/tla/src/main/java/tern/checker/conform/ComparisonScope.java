@@ -1,9 +1,9 @@
 package tern.checker.conform;
 
-import tern.checker.engine.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import tern.checker.engine.Internal;
+import tern.checker.engine.Warning;
 import tern.checker.tlc.TlcWarning;
 import tern.harness.Plain;
 
@@ -30,8 +30,6 @@ public record ComparisonScope(
     List<String> checkedByTlc,
     List<String> notes,
     List<TlcWarning> warnings) {
-
-
 
   /// The note on a comparison that ignores the names of steps.
   static final String WITHOUT_NAMES =
@@ -91,7 +89,8 @@ public record ComparisonScope(
   /// Returns the lines that accompany any result: the notes, TLC's version, and the warnings.
   public List<String> caveats() {
     var lines = new ArrayList<String>();
-    notes.forEach(note -> lines.add((Warning.textIn(note).isPresent() ? "" : "note: ") + Plain.of(note)));
+    notes.forEach(
+        note -> lines.add((Warning.textIn(note).isPresent() ? "" : "note: ") + Plain.of(note)));
     if (!tlcVersion.equals(UNKNOWN_VERSION)) {
       lines.add("TLC " + tlcVersion);
     }
@@ -102,9 +101,7 @@ public record ComparisonScope(
   /// Returns the notes that are warnings, without their prefix. This record's components are
   /// stable, so such warnings cannot have one of their own.
   List<String> warningsInNotes() {
-    return notes.stream()
-        .flatMap(it -> Warning.textIn(it).stream())
-        .toList();
+    return notes.stream().flatMap(it -> Warning.textIn(it).stream()).toList();
   }
 
   private static void addIfAny(List<String> lines, String heading, List<String> names) {

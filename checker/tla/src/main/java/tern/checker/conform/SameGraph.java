@@ -1,6 +1,5 @@
 package tern.checker.conform;
 
-import tern.checker.engine.Warning;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -10,6 +9,7 @@ import tern.checker.conform.ClassTranslation.Mapping;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Property;
 import tern.harness.TraceEnd;

@@ -1,6 +1,5 @@
 package tern.checker.conform;
 
-import tern.checker.engine.Warning;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tern.checker.engine.Warning;
 import tern.checker.tlc.Levels;
 import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.TlcJar;

@@ -1,6 +1,5 @@
 package tern.checker.binding.userclass;
 
-import tern.checker.engine.Warning;
 import static java.util.stream.Collectors.joining;
 
 import java.util.HashSet;
@@ -13,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Path;
+import tern.checker.engine.Warning;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.harness.SpecMapping;
@@ -67,7 +67,9 @@ record ClassTraceFile(ClassBinding binding) {
     void warnIfUnresolvable() {
       if (hasIdenticalOutcomes) {
         System.err.println(
-            Warning.of("two outcomes of a step look the same in a trace file, so it may replay the other one. Rename any record component called type, which the record's tag replaces").sentence());
+            Warning.of(
+                    "two outcomes of a step look the same in a trace file, so it may replay the other one. Rename any record component called type, which the record's tag replaces")
+                .sentence());
       }
     }
   }

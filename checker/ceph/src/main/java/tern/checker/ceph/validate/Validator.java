@@ -1,6 +1,5 @@
 package tern.checker.ceph.validate;
 
-import tern.checker.engine.Warning;
 import io.vavr.collection.Seq;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +14,7 @@ import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.own.UnevaluableException;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
@@ -97,7 +97,8 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
       throw refusal(header.line(), claim + ", but the log has none");
     }
     return Optional.of(
-        Warning.of(claim + ", but the log has none; it may predate a correction of the model").line());
+        Warning.of(claim + ", but the log has none; it may predate a correction of the model")
+            .line());
   }
 
   /// Whether a validation can find a violation of this property. It checks no liveness property,

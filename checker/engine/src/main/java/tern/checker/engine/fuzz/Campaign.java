@@ -11,7 +11,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
-import tern.checker.engine.Text;
 import tern.checker.engine.usercode.HangException;
 import tern.checker.engine.usercode.Watchdog;
 

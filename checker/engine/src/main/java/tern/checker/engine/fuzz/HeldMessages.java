@@ -39,7 +39,8 @@ final class HeldMessages {
       return NOT_HELD;
     }
     // The logarithm of the delay is uniformly distributed.
-    return stepsTaken + (int) (MIN_STEPS * StrictMath.pow(maxSteps / MIN_STEPS, random.nextDouble()));
+    return stepsTaken
+        + (int) (MIN_STEPS * StrictMath.pow(maxSteps / MIN_STEPS, random.nextDouble()));
   }
 
   void releaseAll() {

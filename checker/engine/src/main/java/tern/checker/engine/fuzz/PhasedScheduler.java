@@ -1,10 +1,10 @@
 package tern.checker.engine.fuzz;
 
-import org.jspecify.annotations.Nullable;
 import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
