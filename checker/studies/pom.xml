@@ -59,6 +59,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-inprocess</artifactId>
+      <version>1.85.1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jgroups</groupId>
       <artifactId>jgroups-raft</artifactId>
       <version>1.1.4.Final</version>
@@ -79,6 +85,7 @@
             <goals><goal>add-test-source</goal></goals>
             <configuration>
               <sources>
+                <source>grpc/src/test/java</source>
                 <source>kafka/src/test/java</source>
                 <source>kafka/src/test/java-${kafka.major}</source>
                 <source>jgroups-raft/src/test/java</source>

@@ -57,8 +57,8 @@ public final class Sampler<S, E> {
 
   /// Returns a random schedule of at most `steps` steps. The same seed gives the same schedule.
   public Schedule<S, E> draw(long seed, int steps) {
-    maxSteps = Math.max(maxSteps, steps);
     var schedule = replayer.observe(() -> walk(seed, steps));
+    maxSteps = Math.max(maxSteps, steps);
     hasDrawnViolation |= !schedule.holds();
     return schedule.whenItHolds(() -> print(earlyWarnings.get()));
   }
@@ -107,7 +107,7 @@ public final class Sampler<S, E> {
     int limit = endsCalm ? scheduler.calmAfter(taken.size(), steps) : steps;
     var stuttering = new BitSet(); // the steps that are known to leave the current state unchanged
     while (taken.size() < limit && !isViolated()) {
-      int wait = subject.waiting(random);
+      int wait = subject.waiting(random, scheduler.isShort());
       if (!isStep(wait) && stuttering.cardinality() >= subject.steps()) {
         hasEnded = true;
         break;

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -194,6 +195,13 @@ public final class SimulatedNode implements Executor {
       timers.add(alarm);
     }
     return alarm;
+  }
+
+  /// Returns the time until the node's last timer is due, which is not positive if all are due.
+  long millisToLastTimer() {
+    return timers.isEmpty()
+        ? 0
+        : TimeUnit.MILLISECONDS.convert(timers.last().due.minus(simulator.time.now()));
   }
 
   /// Returns an executor for code that would use `Executors.newSingleThreadScheduledExecutor()`.

@@ -54,6 +54,10 @@ final class SimulatedTime {
     isObserved = true;
   }
 
+  boolean isObserved() {
+    return isObserved;
+  }
+
   void noteTimer() {
     hasTimer = true;
   }

@@ -41,6 +41,9 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
     NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, 4, 16, 64
   };
 
+  /// The [#STEPS_PER_WAIT] of a walk that is likely to run out of steps.
+  private static final int[] STEPS_PER_WAIT_IF_SHORT = {NEVER, 3};
+
   private final Function<Simulator, S> start;
   private final CalmPhase<S> calmPhase;
   private final Map<Identity, Choice> choices = new HashMap<>();
@@ -257,15 +260,30 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   }
 
   @Override
-  public int waiting(RandomGenerator random) {
+  public int waiting(RandomGenerator random, boolean isShort) {
     if (stepsPerWait == NOT_DRAWN && canWait()) {
-      stepsPerWait = STEPS_PER_WAIT[random.nextInt(STEPS_PER_WAIT.length)];
+      var values = isShort ? STEPS_PER_WAIT_IF_SHORT : STEPS_PER_WAIT;
+      stepsPerWait = values[random.nextInt(values.length)];
     }
     if (stepsPerWait == NOT_DRAWN || stepsPerWait == NEVER) {
       return NO_STEP;
     }
     int oneIn = steps() == 0 ? 2 : stepsPerWait; // without a listed step, a wait is likelier
-    return random.nextInt(oneIn) == 0 ? find("Wait(" + drawMillis(random) + " ms)") : NO_STEP;
+    if (random.nextInt(oneIn) > 0) {
+      return NO_STEP;
+    }
+    boolean followsTimers = isShort && (!simulator.time.isObserved() || random.nextBoolean());
+    long millis = followsTimers ? drawMillisUpToLastTimer(random) : drawMillis(random);
+    return find("Wait(" + millis + " ms)");
+  }
+
+  /// Draws the time until every timer is due, or a part of it. Only such a wait changes the order
+  /// of the pending timers and later ones.
+  private long drawMillisUpToLastTimer(RandomGenerator random) {
+    long left =
+        simulator.nodes.stream().mapToLong(SimulatedNode::millisToLastTimer).max().orElse(0);
+    long limit = Math.min(left, simulator.time.longestWaitMillis());
+    return limit <= 0 || random.nextBoolean() ? limit : random.nextLong(limit) + 1;
   }
 
   /// Draws a digit times a power of ten, so that every scale of time is as likely.

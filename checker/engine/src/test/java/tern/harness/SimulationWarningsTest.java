@@ -11,16 +11,21 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Random;
+import java.util.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/// Tests what a simulation that passes prints.
+/// Tests the warnings about a simulation, from [Fuzz] and from the [Sampler] that jqwik uses.
 @Isolated // reads standard error
 final class SimulationWarningsTest {
+  private static final int STEPS = 20;
+
   static final class State {
     final History<Register.Operation<Integer>, Integer> history = new History<>();
     int count;
@@ -34,17 +39,31 @@ final class SimulationWarningsTest {
               return state;
             })
         .always("Positive", it -> it.count >= 0)
-        .steps(20)
+        .steps(STEPS)
         .events(200)
         .seed(1);
   }
 
+  /// Returns the warnings about a simulation that passes, which must be the same by both routes.
   private static String printed(Fuzz<?, ?> fuzz) {
+    var ofFuzz = printedBy(fuzz::requireHolds);
+    var ofSchedules = printedBy(() -> sample(fuzz, Schedule::requireHolds));
+    assertEquals(ofFuzz.lines().sorted().toList(), ofSchedules.lines().sorted().toList());
+    return ofFuzz;
+  }
+
+  private static void sample(Fuzz<?, ?> fuzz, Consumer<Schedule<?, ?>> property) {
+    var sampler = fuzz.sampler();
+    new Random(1).longs(100).forEach(seed -> property.accept(sampler.draw(seed, STEPS)));
+    sampler.printWarnings();
+  }
+
+  private static String printedBy(Runnable test) {
     var printed = new ByteArrayOutputStream();
     var standard = System.err;
     System.setErr(new PrintStream(printed, true, UTF_8));
     try {
-      fuzz.requireHolds();
+      test.run();
     } finally {
       System.setErr(standard);
     }
@@ -105,6 +124,65 @@ final class SimulationWarningsTest {
                       .join());
         });
     assertTrue(printed(fuzz).startsWith("Warning: the thread \"pool\" has called the simulator"));
+  }
+
+  private static void startTimerThread() {
+    var timer = new Timer(/* isDaemon= */ true);
+    timer.cancel();
+  }
+
+  @Test
+  void aStepThatCreatesAThreadIsReportedWithThePlace() {
+    assertEquals(
+        "Warning: tern.harness.SimulationWarningsTest.startTimerThread has created a thread, whose tasks and timers were not ordered or checked; give the code an executor of its node.",
+        printed(simulate((sim, it) -> once(sim, SimulationWarningsTest::startTimerThread))));
+  }
+
+  @Test
+  void aVirtualThreadIsTakenForACoroutine() {
+    assertEquals(
+        "", printed(simulate((sim, it) -> once(sim, () -> Thread.startVirtualThread(() -> {})))));
+  }
+
+  @Test
+  void afterAViolationOnlyTheWarningsAboutThreadsAndDeterminismRemain() {
+    var walks = new AtomicInteger();
+    var fuzz =
+        simulate((sim, it) -> {
+          once(sim, SimulationWarningsTest::startTimerThread);
+          var node = sim.node("b");
+          node.step("Break", () -> it.count--);
+          node.step("Never", () -> {}).when(() -> false);
+          int walk = walks.incrementAndGet();
+          sim.outline(() -> "walk " + walk);
+        });
+    var ofSchedules = printedBy(() -> sample(fuzz, schedule -> {}));
+    for (var warnings : List.of(String.join("\n", fuzz.run().warnings()), ofSchedules)) {
+      assertEquals(2, warnings.lines().count(), warnings);
+      assertTrue(warnings.contains("has created a thread"), warnings);
+      assertTrue(warnings.contains("is not deterministic"), warnings);
+    }
+  }
+
+  @Test
+  void aCalmPhaseThatReachesItsLimitAfterAnUndeclaredWaitIsReported() {
+    var fuzz =
+        simulate(
+                (sim, it) -> {
+                  var clock = sim.clock();
+                  long expiry = clock.millis() + 600_000;
+                  var node = sim.node("a");
+                  beat(node);
+                  node.step("Serve", () -> it.count++).when(() -> clock.millis() < expiry).fair();
+                })
+            .afterCalm("Served", it -> it.count > 0)
+            .calmSteps(20)
+            .events(50_000);
+    var expected = "a calm phase reached its limit after a wait";
+    assertTrue(printedBy(fuzz::requireHolds).contains(expected));
+    var sampler = fuzz.sampler();
+    new Random(1).longs(2_000).forEach(seed -> sampler.draw(seed, STEPS).requireHolds());
+    assertTrue(printedBy(sampler::printWarnings).contains(expected));
   }
 
   @Test
@@ -188,7 +266,7 @@ final class SimulationWarningsTest {
         printed(simulate(endless).afterCalm("Easy", it -> true))
             .contains("was true whenever a calm phase began"));
     var tooShort = simulate(endless).afterCalm("Never", it -> false).time(Duration.ofNanos(1));
-    assertTrue(printed(tooShort).contains("no walk reached its calm phase"));
+    assertTrue(printedBy(tooShort::requireHolds).contains("no walk reached its calm phase"));
   }
 
   @Test
@@ -203,6 +281,7 @@ final class SimulationWarningsTest {
     var fuzz =
         simulate((sim, it) -> {
           var node = sim.node("a");
+          sim.waits(Duration.ZERO);
           beat(node);
           node.schedule("Compact", Duration.ofHours(1), () -> {});
           node.step("Write", () -> {}).when(() -> false);

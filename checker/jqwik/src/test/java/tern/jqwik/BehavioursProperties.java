@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import net.jqwik.api.Arbitrary;
@@ -25,6 +26,7 @@ import tern.tla.UserError;
 
 @SuppressWarnings("unused") // the drivers' methods are found by reflection
 class BehavioursProperties {
+  private static final List<AssertionError> FAILURES = new ArrayList<>();
   private static final Value ON = Value.record(Map.of("on", Value.of(true)));
   private static final Spec SPEC =
       Spec.of(
@@ -63,6 +65,10 @@ class BehavioursProperties {
       var message = String.valueOf(result.throwable().orElseThrow().getMessage());
       assertEquals(
           "Idle differs from Idle after 12 steps:", message.lines().findFirst().orElse(""));
+      assertTrue(message.contains("Final state of the spec:"), message);
+      assertEquals(
+          "Idle differs from Idle after 12 steps (before shrinking)",
+          FAILURES.getFirst().getMessage());
       return result.mapToSuccessful();
     }
   }
@@ -75,7 +81,12 @@ class BehavioursProperties {
   @Property(seed = "1", shrinking = ShrinkingMode.FULL)
   @PerProperty(FailsInTheTwelfthCall.class)
   void shrinkingKeepsTheKindOfFailure(@ForAll("behaviours") Behaviour behaviour) {
-    behaviour.replayOn(new Idle());
+    try {
+      behaviour.replayOn(new Idle());
+    } catch (AssertionError e) {
+      FAILURES.add(e);
+      throw e;
+    }
   }
 
   @Example

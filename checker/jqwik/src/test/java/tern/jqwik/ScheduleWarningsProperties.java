@@ -37,6 +37,7 @@ class ScheduleWarningsProperties {
     assertEquals(
         List.of(
             "Warning: these timers and steps never ran: Down.",
+            "Warning: every walk ended at the limit on its steps (5), so no later state was checked.",
             "Warning: no walk reached Negative."),
         PRINTED.toString(UTF_8).lines().filter(line -> line.startsWith("Warning")).toList());
   }

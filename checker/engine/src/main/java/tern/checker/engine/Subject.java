@@ -61,7 +61,9 @@ public interface Subject {
 
   /// Now and then returns the index of a step that lets a random time pass, and otherwise
   /// [#NO_STEP]. The step is not among the listed [#steps], but [#find] knows its name.
-  default int waiting(RandomGenerator random) {
+  ///
+  /// @param isShort whether the walk is likely to run out of steps
+  default int waiting(RandomGenerator random, boolean isShort) {
     return NO_STEP;
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tern.examples.microraft.RaftGroup.Hazard;
@@ -44,6 +45,26 @@ class MicroRaftTest {
     assertEquals(List.of("Progress"), replay("no-election", Hazard.LATE_FLUSH));
   }
 
+  /// The same defect without a crash: both followers hear from the leader while they ask for
+  /// pre-votes, and the leader then stops for good.
+  @Test
+  void aLeaderThatStopsForGoodCanEndAllElections() throws IOException {
+    var stuck = new ArrayList<String>();
+    var fuzz =
+        RaftGroup.fuzz(Hazard.STOP_FOR_GOOD)
+            .always(
+                "Noted",
+                group -> {
+                  stuck.clear();
+                  group.servers.stream()
+                      .filter(Server::awaitsPreVotes)
+                      .forEach(it -> stuck.add(it.node.name()));
+                  return true;
+                });
+    assertEquals(List.of("Progress"), fuzz.replay(steps("stopped-leader")).violated());
+    assertEquals(List.of("s2", "s3"), stuck);
+  }
+
   /// A follower keeps an entry beyond the snapshot that it installs. It then refuses the entries
   /// after the snapshot, because it looks for their predecessor only in its log.
   @Test
@@ -52,7 +73,10 @@ class MicroRaftTest {
   }
 
   private static List<String> replay(String name, Hazard... hazards) throws IOException {
-    var steps = Files.readAllLines(Path.of("src/test/resources/microraft", name + ".txt"));
-    return RaftGroup.fuzz(hazards).replay(steps).violated();
+    return RaftGroup.fuzz(hazards).replay(steps(name)).violated();
+  }
+
+  private static List<String> steps(String name) throws IOException {
+    return Files.readAllLines(Path.of("src/test/resources/microraft", name + ".txt"));
   }
 }

@@ -81,7 +81,9 @@ public final class RaftGroup {
     OLD_RESPONSE,
     /// A follower is sent entries whose predecessor is in its snapshot. This cannot be avoided, so
     /// progress is not required if it happens in the calm phase.
-    APPEND_AT_SNAPSHOT
+    APPEND_AT_SNAPSHOT,
+    /// A server stops and never returns, so the other two must make progress without it.
+    STOP_FOR_GOOD
   }
 
   /// Returns a fuzzer that checks Raft's guarantees, and avoids the hazards that are not named.
@@ -105,12 +107,14 @@ public final class RaftGroup {
     }
     var crashes = sim.budget("crashes", 3);
     var transfers = sim.budget("transfers", 2);
+    var stops = sim.budget("stops", avoids(Hazard.STOP_FOR_GOOD) ? 0 : 1);
     for (int i = 0; i < SIZE; i++) {
       var node = sim.node("s" + (i + 1));
       var server = new Server(this, node, new Server.Id(i));
       var next = ids.get((i + 1) % SIZE);
       servers.add(server);
       node.crashes(crashes, server::crash, server::restart);
+      node.step("StopForGood", () -> server.isStopped = true).costs(stops).fault();
       node.step(Request.Write, () -> write(server))
           .when(() -> server.leads() && server.disk.lastIndex() - server.applied.size() < WINDOW);
       node.step(Request.Read, () -> read(server))
@@ -208,6 +212,7 @@ public final class RaftGroup {
   }
 
   private boolean allHaveTheCalmWrite() {
-    return excused || servers.stream().allMatch(server -> server.applied.size() >= calmWrite);
+    var running = servers.stream().filter(server -> !server.isStopped);
+    return excused || running.allMatch(server -> server.applied.size() >= calmWrite);
   }
 }

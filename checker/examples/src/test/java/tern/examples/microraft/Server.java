@@ -3,6 +3,7 @@ package tern.examples.microraft;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.executor.RaftNodeExecutor;
+import io.microraft.impl.RaftNodeImpl;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
@@ -28,6 +29,10 @@ final class Server implements RaftNodeExecutor, Transport, StateMachine {
   final Disk disk = new Disk();
   final List<Object> applied = new ArrayList<>();
   RaftNode raft;
+
+  /// Whether the server has stopped for good. It then runs no task, so it sends no message.
+  boolean isStopped;
+
   Future<?> lastRead = CompletableFuture.completedFuture(null);
 
   private final RaftGroup group;
@@ -67,6 +72,9 @@ final class Server implements RaftNodeExecutor, Transport, StateMachine {
   }
 
   private void receive(RaftMessage message) {
+    if (isStopped) {
+      return;
+    }
     if (message instanceof AppendEntriesRequest request && group.sim.isCalm()) {
       long previous = request.getPreviousLogIndex();
       group.excused |= group.avoids(Hazard.APPEND_AT_SNAPSHOT) && disk.isCompacted(previous);
@@ -97,13 +105,17 @@ final class Server implements RaftNodeExecutor, Transport, StateMachine {
     return raft.getTerm().getTerm();
   }
 
+  boolean awaitsPreVotes() {
+    return ((RaftNodeImpl) raft).state().preCandidateState() != null;
+  }
+
   boolean leads() {
-    return node.isUp() && id.equals(raft.getTerm().getLeaderEndpoint());
+    return node.isUp() && !isStopped && id.equals(raft.getTerm().getLeaderEndpoint());
   }
 
   @Override
   public void execute(Runnable task) {
-    node.execute(task);
+    node.execute(unlessStopped(task));
   }
 
   @Override
@@ -118,7 +130,15 @@ final class Server implements RaftNodeExecutor, Transport, StateMachine {
   @Override
   public void schedule(Runnable task, long delay, TimeUnit unit) {
     var name = task.getClass().isHidden() ? "Retry" : task.getClass().getSimpleName();
-    node.schedule(name, Duration.of(delay, unit.toChronoUnit()), task);
+    node.schedule(name, Duration.of(delay, unit.toChronoUnit()), unlessStopped(task));
+  }
+
+  private Runnable unlessStopped(Runnable task) {
+    return () -> {
+      if (!isStopped) {
+        task.run();
+      }
+    };
   }
 
   @Override

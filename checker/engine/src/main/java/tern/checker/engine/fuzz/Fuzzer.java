@@ -219,7 +219,7 @@ final class Fuzzer {
     if (events >= quota || prefix.length >= maxLength) {
       return false;
     }
-    int step = subject.waiting(random);
+    int step = subject.waiting(random, scheduler.isShort());
     if (step == Subject.NO_STEP) {
       return false;
     }

@@ -41,7 +41,7 @@ public final class Scheduler {
   private static final int RARITIES_IF_SHORT = 2;
 
   /// One in this many of those walks is scheduled as any other.
-  private static final int ORDINARY_ODDS_IF_SHORT = 4;
+  private static final int ORDINARY_ODDS_IF_SHORT = 16;
 
   /// The steps that are added to `meanLength`, so that short walks do not change at every step.
   private static final int LENGTH_MARGIN = 10;
@@ -124,6 +124,11 @@ public final class Scheduler {
   public boolean end(Subject subject) {
     boolean mayChoose = phasedWalks > 0 && phasedWalks < WALKS;
     isShort = mayChoose && subject.steps() == 0 && random.nextInt(ORDINARY_ODDS_IF_SHORT) > 0;
+    return isShort;
+  }
+
+  /// Whether the current walk is scheduled as one that will run out of steps.
+  public boolean isShort() {
     return isShort;
   }
 

@@ -35,6 +35,10 @@ class Member {
     return raft.isLeader();
   }
 
+  boolean isVoting() {
+    return election.isVotingThreadRunning();
+  }
+
   long term() {
     return raft.currentTerm();
   }

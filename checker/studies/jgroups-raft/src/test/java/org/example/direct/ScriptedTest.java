@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -123,7 +124,7 @@ class ScriptedTest {
     Await.until(() -> a.term() == 2); // A is cut off, and its first round of voting has failed
     network.install(a);
     elect(b, c);
-    Await.until(() -> !a.election.isVotingThreadRunning());
+    Await.until(() -> !a.isVoting());
 
     int heard = network.deliveriesTo(a);
     network.install(b, c, a);
@@ -132,6 +133,25 @@ class ScriptedTest {
     assertTrue(b.leads());
     assertNull(a.raft.leader());
     assertEquals(0, a.raft.lastAppended());
+  }
+
+  @Test
+  void aRoundOfVotingThatEndsInAnOldTermLeavesNoLeader() {
+    a.election.voteTimeout(4_000); // the first round must outlast the changes of view
+    network.install(a, b, c);
+    network.deliverUntil(() -> a.votes() == 2, a, b); // A has a majority in term 1, and waits for C
+    Stream.of(a, b, c).forEach(network::install);
+    network.install(b, a);
+    network.deliver(b, a); // B asks for votes in term 2, and is then cut off
+    network.install(b);
+    network.install(a, c);
+    network.deliverUntil(() -> !a.isVoting() && !b.isVoting(), a, c);
+
+    network.install(a, c, b);
+    long end = System.nanoTime() + Duration.ofSeconds(3).toNanos();
+    network.deliverUntil(() -> System.nanoTime() - end > 0, a, b, c);
+    assertTrue(Stream.of(a, b, c).noneMatch(Member::leads));
+    assertTrue(Stream.of(a, b, c).noneMatch(Member::isVoting));
   }
 
   /** Installs a view, and lets its first member become the leader. */

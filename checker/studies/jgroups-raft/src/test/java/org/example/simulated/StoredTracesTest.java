@@ -19,7 +19,8 @@ class StoredTracesTest {
     "departed-voter, Agreement",
     "stale-entry, Agreement",
     "earlier-term, Agreement",
-    "higher-term, Progress"
+    "higher-term, Progress",
+    "old-round, Progress"
   })
   void theTraceViolatesItsProperty(String trace, String property) throws IOException {
     var steps = Files.readAllLines(Path.of("src/test/resources/traces", trace + ".txt"));

@@ -53,6 +53,7 @@ record Page(Path file, String text) {
           Stream.of(
               "README.md",
               "spec/coverage/COVERAGE.md",
+              "checker/studies/grpc/README.md",
               "checker/studies/kafka/README.md",
               "checker/studies/jgroups-raft/README.md");
       return Stream.concat(others, pages).sorted().map(file -> read(Path.of(file))).toList();
