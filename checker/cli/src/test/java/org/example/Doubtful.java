@@ -1,10 +1,12 @@
 package org.example;
 
 import java.util.List;
-import java.util.function.Predicate;
 import tern.checker.engine.Step;
+import tern.harness.ActorSystem;
+import tern.harness.Actors;
 import tern.harness.Property;
 import tern.harness.StateMachine;
+import tern.harness.World;
 
 /// A counter whose walks pass, but give a reason for doubt.
 public record Doubtful(Doubt doubt) implements StateMachine<Integer, String> {
@@ -17,7 +19,20 @@ public record Doubtful(Doubt doubt) implements StateMachine<Integer, String> {
     UNUSED_START
   }
 
-  /// Counts its steps in a field, and has a bound that Tern does not call.
+  /// Drops the properties that it declares.
+  public record Overriding() implements ActorSystem<Integer> {
+    @Override
+    public void define(Actors<Integer> system) {
+      new Mailer().define(system);
+    }
+
+    @Override
+    public List<Property<World<Integer>>> properties() {
+      return List.of();
+    }
+  }
+
+  /// Counts its steps in a field.
   public static final class Careless implements StateMachine<Integer, String> {
     private int calls;
 
@@ -32,8 +47,9 @@ public record Doubtful(Doubt doubt) implements StateMachine<Integer, String> {
       return count == 3 ? List.of() : List.of(new Step<>("Count", count + 1));
     }
 
-    public List<Predicate<Integer>> bounds() {
-      return List.of(count -> count < calls);
+    @Override
+    public String toString() {
+      return calls + " calls";
     }
   }
 

@@ -206,9 +206,10 @@ public final class SimulatedNode implements Executor {
 
   /// Returns an executor for code that would use `Executors.newSingleThreadScheduledExecutor()`.
   ///
-  /// A task with a delay is a [timer][#schedule] that is named after the task's class. Any other
-  /// task runs at the end of the current step. But after the optional step `Busy`, each such task
-  /// is a step of its own, which messages can overtake, until none is left.
+  /// A task with a delay is a [timer][#schedule] that is named after the task's class, or for a
+  /// lambda after the class that contains it. So is each run of a periodic task. Any other task
+  /// runs at the end of the current step. But after the optional step `Busy`, each such task is a
+  /// step of its own, which messages can overtake, until none is left.
   ///
   /// A crash discards the tasks that have not run, and their futures never complete. A node that is
   /// down ignores new tasks. The executor can be used again after a restart.

@@ -352,7 +352,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       var recorded = recorder;
       if (!violated().isEmpty() && simulator.time.hasUndeclaredWait()) {
         recorded.conclude(
-            "Time passes in a Wait step. If the code may assume a bound on delays, declare it with Simulator.waits.");
+            "Time passes in a Wait step. Only if the code may assume that nothing is so late, declare it with Simulator.waits, which limits each wait.");
       }
       var nodes = simulator.nodes;
       return new Replayer.Run<>(

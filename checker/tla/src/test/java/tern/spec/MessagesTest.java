@@ -128,6 +128,8 @@ final class MessagesTest {
           network: only the spec has {[hop |-> 2, round |-> 1, text |-> "Please pass this letter on"]}; only
             the code has {[hop |-> 3, round |-> 1, text |-> "Please pass this letter on"]}
             the most similar two differ in hop: 2 in the spec, 3 in the code
+        Final state of the spec: [network |-> {[hop |-> 2, round |-> 1, text |-> "Please pass this letter
+            on"]}, server |-> [hops |-> 1, round |-> 1]]
         """,
         String.valueOf(failure.getMessage()).split("Replay: ", -1)[0]);
   }

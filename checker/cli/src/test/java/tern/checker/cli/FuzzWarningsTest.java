@@ -47,11 +47,17 @@ final class FuzzWarningsTest {
   }
 
   @Test
-  void everyRouteWarnsOfAChangedFieldAndOfAnIgnoredMethod() {
+  void everyRouteWarnsOfAChangedField() {
     var fuzz = Fuzz.of(new Doubtful.Careless());
     var warnings = warningsOf(fuzz, "org.example.Doubtful$Careless", /* steps= */ 10).toString();
     assertTrue(warnings.contains("has changed a field"), warnings);
-    assertTrue(warnings.contains("does not implement Bounded"), warnings);
+  }
+
+  @Test
+  void everyRouteWarnsOfADroppedProperty() {
+    var fuzz = Fuzz.of(new Doubtful.Overriding());
+    var warnings = warningsOf(fuzz, "org.example.Doubtful$Overriding", /* steps= */ 10).toString();
+    assertTrue(warnings.contains("Kept is ignored"), warnings);
   }
 
   private static List<String> warningsOf(Doubt doubt) {

@@ -46,6 +46,7 @@ class PoolTest {
         In step 2:
           alive: only the code has {1}
           numIdle: 0 in the spec, 1 in the code
+        Final state of the spec: [idle |-> {}, lent |-> {}, maxIdle |-> 1]
         Replay: SPEC.behaviour("[maxIdle |-> 1], Borrow, Invalidate(1)").replayOn(new PoolDriver());
         Seed: 1\
         """,

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tern.checker.cli.InProcess;
 import tern.checker.cli.Main;
+import tern.testing.Sharded;
 import tern.tla.support.TextFiles;
 
 /// Checks the commands, outputs and source code that the manual shows. `docs/contributing.md`
@@ -49,6 +50,7 @@ final class SamplesTest {
 
   @ParameterizedTest
   @MethodSource("pagesWithSamples")
+  @Sharded(2)
   @Tag("exhaustive")
   void everySamplePrintsTheOutputOnItsPage(Page page) throws IOException {
     createFiles(page);
