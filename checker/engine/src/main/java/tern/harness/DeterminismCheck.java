@@ -1,5 +1,6 @@
 package tern.harness;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,29 +11,42 @@ import tern.checker.engine.usercode.Watchdog;
 
 /// Tests whether two replays of the same steps look the same to the fuzzer.
 final class DeterminismCheck {
+  private static final int MAX_FURTHER_REPLAYS = 20;
+
   private DeterminismCheck() {}
 
   /// The parts of a state that the fuzzer can observe.
   ///
   /// @param enabled the names of the enabled steps
-  private record Observation(List<String> enabled, long outline, List<String> violated) {
-    static Observation of(Subject subject) {
+  /// @param skipsStep whether the step before this state was not enabled
+  private record Observation(
+      List<String> enabled, long outline, List<String> violated, boolean skipsStep) {
+    static Observation of(Subject subject, boolean skipsStep) {
       var enabled = IntStream.range(0, subject.steps()).mapToObj(it -> subject.choice(it).name());
-      return new Observation(enabled.toList(), subject.outline(), subject.violated());
+      return new Observation(enabled.toList(), subject.outline(), subject.violated(), skipsStep);
     }
   }
 
-  /// Replays steps twice, and returns a warning if the replays differ.
+  /// Replays steps twice, and returns a warning if the replays differ. If the first replay cannot
+  /// take every step, the second may leave the walk in the same way by chance, so more follow.
   static Optional<Warning> warning(Subject subject, List<String> steps) {
     var first = observe(subject, steps);
-    var second = observe(subject, steps);
-    return IntStream.range(0, Math.min(first.size(), second.size()))
-        .filter(i -> !first.get(i).equals(second.get(i)))
-        .mapToObj(i ->
+    boolean hasLeftWalk = first.stream().anyMatch(Observation::skipsStep);
+    return Stream.generate(() -> observe(subject, steps))
+        .limit(hasLeftWalk ? MAX_FURTHER_REPLAYS : 1)
+        .flatMap(other -> firstDifference(first, other).stream())
+        .findFirst()
+        .map(i ->
             "two replays of the same steps differed %s: %s"
                 .formatted(i == 0 ? "at the start" : "after step " + i, diagnosis(subject)))
-        .findFirst()
         .map(Warning::lasting);
+  }
+
+  private static Optional<Integer> firstDifference(List<Observation> one, List<Observation> other) {
+    return IntStream.range(0, Math.min(one.size(), other.size()))
+        .filter(i -> !one.get(i).equals(other.get(i)))
+        .boxed()
+        .findFirst();
   }
 
   /// Returns the clause that says that a subject is not deterministic.
@@ -47,21 +61,21 @@ final class DeterminismCheck {
     var observations = new ArrayList<Observation>();
     Watchdog.atStart();
     subject.reset();
+    boolean skipsStep = false;
     for (int i = 0; i <= steps.size() && !Watchdog.isOverdue(); i++) {
       Watchdog.at(steps.subList(0, Math.min(i + 1, steps.size())));
-      observations.add(Observation.of(subject));
-      if (i < steps.size()) {
-        takeIfEnabled(subject, steps.get(i));
-      }
+      observations.add(Observation.of(subject, skipsStep));
+      skipsStep = i < steps.size() && !takeIfEnabled(subject, steps.get(i));
     }
     subject.end();
     return observations;
   }
 
-  private static void takeIfEnabled(Subject subject, String name) {
+  private static boolean takeIfEnabled(Subject subject, String name) {
     int step = subject.find(name);
     if (step >= 0) {
       subject.take(step);
     }
+    return step >= 0;
   }
 }

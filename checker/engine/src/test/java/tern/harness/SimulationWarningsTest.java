@@ -1,5 +1,6 @@
 package tern.harness;
 
+import java.util.ArrayDeque;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -95,6 +96,15 @@ final class SimulationWarningsTest {
           sim.outline(() -> "walk " + walk);
         });
     assertTrue(printed(fuzz).matches("Warning: .* the simulation is not deterministic."));
+  }
+
+  @Test
+  void twoReplaysThatLeaveTheWalkInTheSameWayAreNotTakenForDeterminism() {
+    var replies = new ArrayDeque<>(List.of("Refused", "Done", "Done", "Refused"));
+    var fuzz = simulate((sim, it) -> sim.node("a").schedule(replies.remove(), Duration.ZERO, () -> {}));
+    var walk = List.of("Timeout(a, " + replies.remove() + ")");
+    assertTrue(DeterminismCheck.warning(fuzz.subject(), walk).isPresent());
+    assertEquals(0, replies.size(), "the third replay differs");
   }
 
   @Test
