@@ -46,6 +46,8 @@ class RaftAssignmentTest extends RaftTest {
     rejects(Mistake.ALWAYS_TRUNCATES, RaftTest::toleratesLateAndDuplicateMessages, "conflicts");
     rejects(Mistake.COMMITS_OLD_TERM, RaftTest::commitsAnOldEntryOnlyWithANewOne, "Figure 8");
     rejects(Mistake.NEVER_BACKS_UP, RaftTest::bringsAFollowerUpToDate, "back up nextIndex");
+    rejects(Mistake.NEVER_BACKS_UP, RaftTest::isSafeAndRecoversOnRandomWalks, "back up nextIndex");
+    rejects(Mistake.ACKNOWLEDGES_WHOLE_LOG, RaftTest::isSafeAndRecoversOnRandomWalks, "throws");
   }
 
   @Test

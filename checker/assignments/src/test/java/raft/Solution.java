@@ -16,12 +16,28 @@ import tern.harness.Copy;
 record Solution(Style style, Mistake mistake) implements Raft.Handlers<Solution.State> {
   /// The choices that the task leaves open.
   enum Style {
-    /// Sends all missing entries at once, and backs up by one entry.
-    PLAIN,
-    /// Appends a no-op, and backs up to the end of the follower's log.
-    NO_OP,
-    /// Sends one entry with each heartbeat, and nothing in between.
-    SLOW
+    PLAIN(false, false),
+    NO_OP(true, false),
+    SLOW(false, true),
+    SLOW_NO_OP(true, true);
+
+    /// Whether a new leader appends a no-op. It then also backs up to the end of a follower's log,
+    /// and otherwise by one entry.
+    final boolean appendsNoOp;
+
+    /// Whether a leader sends one entry with each heartbeat, and nothing in between. Otherwise it
+    /// sends all missing entries at once.
+    final boolean isSlow;
+
+    Style(boolean appendsNoOp, boolean isSlow) {
+      this.appendsNoOp = appendsNoOp;
+      this.isSlow = isSlow;
+    }
+  }
+
+  /// Creates a solution without a mistake, for a caller that has another class loader.
+  Solution(String style) {
+    this(Style.valueOf(style), Mistake.NONE);
   }
 
   enum Mistake {
@@ -31,7 +47,8 @@ record Solution(Style style, Mistake mistake) implements Raft.Handlers<Solution.
     SKIPS_PREVIOUS_TERM,
     ALWAYS_TRUNCATES,
     COMMITS_OLD_TERM,
-    NEVER_BACKS_UP
+    NEVER_BACKS_UP,
+    ACKNOWLEDGES_WHOLE_LOG
   }
 
   record RequestVote(int term, int lastLogIndex, int lastLogTerm) implements Message {}
@@ -58,7 +75,7 @@ record Solution(Style style, Mistake mistake) implements Raft.Handlers<Solution.
       implements Raft.State {
     @Override
     public List<String> applied() {
-      return Invariants.committedCommands(this);
+      return log.stream().limit(commitIndex).filter(it -> !it.isNoOp()).map(Entry::command).toList();
     }
   }
 
@@ -93,7 +110,7 @@ record Solution(Style style, Mistake mistake) implements Raft.Handlers<Solution.
   public State submit(State state, String command, Context<Message> me) {
     var turn = new Turn(state, me);
     turn.log.add(new Entry(turn.term, command));
-    if (style != Style.SLOW) {
+    if (!style.isSlow) {
       me.peers().forEach(turn::sendEntries);
     }
     return turn.state();
@@ -198,7 +215,7 @@ record Solution(Style style, Mistake mistake) implements Raft.Handlers<Solution.
         me.cancelTimer(Raft.ELECTION);
         me.setTimer(Raft.HEARTBEAT);
         me.peers().forEach(it -> next.put(it, log.size() + 1));
-        if (style == Style.NO_OP) {
+        if (style.appendsNoOp) {
           log.add(Entry.noOp(term));
         }
         me.peers().forEach(this::sendEntries);
@@ -207,7 +224,7 @@ record Solution(Style style, Mistake mistake) implements Raft.Handlers<Solution.
 
     void sendEntries(Address follower) {
       int prev = next.getOrDefault(follower, 1) - 1;
-      int end = style == Style.SLOW ? Math.min(prev + 1, log.size()) : log.size();
+      int end = style.isSlow ? Math.min(prev + 1, log.size()) : log.size();
       var entries = List.copyOf(log.subList(prev, end));
       me.send(follower, new Append(term, prev, termAt(prev), entries, commit));
     }
@@ -220,7 +237,7 @@ record Solution(Style style, Mistake mistake) implements Raft.Handlers<Solution.
       if (request.term < term
           || index > log.size()
           || (termAt(index) != request.prevTerm && mistake != Mistake.SKIPS_PREVIOUS_TERM)) {
-        int hint = style == Style.NO_OP ? Math.min(index - 1, log.size()) : index - 1;
+        int hint = style.appendsNoOp ? Math.min(index - 1, log.size()) : index - 1;
         me.send(leader, new Appended(term, false, hint));
         return;
       }
@@ -237,7 +254,8 @@ record Solution(Style style, Mistake mistake) implements Raft.Handlers<Solution.
         index++;
       }
       commit = Math.max(commit, Math.min(request.commit, index));
-      me.send(leader, new Appended(term, true, index));
+      int matched = mistake == Mistake.ACKNOWLEDGES_WHOLE_LOG ? log.size() : index;
+      me.send(leader, new Appended(term, true, matched));
     }
 
     void advance(Address follower, Appended response) {
@@ -251,7 +269,7 @@ record Solution(Style style, Mistake mistake) implements Raft.Handlers<Solution.
         }
       } else if (index + 1 < next.getOrDefault(follower, 1) && mistake != Mistake.NEVER_BACKS_UP) {
         next.put(follower, index + 1);
-        if (style != Style.SLOW) {
+        if (!style.isSlow) {
           sendEntries(follower);
         }
       }

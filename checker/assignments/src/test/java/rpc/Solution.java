@@ -22,19 +22,32 @@ final class Solution {
     RETRIES_ONCE,
     GIVES_UP,
     RETRIES_WITH_THE_FIRST_WORD,
-    CANCELS_ON_ANY_REPLY
+    CANCELS_ON_ANY_REPLY,
+    ANSWERS_A_COPY_ONCE,
+    FREES_ON_ANY_ACK
   }
 
   record Request(int number, String word) implements Message {}
 
   record Reply(int number, String result) implements Message {}
 
+  /// Lets the server free the result of a call.
+  record Ack(int number) implements Message {}
+
   record Waiting(List<String> results, Optional<Request> pending, int retries)
       implements Rpc.ClientState {}
 
-  record Stored(String text, Map<Address, Reply> last) implements Rpc.ServerState {}
+  /// The server's state, with the number of each client's last call and the reply that it keeps.
+  record Stored(String text, Map<Address, Integer> last, Map<Address, Reply> kept)
+      implements Rpc.ServerState {}
 
-  record SolvedClient(Mistake mistake) implements Rpc.ClientHandlers<Waiting> {
+  record SolvedClient(boolean acknowledges, Mistake mistake)
+      implements Rpc.ClientHandlers<Waiting> {
+    /// Creates a client without a mistake, for a caller that has another class loader.
+    SolvedClient(boolean acknowledges) {
+      this(acknowledges, Mistake.NONE);
+    }
+
     @Override
     public Waiting start(Context<Message> me) {
       return new Waiting(List.of(), Optional.empty(), 0);
@@ -55,7 +68,7 @@ final class Solution {
         request = new Request(request.number, state.results.getFirst());
       }
       me.send(me.address(Rpc.SERVER), request);
-      if (mistake != Mistake.RETRIES_ONCE && state.retries < 99) {
+      if (mistake != Mistake.RETRIES_ONCE && !(mistake == Mistake.GIVES_UP && state.retries >= 99)) {
         me.setTimer(Rpc.RETRY);
       }
       return mistake == Mistake.GIVES_UP
@@ -73,6 +86,9 @@ final class Solution {
       if (awaited || mistake == Mistake.CANCELS_ON_ANY_REPLY) {
         me.cancelTimer(Rpc.RETRY);
       }
+      if (awaited && acknowledges) {
+        me.send(from, new Ack(reply.number));
+      }
       return awaited
           ? new Waiting(Copy.with(state.results, reply.result), Optional.empty(), 0)
           : state;
@@ -80,27 +96,42 @@ final class Solution {
   }
 
   record SolvedServer(Mistake mistake) implements Actor<Stored, Message> {
+    SolvedServer() {
+      this(Mistake.NONE);
+    }
+
     @Override
     public Stored start(Context<Message> me) {
-      return new Stored("", Map.of());
+      return new Stored("", Map.of(), Map.of());
     }
 
     @Override
     public Stored receive(Stored state, Address from, Message message, Context<Message> me) {
+      int last = state.last.getOrDefault(from, 0);
+      if (message instanceof Ack(int number)) {
+        return number == last || mistake == Mistake.FREES_ON_ANY_ACK ? free(state, from) : state;
+      }
       var request = (Request) message;
-      var last = state.last.getOrDefault(from, new Reply(0, ""));
-      if (request.number > last.number
+      if (request.number > last
           || mistake == Mistake.EXECUTES_EACH_COPY
-          || (request.number < last.number && mistake == Mistake.EXECUTES_OLD_COPIES)) {
+          || (request.number < last && mistake == Mistake.EXECUTES_OLD_COPIES)) {
         var reply = new Reply(request.number, state.text + request.word);
         me.send(from, reply);
-        return new Stored(reply.result, Copy.with(state.last, from, reply));
+        return new Stored(
+            reply.result,
+            Copy.with(state.last, from, request.number),
+            Copy.with(state.kept, from, reply));
       }
-      if (request.number == last.number && mistake != Mistake.IGNORES_COPIES) {
-        boolean current = mistake == Mistake.REPLIES_WITH_CURRENT_TEXT;
-        me.send(from, current ? new Reply(last.number, state.text) : last);
+      var kept = state.kept.get(from);
+      if (request.number < last || kept == null || mistake == Mistake.IGNORES_COPIES) {
+        return state;
       }
-      return state;
+      me.send(from, mistake == Mistake.REPLIES_WITH_CURRENT_TEXT ? new Reply(last, state.text) : kept);
+      return mistake == Mistake.ANSWERS_A_COPY_ONCE ? free(state, from) : state;
+    }
+
+    private static Stored free(Stored state, Address client) {
+      return new Stored(state.text, state.last, Copy.without(state.kept, client));
     }
   }
 }
