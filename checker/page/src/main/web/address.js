@@ -41,7 +41,7 @@ export function write(place) {
 
 /**
  * @param {string} hash
- * @param {Lesson[]} lessons the lessons, for addresses that give a lesson's number
+ * @param {Lesson[]} lessons the lessons, for addresses that give a lesson's number or letter
  * @returns {Place}
  */
 export function read(hash, lessons) {
@@ -57,7 +57,7 @@ export function read(hash, lessons) {
   if (words.has('trace')) place.view = 'trace';
   else if (words.has('finding')) Object.assign(place, { view: 'finding', id: word('finding'), part: 'break' });
   else if (lesson === 'free' || (!lesson && place.model)) place.view = 'free';
-  else if (lesson) Object.assign(place, { view: 'lesson', id: lessons.find(it => Number(it.label) === Number(lesson))?.id ?? lesson });
+  else if (lesson) Object.assign(place, { view: 'lesson', id: idOf(lesson, lessons) });
   const repairs = word('repairs').split(' ');
   place.repairs = repairs.filter(r => r !== 'unordered').join(' ');
   place.rules = repairs.includes('unordered') ? 'order' : word('rules');
@@ -68,6 +68,12 @@ export function read(hash, lessons) {
   place.loop = count('loop', -1);
   place.expect = word('expect') && closed(word('expect'));
   return place;
+}
+
+/** Returns the id of the lesson that has a name as its id, or else as its number or letter. @param {string} name @param {Lesson[]} lessons */
+function idOf(name, lessons) {
+  const hasLabel = (/** @type {Lesson} */ { label }) => Number(label) === Number(name) || label === name.toUpperCase();
+  return (lessons.find(it => it.id === name) ?? lessons.find(hasLabel))?.id ?? name;
 }
 
 /** Restores a step's closing bracket, which mail programs cut off the end of a link. @param {string} step */

@@ -1,7 +1,7 @@
 /** The goals that the page can search for in an explored graph. */
 import { html } from 'lit-html';
 import { packedOf } from 'tern/data.js';
-import { graphOf } from 'tern/graph.js';
+import { graphOf, isSafety } from 'tern/graph.js';
 import { state } from 'tern/state.js';
 
 /** Returns the graph of the current run, unless it is a run of Ceph's kernel or a trace. */
@@ -12,7 +12,7 @@ export function goalChoice(id, first) {
   const { properties = [], goals: predicates = [] } = currentGraph() ?? {};
   const goals = new Map([['', first]]);
   for (const { name, kind } of properties) {
-    if (kind === 'always' || kind === 'noDeadlock') goals.set(`${name} fails`, `a violation of ${name}`);
+    if (isSafety(kind)) goals.set(`${name} fails`, `a violation of ${name}`);
     if (kind === 'sometimes') goals.set(`${name} holds`, `a state with ${name}`);
   }
   for (const goal of predicates) if (!goals.has(goal)) goals.set(goal, goal);

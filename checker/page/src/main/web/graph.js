@@ -72,6 +72,9 @@ export function testOf(graph, goal) {
   return property < 0 ? undefined : facts => facts.properties[property] === (truth === 'holds');
 }
 
+/** Whether one state or step can violate a property of this kind. @param {string} kind */
+export const isSafety = kind => ['always', 'noDeadlock', 'everyStep'].includes(kind);
+
 /** @param {string} goal */
 export const unknownGoal = goal => `This page was not built with the goal “${goal}”. Add it with tern page --goal.`;
 
@@ -90,6 +93,7 @@ export function shortest(graph, steps, goal) {
   /** @type {Map<number, {from: number, title: string} | null>} A map is iterated in the order of insertion, so it is also the queue. */
   const reached = new Map([[start, null]]);
   let complete = true;
+  let threw = false;
   let beyond = 0;
   for (const state of reached.keys()) {
     const facts = factsOf(graph, state);
@@ -99,8 +103,9 @@ export function shortest(graph, steps, goal) {
       return { found: true, way: way.reverse(), states: reached.size, complete };
     }
     complete &&= !facts.partial;
+    threw ||= facts.violated.some(it => it.startsWith('The protocol throws '));
     if (facts.cut) beyond++;
     for (const { action, to } of stepsOf(graph, state)) if (!reached.has(to)) reached.set(to, { from: state, title: action.title });
   }
-  return { found: false, way: [], states: reached.size - beyond, complete, bounded: beyond > 0 };
+  return { found: false, way: [], states: reached.size - beyond, complete, bounded: beyond > 0, ...(threw && { threw }) };
 }

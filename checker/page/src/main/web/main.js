@@ -93,7 +93,7 @@ function skip(event) {
 function follow() {
   const run = root.querySelector('.run');
   const row = run?.querySelector('[aria-current]');
-  if (run && row && row !== followed) run.scrollTop = offset(row, run) - run.clientHeight * 0.7;
+  if (run && row && row !== followed) run.scrollTop = offset(row, run) - Math.min(run.clientHeight * 0.7, run.clientHeight - row.clientHeight);
   followed = row;
   const news = root.querySelector('.moves .hint') ?? root.querySelector('.talk :is(.verdict, .ending, .expect)');
   if (news !== announced) news?.scrollIntoView({ block: 'nearest' });

@@ -38,19 +38,19 @@ const button = (offer, style, content, tip) => html`<button type="button" class=
 
 /** @param {Offer} offer */
 const step = offer => button(offer, `offer ${offer.kind}`,
-  html`<small class="far">${offer.at}</small>${call(offer.label)}${offer.kind === 'protocol' && offer.reason ? html`<small class="why">${line(offer.reason, false)}</small>` : nothing}`, offer.reason || offer.title);
+  html`<small class="far">${offer.at}</small>${offer.choice ? html`${call(offer.label.replace(/ \(?\d+\)?$/, ''))}<small class="why">${offer.choice}</small>` : call(offer.label)}${offer.kind === 'protocol' && offer.reason ? html`<small class="why">${line(offer.reason, false)}</small>` : nothing}`, offer.reason || offer.title);
 
 /** Renders a message as a button that delivers it, followed by buttons for its other fates. @param {Look} seen @param {Letter} letter */
 function message(seen, letter) {
   const offers = seen.offers.filter(it => it.letter === letter.id);
   const arrives = offers.find(it => !it.mishap);
-  const note = arrives ? (letter.delivered ? 'again' : arrives.note) : waiting(seen, letter);
+  const note = arrives ? (arrives.choice ?? (letter.delivered ? 'again' : arrives.note)) : waiting(seen, letter);
   const content = html`<small class="from"><span class="near">from </span>${letter.from}<span class="far"> → <span class="name ${colour(letter.to)}">${letter.to}</span></span>${letter.attempt ? html`, <span title="Attempt ${letter.attempt.slice(1)}">${letter.attempt}</span>` : nothing}</small>
     <span>${call(letter.says)}</span>${note ? html` <small>${note}</small>` : nothing}`;
   const style = `letter ${colour(letter.from)} ${letter.sentIn === state.place.at ? 'sent' : ''}`;
   const name = `${letter.name} ${letter.about}`.trim();
   return html`${arrives ? button(arrives, style, content, arrives.reason ? `${name}: ${arrives.reason}` : arrives.title) : html`<span class=${style} title=${name}>${content}</span>`}
-    ${offers.filter(it => it !== arrives).map(it => button(it, it.mishap ? 'mishap' : 'offer', it.mishap ?? it.title, it.reason || it.title))}`;
+    ${offers.filter(it => it !== arrives).map(it => button(it, it.mishap ? 'mishap' : 'offer', it.mishap ?? (it.choice ? `or: ${it.choice}` : it.title), it.reason || it.title))}`;
 }
 
 /** Returns the reason why a message cannot be delivered, as far as it is known. @param {Look} seen @param {Letter} letter */

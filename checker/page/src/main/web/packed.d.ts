@@ -51,7 +51,7 @@ export interface Action {
 /** A property of the protocol. A liveness property may come with a counterexample from the initial state. */
 export interface Claim {
   name: string;
-  kind: 'always' | 'sometimes' | 'eventually' | 'leadsTo' | 'noDeadlock';
+  kind: 'always' | 'sometimes' | 'eventually' | 'leadsTo' | 'noDeadlock' | 'everyStep';
   counterexample?: { steps: string[]; loop: number };
   verdict?: 'holds' | 'violated';
 }

@@ -6,6 +6,10 @@ const LARGEST = 137.5;
 const SMALLEST = 100;
 const STEP = 2.5;
 
+/** The least height of the sequence diagram within the stage, and the space above it, in pixels. */
+const MIN_INSET = 110;
+const INSET_MARGIN = 8;
+
 const wide = matchMedia('screen and (min-width: 900px)');
 
 let size = LARGEST;
@@ -26,4 +30,17 @@ export function fit() {
     size -= STEP;
     root.style.fontSize = `${size}%`;
   }
+  inset(stage ? stage.querySelector('.moves') : null);
+}
+
+/** Moves the sequence diagram into the space below the possible steps, if a few of its rows fit there. @param {Element | null} moves */
+function inset(moves) {
+  const root = document.documentElement;
+  const box = moves?.getBoundingClientRect();
+  const top = Math.max(box?.top ?? 0, ...[...moves?.children ?? []].map(it => it.getBoundingClientRect().bottom)) + INSET_MARGIN;
+  const fits = box !== undefined && box.bottom - top >= MIN_INSET;
+  root.classList.toggle('inset', fits);
+  if (!fits) return;
+  const place = { top: top + scrollY, left: box.left, width: box.width, height: box.bottom - top };
+  for (const [name, pixels] of Object.entries(place)) root.style.setProperty(`--inset-${name}`, `${pixels}px`);
 }

@@ -3,6 +3,7 @@
  * @import {Look, Node} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
+import { isSafety } from 'tern/graph.js';
 import { chip, colour } from 'tern/prose.js';
 import { isCeph } from 'tern/run.js';
 import { state } from 'tern/state.js';
@@ -18,7 +19,7 @@ export const stage = seen => html`<div class="state">${isCeph() ? writers(seen) 
 
 /** Renders the truth of each property, apart from a violation that the page states above. @param {Look} seen */
 const properties = seen => (seen.properties.length ? html`<ul class="truth" aria-label="Properties">${seen.properties.map(({ name, kind, value: holds }) => {
-  const [style, sign, text] = kind === 'always' || kind === 'noDeadlock'
+  const [style, sign, text] = isSafety(kind)
     ? (holds ? ['holds', '✓', 'holds'] : ['broken', '✗', 'does not hold'])
     : (holds ? ['met', '●', 'true here'] : ['open', '○', 'false here']);
   if (style === 'broken' && isEndingShown(seen)) return nothing;

@@ -50,6 +50,8 @@ export interface Offer {
   letter?: number | null; kind: 'protocol' | 'world' | 'failure';
   /** The button's text, if the step treats its message in a faulty way. */
   mishap?: string;
+  /** What sets the step apart from the other outcomes of its event. */
+  choice?: string;
   /** A remark on the delivery of the message. */
   note?: string;
   /** Whether the step leaves the state as it is. */
@@ -109,7 +111,7 @@ export interface Wait {
 /** A disabled action, and the guard that fails. */
 export interface Refusal { title: string; guard: string }
 
-export interface Found { found: boolean; way: string[]; states: number; complete?: boolean; bounded?: boolean; ms?: number; problem?: string }
+export interface Found { found: boolean; way: string[]; states: number; complete?: boolean; bounded?: boolean; threw?: boolean; ms?: number; problem?: string }
 
 /** A trace of a protocol that the kernel does not know. */
 export interface Plain { nodes: string[]; steps: Scene[]; initial?: unknown }

@@ -107,17 +107,39 @@ export class Walker {
     const world = at === this.actions.length ? this.end : new World(graph, this.actions.slice(0, at));
     /** @type {Node[]} */
     const nodes = world.fields.map((fields, i) => ({ name: this.name(i), status: fields.get('') ?? '', down: fields.has(''), ordered: graph.nodes[i].ordered, fields: [...fields].filter(([name]) => name) }));
+    const choices = this.choices(stepsOf(graph, state).map(it => it.action));
     return {
       scenes: this.scenes, constants: this.constants(),
       nodes: nodes.filter((_, i) => !graph.nodes[i].shared),
       shared: nodes.filter((_, i) => graph.nodes[i].shared),
       letters: world.mail.map(({ letter, sentIn, delivered }, id) => ({ ...this.letter(letter, sentIn), id, delivered })),
       offers: stepsOf(graph, state).map(({ action: { title, label, kind, fate, ...action }, to }) => (
-        { title, label, kind: kind === 'throws' ? 'failure' : kind, reason: '', at: this.name(action.at), letter: world.find(action.letter), mishap: fate && MISHAPS[fate], idle: to === state })),
+        { title, label, choice: choices.get(title), kind: kind === 'throws' ? 'failure' : kind, reason: '', at: this.name(action.at), letter: world.find(action.letter), mishap: fate && MISHAPS[fate], idle: to === state })),
       properties: graph.properties.slice(0, facts.properties.length).map((it, i) => ({ ...it, value: facts.properties[i] })),
       partial: facts.partial, cut: facts.cut,
       ending: facts.violated.length ? { headline: facts.violated[0], lines: facts.violated.slice(1), violated: [], plainly: '' } : null,
     };
+  }
+
+  /** Returns, by title, the effects in which each outcome of an event differs from its other outcomes. @param {Action[]} actions */
+  choices(actions) {
+    /** @type {Map<string, Action[]>} */
+    const events = new Map();
+    for (const action of actions) {
+      const event = action.title.replace(/~\d+$|(?<=^Start) \d+$/, '');
+      events.set(event, [...(events.get(event) ?? []), action]);
+    }
+    return new Map([...events.values()].filter(it => it.length > 1).flatMap(outcomes => {
+      const effects = outcomes.map(it => this.effects(it));
+      const common = effects[0].filter(effect => effects.every(it => it.includes(effect)));
+      return outcomes.map(({ title }, i) => [title, effects[i].filter(it => !common.includes(it)).join('; ') || 'nothing else']);
+    }));
+  }
+
+  /** Describes each change and each message of an action. @param {Action} action */
+  effects({ at, sets, adds }) {
+    const changes = sets.map(([node, field, text]) => [node === at ? '' : this.name(node), field, 'is', text ?? 'empty'].filter(Boolean).join(' '));
+    return [...changes, ...adds.map(it => this.letter(it, 0)).map(({ says, to }) => `sends ${says} to ${to}`)];
   }
 
   /** @param {number} node */

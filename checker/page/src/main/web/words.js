@@ -7,7 +7,7 @@ export const plural = (n, word) => `${n.toLocaleString('en')} ${word}${n === 1 ?
 export const named = it => (it.set ? `${it.model} (${it.set.replaceAll('\n', ', ')})` : it.model);
 
 /** Says what a search covered that found nothing. @param {import('tern/types.js').Found} answer */
-export const covered = answer => `the search checked all ${plural(answer.states, 'reachable state')}${answer.bounded ? ' within the protocol’s bound' : ''}`;
+export const covered = answer => `the search checked all ${plural(answer.states, 'reachable state')}${answer.bounded ? ' within the protocol’s bound' : ''}${answer.threw ? ', but left out the steps that throw an exception' : ''}`;
 
 /** Capitalises a text, unless it begins with a name such as r0. @param {string} text */
 export const capital = text => text.replace(/^.(?!\d)/, first => first.toUpperCase());

@@ -60,6 +60,26 @@ test('a counterexample of a class shows its states and the violation', async () 
   });
 });
 
+const MAZE = `"${home('checker/cli/src/test/java/org/example/Maze.java')}"`;
+
+test('Find reaches a violation of a property of steps, and says when it has left out steps that throw', async () => {
+  await visit(browser, opened(`page ${MAZE} --set seed=11`), async page => {
+    await page.selectOption('#situation', 'Gentle fails');
+    await click(page, key('find'));
+    await says(page, '.ending', 'Gentle does not hold for the last step');
+  });
+  await visit(browser, opened(`page ${MAZE} --set seed=11 --steps "room: Go(0)~2"`), async page => {
+    await page.selectOption('#situation', 'Safe fails');
+    await click(page, key('here'));
+    await says(page, '.verdict', /never happens from here.*left out the steps that throw/);
+  });
+});
+
+test('buttons show what a step chooses', () => visit(browser, opened(`page ${MAZE} --set seed=3`), async page => {
+  await says(page, step('Start 2'), /Start\s*room.* is 1/);
+  await visit(browser, opened(`page ${MAZE} --set seed=11`), other => says(other, step('room: Go(0)~2'), 'is 5'));
+}));
+
 test('a served class with a lesson: branch, find a violation, and solve the lesson', { timeout: 300000 }, async () => {
   writeFileSync(join(cwd, 'mine.md'), '# <i>Mine</i>\n\n## Break it\n\n- goal: Consistent fails\n\nUse <img src=x> *now*.\n\n> Well done.\n');
   const server = spawn(env.TERN, 'serve two-phase-commit --set commitsOnMajority=true --lesson mine.md --port 0'.split(' '), { cwd, env });

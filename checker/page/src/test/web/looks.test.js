@@ -86,6 +86,14 @@ for (const [width, height] of [[1366, 768], [1280, 720]]) {
   }, { viewport: { width, height } }));
 }
 
+test('in large type, the last step of the diagram is in the space that is left', () => visit(browser, `${FILE}#lesson=D&part=break`, async page => {
+  await page.waitForURL(/lesson=raft-log/);
+  await chooseLargeType(page);
+  const { x, y, width, height } = await page.locator('.row-step[aria-current]').boundingBox();
+  const isOnTop = ([left, top]) => Boolean(document.elementFromPoint(left, top)?.closest('.row-step[aria-current]'));
+  assert.ok(await page.evaluate(isOnTop, [x + width / 2, y + height - 3]));
+}, { viewport: { width: 1280, height: 720 } }));
+
 test('large type shrinks when messages pile up, so that each stays in sight', () => visit(browser, `${FILE}#lesson=abd-register&part=break`, async page => {
   await chooseLargeType(page);
   const initial = await typeSize(page);

@@ -1,5 +1,8 @@
 package tern.harness;
 
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +23,12 @@ import tern.harness.Property.Kind;
 /// Not thread-safe.
 @Internal
 public final class PageStates<S, N, M, E> {
+  /// The subject of the sentence about a step that throws. The page's `graph.js` tests for it.
+  private static final String PROTOCOL = "The protocol";
+
   private final NodeSystem<S, N, M, E> system;
   private final List<Property<S>> properties;
+  private final List<Property<S>> stepProperties;
   private final PageCards<N, M> cards;
   private final PageSteps<S, N, M, E> steps;
   private final PageActions<N, M, E> actions;
@@ -35,8 +42,8 @@ public final class PageStates<S, N, M, E> {
   /// Creates the states of a protocol. It throws if the protocol cannot build its first state.
   public PageStates(NodeSystem<S, N, M, E> protocol, List<Property<S>> properties) {
     this.system = Guard.of(protocol);
-    // The page shows the truth of each property in a state, which a property of steps lacks.
     this.properties = properties.stream().filter(it -> it.kind() != Kind.EVERY_STEP).toList();
+    this.stepProperties = properties.stream().filter(it -> it.kind() == Kind.EVERY_STEP).toList();
     var unused = state(starts().getFirst());
     this.cards = new PageCards<>(system, name(protocol));
     this.steps = new PageSteps<>(system);
@@ -53,9 +60,46 @@ public final class PageStates<S, N, M, E> {
     return system;
   }
 
-  /// Returns the properties that the page can show.
+  /// Returns the properties that are true or false in a state.
   public List<Property<S>> properties() {
     return properties;
+  }
+
+  /// Returns the [#properties], and then those of steps.
+  public List<Property<S>> allProperties() {
+    return Stream.concat(properties.stream(), stepProperties.stream()).toList();
+  }
+
+  /// Returns a sentence for each property that a step violates, by the property's name.
+  public Map<String, String> violationsOfStep(StateParts<N, M> from, StateParts<N, M> to) {
+    if (stepProperties.isEmpty() || state(from).equals(state(to))) {
+      return Map.of();
+    }
+    var sentences = new LinkedHashMap<String, String>();
+    for (var property : stepProperties) {
+      try {
+        if (!property.allows(state(from), state(to))) {
+          sentences.put(property.name(), property.name() + " does not hold for the last step");
+        }
+      } catch (RuntimeException | Error e) {
+        CurrentViolations.requireViolation(e);
+        sentences.put(property.name(), throwsSentence(property.name(), e));
+      }
+    }
+    return sentences;
+  }
+
+  /// Adds the properties of steps to the facts of a state, given the last step's [violations][#violationsOfStep].
+  public Facts afterStep(Facts facts, Map<String, String> violations) {
+    var truths = new ArrayList<>(facts.properties());
+    stepProperties.forEach(it -> truths.add(!violations.containsKey(it.name())));
+    var sentences = Stream.concat(violations.values().stream().map(PageState::brief), facts.violated().stream());
+    return Facts.ofState(truths, sentences.toList(), facts.cut());
+  }
+
+  /// Whether a sentence of the [Facts] says that the protocol throws in a step.
+  public static boolean isAboutThrowingStep(String violation) {
+    return violation.startsWith(PROTOCOL + " throws ");
   }
 
   /// Returns the name and kind of each card: one for each node, and one for any budgets.
@@ -99,7 +143,7 @@ public final class PageStates<S, N, M, E> {
   public Visit<N, M, E> visit(StateParts<N, M> parts) {
     var violations = new ArrayList<>(nodeFailures(parts));
     Listing<N, M, E> listing = violations.isEmpty() ? steps.list(parts) : Listing.empty();
-    listing.thrown().ifPresent(e -> violations.add(throwsSentence("The protocol", e)));
+    listing.thrown().ifPresent(e -> violations.add(throwsSentence(PROTOCOL, e)));
 
     var state = state(parts);
     boolean isEnd = listing.steps().isEmpty() && violations.isEmpty();

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import java.util.stream.Stream;
 import tern.checker.engine.Internal;
 import tern.harness.Interpreter.Transition;
 
@@ -19,6 +20,17 @@ public final class PageStep<N, M, E> {
 
   public StepTitle title() {
     return title;
+  }
+
+  /// Whether a text is this step's title as a diagram may print it: with the names of a record's
+  /// components, and with the number 1 for the first of several outcomes.
+  public boolean hasTitleInDiagrams(String text) {
+    var labelled = StepTitle.escaped(StableText.labelled(transition.move().event()));
+    return Stream.of(
+            new StepTitle(labelled, title.occurrence()).text(),
+            title.withNumber(labelled),
+            title.withNumber(title.name()))
+        .anyMatch(it -> StepTitle.areSame(it, text));
   }
 
   Transition<N, M, E> transition() {

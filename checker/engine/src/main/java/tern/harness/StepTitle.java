@@ -12,6 +12,8 @@ import tern.checker.engine.Internal;
 public record StepTitle(String name, int occurrence) {
   private static final Pattern SPACE = Pattern.compile("(?U)\\s");
 
+  private static final Pattern NUMBERED = Pattern.compile(".*~\\d+");
+
   /// The name of an event whose own name is blank.
   private static final String UNNAMED = "Step";
 
@@ -36,6 +38,16 @@ public record StepTitle(String name, int occurrence) {
     return SPACE.matcher(title).replaceAll("");
   }
 
+  /// Whether a title ends with the number of an outcome.
+  public static boolean isNumbered(String title) {
+    return NUMBERED.matcher(withoutSpaces(title)).matches();
+  }
+
+  /// Returns a name with this title's number, even if that is 1.
+  String withNumber(String name) {
+    return name + "~" + occurrence;
+  }
+
   /// Whether an earlier step of the same state has the same name.
   boolean isRepeated() {
     return occurrence > 1;
@@ -43,6 +55,6 @@ public record StepTitle(String name, int occurrence) {
 
   /// Returns the title as the page writes it.
   public String text() {
-    return isRepeated() ? name + "~" + occurrence : name;
+    return isRepeated() ? withNumber(name) : name;
   }
 }

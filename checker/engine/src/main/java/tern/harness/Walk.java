@@ -1,5 +1,7 @@
 package tern.harness;
 
+import java.util.HashMap;
+import java.util.function.Supplier;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -38,7 +40,10 @@ public final class Walk<S, N, M, E> {
   private @Nullable TakenStep last;
 
   /// A step with its number from 1, linked to the steps before it. Copies of a walk share it.
-  private record TakenStep(@Nullable TakenStep previous, Happening happening, int number) {}
+  ///
+  /// @param title the source of the step's title in a diagram
+  private record TakenStep(
+      @Nullable TakenStep previous, Happening happening, Supplier<String> title, int number) {}
 
   /// An enabled step, and a copy of the walk that has taken it.
   @Internal
@@ -59,13 +64,13 @@ public final class Walk<S, N, M, E> {
   }
 
   /// Creates a copy of a walk that has taken one more step.
-  private Walk(Walk<S, N, M, E> before, Happening step, Snapshot<N, M> next) {
+  private Walk(Walk<S, N, M, E> before, Happening step, Supplier<String> title, Snapshot<N, M> next) {
     this.system = before.system;
     this.interpreter = before.interpreter;
     this.initial = before.initial;
     this.shownStart = before.shownStart;
     this.current = next;
-    this.last = new TakenStep(before.last, step, before.length() + 1);
+    this.last = new TakenStep(before.last, step, title, before.length() + 1);
   }
 
   /// Returns a new walk for each distinct initial state.
@@ -141,7 +146,16 @@ public final class Walk<S, N, M, E> {
   @Internal
   public SequenceDiagram sequence(TraceEnd end) {
     var names = IntStream.range(0, current.nodes().size()).mapToObj(system::name).toList();
-    return SequenceDiagram.of(names, system::isHiddenInDiagrams, happenings(), end);
+    return SequenceDiagram.of(names, system::isHiddenInDiagrams, titledHappenings(), end);
+  }
+
+  private List<Happening> titledHappenings() {
+    var titled = new ArrayList<Happening>();
+    for (var step = last; step != null; step = step.previous()) {
+      var it = step.happening();
+      titled.add(new Happening(step.title().get(), it.node(), it.received(), it.changes(), it.sent(), it.fate()));
+    }
+    return List.copyOf(titled.reversed());
   }
 
   /// Returns a walk whose diagram ends with the step that throws in the current state, if
@@ -149,7 +163,7 @@ public final class Walk<S, N, M, E> {
   @Internal
   public Walk<S, N, M, E> upToException(String conclusion) {
     return ThrowingStep.find(interpreter, current, conclusion)
-        .map(step -> new Walk<>(this, step, current))
+        .map(step -> new Walk<>(this, step, step::event, current))
         .orElse(this);
   }
 
@@ -208,10 +222,13 @@ public final class Walk<S, N, M, E> {
 
   private List<Successor<S, N, M, E>> successors(OnThrow onThrow) {
     var successors = new ArrayList<Successor<S, N, M, E>>();
-    for (var transition : interpreter.enabled(current, onThrow)) {
+    var enabled = interpreter.enabled(current, onThrow);
+    var outcomes = new HashMap<E, Integer>();
+    enabled.forEach(it -> outcomes.merge(it.move().event(), 1, Integer::sum));
+    for (var transition : enabled) {
       var event = transition.move().event();
       onThrow
-          .result(() -> after(transition))
+          .result(() -> after(transition, outcomes.getOrDefault(event, 1)))
           .ifPresent(
               walk -> successors.add(new Successor<>(new Step<>(event, walk.state()), walk)));
     }
@@ -234,11 +251,13 @@ public final class Walk<S, N, M, E> {
 
   /// Returns a copy of this walk for each transition that amounts to `step`.
   private Stream<Walk<S, N, M, E>> copiesAfter(Step<S, E> step) {
-    return inState(
-        step.next(),
+    var outcomes =
         interpreter.enabled(current, OnThrow.OMIT).stream()
             .filter(it -> it.move().event().equals(step.event()))
-            .flatMap(it -> OnThrow.OMIT.result(() -> after(it)).stream()));
+            .toList();
+    return inState(
+        step.next(),
+        outcomes.stream().flatMap(it -> OnThrow.OMIT.result(() -> after(it, outcomes.size())).stream()));
   }
 
   /// Returns those of `walks` whose state equals `state`. A walk comes later if its state is equal
@@ -251,9 +270,29 @@ public final class Walk<S, N, M, E> {
   }
 
   /// Returns a copy of this walk that has taken a transition.
-  private Walk<S, N, M, E> after(Transition<N, M, E> transition) {
-    var outcome = interpreter.apply(current, transition, length() + 1);
-    var happening = new TransitionDescriber<>(system).describe(current, transition, outcome);
-    return new Walk<>(this, happening, outcome.next());
+  ///
+  /// @param outcomes the number of enabled transitions with the same event
+  private Walk<S, N, M, E> after(Transition<N, M, E> transition, int outcomes) {
+    var from = current;
+    var outcome = interpreter.apply(from, transition, length() + 1);
+    var happening = new TransitionDescriber<>(system).describe(from, transition, outcome);
+    // Most actions of a spec have several outcomes, and its diagrams keep their names.
+    Supplier<String> title =
+        outcomes == 1 || initial instanceof SelfDescribing
+            ? happening::event
+            : () -> numbered(happening.event(), transition.move().event(), from, outcome.next());
+    return new Walk<>(this, happening, title, outcome.next());
+  }
+
+  /// Adds the number by which the browser page and lessons tell an event's outcomes apart.
+  private String numbered(String name, E event, Snapshot<N, M> from, Snapshot<N, M> to) {
+    var next = new StateParts<>(to.nodes(), to.messages(), to.budgets());
+    var steps = new PageSteps<>(system).list(new StateParts<>(from.nodes(), from.messages(), from.budgets())).steps();
+    var outcomes = steps.stream().filter(it -> it.transition().move().event().equals(event)).toList();
+    if (outcomes.stream().allMatch(it -> it.next().equals(next))) {
+      return name;
+    }
+    var taken = outcomes.stream().filter(it -> it.next().equals(next)).findFirst();
+    return taken.map(it -> it.title().withNumber(name)).orElse(name);
   }
 }

@@ -158,6 +158,7 @@ abstract class AbstractPageCommand extends ProtocolCommand {
       var label = String.valueOf(i + 1);
       var lesson = StatusLine.during("checking " + file, () -> course.add(file, label));
       err().println(Plain.of(file + ": checked by search: " + lesson.summary()));
+      course.takeWarnings().forEach(it -> err().println(Plain.of(it.line())));
       err().flush();
     }
     return course;

@@ -1,5 +1,8 @@
 package tern.checker.cli;
 
+import tern.checker.binding.userclass.ClassPredicate;
+import tern.checker.engine.Warning;
+import tern.harness.Plain;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,6 +100,10 @@ final class FindCommand extends ProtocolCommand {
         fewestFaults
             ? binding.analysis().orElseThrow().findWithFewestFaults(goal, notes::add)
             : GoalSearch.find(binding.name(), binding.system(), goal, binding.limits());
+    if (goal instanceof ClassPredicate predicate) {
+      var doubts = predicate.doubts(/* isReached= */ search.path().isPresent());
+      Warning.all(doubts).forEach(it -> err().println(Plain.of(it.line())));
+    }
     result.put("found", search.path().isPresent()).put("states", search.states());
     notes.forEach(it -> result.put("faults", it));
     var established =

@@ -211,8 +211,8 @@ final class PageGraphTest {
                     n < 0
                         ? List.of(new Step<>("Down", Math.max(-3, n - 1)))
                         : List.of(new Step<>("Up", n + 1), new Step<>("Turn", -1))));
-    graph.addGoal("low", n -> n == -3);
-    graph.addGoal("high", n -> n == 2);
+    graph.addGoal("low", (n, _) -> n == -3);
+    graph.addGoal("high", (n, _) -> n == 2);
     var start = List.of("Up", " T urn");
     assertEquals(Optional.of(List.of("Down", "Down")), graph.shortestPath(start, "low"));
     assertEquals(Optional.empty(), graph.shortestPath(start, "high"));

@@ -1,5 +1,8 @@
 package tern.checker.cli;
 
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,6 +28,9 @@ final class PlayedGraph {
 
   /// The fields of each state as `node.field`, and the copies of each letter as `from>to text`.
   final List<Map<String, String>> states = new ArrayList<>();
+
+  /// The least number of steps to each state. States are numbered breadth first.
+  private final List<Integer> depths = new ArrayList<>(List.of(0));
 
   int steps;
 
@@ -58,6 +64,7 @@ final class PlayedGraph {
         int to = targets.isEmpty() ? from + row.get(i + 1).asInt() : last[index];
         if (to == states.size()) {
           states.add(next);
+          depths.add(depths.get(from) + 1);
         }
         assertEquals(states.get(to), next, title);
       }
@@ -92,6 +99,12 @@ final class PlayedGraph {
 
   JsonNode facts(int state) {
     return json.get("facts").get(json.get("states").get(state).get(0).asInt());
+  }
+
+  /// Returns the least number of steps to a state whose facts pass a test.
+  Optional<Integer> distance(Predicate<JsonNode> test) {
+    var states = IntStream.range(0, depths.size()).filter(it -> test.test(facts(it)));
+    return states.mapToObj(depths::get).findFirst();
   }
 
   JsonNode lastFacts() {

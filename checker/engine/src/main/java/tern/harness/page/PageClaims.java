@@ -11,21 +11,21 @@ import tern.harness.Result;
 /// Lists a protocol's properties for the browser page, with any verdicts on liveness.
 record PageClaims<S, N, M, E>(TitledGraph<S, N, M, E> graph) {
   boolean hasLiveness() {
-    return graph.states().properties().stream().anyMatch(it -> it.kind().isLiveness());
+    return graph.states().allProperties().stream().anyMatch(it -> it.kind().isLiveness());
   }
 
-  /// Returns the check of the liveness properties. The page's searches leave out those of steps.
+  /// Returns the check of the liveness properties.
   Check<S, E> livenessCheck() {
     return Check.of(graph.protocol()).onlyLiveness();
   }
 
   List<Claim> undecided() {
-    return graph.states().properties().stream().map(Claim::undecided).toList();
+    return graph.states().allProperties().stream().map(Claim::undecided).toList();
   }
 
   /// Returns the properties with the verdicts of the [#livenessCheck].
   List<Claim> decidedBy(Result<S, E> result) {
-    return graph.states().properties().stream().map(it -> claim(it, result)).toList();
+    return graph.states().allProperties().stream().map(it -> claim(it, result)).toList();
   }
 
   private Claim claim(Property<S> property, Result<S, E> result) {

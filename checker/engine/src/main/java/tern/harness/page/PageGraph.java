@@ -66,12 +66,12 @@ public final class PageGraph<S, N, M, E> {
   }
 
   /// Adds a predicate that the page can use as a goal under the given name.
-  public void addGoal(String name, Predicate<S> test) {
+  public void addGoal(String name, PageGoal<S> test) {
     graph.addGoal(name, test);
   }
 
   private StateGraph<S, E> explore(TitledGraph<S, N, M, E>.Vertex start) {
-    return SizeCheck.explore(graph.systemFrom(start), graph.states().properties());
+    return SizeCheck.explore(graph.systemFrom(start), graph.states().allProperties());
   }
 
   /// Returns the states that `allowed` steps reach from `start`, in breadth-first order.
@@ -111,6 +111,19 @@ public final class PageGraph<S, N, M, E> {
       }
     }
     return Optional.empty();
+  }
+
+  /// Returns for each of these steps the number of steps that its title could mean. It means the
+  /// first of them.
+  public List<Integer> meanings(List<String> titles) {
+    var path = graph.follow(titles);
+    return IntStream.range(0, path.size()).mapToObj(i -> graph.meanings(path.get(i), titles.get(i))).toList();
+  }
+
+  /// Describes the nearest step that throws after a starting point, if there is one.
+  public Optional<String> exceptionAfter(List<String> start) {
+    var states = reachable(graph.endOf(graph.follow(start)), edge -> true);
+    return states.stream().flatMap(it -> it.exception().stream()).findFirst();
   }
 
   /// Returns the states found so far, and then, lazily, those nearest to the initial states.

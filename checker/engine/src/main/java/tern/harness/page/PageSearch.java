@@ -41,26 +41,41 @@ record PageSearch<S, E>(StateGraph<S, E> graph, Optional<Path<S, E>> path) {
       return new PageSearch<>(graph, graph.witness(/* question= */ 0));
     }
     var wanted =
-        states.properties().stream()
+        states.allProperties().stream()
             .filter(it -> goal.isEmpty() || goal.equals(it.name() + " fails"))
             .toList();
     if (wanted.isEmpty() && !goal.isEmpty()) {
       throw new IllegalArgumentException("unknown goal " + goal + "; add it with --goal");
     }
+    var questions = Check.<S, N>questions(wanted);
     var graph =
         explorer
             .stopping(new EarlyStop(/* depth= */ Integer.MAX_VALUE, /* afterViolation= */ 0))
-            .explore(states.system(), Check.questions(wanted), limits, ExploreProgress.NONE);
-    var violations =
-        IntStream.range(0, graph.questions().size())
-            .filter(it -> graph.questions().get(it).kind() != Question.Kind.REACH)
-            .boxed()
-            .flatMap(it -> graph.witness(it).stream());
-    var failures =
-        Stream.concat(
-            graph.failures().values().stream(),
-            graph.caught().stream().map(StateGraph.Caught::state));
-    var paths = goal.isEmpty() ? Stream.concat(violations, failures.map(graph::path)) : violations;
+            .explore(states.system(), questions, limits, ExploreProgress.NONE);
+    if (goal.isEmpty()) {
+      return nearest(graph, Stream.concat(violations(graph), failures(graph)));
+    }
+    if (violations(graph).findAny().isEmpty() && failures(graph).findAny().isPresent()) {
+      // A failure has stopped the search, but the goal is another violation.
+      graph = explorer.explore(states.system(), questions, limits, ExploreProgress.NONE);
+    }
+    return nearest(graph, violations(graph));
+  }
+
+  private static <S, E> PageSearch<S, E> nearest(StateGraph<S, E> graph, Stream<Path<S, E>> paths) {
     return new PageSearch<>(graph, paths.min(Comparator.comparingInt(Path::length)));
+  }
+
+  private static <S, E> Stream<Path<S, E>> violations(StateGraph<S, E> graph) {
+    return IntStream.range(0, graph.questions().size())
+        .filter(it -> graph.questions().get(it).kind() != Question.Kind.REACH)
+        .boxed()
+        .flatMap(it -> graph.witness(it).stream());
+  }
+
+  /// Returns the paths to the states in which a node has failed, or code throws.
+  private static <S, E> Stream<Path<S, E>> failures(StateGraph<S, E> graph) {
+    var caught = graph.caught().stream().map(StateGraph.Caught::state);
+    return Stream.concat(graph.failures().values().stream(), caught).map(graph::path);
   }
 }

@@ -1,5 +1,6 @@
 package tern.harness.page;
 
+import java.util.Map;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Predicate;
@@ -19,12 +20,14 @@ import tern.harness.PageTrail;
 public final class ServedGraph<S, N, M, E> {
   private final TitledGraph<S, N, M, E> graph;
   private final PageClaims<S, N, M, E> claims;
+  private final Map<String, Predicate<S>> goals = new LinkedHashMap<>();
 
   /// The result of a search, as the page's type `Found`.
   ///
   /// @param way the titles of a shortest path to the goal, if one is `found`
   /// @param complete whether the search has found the goal, or seen every state
   /// @param bounded whether the protocol's bound has cut the search
+  /// @param threw whether the search has left out steps that throw
   /// @param properties the properties with the verdicts on liveness, if the search has decided them
   public record Found(
       boolean found,
@@ -32,6 +35,7 @@ public final class ServedGraph<S, N, M, E> {
       int states,
       boolean complete,
       boolean bounded,
+      boolean threw,
       @Nullable List<Claim> properties) {
     public String json() {
       return PageJson.text(this);
@@ -45,7 +49,8 @@ public final class ServedGraph<S, N, M, E> {
 
   /// Adds a predicate that the page can use as a goal under the given name.
   public void addGoal(String name, Predicate<S> test) {
-    graph.addGoal(name, test);
+    graph.addGoal(name, PageGoal.of(test));
+    goals.putIfAbsent(name, test);
   }
 
   /// Returns the number of states that this graph keeps in memory.
@@ -94,9 +99,9 @@ public final class ServedGraph<S, N, M, E> {
   /// or for any violation if `goal` is empty, as the page writes it.
   public Found search(List<String> titles, String goal, Limits limits) {
     var start = graph.endOf(graph.follow(titles));
-    var ahead = new PageStates<>(graph.systemFrom(start), graph.states().properties());
+    var ahead = new PageStates<>(graph.systemFrom(start), graph.states().allProperties());
     Watchdog.inOwnCode(); // the explorer has its own watchdog
-    var search = PageSearch.of(ahead, graph.goals(), goal, limits);
+    var search = PageSearch.of(ahead, goals, goal, limits);
     var explored = search.graph();
     if (search.path().isEmpty() && explored.hang().isPresent()) {
       throw explored.hang().get();
@@ -114,6 +119,7 @@ public final class ServedGraph<S, N, M, E> {
         explored.expanded() - explored.outside(),
         found.isPresent() || explored.complete(),
         explored.outside() > 0,
+        explored.caught().stream().anyMatch(it -> it.thrown().isOfProtocol()),
         verdicts);
   }
 }

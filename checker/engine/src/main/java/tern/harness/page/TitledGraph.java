@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Guard;
@@ -40,7 +39,7 @@ final class TitledGraph<S, N, M, E> {
 
   private final NodeSystem<S, N, M, E> protocol;
   private final PageStates<S, N, M, E> states;
-  private final Map<String, Predicate<S>> goals = new LinkedHashMap<>();
+  private final Map<String, PageGoal<S>> goals = new LinkedHashMap<>();
 
   /// A number for each value of a node, a channel or the budgets. They make up a vertex's key.
   private final Map<Object, Integer> partNumbers = new HashMap<>();
@@ -66,17 +65,20 @@ final class TitledGraph<S, N, M, E> {
     }
   }
 
-  /// A state, whose steps and facts are computed when they are first needed.
+  /// A state, whose steps and facts are computed when they are first needed. A step that violates
+  /// a property of steps leads to a vertex of its own, so that each violation is a fact of a vertex.
   final class Vertex {
     /// The state; null for the root of a protocol that has several initial states.
     private final @Nullable StateParts<N, M> parts;
 
+    private final Map<String, String> stepViolations;
     private final PageState shown;
     private final List<Edge> edges = new ArrayList<>();
     private @Nullable Facts facts;
 
-    private Vertex(@Nullable StateParts<N, M> parts) {
+    private Vertex(@Nullable StateParts<N, M> parts, Map<String, String> stepViolations) {
       this.parts = parts;
+      this.stepViolations = stepViolations;
       this.shown = parts == null ? PageState.EMPTY : states.describe(parts);
     }
 
@@ -84,9 +86,9 @@ final class TitledGraph<S, N, M, E> {
     private Facts expand() {
       if (facts == null) {
         var visit = states.visit(requireNonNull(parts));
-        facts = visit.facts();
+        facts = states.afterStep(visit.facts(), stepViolations);
         for (var step : visit.steps()) {
-          var to = vertex(step.next());
+          var to = vertex(step.next(), states.violationsOfStep(parts, step.next()));
           edges.add(new Edge(this, states.action(step, shown, to.shown), to));
         }
       }
@@ -107,8 +109,18 @@ final class TitledGraph<S, N, M, E> {
       return expand().with(truths, partial);
     }
 
-    boolean satisfies(Predicate<S> goal) {
-      return parts != null && goal.test(states.state(parts));
+    boolean satisfies(PageGoal<S> goal) {
+      return parts != null && goal.test(states.state(parts), this::holds);
+    }
+
+    private boolean holds(String property) {
+      var names = states.allProperties().stream().map(Property::name).toList();
+      return expand().properties().get(names.indexOf(property));
+    }
+
+    /// Returns the sentence about a step that throws in this state, if there is one.
+    Optional<String> exception() {
+      return expand().violated().stream().filter(PageStates::isAboutThrowingStep).findFirst();
     }
 
     /// Whether this is a state of the protocol, and within its bound.
@@ -121,23 +133,23 @@ final class TitledGraph<S, N, M, E> {
     this.protocol = protocol;
     this.states = new PageStates<>(protocol, Check.all(protocol, List.of()));
     var starts = states.starts();
-    this.root = starts.size() == 1 ? vertex(starts.getFirst()) : choiceOf(starts);
+    this.root = starts.size() == 1 ? vertex(starts.getFirst(), Map.of()) : choiceOf(starts);
   }
 
   /// Returns a vertex with a step to each initial state.
   private Vertex choiceOf(List<StateParts<N, M>> starts) {
-    var choice = new Vertex(/* parts= */ null);
+    var choice = new Vertex(/* parts= */ null, Map.of());
     // Nothing is violated or reached yet, so only the safety properties are true.
     var truths =
-        states.properties().stream()
+        states.allProperties().stream()
             .map(Property::kind)
-            .map(it -> it == Property.Kind.ALWAYS || it == Property.Kind.NO_DEADLOCK);
+            .map(it -> !it.isLiveness() && it != Property.Kind.SOMETIMES);
     choice.facts = Facts.beforeStart(truths.toList());
     var sortKeys = new HashMap<StateParts<N, M>, String>();
     var sorted = new ArrayList<>(starts);
     sorted.sort(comparing(it -> sortKeys.computeIfAbsent(it, states::sortKey)));
     for (var start : sorted) {
-      var to = vertex(start);
+      var to = vertex(start, Map.of());
       var caption = Caption.ofStart("Start " + (choice.edges.size() + 1));
       var action = choice.shown.to(to.shown, caption, /* consumes= */ false);
       choice.edges.add(new Edge(choice, action, to));
@@ -147,13 +159,14 @@ final class TitledGraph<S, N, M, E> {
 
   /// Returns the vertex of a state, which is added if it is new. Its key is an `IntBuffer`, which
   /// is as compact as an array but is compared by its contents.
-  private Vertex vertex(StateParts<N, M> parts) {
+  private Vertex vertex(StateParts<N, M> parts, Map<String, String> stepViolations) {
     var values = new ArrayList<Object>(parts.nodes());
     values.addAll(parts.links());
     values.add(parts.budgets());
+    values.add(stepViolations);
     var key = IntBuffer.allocate(values.size());
     values.forEach(it -> key.put(partNumbers.computeIfAbsent(it, unused -> partNumbers.size())));
-    return vertices.computeIfAbsent(key.flip(), unused -> new Vertex(parts));
+    return vertices.computeIfAbsent(key.flip(), unused -> new Vertex(parts, stepViolations));
   }
 
   NodeSystem<S, N, M, E> protocol() {
@@ -170,11 +183,11 @@ final class TitledGraph<S, N, M, E> {
   }
 
   /// Returns the goals by name, in the order in which they were added.
-  Map<String, Predicate<S>> goals() {
+  Map<String, PageGoal<S>> goals() {
     return unmodifiableMap(goals);
   }
 
-  void addGoal(String name, Predicate<S> test) {
+  void addGoal(String name, PageGoal<S> test) {
     goals.putIfAbsent(name, test);
   }
 
@@ -219,7 +232,7 @@ final class TitledGraph<S, N, M, E> {
             Text.format("its first %,d steps have used up the time or the memory", path.size()));
       }
       var from = endOf(path);
-      var edge = titled(from, title).or(() -> formerlyTitled(from, title));
+      var edge = titled(from, title).or(() -> titledInDiagrams(from, title)).or(() -> formerlyTitled(from, title));
       if (edge.isEmpty()) {
         throw new StepNotEnabledException(path.size(), title.strip(), titlesOf(from.edges()));
       }
@@ -231,6 +244,26 @@ final class TitledGraph<S, N, M, E> {
 
   private Optional<Edge> titled(Vertex from, String title) {
     return from.edges().stream().filter(it -> StepTitle.areSame(it.title(), title)).findFirst();
+  }
+
+  private Optional<Edge> titledInDiagrams(Vertex from, String title) {
+    return Stream.ofNullable(from.parts)
+        .flatMap(parts -> states.visit(parts).steps().stream())
+        .filter(step -> step.hasTitleInDiagrams(title))
+        .findFirst()
+        .flatMap(step -> titled(from, step.title().text()));
+  }
+
+  /// Returns the number of steps that share an edge's name, if `title` does not say which it means.
+  int meanings(Edge edge, String title) {
+    if (StepTitle.isNumbered(title)) {
+      return 1;
+    }
+    int count = 1;
+    while (titled(edge.from, new StepTitle(edge.title(), count + 1).text()).isPresent()) {
+      count++;
+    }
+    return count;
   }
 
   /// Returns a step that has the effect of the one that had this title before it was [Renamed].

@@ -140,7 +140,7 @@ public final class ByName<S, E> implements Translation<S, E> {
     return new ByName<>(Mode.OF_DIFFS);
   }
 
-  /// Returns this translation, which also passes each string and enum constant to `observer`.
+  /// Returns this translation, which also passes each string and enum constant to `observer`, and the value of each map.
   @Internal
   public ByName<S, E> observedBy(Consumer<Object> observer) {
     return new ByName<>(mode, layouts, observer);
@@ -349,7 +349,9 @@ public final class ByName<S, E> implements Translation<S, E> {
         noteMerge("keys of a map", argument);
       }
     });
-    return Value.function(mappings);
+    var function = Value.function(mappings);
+    observer.accept(function);
+    return function;
   }
 
   private Value record(Record record, SpecSamples samples) {

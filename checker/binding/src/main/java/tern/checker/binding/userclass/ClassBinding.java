@@ -242,7 +242,7 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
 
   @Override
   public Predicate<Object> situation(String text) {
-    return ClassPredicates.parse(this, text);
+    return new ClassPredicate(this, text).onStates();
   }
 
   /// Returns the verdicts on the class's properties, including liveness if the graph has every

@@ -22,7 +22,7 @@ public final class ClassPage {
     var goal = start.goal();
     try {
       if (goal != null) {
-        graph.addGoal(goal.strip(), binding.situation(goal));
+        graph.addGoal(goal.strip(), new ClassPredicate(binding, goal));
       }
       var address = address(binding, new PageStart(graph.addStart(start.steps()), goal));
       if (goal != null) {

@@ -1,5 +1,7 @@
 package tern.checker.binding.userclass;
 
+import java.util.LinkedHashSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Map;
@@ -25,7 +27,8 @@ import tern.tla.trace.ValueReader;
 /// term      = VARIABLE { "[" term "]" | "." FIELD } | value
 /// ```
 ///
-/// `~`, `/\` and `\/` are synonyms for `not`, `and` and `or`.
+/// `~`, `/\` and `\/` are synonyms for `not`, `and` and `or`. An atom is false if it asks a map for
+/// a key that is absent.
 final class PredicateParser {
   private static final Pattern NAME = Pattern.compile("[\\p{L}_]\\w*");
 
@@ -34,33 +37,34 @@ final class PredicateParser {
   private static final Pattern NON_TLA_NUMBER =
       Pattern.compile("-?\\d+(?<fraction>\\.\\d+(E-?\\d{1,9})?)|-?\\d{10,}");
 
+  /// Matches a member of a group of actors, such as `client.client1`.
+  private static final Pattern MEMBER = Pattern.compile("(\\w+)\\W+\\1\\d+\\W*");
+
   private static final Set<String> BOOLEANS = Set.of("TRUE", "FALSE");
 
   private final String text;
   private final ValueReader values;
   private final Set<String> variableNames;
-  private final Map<String, Predicate<Object>> properties;
+  private final Set<String> properties;
+  private final Set<String> namedProperties = new LinkedHashSet<>();
+
+  /// For each look-up in a map that has been evaluated, by its text: whether it ever found its key.
+  private final Map<String, Boolean> lookUps = new ConcurrentSkipListMap<>();
+
   private int position;
+
+  /// A parsed predicate.
+  ///
+  /// @param properties the properties that it names
+  /// @param lookUps for each look-up in a map so far, by its text: whether it has ever found its key
+  record Parsed(Predicate<StateVariables> test, Set<String> properties, Map<String, Boolean> lookUps) {}
 
   /// A parsed term.
   ///
   /// @param strings `BY_TEXT` if the term is a value that has been written with a string
-  private record Operand(StateVariables.Term term, Strings strings) {
-    Value valueIn(StateVariables variables) {
-      return term.of(variables);
-    }
+  private record Operand(StateVariables.Term term, Strings strings) {}
 
-    /// Returns the term `this[key]`.
-    Operand at(Operand key) {
-      return new Operand(
-          variables ->
-              new Relations(variables, key.strings).at(valueIn(variables), key.valueIn(variables)),
-          Strings.BY_VALUE);
-    }
-  }
-
-  private PredicateParser(
-      String text, Set<String> variableNames, Map<String, Predicate<Object>> properties) {
+  private PredicateParser(String text, Set<String> variableNames, Set<String> properties) {
     this.text = text;
     this.values = new ValueReader(text, 0);
     this.variableNames = variableNames;
@@ -70,15 +74,14 @@ final class PredicateParser {
   /// Parses a predicate; throws a [UserError] if it is malformed.
   ///
   /// @param variableNames the names of the state's variables
-  /// @param properties the protocol's properties, by name
-  static Predicate<StateVariables> parse(
-      String text, Set<String> variableNames, Map<String, Predicate<Object>> properties) {
+  /// @param properties the names of the protocol's properties
+  static Parsed parse(String text, Set<String> variableNames, Set<String> properties) {
     var parser = new PredicateParser(text, variableNames, properties);
     var predicate = parser.disjunction();
     if (parser.skipWhitespace() < text.length()) {
       throw parser.expected("'and', 'or' or the end");
     }
-    return predicate;
+    return new Parsed(predicate, parser.namedProperties, parser.lookUps);
   }
 
   private Predicate<StateVariables> disjunction() {
@@ -113,16 +116,14 @@ final class PredicateParser {
   /// with a variable, so the name alone does not decide.
   private Optional<Predicate<StateVariables>> acceptProperty() {
     int start = skipWhitespace();
-    var name = acceptName();
-    var property = name.map(properties::get).orElse(null);
-    if (property != null) {
-      if (acceptWord("fails")) {
-        return Optional.of(variables -> !property.test(variables.state()));
+    var name = acceptName().filter(properties::contains).orElse(null);
+    if (name != null) {
+      boolean holds = acceptWord("holds");
+      if (holds || acceptWord("fails")) {
+        namedProperties.add(name);
+        return Optional.of(variables -> variables.holds(name) == holds);
       }
-      if (acceptWord("holds")) {
-        return Optional.of(variables -> property.test(variables.state()));
-      }
-      if (!variableNames.contains(name.orElseThrow())) {
+      if (!variableNames.contains(name)) {
         throw expected("'fails' or 'holds'");
       }
     }
@@ -131,41 +132,77 @@ final class PredicateParser {
   }
 
   private Predicate<StateVariables> comparison() {
-    var left = term();
+    var left = term(/* isSet= */ false);
     for (var relation : Relation.values()) {
       if (relation.symbols.stream().anyMatch(this::accept)) {
-        var right = term();
+        var right = term(/* isSet= */ relation == Relation.IN || relation == Relation.NOT_IN);
         var strings = left.strings() == Strings.BY_TEXT ? Strings.BY_TEXT : right.strings();
-        return variables ->
-            new Relations(variables, strings)
-                .test(relation, left.valueIn(variables), right.valueIn(variables));
+        return variables -> {
+          var first = left.term().of(variables);
+          var second = right.term().of(variables);
+          return first.isPresent()
+              && second.isPresent()
+              && new Relations(variables, strings).test(relation, first.get(), second.get());
+        };
       }
     }
-    return variables -> Relations.truth(left.valueIn(variables));
+    return variables -> left.term().of(variables).filter(Relations::truth).isPresent();
   }
 
-  private Operand term() {
+  /// Reads a term.
+  ///
+  /// @param isSet whether the term must be a set
+  private Operand term(boolean isSet) {
     int start = skipWhitespace();
     var name = acceptName().orElse(null);
     if (name == null || BOOLEANS.contains(name)) {
       position = start;
-      var value = value();
+      var value = Optional.of(value());
       boolean quoted = text.substring(start, position).contains("\"");
       return new Operand(_ -> value, quoted ? Strings.BY_TEXT : Strings.BY_VALUE);
     }
     requireVariable(name);
-    var term = new Operand(variables -> variables.variable(name), Strings.BY_VALUE);
-    while (true) {
-      if (accept("[")) {
-        term = term.at(term());
-        expect("]");
-      } else if (accept(".")) {
-        var field = Value.of(acceptName().orElse("")); // a missing name fails on evaluation
-        term = term.at(new Operand(_ -> field, Strings.BY_TEXT));
-      } else {
-        return term;
-      }
+    var key = acceptKey();
+    if (key.isEmpty() && isSet) {
+      return new Operand(variables -> Optional.of(variables.asSet(name)), Strings.BY_VALUE);
     }
+    StateVariables.Term term = variables -> Optional.of(variables.variable(name));
+    for (; key.isPresent(); key = acceptKey()) {
+      term = at(term, key.get(), text.substring(start, position).strip());
+    }
+    return new Operand(term, Strings.BY_VALUE);
+  }
+
+  /// Reads `[term]` or `.FIELD`, if that follows.
+  private Optional<Operand> acceptKey() {
+    if (accept("[")) {
+      var key = term(/* isSet= */ false);
+      expect("]");
+      return Optional.of(key);
+    }
+    if (accept(".")) {
+      var field = Optional.of(Value.of(acceptName().orElse(""))); // a missing name fails on evaluation
+      return Optional.of(new Operand(_ -> field, Strings.BY_TEXT));
+    }
+    return Optional.empty();
+  }
+
+  /// Returns the term `function[key]`, which the predicate writes as `written`.
+  private StateVariables.Term at(StateVariables.Term function, Operand key, String written) {
+    boolean isActor = MEMBER.matcher(written).matches(); // a group always has the same members
+    return variables -> {
+      var whole = function.of(variables).orElse(null);
+      var argument = key.term().of(variables).orElse(null);
+      if (whole == null || argument == null) {
+        return Optional.empty();
+      }
+      var relations = new Relations(variables, key.strings());
+      boolean isAbsent = !isActor && relations.lacks(whole, argument);
+      if (variables.isMap(whole)) {
+        lookUps.merge(written, !isAbsent, Boolean::logicalOr);
+      }
+      return isAbsent ? Optional.empty() : Optional.of(relations.at(whole, argument));
+    };
   }
 
   private void requireVariable(String name) {

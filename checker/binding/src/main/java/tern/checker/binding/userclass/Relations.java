@@ -200,6 +200,11 @@ record Relations(StateVariables variables, Strings strings) {
         () -> new UserError("no key, index or field %s in %s".formatted(key, function)));
   }
 
+  /// Whether `function` is a map that lacks the key in this state.
+  boolean lacks(Value function, Value key) {
+    return variables.isMap(function) && get(function, key).isEmpty();
+  }
+
   private Optional<Value> get(Value function, Value key) {
     return Fields.get(function, key)
         .or(() ->

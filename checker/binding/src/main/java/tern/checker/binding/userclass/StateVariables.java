@@ -1,5 +1,11 @@
 package tern.checker.binding.userclass;
 
+import java.util.Optional;
+import java.util.Set;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.function.Predicate;
+import tern.harness.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,22 +24,44 @@ final class StateVariables {
   private final Object state;
   private final @Nullable SpecMachine spec;
   private final List<Object> stringsAndConstants = new ArrayList<>();
+  private final Set<Object> maps = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Predicate<String> properties;
   private @Nullable Value value;
 
-  /// An expression that is evaluated in a state.
+  /// An expression that is evaluated in a state. It has no value if a map lacks one of its keys.
   @FunctionalInterface
   interface Term {
-    Value of(StateVariables view);
+    Optional<Value> of(StateVariables view);
   }
 
   /// Creates a view of a state of `spec`, or of a class if that is null.
-  StateVariables(Object state, @Nullable SpecMachine spec) {
+  ///
+  /// @param properties tests a property by its name
+  StateVariables(Object state, @Nullable SpecMachine spec, Predicate<String> properties) {
     this.spec = spec;
     this.state = state;
+    this.properties = properties;
   }
 
-  Object state() {
-    return state;
+  boolean holds(String property) {
+    return properties.test(property);
+  }
+
+  /// Whether a part of a variable stands for a Java map, whose keys may come and go.
+  boolean isMap(Value part) {
+    return maps.contains(part);
+  }
+
+  /// Returns a variable for the right side of `\in`. There, the network of actors is the set of its
+  /// messages, whatever its kind.
+  Value asSet(String name) {
+    return state instanceof World<?> world && name.equals("network")
+        ? observed().value(Set.copyOf(world.messages()))
+        : variable(name);
+  }
+
+  private ByName<Object, Object> observed() {
+    return NAMES.observedBy(it -> (it instanceof Value ? maps : stringsAndConstants).add(it));
   }
 
   Value variable(String name) {
@@ -41,7 +69,7 @@ final class StateVariables {
       return spec.value(name, (SpecState) state);
     }
     if (value == null) {
-      value = NAMES.observedBy(stringsAndConstants::add).state(state);
+      value = observed().state(state);
     }
     return ((Fn) value).field(name);
   }

@@ -28,8 +28,9 @@ class PredicateParserTest {
     return PredicateParser.parse(
             text,
             Set.of("phase", "granted", "client", "queue"),
-            Map.of("Small", state -> ((State) state).granted().size() < 2))
-        .test(new StateVariables(STATE, null));
+            Set.of("Small"))
+        .test()
+        .test(new StateVariables(STATE, null, _ -> STATE.granted().size() < 2));
   }
 
   @ParameterizedTest
@@ -46,6 +47,7 @@ class PredicateParserTest {
         "phase[queue[2]] = phase[1]",
         "1 = 2 or 1 = 1 and 2 = 2",
         "~(1 = 2 \\/ 2 = 3)",
+        "not phase[3] = \"HELD\" and not phase[3] # \"HELD\" and not phase[phase[3]]",
         "Small fails and not Small holds",
         "queue[1] = 1 and queue[7] = 1 or TRUE",
       })
@@ -84,8 +86,9 @@ class PredicateParserTest {
             null,
             new Idle(),
             List.of(1));
-    return PredicateParser.parse(text, ClassSchemas.ofVariables(state).keySet(), Map.of())
-        .test(new StateVariables(state, null));
+    return PredicateParser.parse(text, ClassSchemas.ofVariables(state).keySet(), Set.of())
+        .test()
+        .test(new StateVariables(state, null, _ -> true));
   }
 
   @ParameterizedTest
@@ -142,14 +145,14 @@ class PredicateParserTest {
         refusal("Small "));
     assertEquals("\"HELD\" and 1 cannot be compared", refusal("phase[1] = 1"));
     assertEquals(
-        "no key, index or field 3 in <<\"HELD\", \"FREE\">>", refusal("phase[3] = \"HELD\""));
+        "no key, index or field 3 in <<2, 1>>", refusal("queue[3] = 1"));
     assertEquals("2 is not a boolean: compare it with a value", refusal("client.left"));
   }
 
   @Test
   void aVariableOfAStateThatIsNoRecordIsAnError() {
     var error =
-        assertThrows(UserError.class, () -> PredicateParser.parse("x = 1", Set.of(), Map.of()));
+        assertThrows(UserError.class, () -> PredicateParser.parse("x = 1", Set.of(), Set.of()));
     assertEquals(
         "no variable x: the state is not a record, so a predicate can only be PROPERTY holds or PROPERTY fails",
         error.getMessage());
@@ -165,8 +168,9 @@ class PredicateParserTest {
   private record Upgrade(String from, String to, Role role) {}
 
   private static boolean testUpgrade(String text) {
-    return PredicateParser.parse(text, Set.of("from", "to", "role"), Map.of())
-        .test(new StateVariables(new Upgrade("1.1", "1.10", new Holding(Mode.READ)), null));
+    return PredicateParser.parse(text, Set.of("from", "to", "role"), Set.of())
+        .test()
+        .test(new StateVariables(new Upgrade("1.1", "1.10", new Holding(Mode.READ)), null, _ -> true));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package tern.checker.cli.lesson;
 
+import java.util.function.Consumer;
+import tern.checker.binding.userclass.ClassPredicate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -15,7 +17,8 @@ import tern.tla.UserError;
 /// The solver for all tasks on one class with the same settings. They share a graph.
 ///
 /// @param place the `FILE:LINE` of the first of these tasks
-record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, String place)
+/// @param warnings receives each warning, which begins with its `FILE:LINE`
+record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, String place, Consumer<String> warnings)
     implements TaskSolver {
   @Override
   public Task.Setup setup() {
@@ -35,22 +38,40 @@ record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, S
     var steps = task.list("begin");
     try {
       var titles = steps.stream().map(Entry::value).toList();
-      return requireFitsPage(task.place(), () -> graph.addStart(titles));
+      var exact = requireFitsPage(task.place(), () -> graph.addStart(titles));
+      var meanings = graph.meanings(titles);
+      for (int i = 0; i < steps.size(); i++) {
+        warnIfAmbiguous(steps.get(i), meanings.get(i));
+      }
+      return exact;
     } catch (StepNotEnabledException e) {
       throw steps.get(e.index()).error(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void warnIfAmbiguous(Entry step, int meanings) {
+    if (meanings > 1) {
+      warnings.accept(
+          step.about(
+              "%1$s has %2$d outcomes, and means the first; write %1$s~1 to %1$s~%2$d, as diagrams do"
+                  .formatted(step.value(), meanings)));
     }
   }
 
   @Override
   public Optional<List<String>> shortestPath(UncheckedTask task, List<String> begin) {
     var goal = task.get("goal");
-    var test = goal.attempt(() -> binding.situation(goal.value()));
+    var test = goal.attempt(() -> new ClassPredicate(binding, goal.value()));
     var mistake = Spelling.mistake(goal.value(), binding.system(), graph.sample());
     if (mistake.isPresent()) {
       throw goal.error(mistake.get());
     }
-    graph.addGoal(goal.value(), state -> goal.attempt(() -> test.test(state)));
-    return graph.shortestPath(begin, goal.value());
+    graph.addGoal(goal.value(), (state, holds) -> goal.attempt(() -> test.test(state, holds)));
+    var path = graph.shortestPath(begin, goal.value());
+    test.doubts(/* isReached= */ path.isPresent()).forEach(it -> warnings.accept(goal.about(it)));
+    graph.exceptionAfter(begin).ifPresent(it ->
+        warnings.accept(goal.about("the search left out steps that throw: " + it)));
+    return path;
   }
 
   /// Returns the graph as JSON for the page.

@@ -1,5 +1,6 @@
 package tern.checker.cli.lesson;
 
+import tern.checker.engine.Warning;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +40,7 @@ public final class Course {
   private final List<Lesson> lessons = new ArrayList<>();
   private final Map<ClassKey, ClassTaskSolver> classes = new LinkedHashMap<>();
   private final Map<String, ModelFile> models = new LinkedHashMap<>();
+  private final List<String> warnings = new ArrayList<>();
 
   /// A class with its settings, whose tasks share a solver.
   private record ClassKey(String name, String settings) {}
@@ -69,6 +71,13 @@ public final class Course {
     var parts = checked(path, file);
     lessons.add(new Lesson(file.id(), label, file.title(), file.idea(), parts, file.concept()));
     return lessons.getLast();
+  }
+
+  /// Returns the reasons to doubt the checks since the last call.
+  public List<Warning> takeWarnings() {
+    var taken = Warning.all(warnings);
+    warnings.clear();
+    return taken;
   }
 
   /// Adds the states of a lesson's tasks, so that their addresses open, but not the lesson.
@@ -142,7 +151,7 @@ public final class Course {
   private ClassTaskSolver classSolver(ClassBinding binding, String place) {
     return classes.computeIfAbsent(
         new ClassKey(binding.name(), ClassPage.settings(binding)),
-        _ -> new ClassTaskSolver(binding, new PageGraph<>(binding.system()), place));
+        _ -> new ClassTaskSolver(binding, new PageGraph<>(binding.system()), place, warnings::add));
   }
 
   /// Returns the constants of a model in the form that the page reads.

@@ -30,7 +30,12 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
   /// A setting, with the `FILE:LINE` at which it stands.
   record Entry(String place, String name, String value) {
     UserError error(String problem) {
-      return new UserError(place + ": " + name + ": " + problem);
+      return new UserError(about(problem));
+    }
+
+    /// Returns a message about this setting, which begins with its place.
+    String about(String message) {
+      return place + ": " + name + ": " + message;
     }
 
     /// Returns the result of some work on this setting, and adds the place to its error.
