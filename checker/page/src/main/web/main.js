@@ -19,6 +19,7 @@ const said = /** @type {HTMLElement} */ (document.getElementById('said'));
 let shown = '';
 /** @type {Element | null | undefined} */
 let followed;
+let followedHeight = 0;
 /** @type {Element | null} */
 let announced = null;
 
@@ -93,8 +94,9 @@ function skip(event) {
 function follow() {
   const run = root.querySelector('.run');
   const row = run?.querySelector('[aria-current]');
-  if (run && row && row !== followed) run.scrollTop = offset(row, run) - Math.min(run.clientHeight * 0.7, run.clientHeight - row.clientHeight);
+  if (run && row && (row !== followed || run.clientHeight !== followedHeight)) run.scrollTop = offset(row, run) - Math.min(run.clientHeight * 0.7, run.clientHeight - row.clientHeight);
   followed = row;
+  followedHeight = run?.clientHeight ?? 0;
   const news = root.querySelector('.moves .hint') ?? root.querySelector('.talk :is(.verdict, .ending, .expect)');
   if (news !== announced) news?.scrollIntoView({ block: 'nearest' });
   announced = news;
@@ -113,7 +115,7 @@ function begin() {
   addEventListener('hashchange', event => openAddress(new URL(event.newURL).hash));
   document.addEventListener('keydown', keys);
   for (const type of ['click', 'keydown']) document.addEventListener(type, closeMenu);
-  addEventListener('resize', () => { enlarge(); fit(); });
+  addEventListener('resize', () => { enlarge(); fit(); follow(); });
   if (location.hash.length > 1) openAddress(location.hash);
   else openDefault();
 }
