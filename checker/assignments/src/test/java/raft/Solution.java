@@ -75,7 +75,11 @@ record Solution(Style style, Mistake mistake) implements Raft.Handlers<Solution.
       implements Raft.State {
     @Override
     public List<String> applied() {
-      return log.stream().limit(commitIndex).filter(it -> !it.isNoOp()).map(Entry::command).toList();
+      return log.stream()
+          .limit(commitIndex)
+          .filter(it -> !it.isNoOp())
+          .map(Entry::command)
+          .toList();
     }
   }
 

@@ -42,9 +42,18 @@ class RpcAssignmentTest extends RpcTest {
     rejects(Mistake.GIVES_UP, RpcTest::makesUpForLostRequests, "never give up");
     rejects(Mistake.RETRIES_WITH_THE_FIRST_WORD, RpcTest::makesUpForLostRequests, "its own call");
     rejects(Mistake.CANCELS_ON_ANY_REPLY, RpcTest::keepsRetryingAfterALateReply, "no timeout");
-    rejects(Mistake.ANSWERS_A_COPY_ONCE, RpcTest::completesEveryCallFromEveryPointOfTheStories, "gets no result");
-    rejects(Mistake.ANSWERS_A_COPY_ONCE, RpcTest::isSafeAndCompletesEveryCallOnRandomWalks, "answer a request again");
-    rejects(Mistake.FREES_ON_ANY_ACK, RpcTest::isSafeAndCompletesEveryCallOnRandomWalks, "answer a request again");
+    rejects(
+        Mistake.ANSWERS_A_COPY_ONCE,
+        RpcTest::completesEveryCallFromEveryPointOfTheStories,
+        "gets no result");
+    rejects(
+        Mistake.ANSWERS_A_COPY_ONCE,
+        RpcTest::isSafeAndCompletesEveryCallOnRandomWalks,
+        "answer a request again");
+    rejects(
+        Mistake.FREES_ON_ANY_ACK,
+        RpcTest::isSafeAndCompletesEveryCallOnRandomWalks,
+        "answer a request again");
   }
 
   private void rejects(Mistake planted, Consumer<RpcTest> test, String explanation) {

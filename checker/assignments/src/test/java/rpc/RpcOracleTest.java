@@ -23,7 +23,8 @@ import tern.harness.Actor;
 /// Compares the tests of the assignment with a much longer search, on mutants of the [Solution].
 @Tag("exhaustive")
 class RpcOracleTest {
-  record Submission(Rpc.ClientHandlers<?> client, Actor<? extends Rpc.ServerState, Message> server) {
+  record Submission(
+      Rpc.ClientHandlers<?> client, Actor<? extends Rpc.ServerState, Message> server) {
     @SuppressWarnings("unchecked") // the solution's server has these type arguments
     static Submission of(Object client, Object server) {
       return new Submission(
@@ -75,7 +76,8 @@ class RpcOracleTest {
             Submission.of(
                 Mutant.construct(loader, "rpc.Solution$SolvedClient", acknowledges),
                 Mutant.construct(loader, "rpc.Solution$SolvedServer"));
-        assertTrue(submission.grade().isPresent() || !submission.isWrong(), "a wrong mutant passes");
+        assertTrue(
+            submission.grade().isPresent() || !submission.isWrong(), "a wrong mutant passes");
       }
     }
   }

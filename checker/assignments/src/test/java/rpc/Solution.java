@@ -68,7 +68,8 @@ final class Solution {
         request = new Request(request.number, state.results.getFirst());
       }
       me.send(me.address(Rpc.SERVER), request);
-      if (mistake != Mistake.RETRIES_ONCE && !(mistake == Mistake.GIVES_UP && state.retries >= 99)) {
+      if (mistake != Mistake.RETRIES_ONCE
+          && !(mistake == Mistake.GIVES_UP && state.retries >= 99)) {
         me.setTimer(Rpc.RETRY);
       }
       return mistake == Mistake.GIVES_UP
@@ -126,7 +127,8 @@ final class Solution {
       if (request.number < last || kept == null || mistake == Mistake.IGNORES_COPIES) {
         return state;
       }
-      me.send(from, mistake == Mistake.REPLIES_WITH_CURRENT_TEXT ? new Reply(last, state.text) : kept);
+      me.send(
+          from, mistake == Mistake.REPLIES_WITH_CURRENT_TEXT ? new Reply(last, state.text) : kept);
       return mistake == Mistake.ANSWERS_A_COPY_ONCE ? free(state, from) : state;
     }
 

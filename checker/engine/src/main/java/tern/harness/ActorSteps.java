@@ -32,7 +32,8 @@ public final class ActorSteps {
 
   private static Optional<Envelope<?>> messageOf(ActorEvent event) {
     return switch (event) {
-      case ActorEvent.Receive it -> Optional.of(new Envelope<>(it.from(), it.actor(), it.message()));
+      case ActorEvent.Receive it ->
+          Optional.of(new Envelope<>(it.from(), it.actor(), it.message()));
       case ActorEvent.Lose it -> Optional.of(new Envelope<>(it.from(), it.actor(), it.message()));
       case ActorEvent.Duplicate it ->
           Optional.of(new Envelope<>(it.from(), it.actor(), it.message()));

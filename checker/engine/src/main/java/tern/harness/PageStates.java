@@ -1,11 +1,11 @@
 package tern.harness;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.stream.Stream;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.CurrentViolations;
@@ -89,11 +89,14 @@ public final class PageStates<S, N, M, E> {
     return sentences;
   }
 
-  /// Adds the properties of steps to the facts of a state, given the last step's [violations][#violationsOfStep].
+  /// Adds the properties of steps to the facts of a state, given the last step's
+  /// [violations][#violationsOfStep].
   public Facts afterStep(Facts facts, Map<String, String> violations) {
     var truths = new ArrayList<>(facts.properties());
     stepProperties.forEach(it -> truths.add(!violations.containsKey(it.name())));
-    var sentences = Stream.concat(violations.values().stream().map(PageState::brief), facts.violated().stream());
+    var sentences =
+        Stream.concat(
+            violations.values().stream().map(PageState::brief), facts.violated().stream());
     return Facts.ofState(truths, sentences.toList(), facts.cut());
   }
 

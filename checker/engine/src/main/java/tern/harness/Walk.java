@@ -1,12 +1,12 @@
 package tern.harness;
 
-import java.util.HashMap;
-import java.util.function.Supplier;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,8 @@ public final class Walk<S, N, M, E> {
   }
 
   /// Creates a copy of a walk that has taken one more step.
-  private Walk(Walk<S, N, M, E> before, Happening step, Supplier<String> title, Snapshot<N, M> next) {
+  private Walk(
+      Walk<S, N, M, E> before, Happening step, Supplier<String> title, Snapshot<N, M> next) {
     this.system = before.system;
     this.interpreter = before.interpreter;
     this.initial = before.initial;
@@ -153,7 +154,9 @@ public final class Walk<S, N, M, E> {
     var titled = new ArrayList<Happening>();
     for (var step = last; step != null; step = step.previous()) {
       var it = step.happening();
-      titled.add(new Happening(step.title().get(), it.node(), it.received(), it.changes(), it.sent(), it.fate()));
+      titled.add(
+          new Happening(
+              step.title().get(), it.node(), it.received(), it.changes(), it.sent(), it.fate()));
     }
     return List.copyOf(titled.reversed());
   }
@@ -257,7 +260,8 @@ public final class Walk<S, N, M, E> {
             .toList();
     return inState(
         step.next(),
-        outcomes.stream().flatMap(it -> OnThrow.OMIT.result(() -> after(it, outcomes.size())).stream()));
+        outcomes.stream()
+            .flatMap(it -> OnThrow.OMIT.result(() -> after(it, outcomes.size())).stream()));
   }
 
   /// Returns those of `walks` whose state equals `state`. A walk comes later if its state is equal
@@ -287,8 +291,12 @@ public final class Walk<S, N, M, E> {
   /// Adds the number by which the browser page and lessons tell an event's outcomes apart.
   private String numbered(String name, E event, Snapshot<N, M> from, Snapshot<N, M> to) {
     var next = new StateParts<>(to.nodes(), to.messages(), to.budgets());
-    var steps = new PageSteps<>(system).list(new StateParts<>(from.nodes(), from.messages(), from.budgets())).steps();
-    var outcomes = steps.stream().filter(it -> it.transition().move().event().equals(event)).toList();
+    var steps =
+        new PageSteps<>(system)
+            .list(new StateParts<>(from.nodes(), from.messages(), from.budgets()))
+            .steps();
+    var outcomes =
+        steps.stream().filter(it -> it.transition().move().event().equals(event)).toList();
     if (outcomes.stream().allMatch(it -> it.next().equals(next))) {
       return name;
     }

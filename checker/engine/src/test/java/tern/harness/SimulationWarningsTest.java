@@ -1,6 +1,5 @@
 package tern.harness;
 
-import java.util.ArrayDeque;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,6 +10,7 @@ import java.io.PrintStream;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Random;
 import java.util.Timer;
@@ -101,7 +101,8 @@ final class SimulationWarningsTest {
   @Test
   void twoReplaysThatLeaveTheWalkInTheSameWayAreNotTakenForDeterminism() {
     var replies = new ArrayDeque<>(List.of("Refused", "Done", "Done", "Refused"));
-    var fuzz = simulate((sim, it) -> sim.node("a").schedule(replies.remove(), Duration.ZERO, () -> {}));
+    var fuzz =
+        simulate((sim, it) -> sim.node("a").schedule(replies.remove(), Duration.ZERO, () -> {}));
     var walk = List.of("Timeout(a, " + replies.remove() + ")");
     assertTrue(DeterminismCheck.warning(fuzz.subject(), walk).isPresent());
     assertEquals(0, replies.size(), "the third replay differs");

@@ -1,8 +1,5 @@
 package tern.checker.cli;
 
-import tern.checker.binding.userclass.ClassPredicate;
-import tern.checker.engine.Warning;
-import tern.harness.Plain;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
 import tern.checker.binding.GoalSearch;
+import tern.checker.binding.userclass.ClassPredicate;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.situation.Situation;
 import tern.checker.ceph.verdict.Established;
@@ -21,7 +19,9 @@ import tern.checker.cli.AppliesTo.ProtocolKind;
 import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.harness.OneLine;
+import tern.harness.Plain;
 import tern.tla.support.OutputFile;
 import tools.jackson.databind.node.JsonNodeFactory;
 

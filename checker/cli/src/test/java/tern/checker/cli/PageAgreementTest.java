@@ -72,7 +72,8 @@ final class PageAgreementTest {
       requireDiagramsReplay(explored);
     }
     assertEquals(
-        Set.of("Safe", "Gentle", "NoDeadlock", "Leaves", "throws IllegalStateException", "a choice"),
+        Set.of(
+            "Safe", "Gentle", "NoDeadlock", "Leaves", "throws IllegalStateException", "a choice"),
         seen);
   }
 
@@ -86,12 +87,15 @@ final class PageAgreementTest {
       var expected = explored.distance(property);
       var where = property + " in " + explored.maze();
       int index = names.indexOf(property);
-      assertEquals(expected, page.distance(it -> !it.get("properties").get(index).asBoolean()), where);
-      var served = new ServedGraph<>(explored.maze()).search(List.of(), property + " fails", Limits.NONE);
+      assertEquals(
+          expected, page.distance(it -> !it.get("properties").get(index).asBoolean()), where);
+      var served =
+          new ServedGraph<>(explored.maze()).search(List.of(), property + " fails", Limits.NONE);
       assertEquals(expected, Optional.of(served.way().size()).filter(_ -> served.found()), where);
       assertTrue(served.found() || served.threw() == explored.throwsException(), where);
     }
-    Predicate<JsonNode> throwing = it -> it.get("violated").toString().contains("The protocol throws ");
+    Predicate<JsonNode> throwing =
+        it -> it.get("violated").toString().contains("The protocol throws ");
     assertEquals(explored.distance("throws"), page.distance(throwing));
     assertEquals(
         explored.violation("Leaves").isPresent(),
@@ -111,7 +115,10 @@ final class PageAgreementTest {
       var titles = new ArrayList<String>();
       TITLE.matcher(violation.get().toString()).results().forEach(it -> titles.add(it.group()));
       var last = titles.removeLast();
-      var said = page(explored, "- begin: %s\n- goal: Safe fails\n- steps: 1".formatted(String.join("; ", titles)));
+      var said =
+          page(
+              explored,
+              "- begin: %s\n- goal: Safe fails\n- steps: 1".formatted(String.join("; ", titles)));
       assertFalse(said.contains("outcomes"), said);
       var graph = new PageGraph<>(explored.maze());
       graph.addGoal("end", (state, _) -> state.equals(violation.get().path().last()));

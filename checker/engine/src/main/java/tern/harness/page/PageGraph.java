@@ -117,7 +117,9 @@ public final class PageGraph<S, N, M, E> {
   /// first of them.
   public List<Integer> meanings(List<String> titles) {
     var path = graph.follow(titles);
-    return IntStream.range(0, path.size()).mapToObj(i -> graph.meanings(path.get(i), titles.get(i))).toList();
+    return IntStream.range(0, path.size())
+        .mapToObj(i -> graph.meanings(path.get(i), titles.get(i)))
+        .toList();
   }
 
   /// Describes the nearest step that throws after a starting point, if there is one.

@@ -65,8 +65,8 @@ final class TitledGraph<S, N, M, E> {
     }
   }
 
-  /// A state, whose steps and facts are computed when they are first needed. A step that violates
-  /// a property of steps leads to a vertex of its own, so that each violation is a fact of a vertex.
+  /// A state, whose steps and facts are computed when they are first needed. A step that violates a
+  /// property of steps leads to a vertex of its own, so that each violation is a fact of a vertex.
   final class Vertex {
     /// The state; null for the root of a protocol that has several initial states.
     private final @Nullable StateParts<N, M> parts;
@@ -232,7 +232,10 @@ final class TitledGraph<S, N, M, E> {
             Text.format("its first %,d steps have used up the time or the memory", path.size()));
       }
       var from = endOf(path);
-      var edge = titled(from, title).or(() -> titledInDiagrams(from, title)).or(() -> formerlyTitled(from, title));
+      var edge =
+          titled(from, title)
+              .or(() -> titledInDiagrams(from, title))
+              .or(() -> formerlyTitled(from, title));
       if (edge.isEmpty()) {
         throw new StepNotEnabledException(path.size(), title.strip(), titlesOf(from.edges()));
       }

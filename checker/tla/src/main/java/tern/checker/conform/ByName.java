@@ -140,7 +140,8 @@ public final class ByName<S, E> implements Translation<S, E> {
     return new ByName<>(Mode.OF_DIFFS);
   }
 
-  /// Returns this translation, which also passes each string and enum constant to `observer`, and the value of each map.
+  /// Returns this translation, which also passes each string and enum constant to `observer`, and
+  /// the value of each map.
   @Internal
   public ByName<S, E> observedBy(Consumer<Object> observer) {
     return new ByName<>(mode, layouts, observer);

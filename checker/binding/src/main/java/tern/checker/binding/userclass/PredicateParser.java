@@ -1,12 +1,12 @@
 package tern.checker.binding.userclass;
 
-import java.util.LinkedHashSet;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import tern.checker.binding.userclass.Relations.Relation;
@@ -56,8 +56,10 @@ final class PredicateParser {
   /// A parsed predicate.
   ///
   /// @param properties the properties that it names
-  /// @param lookUps for each look-up in a map so far, by its text: whether it has ever found its key
-  record Parsed(Predicate<StateVariables> test, Set<String> properties, Map<String, Boolean> lookUps) {}
+  /// @param lookUps for each look-up in a map so far, by its text: whether it has ever found its
+  ///   key
+  record Parsed(
+      Predicate<StateVariables> test, Set<String> properties, Map<String, Boolean> lookUps) {}
 
   /// A parsed term.
   ///
@@ -181,7 +183,8 @@ final class PredicateParser {
       return Optional.of(key);
     }
     if (accept(".")) {
-      var field = Optional.of(Value.of(acceptName().orElse(""))); // a missing name fails on evaluation
+      var field =
+          Optional.of(Value.of(acceptName().orElse(""))); // a missing name fails on evaluation
       return Optional.of(new Operand(_ -> field, Strings.BY_TEXT));
     }
     return Optional.empty();

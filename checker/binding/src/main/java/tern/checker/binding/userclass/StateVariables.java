@@ -1,19 +1,19 @@
 package tern.checker.binding.userclass;
 
-import java.util.Optional;
-import java.util.Set;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.function.Predicate;
-import tern.harness.World;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.ByName;
 import tern.checker.value.Fn;
 import tern.checker.value.SpecState;
 import tern.checker.value.Value;
+import tern.harness.World;
 import tern.tla.UserError;
 
 /// A state of a user's class, translated to a TLA+ record when a variable is first read. Not

@@ -26,9 +26,7 @@ class PredicateParserTest {
 
   private static boolean test(String text) {
     return PredicateParser.parse(
-            text,
-            Set.of("phase", "granted", "client", "queue"),
-            Set.of("Small"))
+            text, Set.of("phase", "granted", "client", "queue"), Set.of("Small"))
         .test()
         .test(new StateVariables(STATE, null, _ -> STATE.granted().size() < 2));
   }
@@ -144,8 +142,7 @@ class PredicateParserTest {
         "in the predicate, character 7: expected 'fails' or 'holds', found the end",
         refusal("Small "));
     assertEquals("\"HELD\" and 1 cannot be compared", refusal("phase[1] = 1"));
-    assertEquals(
-        "no key, index or field 3 in <<2, 1>>", refusal("queue[3] = 1"));
+    assertEquals("no key, index or field 3 in <<2, 1>>", refusal("queue[3] = 1"));
     assertEquals("2 is not a boolean: compare it with a value", refusal("client.left"));
   }
 
@@ -170,7 +167,9 @@ class PredicateParserTest {
   private static boolean testUpgrade(String text) {
     return PredicateParser.parse(text, Set.of("from", "to", "role"), Set.of())
         .test()
-        .test(new StateVariables(new Upgrade("1.1", "1.10", new Holding(Mode.READ)), null, _ -> true));
+        .test(
+            new StateVariables(
+                new Upgrade("1.1", "1.10", new Holding(Mode.READ)), null, _ -> true));
   }
 
   @Test

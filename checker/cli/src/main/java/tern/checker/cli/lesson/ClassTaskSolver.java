@@ -1,12 +1,12 @@
 package tern.checker.cli.lesson;
 
-import java.util.function.Consumer;
-import tern.checker.binding.userclass.ClassPredicate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.ClassPage;
+import tern.checker.binding.userclass.ClassPredicate;
 import tern.checker.binding.userclass.Spelling;
 import tern.checker.cli.lesson.UncheckedTask.Entry;
 import tern.harness.page.PageGraph;
@@ -18,7 +18,8 @@ import tern.tla.UserError;
 ///
 /// @param place the `FILE:LINE` of the first of these tasks
 /// @param warnings receives each warning, which begins with its `FILE:LINE`
-record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, String place, Consumer<String> warnings)
+record ClassTaskSolver(
+    ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, String place, Consumer<String> warnings)
     implements TaskSolver {
   @Override
   public Task.Setup setup() {
@@ -69,8 +70,10 @@ record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, S
     graph.addGoal(goal.value(), (state, holds) -> goal.attempt(() -> test.test(state, holds)));
     var path = graph.shortestPath(begin, goal.value());
     test.doubts(/* isReached= */ path.isPresent()).forEach(it -> warnings.accept(goal.about(it)));
-    graph.exceptionAfter(begin).ifPresent(it ->
-        warnings.accept(goal.about("the search left out steps that throw: " + it)));
+    graph
+        .exceptionAfter(begin)
+        .ifPresent(
+            it -> warnings.accept(goal.about("the search left out steps that throw: " + it)));
     return path;
   }
 

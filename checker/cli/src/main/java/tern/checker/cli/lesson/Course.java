@@ -1,6 +1,5 @@
 package tern.checker.cli.lesson;
 
-import tern.checker.engine.Warning;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +20,7 @@ import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.model.ModelPath;
 import tern.checker.cli.html.PageFile;
 import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Warning;
 import tern.harness.PageHtml;
 import tern.harness.page.PageGraph;
 import tern.harness.page.TooLargeForPageException;
