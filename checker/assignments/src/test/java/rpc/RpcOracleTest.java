@@ -60,7 +60,7 @@ class RpcOracleTest {
   /// Returns a shard of the mutants, each with and without acknowledgements.
   static Stream<Arguments> mutants() throws IOException {
     var all = Mutations.of(Path.of("src/test/java/rpc/Solution.java"));
-    return Grading.shard(all, 2)
+    return Grading.shard(all, 1)
         .mapToObj(all::get)
         .flatMap(it -> Stream.of(Arguments.of(it, false), Arguments.of(it, true)));
   }

@@ -41,7 +41,8 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
     this.node = node;
   }
 
-  private final class Task<V> extends FutureTask<V> implements ScheduledFuture<V> {
+  private final class Task<V extends @Nullable Object> extends FutureTask<V>
+      implements ScheduledFuture<V> {
     private final String name;
 
     /// Whether the task returns a result, so that its caller is likely to see an exception.

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,8 @@ record RandomProgram(
 
   static RandomProgram of(long seed) {
     var random = new SplittableRandom(seed);
-    var fault = random.nextBoolean() ? null : Fault.values()[random.nextInt(Fault.values().length)];
+    var faults = List.of(Fault.values());
+    var fault = random.nextBoolean() ? null : faults.get(random.nextInt(faults.size()));
     return new RandomProgram(
         seed,
         random.nextInt(2, 4),

@@ -103,8 +103,9 @@ final class SimulatorOracleTest {
 
     @Override
     public void cancel(int node, String timer) {
-      if (alarms.containsKey(node + timer)) {
-        alarms.get(node + timer).cancel();
+      var alarm = alarms.get(node + timer);
+      if (alarm != null) {
+        alarm.cancel();
       }
     }
   }

@@ -14,7 +14,8 @@ public final class ScheduleFormat implements SampleReportingFormat {
   }
 
   @Override
+  @SuppressWarnings("UnnecessaryStringBuilder") // jqwik would put a string in quotes
   public Object report(Object value) {
-    return new StringBuilder(((Schedule<?, ?>) value).asSample()); // jqwik would quote a String
+    return new StringBuilder(((Schedule<?, ?>) value).asSample());
   }
 }

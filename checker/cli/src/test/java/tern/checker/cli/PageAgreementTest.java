@@ -164,7 +164,9 @@ final class PageAgreementTest {
   /// Checks a lesson with one prediction, and returns what the command says.
   private String page(Explored explored, String settings) throws IOException {
     Files.writeString(directory.resolve("lesson.md"), "# A\n## Predict\n" + settings + "\n\nWell?");
-    var command = "page org.example.Maze --set seed=%d --lesson TMP/lesson.md --output TMP/a.html";
-    return MainTest.tern(0, command.formatted(explored.maze().seed()), directory).err();
+    var command =
+        "page org.example.Maze --set seed=%d --lesson TMP/lesson.md --output TMP/a.html"
+            .formatted(explored.maze().seed());
+    return MainTest.tern(0, command, directory).err();
   }
 }

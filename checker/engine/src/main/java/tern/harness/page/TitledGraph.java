@@ -250,8 +250,11 @@ final class TitledGraph<S, N, M, E> {
   }
 
   private Optional<Edge> titledInDiagrams(Vertex from, String title) {
-    return Stream.ofNullable(from.parts)
-        .flatMap(parts -> states.visit(parts).steps().stream())
+    var parts = from.parts;
+    if (parts == null) {
+      return Optional.empty();
+    }
+    return states.visit(parts).steps().stream()
         .filter(step -> step.hasTitleInDiagrams(title))
         .findFirst()
         .flatMap(step -> titled(from, step.title().text()));

@@ -32,7 +32,7 @@ public final class ParsedSpec {
   private final List<Declaration> allDeclarations = new ArrayList<>();
 
   /// The statement that has introduced each of `allDeclarations`.
-  private final Map<Declaration, TreeNode> statements = new IdentityHashMap<>();
+  private final IdentityHashMap<Declaration, TreeNode> statements = new IdentityHashMap<>();
 
   /// For each module that has been read, the declarations that others can import, by name.
   private final Map<String, Map<String, Declaration>> exports = new HashMap<>();
