@@ -92,7 +92,7 @@ class InboxTest {
               │ ╎            │ ╎            │   × b from correspondent0, sent at the start, is lost
           2   │ ╎            │ ╰────x──────+│   Duplicate(1, 3)
               │ ╎            │              │   + x from correspondent1, sent at the start, is duplicated
-          3   │ ╰────────────a─────────────▶●   Note
+          3   │ ╰────────────a─────────────▶●   Note~1
               │              │              │   ◀ a from correspondent0, sent at the start
               │              │              │   • node:  → a
               │              │              │   Final state:

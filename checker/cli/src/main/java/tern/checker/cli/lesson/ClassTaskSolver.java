@@ -54,7 +54,7 @@ record ClassTaskSolver(
     if (meanings > 1) {
       warnings.accept(
           step.about(
-              "%1$s has %2$d outcomes, and means the first; write %1$s~1 to %1$s~%2$d, as diagrams do"
+              "%1$s has %2$s outcomes, and means the first; write %1$s~1 to %1$s~%2$s, as diagrams do"
                   .formatted(step.value(), meanings)));
     }
   }
