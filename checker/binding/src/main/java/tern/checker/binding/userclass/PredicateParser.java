@@ -37,9 +37,6 @@ final class PredicateParser {
   private static final Pattern NON_TLA_NUMBER =
       Pattern.compile("-?\\d+(?<fraction>\\.\\d+(E-?\\d{1,9})?)|-?\\d{10,}");
 
-  /// Matches a member of a group of actors, such as `client.client1`.
-  private static final Pattern MEMBER = Pattern.compile("(\\w+)\\W+\\1\\d+\\W*");
-
   private static final Set<String> BOOLEANS = Set.of("TRUE", "FALSE");
 
   private final String text;
@@ -192,7 +189,6 @@ final class PredicateParser {
 
   /// Returns the term `function[key]`, which the predicate writes as `written`.
   private StateVariables.Term at(StateVariables.Term function, Operand key, String written) {
-    boolean isActor = MEMBER.matcher(written).matches(); // a group always has the same members
     return variables -> {
       var whole = function.of(variables).orElse(null);
       var argument = key.term().of(variables).orElse(null);
@@ -200,7 +196,7 @@ final class PredicateParser {
         return Optional.empty();
       }
       var relations = new Relations(variables, key.strings());
-      boolean isAbsent = !isActor && relations.lacks(whole, argument);
+      boolean isAbsent = relations.lacks(whole, argument);
       if (variables.isMap(whole)) {
         lookUps.merge(written, !isAbsent, Boolean::logicalOr);
       }

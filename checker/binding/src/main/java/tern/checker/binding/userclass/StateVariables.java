@@ -1,5 +1,7 @@
 package tern.checker.binding.userclass;
 
+import java.util.Map;
+import tern.harness.Address;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -47,7 +49,8 @@ final class StateVariables {
     return properties.test(property);
   }
 
-  /// Whether a part of a variable stands for a Java map, whose keys may come and go.
+  /// Whether a part of a variable stands for a Java map, whose keys may come and go. A group of
+  /// actors always has the same members.
   boolean isMap(Value part) {
     return maps.contains(part);
   }
@@ -70,8 +73,26 @@ final class StateVariables {
     }
     if (value == null) {
       value = observed().state(state);
+      for (var group : groups()) {
+        maps.remove(((Fn) value).field(group));
+      }
     }
     return ((Fn) value).field(name);
+  }
+
+  private List<String> groups() {
+    if (!(state instanceof World<?> world)) {
+      return List.of();
+    }
+    return world.variables().entrySet().stream()
+        .filter(it -> it.getValue() instanceof Map<?, ?> map && hasMemberOf(it.getKey(), map))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private static boolean hasMemberOf(String group, Map<?, ?> map) {
+    return map.keySet().stream()
+        .anyMatch(key -> key instanceof Address address && address.group().equals(group));
   }
 
   /// Whether the variables contain a Java string with this text.
