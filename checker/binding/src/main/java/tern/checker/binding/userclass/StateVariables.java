@@ -1,11 +1,10 @@
 package tern.checker.binding.userclass;
 
-import java.util.Map;
-import tern.harness.Address;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -15,6 +14,7 @@ import tern.checker.conform.ByName;
 import tern.checker.value.Fn;
 import tern.checker.value.SpecState;
 import tern.checker.value.Value;
+import tern.harness.Address;
 import tern.harness.World;
 import tern.tla.UserError;
 
