@@ -24,7 +24,7 @@ public final class Schedule<S, E> {
   /// Whether a shorter variant of this schedule has failed.
   private final AtomicBoolean isShrunk = new AtomicBoolean();
 
-  // What requireHolds does besides returning or throwing.
+  // The actions that requireHolds runs before it returns or throws.
   private Runnable onSuccess = () -> {};
   private Runnable onFailure = () -> {};
 

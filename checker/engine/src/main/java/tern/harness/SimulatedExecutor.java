@@ -33,7 +33,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
   private boolean isShutdown;
   private boolean isRunning;
 
-  /// What the running task has thrown, if that is to be a violation.
+  /// The exception of the running task, if it counts as a violation.
   private @Nullable Throwable failure;
 
   SimulatedExecutor(SimulatedTime time, SimulatedNode node) {

@@ -45,8 +45,8 @@ class MicroRaftTest {
     assertEquals(List.of("Progress"), replay("no-election", Hazard.LATE_FLUSH));
   }
 
-  /// The same defect without a crash: both followers hear from the leader while they ask for
-  /// pre-votes, and the leader then stops for good.
+  /// Both followers hear from the leader while they ask for pre-votes, and therefore never ask
+  /// again. The leader then stops for good, so no crash is needed.
   @Test
   void aLeaderThatStopsForGoodCanEndAllElections() throws IOException {
     var stuck = new ArrayList<String>();
