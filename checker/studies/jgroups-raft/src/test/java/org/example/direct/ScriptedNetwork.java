@@ -28,6 +28,10 @@ final class ScriptedNetwork implements AutoCloseable {
   private final Map<Member, List<Member>> views = new ConcurrentHashMap<>();
   private final Queue<Mail> inFlight = new ConcurrentLinkedQueue<>();
   private final Map<Member, Integer> deliveries = new HashMap<>();
+
+  /** Keeps a message that is sent during a change of view from crossing the new partition. */
+  private final Object sending = new Object();
+
   private int viewIds;
 
   ScriptedNetwork(Path directory) {
@@ -50,8 +54,10 @@ final class ScriptedNetwork implements AutoCloseable {
   /** Installs a view at its members. Messages between them and the other servers are lost. */
   void install(Member... view) {
     var inside = List.of(view);
-    inside.forEach(member -> views.put(member, inside));
-    inFlight.removeIf(mail -> inside.contains(mail.from()) != inside.contains(mail.to()));
+    synchronized (sending) {
+      inside.forEach(member -> views.put(member, inside));
+      inFlight.removeIf(mail -> inside.contains(mail.from()) != inside.contains(mail.to()));
+    }
     var addresses = Arrays.stream(view).map(ScriptedNetwork::address).toList();
     var next = View.create(addresses.getFirst(), ++viewIds, addresses);
     inside.forEach(member -> member.raft.down(new Event(Event.VIEW_CHANGE, next)));
@@ -120,9 +126,11 @@ final class ScriptedNetwork implements AutoCloseable {
     @Override
     public Object down(Message message) {
       message.setSrc(address(owner));
-      for (var to : views.get(owner)) {
-        if (isFor(message, to)) {
-          inFlight.add(new Mail(owner, to, message));
+      synchronized (sending) {
+        for (var to : views.get(owner)) {
+          if (isFor(message, to)) {
+            inFlight.add(new Mail(owner, to, message));
+          }
         }
       }
       return null;

@@ -121,7 +121,7 @@ class ScriptedTest {
   @Test
   void aServerThatReturnsWithAHigherTermIgnoresTheLeader() {
     network.install(a, b, c);
-    Await.until(() -> a.term() == 2); // A is cut off, and its first round of voting has failed
+    network.deliverUntil(() -> a.hasCountedOwnVote(2), a); // A is cut off, and votes a second time
     network.install(a);
     elect(b, c);
     Await.until(() -> !a.isVoting());
