@@ -27,11 +27,15 @@ import tern.spec.TraceSeries;
 /// }
 /// ```
 public final class Behaviours {
+  /// The class by which jqwik runs a property. Outside it, jqwik never closes a [Store].
+  private static final String RUNNER = "net.jqwik.engine.execution.PropertyMethodExecutor";
+
   private Behaviours() {}
 
   /// Returns a generator of behaviours of up to `steps` steps. Each has new weights for the
   /// actions, and may leave some out. When the property ends, its coverage is printed and TLC
-  /// stops.
+  /// stops. Outside a property, as with `sampleStream`, each warning is printed when it first
+  /// applies.
   ///
   /// @throws IllegalArgumentException if `steps` is less than 1
   public static Arbitrary<Behaviour> of(Spec spec, int steps) {
@@ -40,9 +44,16 @@ public final class Behaviours {
     }
     return Arbitraries.fromGenerator(random -> {
       var key = List.of(Behaviours.class, spec);
-      var traces = Store.getOrCreate(key, Lifespan.PROPERTY, () -> new Traces(spec.series())).get();
+      var traces = Store.getOrCreate(key, Lifespan.PROPERTY, () -> begin(spec)).get();
       return new Sample(traces.series().draw(random.nextLong(), steps));
     });
+  }
+
+  private static Traces begin(Spec spec) {
+    boolean isInProperty =
+        StackWalker.getInstance()
+            .walk(calls -> calls.anyMatch(it -> it.getClassName().equals(RUNNER)));
+    return new Traces(isInProperty ? spec.series() : spec.series().warningAtOnce());
   }
 
   /// The traces of one property.

@@ -2,7 +2,6 @@ package tern.spec;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -23,9 +22,9 @@ public final class Behaviour {
   final Node start;
   final List<Edge> edges;
 
-  /// The calls that a text or a file gives, by the step's index. Several actions may satisfy one,
-  /// and only the driver shows which is meant.
-  final Map<Integer, ActionCall> stated;
+  /// The steps as a text or a file gives them, one for each edge; none if the edges were drawn.
+  /// Several actions may satisfy such a step, and only the driver shows which is meant.
+  final List<WantedStep> recorded;
 
   /// The last failure of [#replayOn].
   private volatile @Nullable Divergence failure;
@@ -34,11 +33,11 @@ public final class Behaviour {
   private volatile @Nullable Divergence longerFailure;
 
   Behaviour(TraceSeries series, Node start, List<Edge> edges) {
-    this(series, start, edges, Map.of());
+    this(series, start, edges, /* recorded= */ List.of());
   }
 
-  Behaviour(TraceSeries series, Node start, List<Edge> edges, Map<Integer, ActionCall> stated) {
-    this.stated = stated;
+  Behaviour(TraceSeries series, Node start, List<Edge> edges, List<WantedStep> recorded) {
+    this.recorded = recorded;
     this.series = series;
     this.start = start;
     this.edges = edges;
@@ -56,7 +55,7 @@ public final class Behaviour {
   /// Performs each step with a new `driver`, and compares its result and the state after it with
   /// the spec. If the code takes another outcome that the spec allows, a later step may be
   /// disabled. Another call of the same action then replaces it, or else it is skipped with a
-  /// warning.
+  /// warning. There is also a warning if the code leaves the states that a stored trace records.
   ///
   /// The driver's methods run on another thread than the caller's, so whatever is tied to a thread
   /// belongs in `init`.
@@ -64,9 +63,9 @@ public final class Behaviour {
   /// @throws AssertionError if the code differs from the spec, or does not return
   public void replayOn(Object driver) {
     try (var alone = series.spec.series()) {
-      var counting = series.isOpen() ? series : alone; // an open series reports when it ends
+      var counting = series.isOpen() ? series : alone.warningAtOnce();
       Run.watched(() -> counting.replay(this, driver));
-      alone.use.warnings().forEach(SpecCoverage::warn);
+      counting.warnIfUnreported();
     } catch (Divergence found) {
       if (longerFailure != null && !found.isLike(longerFailure)) {
         // jqwik does not shrink to an error of another class.
@@ -122,7 +121,7 @@ public final class Behaviour {
   /// Returns the text that [Spec#behaviour(String)] reads.
   @Override
   public String toString() {
-    return text(Edge::call);
+    return text(Edge::callWithChoices);
   }
 
   /// Returns the steps under these names, after the variables in which the initial states differ.

@@ -3,13 +3,11 @@ package tern.spec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import tern.checker.tlc.ActionCall;
 import tern.spec.LazyGraph.Edge;
 import tern.spec.LazyGraph.Node;
 import tern.tla.UserError;
@@ -32,16 +30,14 @@ final class BehaviourSearch {
       spec.graph.requireHelpers(name ->
           steps.stream().anyMatch(it -> it.call() != null && it.call().action().equals(name)));
       var reached = starts(spec.graph, steps.getFirst());
-      var stated = new HashMap<Integer, ActionCall>();
+      var recorded = new ArrayList<WantedStep>();
       var layers = new ArrayList<Map<Node, Edge>>();
       for (var step : steps.subList(1, steps.size())) {
         var edges = reached.stream().flatMap(it -> it.edges().stream()).toList();
         var layer = matchingEdges(step, edges);
         boolean stutters = step.call() == null && reached.stream().allMatch(step::reaches);
         if (!layer.isEmpty()) {
-          if (step.call() != null) {
-            stated.put(layers.size(), WantedStep.positional(step.call()));
-          }
+          recorded.add(step);
           layers.add(layer);
           reached = List.copyOf(layer.keySet());
         } else if (!stutters) {
@@ -54,7 +50,7 @@ final class BehaviourSearch {
         path.addFirst(Objects.requireNonNull(layer.get(at)));
         at = path.getFirst().from;
       }
-      return new Behaviour(series, at, List.copyOf(path), stated);
+      return new Behaviour(series, at, List.copyOf(path), recorded);
     }
   }
 
@@ -72,14 +68,17 @@ final class BehaviourSearch {
     var byTarget = new LinkedHashMap<Node, Edge>();
     edges.stream()
         .filter(step::matches)
-        .sorted(Comparator.comparing(it -> !step.names(it.call())))
+        .sorted(Comparator.comparing(it -> !step.names(it.callWithChoices())))
         .forEach(it -> byTarget.putIfAbsent(it.to, it));
     return byTarget;
   }
 
   private static UserError notAStep(LazyGraph graph, WantedStep step, List<Edge> edges) {
     var enabled =
-        edges.stream().map(it -> it.call().toString()).distinct().collect(Collectors.joining(", "));
+        edges.stream()
+            .map(it -> it.callWithChoices().toString())
+            .distinct()
+            .collect(Collectors.joining(", "));
     return new UserError(
         "%s is not a step of %s; enabled there: %s"
             .formatted(

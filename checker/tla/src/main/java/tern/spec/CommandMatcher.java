@@ -7,9 +7,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Text;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.NamedStep;
+import tern.checker.tlc.wire.ActionSignature;
 import tern.checker.value.Value;
 import tern.spec.DriverClass.Command;
 import tern.tla.UserError;
@@ -26,6 +30,7 @@ final class CommandMatcher {
   private final List<Method> lifecycle;
   private final StringLiterals literals;
   private final Spec.Source source;
+  private final Function<String, ActionSignature> signatures;
 
   /// The commands of recent calls, whose parameters are known to fit.
   private final Map<ActionCall, Command> cache = new ConcurrentHashMap<>();
@@ -38,60 +43,110 @@ final class CommandMatcher {
       DriverMethods methods,
       List<Method> lifecycle,
       StringLiterals literals,
-      Spec.Source source) {
+      Spec.Source source,
+      Function<String, ActionSignature> signatures) {
     this.type = type;
     this.methods = methods;
     this.lifecycle = lifecycle;
     this.literals = literals;
     this.source = source;
+    this.signatures = signatures;
   }
 
   /// Returns the call of the method that is named after the step, or else after one of its other
   /// actions, or else the call of `perform`.
   Command match(NamedStep step) {
-    var former = step.formerAction();
     var named = named(step);
-    if (named.isPresent()) {
-      try {
-        return bind(named.get());
-      } catch (UserError misfit) {
-        if (!methods.hasMethodFor(former.name())) {
-          throw misfit;
-        }
-        return bind(former); // in a driver for version 1.1, the other method is a helper
-      }
-    }
-    var action = step.action();
-    var perform = methods.find("perform");
-    if (perform == null || !DriverMethods.takesAnyAction(perform)) {
-      var wanted = DriverMethods.methodName(action.name());
-      var near = Suggestions.misspelt(wanted, methods.names()).map(it -> ", or rename " + it);
-      throw methods.misfit(
-          "has no method for the action %s: add %s, neither private nor static%s"
-              .formatted(action, wanted, near.orElse("")));
-    }
-    boolean usesFormerName =
-        !former.equals(action) && literals.has(former.name()) && !literals.has(action.name());
-    return new Command(type, perform, usesFormerName ? former : action, null);
+    return named.isPresent() ? ofOwnMethod(step, named.get()) : ofPerform(step);
   }
 
   /// Returns the best name of a step for which the driver has a method.
   private Optional<ActionCall> named(NamedStep step) {
-    if (methods.hasMethodFor(step.action().name())) {
-      return Optional.of(step.action());
+    if (hasMethod(step.listedAction())) {
+      return Optional.of(step.listedAction());
     }
     for (var call : step.calls()) {
-      if (methods.hasMethodFor(call.name())) {
-        return step.names().filter(it -> methods.hasMethodFor(it.name())).findFirst();
+      if (hasMethod(call)) {
+        return Stream.concat(Stream.of(step.action()), step.names())
+            .filter(this::hasMethod)
+            .findFirst();
       }
     }
     return Optional.empty();
   }
 
+  private boolean hasMethod(ActionCall call) {
+    return methods.hasMethodFor(call.name());
+  }
+
+  private Method method(ActionCall call) {
+    return Objects.requireNonNull(methods.find(DriverMethods.methodName(call.name())));
+  }
+
+  /// Tries the meanings that a method had in earlier releases before those with choices.
+  private Command ofOwnMethod(NamedStep step, ActionCall named) {
+    var best = named.name().equals(step.action().name()) ? step.action() : named;
+    // In a driver for version 1.1, a method that does not fit may be a helper.
+    for (var call : List.of(named, step.formerAction(), step.action())) {
+      var command = cache.get(call);
+      if (command == null && hasMethod(call) && takesParameters(call)) {
+        command = bindIfTypesFit(call);
+      }
+      if (command != null) {
+        return command;
+      }
+    }
+    var choices =
+        new ChoiceParameters(method(best), best, step.choicesOf(best.name()), choiceNames(best));
+    if (lifecycle.contains(choices.method()) || !choices.fit()) {
+      return bind(best); // throws, and says why the method does not fit
+    }
+    var command = choices.command(type);
+    var unused = methods.arguments(command.method(), command.arguments()); // throws on a misfit
+    return command;
+  }
+
+  private List<String> choiceNames(ActionCall call) {
+    return signatures.apply(call.name()).choices();
+  }
+
+  /// Whether a method takes all parameters of a call and is `void`, or takes all but the result.
+  private boolean takesParameters(ActionCall call) {
+    var method = method(call);
+    int missing = call.parameters().size() - method.getParameterCount();
+    return source == Spec.Source.QUINT_TRACE
+        || missing == 1
+        || (missing == 0 && method.getReturnType() == void.class);
+  }
+
+  private @Nullable Command bindIfTypesFit(ActionCall call) {
+    try {
+      return bind(call);
+    } catch (UserError ignored) {
+      return null; // the caller reports the misfit if no other meaning fits
+    }
+  }
+
+  private Command ofPerform(NamedStep step) {
+    var perform = methods.find("perform");
+    if (perform == null || !DriverMethods.takesAnyAction(perform)) {
+      var wanted = DriverMethods.methodName(Fields.lastPart(step.action().name()));
+      var near = Suggestions.misspelt(wanted, methods.names()).map(it -> ", or rename " + it);
+      throw methods.misfit(
+          "has no method for the action %s: add %s, neither private nor static%s"
+              .formatted(step.action(), wanted, near.orElse("")));
+    }
+    var action = step.listedAction();
+    var former = step.formerAction();
+    boolean usesFormerName =
+        !former.equals(action) && literals.has(former.name()) && !literals.has(action.name());
+    return new Command(type, perform, usesFormerName ? former : action, null);
+  }
+
   private Command bind(ActionCall call) {
     var command = cache.get(call);
     if (command == null) {
-      var method = Objects.requireNonNull(methods.find(DriverMethods.methodName(call.name())));
+      var method = method(call);
       command = source == Spec.Source.QUINT_TRACE ? byName(method, call) : byPosition(method, call);
       var unused = methods.arguments(method, command.call().parameters()); // throws on a misfit
       if (cache.size() >= MAX_CACHED_CALLS) {
@@ -119,8 +174,14 @@ final class CommandMatcher {
           parameters.getLast());
     } else if (inputs != parameters.size()) {
       throw methods.misfit(
-          "has %s with %s, but the action is %s: take all its parameters, or all but a last one that is the result"
-              .formatted(method.getName(), Text.count(inputs, "parameter"), call));
+          "has %s with %s, but the action is %s: take all its parameters, or all but a last one that is the result%s"
+              .formatted(
+                  method.getName(),
+                  Text.count(inputs, "parameter"),
+                  call,
+                  choiceNames(call).isEmpty()
+                      ? ""
+                      : ", and then any of its choices " + String.join(", ", choiceNames(call))));
     } else if (method.getReturnType() != void.class) {
       throw methods.misfit(
           "returns a result from %s, but the action %s has no parameter for it: add one, or return void"

@@ -1,8 +1,10 @@
 package tern.spec;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -22,10 +24,15 @@ final class CoverageCount {
   private static final int ENTRY_BYTES = 100;
 
   private final DriverUse use;
+  private final UntakenChoices untaken;
   private final long maxBytes;
   private final Set<Value> states = new HashSet<>();
   private final Set<Call> calls = new HashSet<>();
   private final Set<Outcome> outcomes = new HashSet<>();
+
+  /// The number of further edges for which a call of `perform` stands. It receives an action as
+  /// version 1.2 has named it, and so perhaps without its arguments.
+  private final Map<Call, Integer> extraEdges = new HashMap<>();
 
   /// The visited states whose edges have yet to be counted.
   private final Set<Node> unexpanded = new LinkedHashSet<>();
@@ -38,16 +45,27 @@ final class CoverageCount {
   /// The names of all actions that the steps have called.
   private final Set<String> called = new HashSet<>();
 
-  private long offeredCalls;
+  private long coveredEdges;
+  private long offeredEdges;
   private long offeredOutcomes;
   private long bytes;
 
   private record Call(Value from, ActionCall call) {}
 
-  private record Outcome(Value from, Command command, Value to) {}
+  /// An outcome of a command. `written` tells apart the edges for which one `perform` stands.
+  private record Outcome(Value from, Command command, @Nullable ActionCall written, Value to) {
+    Outcome(Edge edge, Command command) {
+      this(
+          edge.from.state,
+          command,
+          command.isGeneral() ? edge.step.written() : null,
+          edge.to.state);
+    }
+  }
 
-  CoverageCount(DriverUse use, long maxBytes) {
+  CoverageCount(DriverUse use, UntakenChoices untaken, long maxBytes) {
     this.use = use;
+    this.untaken = untaken;
     this.maxBytes = maxBytes;
   }
 
@@ -66,23 +84,25 @@ final class CoverageCount {
   void countEdge(DriverClass driver, Edge edge) {
     ran.add(edge.call().name());
     edge.step.calls().forEach(it -> called.add(it.name()));
+    if (isExact() && unexpanded.remove(edge.from)) {
+      countOffers(driver, edge.from);
+    }
+    untaken.take(driver, edge);
     if (!isExact()) {
       return;
-    }
-    if (unexpanded.remove(edge.from)) {
-      countOffers(driver, edge.from);
     }
     var command = driver.command(edge);
     // A call counts if one of its outcomes is within the constraints, even if the code leaves them.
     if (edge.withinConstraints
         || offers(driver, edge.from)
             .anyMatch(it -> driver.command(it).call().equals(command.call()))) {
-      if (calls.add(new Call(edge.from.state, command.call()))) {
+      var call = new Call(edge.from.state, command.call());
+      if (calls.add(call)) {
         bytes += ENTRY_BYTES;
+        coveredEdges += 1 + extraEdges.getOrDefault(call, 0);
       }
     }
-    if (edge.withinConstraints
-        && outcomes.add(new Outcome(edge.from.state, command, edge.to.state))) {
+    if (edge.withinConstraints && outcomes.add(new Outcome(edge, command))) {
       bytes += 2 * ENTRY_BYTES; // with the command
       countState(edge.to);
     }
@@ -95,12 +115,32 @@ final class CoverageCount {
     for (var edge : edges) {
       var command = driver.command(edge);
       distinctCalls.add(command.call());
-      distinctOutcomes.add(new Outcome(node.state, command, edge.to.state));
+      distinctOutcomes.add(new Outcome(edge, command));
       offered.add(edge.call().name());
     }
-    offeredCalls += distinctCalls.size();
+    offeredEdges += distinctCalls.size();
+    countExtraEdges(driver, edges);
+    if (distinctOutcomes.size() > distinctCalls.size()) {
+      bytes += (long) ENTRY_BYTES * untaken.offer(driver, edges);
+    }
     offeredOutcomes += distinctOutcomes.size();
     use.countOffers(driver, edges);
+  }
+
+  private void countExtraEdges(DriverClass driver, List<Edge> edges) {
+    var written = new HashMap<Call, Set<ActionCall>>();
+    for (var edge : edges) {
+      var command = driver.command(edge);
+      if (command.isGeneral() && edge.step.written() != null) {
+        var call = new Call(edge.from.state, command.call());
+        written.computeIfAbsent(call, unused -> new HashSet<>()).add(edge.call());
+      }
+    }
+    written.forEach((call, all) -> {
+      extraEdges.put(call, all.size() - 1);
+      offeredEdges += all.size() - 1;
+      bytes += ENTRY_BYTES;
+    });
   }
 
   private static Stream<Edge> offers(DriverClass driver, Node node) {
@@ -108,7 +148,7 @@ final class CoverageCount {
   }
 
   SpecCoverage.Counts covered() {
-    return new SpecCoverage.Counts(states.size(), calls.size(), outcomes.size());
+    return new SpecCoverage.Counts(states.size(), coveredEdges, outcomes.size());
   }
 
   /// Returns what the spec offers in the covered states; null if counting has stopped.
@@ -118,7 +158,7 @@ final class CoverageCount {
     }
     unexpanded.forEach(it -> countOffers(driver, it));
     unexpanded.clear();
-    return new SpecCoverage.Counts(states.size(), offeredCalls, offeredOutcomes);
+    return new SpecCoverage.Counts(states.size(), offeredEdges, offeredOutcomes);
   }
 
   int actionsRun() {

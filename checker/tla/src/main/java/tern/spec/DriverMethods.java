@@ -3,6 +3,7 @@ package tern.spec;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -85,18 +86,27 @@ final class DriverMethods {
     return found.isEmpty() ? null : found.getFirst();
   }
 
-  /// Converts the spec's values to the types of a method's parameters.
-  Object[] arguments(Method method, List<Value> inputs) {
-    var types = method.getGenericParameterTypes();
+  /// Converts the spec's values to the types of a method's parameters. Null stays null.
+  Object[] arguments(Method method, List<? extends @Nullable Value> inputs) {
+    var parameters = method.getParameters();
     try {
-      return IntStream.range(0, types.length)
-          .mapToObj(i -> values.toJava(types[i], inputs.get(i)))
+      return IntStream.range(0, parameters.length)
+          .mapToObj(i -> argument(parameters[i], inputs.get(i)))
           .toArray();
     } catch (IllegalArgumentException e) {
       throw misfit(
           "has %s with a parameter that does not fit: %s; change the parameter's type"
               .formatted(method.getName(), e.getMessage()));
     }
+  }
+
+  private @Nullable Object argument(Parameter parameter, @Nullable Value value) {
+    if (value == null && parameter.getType().isPrimitive()) {
+      throw new IllegalArgumentException(
+          "some steps choose no value for %s, so it must allow null"
+              .formatted(parameter.getName()));
+    }
+    return value == null ? null : values.toJava(parameter.getParameterizedType(), value);
   }
 
   @Nullable Object invoke(Object driver, Method method, Object... arguments)

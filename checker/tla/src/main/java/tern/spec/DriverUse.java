@@ -141,7 +141,9 @@ final class DriverUse {
             command.isGeneral()
                 ? byCall.computeIfAbsent(command.call(), unused -> new TreeSet<>())
                 : byMethod.computeIfAbsent(command.method(), unused -> new TreeSet<>());
-        served.add(edge.step.qualifiedName());
+        boolean isWritten =
+            !command.isGeneral() && command.call().name().equals(edge.call().name());
+        served.add(isWritten ? edge.step.qualifiedWrittenName() : edge.step.qualifiedName());
       }
       noteBypassed(driver, edge);
     }

@@ -1,13 +1,17 @@
 package tern.spec;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.SpecEvaluator;
+import tern.checker.engine.Warning;
 import tern.checker.tlc.NamedStep;
 import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.TraceStep;
+import tern.checker.tlc.wire.ActionSignature;
+import tern.checker.tlc.wire.StepDetail;
 import tern.checker.value.Value;
 
 /// The spec behind a [LazyGraph]: a TLA+ module, or steps that Java code supplies. The graph's lock
@@ -18,11 +22,11 @@ sealed interface GraphSource {
 
   List<Value> initialStates();
 
-  /// Returns the steps from a state, with the calls of [#helpers].
-  List<NamedStep> steps(Value state);
+  /// Returns the steps from a state.
+  List<NamedStep> steps(Value state, StepDetail detail);
 
-  /// Returns the steps from a state, perhaps without the calls of [#helpers].
-  List<NamedStep> stepsWithoutHelpers(Value state);
+  /// Returns the signature of each action, by its name.
+  Map<String, ActionSignature> signatures();
 
   /// Returns the names of the operators that the spec's actions call.
   Set<String> helpers();
@@ -35,20 +39,20 @@ sealed interface GraphSource {
   /// Returns the names to which the configuration gives a value.
   List<String> constants();
 
-  /// Returns a sentence for each construct of the spec on which this TLC has a known bug.
-  List<String> tlcWarnings();
+  /// Returns the doubts about the spec.
+  List<Warning> doubts();
 
   /// A spec without a TLA+ module, and so without operators or constants.
   record InJava(String name, List<Value> initialStates, Function<Value, List<TraceStep>> successors)
       implements GraphSource {
     @Override
-    public List<NamedStep> steps(Value state) {
+    public List<NamedStep> steps(Value state, StepDetail detail) {
       return successors.apply(state).stream().map(NamedStep::of).toList();
     }
 
     @Override
-    public List<NamedStep> stepsWithoutHelpers(Value state) {
-      return steps(state);
+    public Map<String, ActionSignature> signatures() {
+      return Map.of();
     }
 
     @Override
@@ -72,7 +76,7 @@ sealed interface GraphSource {
     }
 
     @Override
-    public List<String> tlcWarnings() {
+    public List<Warning> doubts() {
       return List.of();
     }
   }
@@ -85,7 +89,7 @@ sealed interface GraphSource {
     private @Nullable Set<String> helpers;
     private @Nullable SpecOutline outline;
     private @Nullable Set<String> listedActions;
-    private @Nullable List<String> tlcWarnings;
+    private @Nullable Map<String, ActionSignature> signatures;
 
     InTla(SpecEvaluator tlc) {
       this.tlc = tlc;
@@ -106,13 +110,16 @@ sealed interface GraphSource {
     }
 
     @Override
-    public List<NamedStep> steps(Value state) {
-      return tlc.namedSteps(state);
+    public List<NamedStep> steps(Value state, StepDetail detail) {
+      return tlc.service().namedSteps(List.of(state), detail).getFirst();
     }
 
     @Override
-    public List<NamedStep> stepsWithoutHelpers(Value state) {
-      return tlc.service().namedStepsWithoutHelpers(List.of(state)).getFirst();
+    public Map<String, ActionSignature> signatures() {
+      if (signatures == null) {
+        signatures = tlc.service().signatures();
+      }
+      return signatures;
     }
 
     @Override
@@ -145,11 +152,8 @@ sealed interface GraphSource {
     }
 
     @Override
-    public List<String> tlcWarnings() {
-      if (tlcWarnings == null) {
-        tlcWarnings = tlc.service().warnings().stream().map(it -> it + ".").toList();
-      }
-      return tlcWarnings;
+    public List<Warning> doubts() {
+      return tlc.doubts().warnings();
     }
   }
 }

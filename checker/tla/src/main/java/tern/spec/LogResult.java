@@ -107,9 +107,11 @@ public final class LogResult {
   private static LogResult decided(
       SpecEvaluator spec, String file, SpecSearch search, Optional<RejectedLine> mismatch) {
     var verdict = verdictOf(search, mismatch);
-    var warnings = spec.service().warnings().stream().map(Object::toString).toList();
+    var doubts = spec.doubts();
+    var warnings = doubts.knownBugs().stream().map(Object::toString).toList();
     var tlc = new LogReport.Tlc(spec.tlc().version(), warnings);
     var result = ofReport(spec, verdict, new LogReport(file, search, mismatch, tlc));
+    doubts.others().forEach(it -> result.warn(it.text()));
     search.warning().ifPresent(result::warn);
     if (verdict == Verdict.ACCEPTED && search.checkedSteps() < search.steps()) {
       result.warn(file + ": a line without an action or a state matches any step");

@@ -56,7 +56,7 @@ final class RandomWalk {
     this.start = start;
     this.shareOfActionsOff = random.nextInt(3) / 4.0; // none, a quarter or half
     this.preference = PREFERENCES[random.nextInt(PREFERENCES.length)];
-    start.edges().forEach(edge -> enabledAtStart.add(edge.call()));
+    start.edges().forEach(edge -> enabledAtStart.add(edge.callWithChoices()));
   }
 
   /// Returns the edges of a walk of `length` steps, or of fewer if no step is left.
@@ -67,7 +67,7 @@ final class RandomWalk {
       if (edges.isEmpty()) {
         break;
       }
-      if (!path.isEmpty() && isRepeatable(path.getLast().call(), edges)) {
+      if (!path.isEmpty() && isRepeatable(path.getLast().callWithChoices(), edges)) {
         hasMetRepeatableCall = true;
       }
       path.add(choose(edges));
@@ -79,7 +79,8 @@ final class RandomWalk {
   }
 
   private boolean isRepeatable(ActionCall made, List<Edge> next) {
-    return enabledAtStart.contains(made) && next.stream().anyMatch(it -> it.call().equals(made));
+    return enabledAtStart.contains(made)
+        && next.stream().anyMatch(it -> it.callWithChoices().equals(made));
   }
 
   /// Chooses an edge by its weight. The edges of an action share the action's weight.
@@ -89,7 +90,8 @@ final class RandomWalk {
     double total = 0;
     for (var edge : edges) {
       var action = edge.call().name();
-      double weight = weightOf(action) / counts.getOrDefault(action, 1L) + bonus(edge.call());
+      double weight =
+          weightOf(action) / counts.getOrDefault(action, 1L) + bonus(edge.callWithChoices());
       total += weight;
       if (random.nextDouble() * total <= weight) {
         chosen = edge;
@@ -118,8 +120,9 @@ final class RandomWalk {
 
   private void remember(List<Edge> enabled, Edge chosen) {
     var older = new HashMap<ActionCall, Integer>();
-    enabled.forEach(edge -> older.put(edge.call(), 1 + ages.getOrDefault(edge.call(), 0)));
+    enabled.forEach(edge ->
+        older.put(edge.callWithChoices(), 1 + ages.getOrDefault(edge.callWithChoices(), 0)));
     ages = older;
-    timesMade.merge(chosen.call(), 1, Integer::sum);
+    timesMade.merge(chosen.callWithChoices(), 1, Integer::sum);
   }
 }

@@ -103,7 +103,6 @@ final class Run {
       series.countTrace(run.driverClass, run.states());
       script.accept(run);
       run.use.note(run.driverClass.values.doubts());
-      run.use.note(run.graph.tlcWarnings());
     }
   }
 

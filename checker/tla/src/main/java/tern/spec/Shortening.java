@@ -156,7 +156,8 @@ final class Shortening {
       from.edges().stream()
           .filter(it -> it.withinConstraints && it.call().name().equals(step.call().name()))
           .max(
-              Comparator.comparingLong((Edge it) -> commonParameters(it.call(), step.call()))
+              Comparator.comparingLong(
+                      (Edge it) -> commonParameters(it.callWithChoices(), step.callWithChoices()))
                   .thenComparing(it -> it.to.equals(step.to)))
           .ifPresent(path::add);
     }

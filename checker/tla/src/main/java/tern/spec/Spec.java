@@ -40,6 +40,7 @@ import tern.tla.support.TextFiles;
 /// |---|---|
 /// | `put(k, v)` | performs the action `Put(k, v)` |
 /// | `get(k)` | performs `Get(k, result)`. An action's extra last parameter is what the method returns, `"ok"` if it is `void`, or the simple name of the exception that it throws. |
+/// | `deliver(m)` | performs `Deliver == \E m \in net : ...`. The values that an action binds with `\E`, also in its helpers, may follow its inputs. Each value is then an edge of its own. |
 /// | `perform(ActionCall)`, optional | performs each action that has no method of its own |
 /// | `observe()` | returns a record, or a map, of some variables and state functions of the spec |
 /// | `init(settings)`, optional | receives a record of some variables, constants and state functions in the initial state |
@@ -176,6 +177,7 @@ public final class Spec {
         throw Shortening.minimise(failure, drivers).withNote("Seed: " + seed);
       }
       if (series.steps() == 0) {
+        series.countFailure();
         throw new AssertionError(
             "No step of %s was taken: check that its constants and constraints enable an action, and that observe() tells its initial states apart"
                 .formatted(graph.name()));

@@ -108,7 +108,9 @@ public final class SpecCoverage {
 
   private Stream<String> warnings() {
     return steps == 0
-        ? Stream.of("no behaviour had a step, so only initial states were compared.")
+        ? Stream.concat(
+            Stream.of("no behaviour had a step, so only initial states were compared."),
+            gaps.doubts().stream())
         : Stream.concat(gaps.omissions().stream(), gaps.doubts().stream()).distinct();
   }
 

@@ -6,28 +6,25 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tern.tla.support.ClassFileText;
 
 /// The names that occur in the compiled code of a driver, of its superclasses and of their nested
 /// types. They show by which names its `perform` knows the actions.
 final class StringLiterals {
-  /// The tag of a text in the constant pool of a class file (JVMS 4.4.7).
-  private static final char UTF8 = 1;
-
-  private final String classFiles;
+  private final ClassFileText classFiles;
 
   StringLiterals(Class<?> driver) {
-    classFiles =
+    var bytes =
         Stream.<Class<?>>iterate(driver, it -> it != Object.class, Class::getSuperclass)
             .flatMap(it -> Stream.concat(Stream.of(it), Stream.of(it.getDeclaredClasses())))
             .map(StringLiterals::classFile)
             .collect(Collectors.joining());
+    classFiles = new ClassFileText(bytes);
   }
 
   /// Whether the code has an action's name as a string, or as the name of a constant or method.
   boolean has(String name) {
-    // An entry is the tag, the length in two bytes, and the text. A name has under 256 bytes.
-    char[] header = {UTF8, 0, (char) name.length()};
-    return classFiles.contains(String.valueOf(header) + name);
+    return classFiles.has(name);
   }
 
   private static String classFile(Class<?> type) {

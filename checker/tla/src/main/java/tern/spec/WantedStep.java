@@ -2,9 +2,13 @@ package tern.spec;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.Choice;
 import tern.checker.value.Value;
+import tern.checker.value.ValueJson;
 import tern.spec.LazyGraph.Edge;
 import tern.spec.LazyGraph.Node;
 import tern.tla.log.PartialValue;
@@ -32,15 +36,38 @@ record WantedStep(String place, @Nullable NamedCall call, Value state, boolean i
   }
 
   boolean matches(Edge edge) {
-    return (call == null || edge.step.calls().stream().anyMatch(this::names)) && reaches(edge.to);
+    return (call == null
+            || edge.step.calls().stream()
+                .anyMatch(it -> names(it) || namesWithChoices(it, edge.step.choicesOf(it.name()))))
+        && reaches(edge.to);
+  }
+
+  /// Whether the step has the action and the inputs of `other`, followed by some of its choices.
+  private boolean namesWithChoices(ActionCall other, List<Choice> choices) {
+    if (call == null || !call.action().equals(other.name())) {
+      return false;
+    }
+    var given = positional(call).parameters();
+    var own = other.parameters();
+    // The null of a driver's parameter stands for a value that the step does not choose.
+    var chosen = Stream.concat(choices.stream().map(Choice::value), Stream.of(ValueJson.NULL));
+    var allowed = chosen.toList();
+    return IntStream.of(own.size(), own.size() - 1) // the last parameter may be a result
+        .filter(inputs -> inputs >= 0 && inputs < given.size())
+        .anyMatch(inputs ->
+            given.subList(0, inputs).equals(own.subList(0, inputs))
+                && allowed.containsAll(given.subList(inputs, given.size())));
   }
 
   /// Whether a state has the values of the variables that this step gives.
   boolean reaches(Node node) {
-    var actual = Fields.mappings(node.state);
     return Fields.mappings(state).entrySet().stream()
         .allMatch(it -> {
-          var value = actual.get(it.getKey());
+          var name = Fields.lastPart(Fields.text(it.getKey()));
+          var value =
+              Fields.get(node.state, it.getKey())
+                  .or(() -> Fields.get(node.state, name))
+                  .orElse(null);
           return value != null
               && (value.equals(it.getValue())
                   || (inTlcJson && PartialValue.isJsonOf(it.getValue(), value)));

@@ -12,6 +12,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.Warning;
 import tern.checker.engine.diff.Change;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Fault;
@@ -78,6 +79,11 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
 
   /// Returns the parts of a TLA+ spec and of its configuration that no search takes into account.
   default List<String> leftOut() {
+    return List.of();
+  }
+
+  /// Returns the doubts about a TLA+ spec, including those that its evaluation has raised so far.
+  default List<Warning> doubts() {
     return List.of();
   }
 

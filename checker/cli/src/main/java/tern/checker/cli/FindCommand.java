@@ -104,6 +104,10 @@ final class FindCommand extends ProtocolCommand {
       var doubts = predicate.doubts(/* isReached= */ search.path().isPresent());
       Warning.all(doubts).forEach(it -> err().println(Plain.of(it.line())));
     }
+    for (var doubt : binding.doubts()) {
+      err().println(Plain.of(doubt.line()));
+      result.withArrayProperty("warnings").add(doubt.text());
+    }
     result.put("found", search.path().isPresent()).put("states", search.states());
     notes.forEach(it -> result.put("faults", it));
     var established =

@@ -72,7 +72,9 @@ class ExploreOracleProperties {
       assertTrue(verdict == 0 || verdict == DEADLOCK || VIOLATED.contains(verdict), context);
       assertEquals(verdict == 0 ? 0 : 1, tern.status(), context);
       if (status == 0 || warns) {
-        assertEquals(warns, tern.out().contains("Warning"), context);
+        // TLC itself warns of liveness under a constraint.
+        var warnings = tern.out().lines().filter(it -> !it.contains("may hold merely because"));
+        assertEquals(warns, warnings.anyMatch(it -> it.contains("Warning")), context);
         assertEquals(warns, tern.out().contains("deadlock"), context);
       }
     }

@@ -1,19 +1,20 @@
 package tern.checker.engine;
 
-import java.util.Optional;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// A [NodeSystem] whose steps had other names in an earlier release. Corpora and lessons may still
 /// have those names.
 @Internal
 public interface Renamed {
-  /// Returns a system that has the same steps from each state, under their former names.
-  NodeSystem<?, ?, ?, ?> withFormerNames();
+  /// Returns systems that have the same steps from each state under former names, the latest first.
+  List<NodeSystem<?, ?, ?, ?>> withFormerNames();
 
-  /// Returns the result of [#withFormerNames], if `system` has been renamed.
+  /// Returns the result of [#withFormerNames]; none unless `system` has been renamed.
   @SuppressWarnings("unchecked") // only the names differ
-  static <S, N, M, E> Optional<NodeSystem<S, N, M, E>> former(NodeSystem<S, N, M, E> system) {
-    return system instanceof Renamed it
-        ? Optional.of((NodeSystem<S, N, M, E>) it.withFormerNames())
-        : Optional.empty();
+  static <S, N, M, E> Stream<NodeSystem<S, N, M, E>> former(NodeSystem<S, N, M, E> system) {
+    return system instanceof Renamed renamed
+        ? renamed.withFormerNames().stream().map(it -> (NodeSystem<S, N, M, E>) it)
+        : Stream.empty();
   }
 }

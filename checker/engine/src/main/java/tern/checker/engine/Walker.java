@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.HashMixer;
 import tern.checker.engine.store.HeapMonitor;
@@ -42,15 +43,15 @@ public final class Walker<S, N, M, E> implements Subject {
         new HeapMonitor(Math.min(Runtime.getRuntime().maxMemory() / 2, MAX_CACHE_BYTES));
     private WalkCache<S, N, M, E> walkCache;
 
-    /// Returns a walker at the given nodes that uses the former names, if the system is [Renamed].
-    private final Function<List<N>, Optional<Walker<S, N, M, E>>> formerWalker;
+    /// Returns walkers at the given nodes that use the former names, if the system is [Renamed].
+    private final Function<List<N>, Stream<Walker<S, N, M, E>>> formerWalkers;
 
     Shared(
         List<Question<S, N>> questions,
         Supplier<WalkCache<S, N, M, E>> newWalkCache,
-        Function<List<N>, Optional<Walker<S, N, M, E>>> formerWalker,
+        Function<List<N>, Stream<Walker<S, N, M, E>>> formerWalkers,
         @Nullable Census census) {
-      this.formerWalker = formerWalker;
+      this.formerWalkers = formerWalkers;
       this.questions = questions;
       this.newWalkCache = newWalkCache;
       this.census = census;
@@ -92,7 +93,7 @@ public final class Walker<S, N, M, E> implements Subject {
         new Shared<>(
             questions,
             () -> new WalkCache<>(system, questions, outline, /* texts= */ null),
-            /* formerWalker= */ nodes -> Optional.empty(),
+            /* formerWalkers= */ nodes -> Stream.empty(),
             census));
   }
 
@@ -103,7 +104,7 @@ public final class Walker<S, N, M, E> implements Subject {
       List<Question<S, N>> questions,
       Outline<N, M, E> outline,
       StepTexts<E> texts) {
-    Function<List<N>, Optional<Walker<S, N, M, E>>> formerWalker =
+    Function<List<N>, Stream<Walker<S, N, M, E>>> formerWalkers =
         nodes ->
             Renamed.former(system)
                 .map(it -> Guard.from(it, nodes, /* links= */ List.of(), /* budget= */ List.of()))
@@ -112,7 +113,7 @@ public final class Walker<S, N, M, E> implements Subject {
         new Shared<S, N, M, E>(
             questions,
             () -> new WalkCache<>(Guard.of(system), questions, outline, texts),
-            formerWalker,
+            formerWalkers,
             /* census= */ null));
   }
 
@@ -214,15 +215,17 @@ public final class Walker<S, N, M, E> implements Subject {
   /// Returns the index of a step that has the effect of the one that was once called `stored`, or
   /// [#NO_STEP].
   private int resolveByEffect(String stored) {
-    var former = shared.formerWalker.apply(nodes()).orElse(null);
+    var former =
+        shared
+            .formerWalkers
+            .apply(nodes())
+            .filter(it -> it.resolve(stored) != NO_STEP)
+            .findFirst()
+            .orElse(null);
     if (former == null) {
       return NO_STEP;
     }
-    int step = former.resolve(stored);
-    if (step == NO_STEP) {
-      return NO_STEP;
-    }
-    former.take(step);
+    former.take(former.resolve(stored));
     var cache = transitions();
     var successors = enabled.steps().stream().map(it -> cache.nodes(it.next(cache, current.cells)));
     return successors.toList().indexOf(former.nodes());

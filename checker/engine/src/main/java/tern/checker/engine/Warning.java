@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 ///
 /// @param text a sentence without its full stop
 /// @param outlastsViolation whether the warning matters even if a violation was found. It does if
-///   it is about threads or determinism, since the violation may then be false or not repeat.
+///   the violation may be false or may not repeat, for example because of threads.
 @Internal
 public record Warning(String text, boolean outlastsViolation) {
   private static final String PREFIX = "Warning: ";
@@ -22,7 +22,7 @@ public record Warning(String text, boolean outlastsViolation) {
     return texts.stream().map(Warning::of).toList();
   }
 
-  /// Returns a warning about threads or determinism.
+  /// Returns a warning that also casts doubt on a violation.
   public static Warning lasting(String text) {
     return new Warning(text, /* outlastsViolation= */ true);
   }

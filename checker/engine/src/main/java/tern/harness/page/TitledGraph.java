@@ -278,7 +278,7 @@ final class TitledGraph<S, N, M, E> {
     if (parts == null) {
       return Optional.empty();
     }
-    return Renamed.former(protocol).stream()
+    return Renamed.former(protocol)
         .flatMap(it -> new PageStates<>(it, List.of()).visit(parts).steps().stream())
         .filter(it -> StepTitle.areSame(it.title().text(), title))
         .map(PageStep::next)

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import tern.checker.engine.Internal;
+import tern.checker.tlc.wire.Doubt;
 import tern.tla.config.ConfigFile;
 import tern.tla.syntax.ParsedSpec;
 
@@ -28,11 +29,9 @@ public record LeftOutParts(SpecEvaluator spec) {
   public List<String> ofSearch() {
     var parts = new ArrayList<>(entries(SpecEvaluator.UNCHECKED));
     spec.service().skippedAssumptions().forEach(it -> parts.add("the ASSUME at " + it));
-    var parsed = spec.parsed();
-    var used = namesInBehaviour(parsed);
-    ScopeFinder.RANDOM.stream()
-        .filter(it -> used.contains(it) && parsed.declarations(it).isEmpty())
-        .forEach(it -> parts.add("the other results of " + it));
+    spec.doubts().others().stream()
+        .filter(it -> it.kind() == Doubt.Kind.RANDOM)
+        .forEach(it -> parts.add("the other results of " + it.subject()));
     spec.config()
         .names(Set.of("ACTION_CONSTRAINT", "ACTION_CONSTRAINTS"))
         .forEach(it -> parts.add("the steps that violate " + it));

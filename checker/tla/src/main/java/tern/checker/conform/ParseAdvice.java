@@ -45,13 +45,9 @@ final class ParseAdvice {
     if (!found.find()) {
       return Optional.empty();
     }
-    var module = found.group(1);
-    var advice =
-        module.equals("TLCExt")
-            ? "it is part of a current TLC, so name that tla2tools.jar with --tlc or SameGraph's tlc(...)"
-            : "put %s.tla beside the spec, or name its directory or jar with --library or SameGraph's library(...)"
-                .formatted(module);
-    var message = "cannot find the module %s: %s".formatted(module, advice);
+    var message =
+        "cannot find the module %s: put %1$s.tla beside the spec, or name its directory or jar with --library or SameGraph's library(...)"
+            .formatted(found.group(1));
     return Optional.of(new Fault(Fault.Kind.PARSE, message, fault.spots()));
   }
 }

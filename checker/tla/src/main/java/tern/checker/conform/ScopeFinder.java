@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import tern.checker.engine.Warning;
 import tern.checker.tlc.Levels;
+import tern.checker.tlc.SpecDoubts;
 import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcResult;
@@ -26,10 +27,6 @@ import tern.tla.syntax.ParsedSpec;
 /// Works out the [ComparisonScope] of a user's protocol from its spec and the spec's configuration.
 record ScopeFinder(
     Object protocol, Path module, ParsedSpec spec, ConfigFile config, SpecOutline outline) {
-  /// The operators of the standard modules whose results TLC draws at random.
-  static final List<String> RANDOM =
-      List.of("RandomElement", "RandomSubset", "RandomSetOfSubsets", "RandomSubsetSet");
-
   /// Whether the spec defines a property's name as a formula that can be evaluated in one state,
   /// and the property's test stands for that formula.
   static boolean isPredicate(SpecOutline outline, Property<?> property) {
@@ -53,7 +50,8 @@ record ScopeFinder(
       List<String> sideNotes,
       Outcome graphs,
       TlcJar tlc,
-      TlcResult run) {
+      TlcResult run,
+      SpecDoubts doubts) {
     var names = properties.stream().map(Property::name).distinct().toList();
     var compared = new ArrayList<String>();
     var temporal = new ArrayList<String>();
@@ -74,7 +72,7 @@ record ScopeFinder(
     names.forEach(specOnly::remove);
     var notes = new ArrayList<>(configNotes());
     notes.addAll(sideNotes);
-    warnings().forEach(it -> notes.add(Warning.of(it).line()));
+    doubts.others().forEach(it -> notes.add(Warning.of(it.text()).line()));
     if (graphs instanceof Outcome.Equal) {
       fairnessNote(properties).ifPresent(notes::add);
     }
@@ -86,27 +84,7 @@ record ScopeFinder(
         temporal,
         run.verdict() instanceof Verdict.Holds ? checks() : List.of(),
         notes,
-        run.warnings());
-  }
-
-  /// Returns a sentence for each construct of the spec that makes TLC check less than it seems to.
-  private List<String> warnings() {
-    var warnings = new ArrayList<String>();
-    for (var operator : RANDOM.stream().filter(spec.tokens()::contains).toList()) {
-      if (spec.declarations(operator).isEmpty()) {
-        warnings.add(
-            "TLC tries only some results of %s, so the spec may have steps that were not compared: use \\E"
-                .formatted(operator));
-      }
-    }
-    for (var it : config.after("PROPERTY", "PROPERTIES")) {
-      if (defines(it.text(), Levels.STATE)) {
-        warnings.add(
-            "%s: %s is a state predicate, so TLC tests it only in the initial states: use INVARIANT"
-                .formatted(config.place(it.line()), it.text()));
-      }
-    }
-    return warnings;
+        doubts.knownBugs());
   }
 
   /// Returns a note if the class's liveness rests on fairness that the spec lacks.

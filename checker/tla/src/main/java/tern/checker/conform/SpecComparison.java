@@ -15,6 +15,7 @@ import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.tlc.GraphListener;
+import tern.checker.tlc.SpecDoubts;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcResult;
@@ -113,15 +114,16 @@ public final class SpecComparison<S, E> {
               new ClassExplorer<>(
                   protocol, mapping, unconstrained, properties, required, left, progress);
       var explorer = explorers.get();
-      var checking = runTlc(tlc, apart.module(), modules, used, explorer, left.get().time());
+      var runs = new Runs(tlc, apart.module(), modules, new SpecDoubts(tlc));
+      var checking = runs.run(used, explorer, left.get().time());
       var comparing = checking;
       if (violation(checking.verdict()) != null) {
         // TLC stops at a violation, so compare the graphs in a run that checks nothing.
         var unchecked = used.without(ConfigFile.CHECKS).without(ConfigFile.CHECK_DEADLOCK);
         explorer = explorers.get();
-        comparing = runTlc(tlc, apart.module(), modules, unchecked, explorer, left.get().time());
+        comparing = runs.run(unchecked, explorer, left.get().time());
       }
-      return result(explorer.finish(comparing.verdict()), checking, modules, tlc);
+      return result(explorer.finish(comparing.verdict()), checking, runs);
     } catch (TlcException e) {
       throw ParseAdvice.addTo(e);
     }
@@ -129,13 +131,14 @@ public final class SpecComparison<S, E> {
 
   /// Combines the comparison of the graphs with the run of TLC that has checked the spec.
   private ComparisonResult result(
-      ClassExplorer.Result<S, E> compared, TlcResult checking, SpecLibrary modules, TlcJar tlc) {
+      ClassExplorer.Result<S, E> compared, TlcResult checking, Runs runs) {
+    var modules = runs.library();
     var graphs = compared.outcome();
     var notes = Stream.concat(compared.notes().stream(), modules.notes().stream()).toList();
     var parsed = new ParsedSpec(module, modules.places());
     var scope =
         new ScopeFinder(protocol, module, parsed, config, compared.outline())
-            .scope(properties, notes, graphs, tlc, checking);
+            .scope(properties, notes, graphs, runs.tlc(), checking, runs.doubts());
     var finding = compared.finding();
     return new ComparisonResult(
         graphs instanceof Outcome.Equal(var it) ? new Outcome.Equal(it.with(scope)) : graphs,
@@ -147,30 +150,29 @@ public final class SpecComparison<S, E> {
         finding == null ? null : finding.approach());
   }
 
-  /// Runs TLC with the configuration `entries`, and cancels it after `time`.
-  private static TlcResult runTlc(
-      TlcJar tlc,
-      Path root,
-      SpecLibrary library,
-      ConfigFile entries,
-      GraphListener listener,
-      Duration time) {
-    var timer = new CompletableFuture<Boolean>();
-    var spec = new TlcSpec(root, entries.text(), library.places());
-    try (var run = TlcRun.start(tlc, spec, listener, entries.checksDeadlock())) {
-      var unused =
-          timer
-              .completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS)
-              .thenRun(run::cancel);
-      return run.await();
-    } catch (CompletionException e) {
-      switch (e.getCause()) {
-        case RuntimeException cause -> throw cause;
-        case Error cause -> throw cause;
-        case null, default -> throw e;
+  /// The runs of TLC on one spec, with the doubts that they have raised.
+  private record Runs(TlcJar tlc, Path root, SpecLibrary library, SpecDoubts doubts) {
+    /// Runs TLC with the configuration `entries`, and cancels it after `time`.
+    TlcResult run(ConfigFile entries, GraphListener listener, Duration time) {
+      var timer = new CompletableFuture<Boolean>();
+      var spec = new TlcSpec(root, entries.text(), library.places());
+      try (var run = TlcRun.start(tlc, spec, listener, entries.checksDeadlock())) {
+        var unused =
+            timer
+                .completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS)
+                .thenRun(run::cancel);
+        var result = run.await();
+        doubts.addAll(run.doubts());
+        return result;
+      } catch (CompletionException e) {
+        switch (e.getCause()) {
+          case RuntimeException cause -> throw cause;
+          case Error cause -> throw cause;
+          case null, default -> throw e;
+        }
+      } finally {
+        timer.complete(false);
       }
-    } finally {
-      timer.complete(false);
     }
   }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.tlc.NamedStep;
 import tern.checker.tlc.Progress;
+import tern.checker.tlc.SpecDoubts;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.SpecStep;
 import tern.checker.tlc.TlcException;
@@ -40,6 +41,9 @@ public final class SpecEvaluator implements AutoCloseable {
   private final List<Path> library;
   private final TlcJar tlc;
   private @Nullable Running running;
+
+  /// The doubts of all runs of TLC so far; null before the first.
+  private @Nullable SpecDoubts doubts;
 
   private record Running(ApartFromClasses apart, SpecLibrary modules, SpecService service) {}
 
@@ -161,6 +165,18 @@ public final class SpecEvaluator implements AutoCloseable {
     return service().namedSteps(List.of(state)).getFirst();
   }
 
+  /// Returns the doubts about the spec, including those that any evaluation so far has raised.
+  public synchronized SpecDoubts doubts() {
+    if (doubts == null) {
+      var first = service().doubts();
+      doubts = new SpecDoubts(tlc);
+      doubts.addAll(first);
+    } else if (running != null) {
+      doubts.addAll(running.service().doubts());
+    }
+    return doubts;
+  }
+
   /// Returns the running TLC.
   public SpecService service() {
     return running().service();
@@ -184,6 +200,7 @@ public final class SpecEvaluator implements AutoCloseable {
   @Override
   public synchronized void close() {
     if (running != null) {
+      var unused = doubts(); // keeps them
       running.service().close();
       running.modules().close();
       running.apart().close();

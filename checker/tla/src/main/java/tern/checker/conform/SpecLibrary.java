@@ -9,20 +9,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
+import tern.checker.tlc.wire.SpecLocation;
 import tern.tla.UserError;
 import tern.tla.support.Cleanup;
 import tern.tla.support.TextFiles;
 
 /// The library of a user's spec, in a form that the chosen TLC can load.
 ///
-/// Java overrides that were built for a newer TLC would keep an older one from loading any spec. In
-/// that case the modules are unpacked from the jars, so that TLC evaluates their TLA+ definitions.
+/// Java overrides that were built for a newer TLC would keep an older one from loading a spec. Such
+/// a jar is unpacked, so that TLC finds its modules but not its overrides. The child JVM still
+/// reads these, to supply some of them and to warn of the others.
 ///
 /// @param places the directories and jars to give to TLC
 /// @param notes the lines for the certificate
@@ -31,7 +32,9 @@ import tern.tla.support.TextFiles;
 record SpecLibrary(List<Path> places, List<String> notes, @Nullable Path unpacked)
     implements AutoCloseable {
   private static final String OVERRIDE = "tlc2/overrides/\\w+\\.class";
-  private static final String MODULE = "\\w+\\.tla";
+
+  /// Matches a module, or the class of the same name that overrides it.
+  private static final String MODULE = "[\\w$]+\\.(tla|class)";
 
   /// Prepares the directories and jars in which `module` finds further modules.
   ///
@@ -44,39 +47,50 @@ record SpecLibrary(List<Path> places, List<String> notes, @Nullable Path unpacke
         "the library was " + places.stream().map(Path::toString).collect(joining(", "));
     var jars = TlcSpec.libraryJars(module, places);
     try {
-      if (canLoad(tlc, jars)) {
+      var loadable = loadable(tlc, jars);
+      if (loadable.equals(jars)) {
         return new SpecLibrary(places, List.of(libraryNote), /* unpacked= */ null);
       }
-      var unpacked = unpack(jars);
-      return new SpecLibrary(
-          Stream.concat(places.stream().filter(Files::isDirectory), Stream.of(unpacked)).toList(),
-          List.of(
-              libraryNote,
-              "the library's Java overrides need a newer TLC, so its TLA+ definitions were used"),
-          unpacked);
+      var unpacked = Cleanup.temporaryDirectory();
+      var usable = new ArrayList<>(places.stream().filter(Files::isDirectory).toList());
+      for (var jar : jars) {
+        usable.add(unpack(jar, Files.createTempDirectory(unpacked, "jar")));
+      }
+      usable.addAll(loadable);
+      var dropped =
+          "the library's Java overrides need a newer TLC, so its TLA+ definitions were used";
+      return new SpecLibrary(usable, List.of(libraryNote, dropped), unpacked);
     } catch (IOException e) {
       throw new UserError("cannot read the library " + jars + ": " + TextFiles.reason(e), e);
     }
   }
 
-  /// Whether TLC has the classes that the overrides in `jars` need. Runs none of their code.
-  private static boolean canLoad(TlcJar tlc, List<Path> jars) throws IOException {
-    var urls = new ArrayList<>(List.of(tlc.path().toUri().toURL()));
-    var classes = new ArrayList<String>();
+  /// Returns the jars whose overrides need no class that TLC lacks. Runs none of their code.
+  private static List<Path> loadable(TlcJar tlc, List<Path> jars) throws IOException {
+    var loadable = new ArrayList<Path>();
     for (var jar : jars) {
-      urls.add(jar.toUri().toURL());
-      try (var zip = new ZipFile(jar.toFile())) {
-        if (zip.getEntry("tlc2/TLC.class") != null) {
-          throw new UserError(
-              "the library %s contains TLC: name it with --tlc or SameGraph's tlc(...)"
-                  .formatted(jar));
+      var urls = new ArrayList<>(List.of(tlc.path().toUri().toURL(), jar.toUri().toURL()));
+      for (var other : jars) {
+        urls.add(other.toUri().toURL());
+      }
+      try (var loader =
+          new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+        if (overridesIn(jar).stream().noneMatch(file -> needsNewerTlc(file, loader))) {
+          loadable.add(jar);
         }
-        classes.addAll(entries(zip, OVERRIDE));
       }
     }
-    try (var loader =
-        new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-      return classes.stream().noneMatch(file -> needsNewerTlc(file, loader));
+    return loadable;
+  }
+
+  private static List<String> overridesIn(Path jar) throws IOException {
+    try (var zip = new ZipFile(jar.toFile())) {
+      if (zip.getEntry("tlc2/TLC.class") != null) {
+        throw new UserError(
+            "the library %s contains TLC: name it with --tlc or SameGraph's tlc(...)"
+                .formatted(jar));
+      }
+      return entries(zip, OVERRIDE);
     }
   }
 
@@ -91,14 +105,13 @@ record SpecLibrary(List<Path> places, List<String> notes, @Nullable Path unpacke
     }
   }
 
-  private static Path unpack(List<Path> jars) throws IOException {
-    var directory = Cleanup.temporaryDirectory();
-    for (var jar : jars.reversed()) { // the module of an earlier jar replaces that of a later one
-      try (var zip = new ZipFile(jar.toFile())) {
-        for (var name : entries(zip, MODULE)) {
-          Files.write(
-              directory.resolve(name), zip.getInputStream(zip.getEntry(name)).readAllBytes());
-        }
+  private static Path unpack(Path jar, Path directory) throws IOException {
+    try (var zip = new ZipFile(jar.toFile())) {
+      for (var name : entries(zip, MODULE + "|" + OVERRIDE)) {
+        var file =
+            directory.resolve(name.matches(MODULE) ? "" : SpecLocation.UNLOADED).resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.write(file, zip.getInputStream(zip.getEntry(name)).readAllBytes());
       }
     }
     return directory;

@@ -110,6 +110,15 @@ final class BugProbes {
           new Probe(
               Verdict.InvariantViolated.class,
               "Spec == x = 0 /\\ [][x' = 1]_x /\\ [](x = 0)\nClaim == [](x = 0)");
+      case PRINTED_MERGE ->
+          new Probe(
+              Verdict.Holds.class,
+              """
+              INSTANCE TLC
+              Spec == /\\ x = [second |-> 0, first |-> 0]
+                      /\\ [][x' = [first |-> 9] @@ [second |-> 1] /\\ PrintT(x')]_x
+              Claim == [](x.first < 5)
+              """);
     };
   }
 }

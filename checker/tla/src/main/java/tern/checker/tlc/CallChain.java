@@ -2,6 +2,7 @@ package tern.checker.tlc;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ValueDecoder;
@@ -12,10 +13,24 @@ import tern.checker.value.ValueDecoder;
 /// @param calls the actions in the order of evaluation, beginning with [TraceStep#action]
 /// @param main the index of the action that describes the step best. The actions before it only
 ///   choose among other actions, and those after it are its helpers
+/// @param direct the number of calls that the step makes directly. Those after them are passed to a
+///   wrapper, or are another spelling of a call
+/// @param written as in [NamedStep]
+/// @param choices the values that the step has chosen, if they were requested
 @Internal
-public record CallChain(List<ActionCall> calls, int main) {
+public record CallChain(
+    List<ActionCall> calls,
+    int main,
+    int direct,
+    @Nullable ActionCall written,
+    List<Choice> choices) {
   public CallChain {
     calls = List.copyOf(calls);
+    choices = List.copyOf(choices);
+  }
+
+  public CallChain(List<ActionCall> calls, int main) {
+    this(calls, main, calls.size(), /* written= */ null, /* choices= */ List.of());
   }
 
   /// Reads the chains of a step whose outermost action is `outer`.
@@ -24,7 +39,11 @@ public record CallChain(List<ActionCall> calls, int main) {
     for (int i = in.readCount(); i > 0; i--) {
       List<ActionCall> calls = new ArrayList<>(List.of(outer));
       calls.addAll(in.readList(() -> ActionCall.read(in, values)));
-      chains.add(new CallChain(calls, in.readCount()));
+      int main = in.readCount();
+      int direct = in.readCount();
+      var written = in.readBoolean() ? ActionCall.read(in, values) : null;
+      chains.add(
+          new CallChain(calls, main, direct, written, in.readList(() -> Choice.read(in, values))));
     }
     return chains;
   }

@@ -2,15 +2,19 @@ package tern.checker.tlc;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.value.Value;
+import tern.tla.trace.Fields;
 
 /// One way in which a spec takes a step, under the name of the action that the user wrote in
 /// `Next`.
 ///
 /// @param calls the actions that the step satisfies, outermost first
-/// @param named the index of the call that names the step
+/// @param named the index of the [#listedAction]
 /// @param formerAction the name of the step in version 1.1, which stored files and drivers may use
+/// @param written the [#action] with the name of its instance; null if it is the listed action
+/// @param choices the values that the step binds with `\E`, in that order; none unless requested
 /// @param withinConstraints as in [SpecStep]
 /// @param stutters whether the step is a disjunct of `Next` such as `UNCHANGED vars`, and no action
 @Internal
@@ -18,36 +22,82 @@ public record NamedStep(
     List<ActionCall> calls,
     int named,
     ActionCall formerAction,
+    @Nullable ActionCall written,
+    List<Choice> choices,
     Value state,
     boolean withinConstraints,
     boolean stutters) {
   public NamedStep {
     calls = List.copyOf(calls);
+    choices = List.copyOf(choices);
   }
 
-  /// Returns a step that calls no further action.
+  /// Returns a step that calls no further action. A name of Quint, such as `bank::core::deposit`,
+  /// is also known by its last part.
   public static NamedStep of(TraceStep step) {
+    var call = step.action();
+    var unqualified = new ActionCall(Fields.lastPart(call.name()), call.parameters());
     return new NamedStep(
-        List.of(step.action()),
+        Stream.of(call, unqualified).distinct().toList(),
         /* named= */ 0,
-        /* formerAction= */ step.action(),
+        /* formerAction= */ call,
+        /* written= */ null,
+        /* choices= */ List.of(),
         step.state(),
         /* withinConstraints= */ true,
         /* stutters= */ false);
   }
 
   public NamedStep withState(Value state) {
-    return new NamedStep(calls, named, formerAction, state, withinConstraints, stutters);
+    return new NamedStep(
+        calls, named, formerAction, written, choices, state, withinConstraints, stutters);
   }
 
+  /// Returns the action with the name and the arguments that the user wrote.
   public ActionCall action() {
+    if (written == null) {
+      return listedAction();
+    }
+    var name = StepNamer.withoutInstance(written.name());
+    return name.equals(written.name()) ? written : new ActionCall(name, written.parameters());
+  }
+
+  /// Returns the name of the step in version 1.2. It differs from the [#action] if that is
+  /// replaced, wrapped or guarded, or has an argument that depends on the state.
+  public ActionCall listedAction() {
     return calls.get(named);
   }
 
-  /// Returns the name of the action, with that of its instance if it has one, as in `Left!Put`.
+  /// Returns the choices that are made inside the action with this name.
+  public List<Choice> choicesOf(String action) {
+    return choices.isEmpty()
+        ? choices
+        : choices.stream().filter(it -> it.owners().contains(action)).toList();
+  }
+
+  /// Returns the [#action], with the values that it chooses as further parameters.
+  public ActionCall actionWithChoices() {
+    var action = action();
+    var chosen = choicesOf(action.name());
+    if (chosen.isEmpty()) {
+      return action;
+    }
+    var values = Stream.concat(action.parameters().stream(), chosen.stream().map(Choice::value));
+    return new ActionCall(action.name(), values.toList());
+  }
+
+  /// Returns the name of the listed action with that of its instance, as in `Left!Put`.
   public String qualifiedName() {
-    var name = action().name();
-    for (int i = 0; i < named; i++) {
+    return qualified(listedAction().name());
+  }
+
+  /// Returns the name of the [#action] with that of its instance.
+  public String qualifiedWrittenName() {
+    return written == null ? qualifiedName() : qualified(written.name());
+  }
+
+  private String qualified(String name) {
+    for (int i = 0; i < named && !name.contains("!"); i++) {
       if (calls.get(i).name().contains("!")) {
         return instance(calls.get(i)) + "!" + name;
       }

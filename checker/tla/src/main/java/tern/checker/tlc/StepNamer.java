@@ -6,8 +6,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tern.checker.tlc.wire.ActionSignature;
 import tern.checker.tlc.wire.OperatorRole;
 import tern.checker.value.ByteReader;
 import tern.checker.value.Value;
@@ -21,9 +21,11 @@ final class StepNamer {
   private final IdentityHashMap<ActionCall, List<ActionCall>> enclosing = new IdentityHashMap<>();
 
   private final Set<String> helpers;
+  private final Set<String> stepNames;
+  private final Map<String, ActionSignature> signatures;
 
-  /// Reads the roles of the operators, the operators around each of the spec's `actions`, and the
-  /// names of the helpers.
+  /// Reads the roles of the operators, the operators around each of the spec's `actions`, the names
+  /// of the helpers and of the steps, and the signatures of the actions.
   StepNamer(ByteReader in, List<ActionCall> actions) {
     for (int i = in.readCount(); i > 0; i--) {
       roles.put(in.readString(), OperatorRole.valueOf(in.readString()));
@@ -32,6 +34,12 @@ final class StepNamer {
       enclosing.put(action, in.readList(() -> new ActionCall(in.readString(), List.of())));
     }
     helpers = Set.copyOf(in.readList(in::readString));
+    stepNames = Set.copyOf(in.readList(() -> withoutInstance(in.readString())));
+    signatures = ActionSignature.read(in);
+  }
+
+  Map<String, ActionSignature> signatures() {
+    return signatures;
   }
 
   /// Returns the names of the actions that the [#actions] may call.
@@ -46,10 +54,7 @@ final class StepNamer {
 
   /// Returns the names that steps can have.
   Set<String> actions() {
-    return roles.keySet().stream()
-        .filter(it -> roles.get(it) != OperatorRole.GROUP)
-        .map(StepNamer::withoutInstance)
-        .collect(Collectors.toSet());
+    return stepNames;
   }
 
   /// Returns each way of taking these steps from the state `from`, under its name.
@@ -67,31 +72,39 @@ final class StepNamer {
     var to = step.step().state();
     var calls = new ArrayList<>(enclosing.getOrDefault(step.step().action(), List.of()));
     int main = calls.size() + chain.main();
+    int direct = calls.size() + chain.direct();
     calls.addAll(chain.calls());
-    int named = namingIndex(calls, main);
-    boolean stutters = roles.get(calls.get(named).name()) == OperatorRole.GROUP && to.equals(from);
-    return new NamedStep(calls, named, chain.mainCall(), to, step.withinConstraints(), stutters);
+    int named = namingIndex(calls.subList(0, direct), main);
+    boolean stutters = chain.written() == null && isGroup(calls.get(named)) && to.equals(from);
+    return new NamedStep(
+        calls,
+        named,
+        chain.mainCall(),
+        chain.written(),
+        chain.choices(),
+        to,
+        step.withinConstraints(),
+        stutters);
   }
 
-  /// Returns the index of the outermost action, or else of the innermost group that has steps.
+  /// Whether an operator only lists actions, so that no step is named after it.
+  private boolean isGroup(ActionCall call) {
+    var role = roles.getOrDefault(call.name(), OperatorRole.ACTION);
+    return role == OperatorRole.GROUP
+        || (role == OperatorRole.GROUP_WITH_STEPS && !stepNames.contains(call.name()));
+  }
+
   private int namingIndex(List<ActionCall> calls, int otherwise) {
-    int found = otherwise;
-    for (int i = 0; i < calls.size(); i++) {
-      var name = calls.get(i).name();
-      var role = roles.get(name);
-      if (role == OperatorRole.ACTION || role == OperatorRole.GROUP_WITH_STEPS) {
-        // The call I!Send of an instance is followed by its spelling for Java, Send.
-        boolean respelt = name.contains("!") && i + 1 < calls.size();
-        found = respelt ? i + 1 : i;
-      }
-      if (role == OperatorRole.ACTION) {
-        break;
-      }
+    int index = OperatorRole.namingIndex(calls.stream().map(ActionCall::name).toList(), roles);
+    if (index < 0) {
+      return otherwise;
     }
-    return found;
+    // The call I!Send of an instance is followed by its spelling for Java, Send.
+    boolean respelt = calls.get(index).name().contains("!") && index + 1 < calls.size();
+    return respelt ? index + 1 : index;
   }
 
-  private static String withoutInstance(String name) {
+  static String withoutInstance(String name) {
     return name.substring(name.lastIndexOf('!') + 1);
   }
 }

@@ -1,14 +1,13 @@
 package tern.checker.tlc;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
 import tern.checker.engine.usercode.Watchdog;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.GraphRequest;
-import tern.checker.tlc.wire.KnownBugSite;
 import tern.checker.tlc.wire.ReplyKind;
 import tern.checker.tlc.wire.RequestKind;
 import tern.checker.value.ByteReader;
@@ -25,8 +24,8 @@ public final class TlcRun implements AutoCloseable {
   private final Consumer<Progress> listener;
   private final @Nullable GraphListener graph;
   private final CompletableFuture<TlcResult> result = new CompletableFuture<>();
+  private final SpecDoubts doubts;
   private volatile boolean cancelled;
-  private volatile List<KnownBugSite> bugSites = List.of();
 
   /// Whether the child has been passed to `release`, so that this run must no longer close it.
   private boolean released;
@@ -42,6 +41,7 @@ public final class TlcRun implements AutoCloseable {
     this.release = release;
     this.listener = listener;
     this.graph = graph;
+    this.doubts = new SpecDoubts(child.jar());
   }
 
   /// Starts TLC and returns without waiting.
@@ -104,7 +104,13 @@ public final class TlcRun implements AutoCloseable {
         it.initial(),
         it.depth(),
         it.seconds(),
-        BugProbes.warnings(child.jar(), bugSites));
+        doubts.knownBugs());
+  }
+
+  /// Returns the doubts about the spec that the run has raised so far.
+  @Internal
+  public SpecDoubts doubts() {
+    return doubts;
   }
 
   /// Waits for the run to end and returns its verdict, without probing TLC for known bugs.
@@ -186,8 +192,8 @@ public final class TlcRun implements AutoCloseable {
         if (kind == ReplyKind.PROGRESS) {
           lastProgress = CheckReplies.readProgress(next);
           listener.accept(lastProgress);
-        } else if (kind == ReplyKind.BUG_SITES) {
-          bugSites = KnownBugSite.read(next);
+        } else if (kind == ReplyKind.DOUBTS) {
+          doubts.read(next);
         } else if (reader != null && !reader.read(kind, next)) {
           return partialResult(new Verdict.Cancelled());
         }

@@ -82,6 +82,21 @@ public final class Fields {
     return get(function, new Str(key));
   }
 
+  /// Returns a variable of a state by its name, or by a [#lastPart] that no other variable has.
+  public static Optional<Value> variable(Value state, String name) {
+    return get(state, name)
+        .or(() -> {
+          var found = names(state).stream().filter(it -> lastPart(it).equals(name)).toList();
+          return found.size() == 1 ? get(state, found.getFirst()) : Optional.empty();
+        });
+  }
+
+  /// Returns a name without Quint's qualifiers, such as `n` for `bank::core::n`.
+  public static String lastPart(String name) {
+    int last = name.lastIndexOf("::");
+    return last < 0 ? name : name.substring(last + 2);
+  }
+
   public static Value at(Value function, Value key) {
     return get(function, key)
         .orElseThrow(() -> new Misshapen("nothing at " + key + " in " + brief(function)));

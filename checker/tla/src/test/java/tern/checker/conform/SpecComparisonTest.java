@@ -385,7 +385,7 @@ final class SpecComparisonTest {
     assertEquals(
         List.of(
             "Warning: the class can fail fatally (Overflow), and the spec merely has no step there",
-            "Warning: TLC tries only some results of RandomElement, so the spec may have steps that were not compared: use \\E"),
+            "Warning: Count.tla:5: TLC tries only some results of RandomElement, so the spec may have steps that were not checked: use \\E"),
         SameGraph.require(failing, module).scope().notes());
   }
 

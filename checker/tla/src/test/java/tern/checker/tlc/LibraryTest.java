@@ -73,6 +73,17 @@ final class LibraryTest {
   }
 
   @Test
+  void anUnusedTlcExtIsNoObstacleAndAUsedOneNamesTheRemedy() throws IOException {
+    try (var spec = open("EXTENDS TLCExt\n" + STILL)) {
+      assertEquals(1, spec.initialStates().size());
+    }
+    var failure =
+        assertThrows(
+            TlcException.class, () -> open("EXTENDS TLCExt\n" + STILL + "T == Trace").close());
+    assertTrue(failure.toString().contains("name a current tla2tools.jar"), failure::toString);
+  }
+
+  @Test
   void aFalseAssumptionIsRefused() throws IOException {
     module("spec", "Base", "EXTENDS TLC\nAXIOM FALSE\nASSUME TLCSet(1, 0)\nASSUME 1 = 2");
     var failure = assertThrows(TlcException.class, () -> open("EXTENDS Base\n" + STILL).close());

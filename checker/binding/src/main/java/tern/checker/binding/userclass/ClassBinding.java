@@ -27,6 +27,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.Warning;
 import tern.checker.engine.diff.Change;
 import tern.checker.engine.usercode.Watchdog;
 import tern.checker.tlc.TlcJar;
@@ -160,6 +161,11 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
   @Override
   public List<String> leftOut() {
     return source.leftOut();
+  }
+
+  @Override
+  public List<Warning> doubts() {
+    return machine().map(it -> it.spec().doubts().warnings()).orElse(List.of());
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.TraceView;
@@ -178,7 +179,8 @@ final class ClassFuzzTarget implements FuzzTarget {
 
   @Override
   public List<Warning> warnings(Campaign campaign, boolean hasViolation) {
-    return fuzz.warnings(campaign, hasViolation);
+    return Stream.concat(fuzz.warnings(campaign, hasViolation).stream(), binding.doubts().stream())
+        .toList();
   }
 
   @Override

@@ -195,7 +195,8 @@ final class ClassReplayTarget implements ReplayTarget {
   }
 
   /// Returns `found`, followed by one step to each further state that `call` reaches under another
-  /// name. TLC and Tern 1.1 may name a spec's step after another of the actions that it calls.
+  /// name. TLC and earlier releases may name a spec's step after another of the actions that it
+  /// calls.
   private List<Extension> withOtherNames(
       SpecMachine machine, NamedCall call, List<Extension> found) {
     var from = (SpecState) candidates.getFirst().state();

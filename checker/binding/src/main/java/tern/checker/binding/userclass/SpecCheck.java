@@ -104,7 +104,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
         views.put(found.violation(), found.view());
       }
     });
-    machine.spec().service().warnings().forEach(it -> warnings.add(it.toString()));
+    binding.doubts().forEach(it -> warnings.add(it.text()));
     if (deadlocks) {
       warnings.add(
           "TLC would fail with this deadlock; say CHECK_DEADLOCK TRUE or FALSE in the .cfg file");

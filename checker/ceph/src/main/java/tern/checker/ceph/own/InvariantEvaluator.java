@@ -42,7 +42,7 @@ public final class InvariantEvaluator implements AutoCloseable {
         || !running.config().equals(config)) {
       close();
       running = new Running(properties, config, start(properties, config));
-      running.service().warnings().forEach(it -> noteOnce("warning: " + it));
+      running.service().doubts().warnings().forEach(it -> noteOnce("warning: " + it.text()));
     }
     return running.service();
   }

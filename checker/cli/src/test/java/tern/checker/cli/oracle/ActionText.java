@@ -22,21 +22,20 @@ final class ActionText {
 
   private final Machine machine;
   private final Action action;
+  private final ActionStyle style;
   private final RandomGenerator random;
   private boolean onlyListsCalls;
 
-  ActionText(Machine machine, Action action, RandomGenerator random) {
+  ActionText(Machine machine, Action action, ActionStyle style, RandomGenerator random) {
     this.machine = machine;
     this.action = action;
+    this.style = style;
     this.random = random;
   }
 
   /// Returns an operator's name with the parameters of an action, such as `Get(x, r)`.
   static String call(String name, Action action) {
-    var parameters = new ArrayList<String>();
-    parameters.addAll(action.hasInput ? List.of("x") : List.of());
-    parameters.addAll(action.hasResult ? List.of("r") : List.of());
-    return parameters.isEmpty() ? name : name + "(" + String.join(", ", parameters) + ")";
+    return ActionStyle.PLAIN.head(name, action);
   }
 
   /// Whether the [#definition] is a mere list of calls, which Tern may take for a part of `Next`.
@@ -46,8 +45,24 @@ final class ActionText {
 
   String definition() {
     var body = body();
+    var inputs = MachineSpec.values(random);
+    var head = style.head(action.name(), action) + " == ";
+    return switch (style) {
+      case CHOOSING -> head + "\\E x \\in %s : (%s) /\\ at' >= 0".formatted(inputs, body);
+      case CHOOSING_IN_HELPER -> {
+        var helper = style.head("Pick" + action, action);
+        yield "%s == \\E x \\in %s : (%s)\n%sat >= 0 /\\ %1$s"
+            .formatted(helper, inputs, body, head);
+      }
+      case OPERATOR_ARGUMENTS -> head + "F(at) \\in S /\\ (" + body + ")";
+      case REPLACED -> head + "at' = 9 /\\ box' = box\n" + plainDefinition("MC" + action, body);
+      default -> plainDefinition(action.name(), body);
+    };
+  }
+
+  private String plainDefinition(String name, String body) {
     var own = call("Do" + action, action);
-    var head = call(action.name(), action) + " == ";
+    var head = call(name, action) + " == ";
     return switch (random.nextInt(6)) {
       case 0 -> own + " == " + body + "\n" + head + own;
       case 1 -> head + "LET Local == " + body + " IN Local";
@@ -75,9 +90,10 @@ final class ActionText {
     if (edges.isEmpty()) {
       return "at < 0 /\\ " + Machine.pick(List.of("Stay", "Go(0)", "UNCHANGED vars"), random);
     }
-    int style = random.nextInt(5);
-    onlyListsCalls = style > 2;
-    return switch (style) {
+    int form = random.nextInt(5);
+    // Without parameters, a list of calls may also have guards.
+    onlyListsCalls = form > 2 || (form == 2 && !style.head("", action).contains("("));
+    return switch (form) {
       case 0 ->
           edges.stream()
               .map(it -> "IF %s THEN (%s) ELSE ".formatted(guard(it), effect(it)))

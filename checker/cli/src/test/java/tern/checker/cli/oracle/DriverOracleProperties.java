@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -17,7 +18,9 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple.Tuple1;
 import tern.checker.cli.oracle.Machine.Edge;
 import tern.checker.cli.oracle.Machine.Outcome;
+import tern.checker.value.Value;
 import tern.spec.Spec;
+import tern.tla.trace.Fields;
 
 /// Tests `Spec.cover` on random machines, each printed as TLA+ in a random style.
 @Tag("larger-when-exhaustive")
@@ -125,13 +128,18 @@ class DriverOracleProperties {
     }
   }
 
-  /// Returns an outcome with a wrong state, and one with a wrong result if the action has one.
+  /// Returns an outcome with a wrong state, one with a wrong result if the action has one, and that
+  /// of the other input, as if two messages had been swapped.
   private static List<Outcome> mistakes(Machine machine, Edge edge) {
     var right = machine.outcome(edge);
     var mistakes = new ArrayList<Outcome>();
     mistakes.add(new Outcome(right.result(), (right.to() + 1) % machine.states().size()));
     if (edge.action().hasResult) {
       mistakes.add(new Outcome(3 - right.result(), right.to()));
+    }
+    var swapped = new Edge(edge.from(), edge.action(), 3 - edge.input());
+    if (machine.edges().containsKey(swapped) && !machine.outcome(swapped).equals(right)) {
+      mistakes.add(machine.outcome(swapped));
     }
     return mistakes;
   }
@@ -149,12 +157,20 @@ class DriverOracleProperties {
         context);
   }
 
+  /// Requires that each edge can be replayed by its name, arguments and choice, and is shown so.
   private static void requireNamesOfActions(Spec spec, Machine machine, MachineSpec files) {
-    for (var edge : machine.edgesFrom(0)) {
-      var action = edge.action();
-      if (files.namesItsSteps(action)) {
-        var step = spec.behaviour(action + (action.hasInput ? "(" + edge.input() + ")" : ""));
-        assertEquals(action.name(), step.steps().getLast().action().name(), files::toString);
+    var routes = new HashMap<>(Map.of(0, ""));
+    for (var edge : machine.reachable()) {
+      var step = files.style(edge.action()).step(machine, edge);
+      var route = routes.get(edge.from()) + ", " + step;
+      routes.putIfAbsent(machine.outcome(edge).to(), route);
+      var behaviour = spec.behaviour(route);
+      var last = behaviour.steps().getLast();
+      assertEquals(Value.of(machine.outcome(edge).to()), Fields.field(last.state(), "at"));
+      if (files.namesItsSteps(edge.action())) {
+        assertTrue(
+            (", " + behaviour).endsWith(", " + step),
+            () -> behaviour + " does not end with " + step + "\n" + files);
       }
     }
   }

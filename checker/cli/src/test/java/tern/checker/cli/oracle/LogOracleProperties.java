@@ -57,9 +57,9 @@ class LogOracleProperties {
       try (var _ = spec.series()) { // keeps TLC running
         for (int i = 0; i < LOGS * (CHANGES + 1); i++) {
           boolean exact = i % 2 == 1;
-          var log = realLog(machine, new SplittableRandom(seed + i % LOGS), exact);
+          var log = realLog(machine, files, new SplittableRandom(seed + i % LOGS), exact);
           if (i >= 2 * LOGS) {
-            Machine.pick(changes(machine, log, random), random).run();
+            Machine.pick(changes(machine, files, log, random), random).run();
           }
           var expected = new Reference(machine, forbidden, exact).verdict(log);
           var text = String.join("\n", log.stream().map(JsonNode::toString).toList());
@@ -90,15 +90,19 @@ class LogOracleProperties {
   }
 
   /// Returns a random part of the actions, parameters and states of a random behaviour.
-  private static List<ObjectNode> realLog(Machine machine, RandomGenerator random, boolean exact) {
+  private static List<ObjectNode> realLog(
+      Machine machine, MachineSpec files, RandomGenerator random, boolean exact) {
     var log = new ArrayList<ObjectNode>();
     for (int at = 0; log.size() < 5 && !machine.edgesFrom(at).isEmpty(); ) {
       var edge = Machine.pick(machine.edgesFrom(at), random);
       at = machine.outcome(edge).to();
       var line = JSON.createObjectNode();
       if (log.isEmpty() || random.nextInt(3) > 0) {
-        line.put("action", edge.action().name())
-            .set("params", part(parameters(machine, edge), random));
+        var parameters = part(parameters(machine, edge), random);
+        if (files.style(edge.action()).chooses()) {
+          parameters.remove("x");
+        }
+        line.put("action", edge.action().name()).set("params", parameters);
       }
       var state = part(state(machine, at), random);
       if (!exact && state.get("box") instanceof ObjectNode box) {
@@ -128,13 +132,17 @@ class LogOracleProperties {
 
   /// Returns the ways to change or remove one value of a log.
   private static List<Runnable> changes(
-      Machine machine, List<ObjectNode> log, RandomGenerator random) {
+      Machine machine, MachineSpec files, List<ObjectNode> log, RandomGenerator random) {
     var other = JSON.readTree(Machine.pick(OTHERS, random));
     var changes = new ArrayList<Runnable>();
     for (var line : log) {
       if (line.has("action")) {
         var own = Action.valueOf(line.get("action").asString());
-        var twins = machine.actions().stream().filter(own::hasParametersOf).toList();
+        var twins =
+            machine.actions().stream()
+                .filter(own::hasParametersOf)
+                .filter(it -> it == own || !files.style(it).chooses())
+                .toList();
         changes.add(() -> line.put("action", Machine.pick(twins, random).name()));
         addChanges(line.get("params"), other, changes::add);
       }

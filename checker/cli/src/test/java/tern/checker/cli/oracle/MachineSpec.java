@@ -7,10 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import tern.checker.cli.oracle.Machine.Action;
 import tern.checker.cli.oracle.Machine.Box;
 import tern.tla.support.Cleanup;
@@ -25,6 +29,11 @@ public final class MachineSpec implements AutoCloseable {
   private final RandomGenerator random;
   private final Path directory = Cleanup.temporaryDirectory();
   private final Set<Action> lists = EnumSet.noneOf(Action.class);
+  private final Map<Action, ActionStyle> styles = new EnumMap<>(Action.class);
+
+  /// The substitutions that every configuration needs.
+  private final List<String> replacements = new ArrayList<>();
+
   private final StringBuilder text = new StringBuilder();
 
   /// Writes the spec's modules. The root module defines `Init`, `Next` and `vars`.
@@ -34,10 +43,12 @@ public final class MachineSpec implements AutoCloseable {
       throws IOException {
     this.machine = machine;
     this.random = random;
+    int layout = random.nextInt(8);
+    machine.actions().forEach(it -> styles.put(it, style(it, /* hasInstance= */ layout < 4)));
     var core = core();
     var vars = VARS + "Init == C!Init\n";
     var root =
-        switch (random.nextInt(8)) {
+        switch (layout) {
           case 0 -> "INSTANCE Core\n" + VARS + next("");
           case 1 -> "C == INSTANCE Core\n" + vars + next("C!");
           case 2 -> "C == INSTANCE Core\n" + vars + wrappers() + next("");
@@ -59,9 +70,27 @@ public final class MachineSpec implements AutoCloseable {
 
   /// Writes the configuration.
   public MachineSpec configure(String config) throws IOException {
-    Files.writeString(directory.resolve("Root.cfg"), config);
-    text.append(config);
+    var whole =
+        replacements.stream().map(it -> "CONSTANT " + it + "\n").collect(joining()) + config;
+    Files.writeString(directory.resolve("Root.cfg"), whole);
+    text.append(whole);
     return this;
+  }
+
+  ActionStyle style(Action action) {
+    return Objects.requireNonNull(styles.get(action));
+  }
+
+  private ActionStyle style(Action action, boolean hasInstance) {
+    boolean delegates =
+        machine.delegations().stream()
+            .anyMatch(it -> it.action() == action || it.target() == action);
+    var suitable =
+        Stream.of(ActionStyle.values())
+            .filter(it -> it.suits(action) && !(delegates && it.changesParameters()))
+            .filter(it -> !hasInstance || it != ActionStyle.REPLACED)
+            .toList();
+    return random.nextInt(4) == 0 ? ActionStyle.PLAIN : Machine.pick(suitable, random);
   }
 
   /// Whether Tern must name the steps of an action after it.
@@ -82,10 +111,13 @@ public final class MachineSpec implements AutoCloseable {
     lines.add("Init == at = 0 /\\ box = Boxes[1]");
     lines.add("Go(t) == at' = t /\\ box' = Boxes[t + 1]\n" + ActionText.HELPERS);
     for (var action : machine.actions()) {
-      var printed = new ActionText(machine, action, random);
+      var printed = new ActionText(machine, action, style(action), random);
       lines.add(printed.definition());
       if (printed.onlyListsCalls()) {
         lists.add(action);
+      }
+      if (style(action) == ActionStyle.REPLACED) {
+        replacements.add(action + " <- MC" + action);
       }
     }
     return String.join("\n", lines) + "\n";
@@ -104,28 +136,30 @@ public final class MachineSpec implements AutoCloseable {
 
   private String wrappers() {
     return machine.actions().stream()
-        .map(it -> ActionText.call(it.name(), it))
-        .map(call -> call + " == C!" + call + "\n")
+        .map(it -> style(it).head(it.name(), it))
+        .map(head -> head + " == C!" + head.replace("F(_)", "F") + "\n")
         .collect(joining());
   }
 
   /// Returns `Next`, with any operators that group its actions.
   private String next(String prefix) {
-    var groups = new StringBuilder();
+    var groups = new StringBuilder(ActionStyle.OPERATORS);
     var disjuncts = new ArrayList<String>();
     var shared = new ArrayList<String>();
     var grouped = new ArrayList<String>();
     for (var action : machine.actions()) {
-      var call = ActionText.call(prefix + action, action);
-      var withResult = action.hasResult ? "(\\E r \\in %s : %s)".formatted(values(), call) : call;
-      switch (random.nextInt(4)) {
-        case 0 -> shared.add(withResult);
+      var call = style(action).call(prefix + action, action);
+      var withResult =
+          action.hasResult ? "(\\E r \\in %s : %s)".formatted(values(random), call) : call;
+      switch (random.nextInt(5)) {
+        case 0 -> (style(action).needsInput(action) ? shared : disjuncts).add(withResult);
         case 1 -> grouped.add(withInput(action, withResult));
+        case 2 -> grouped.add(withInput(action, "(at >= 0 /\\ " + withResult + ")"));
         default -> disjuncts.add(withInput(action, withResult));
       }
     }
     if (!shared.isEmpty()) {
-      disjuncts.add("(\\E x \\in %s : %s)".formatted(values(), String.join(" \\/ ", shared)));
+      disjuncts.add("(\\E x \\in %s : %s)".formatted(values(random), String.join(" \\/ ", shared)));
     }
     if (!grouped.isEmpty()) {
       groups.append("Others == ").append(String.join(" \\/ ", grouped)).append("\n");
@@ -133,6 +167,11 @@ public final class MachineSpec implements AutoCloseable {
       // A group that shares an action with another one counts as an action.
       lists.addAll(
           machine.delegations().isEmpty() && grouped.size() > 1 ? List.of() : machine.actions());
+    }
+    if (!replacements.isEmpty()) {
+      groups.append("Gone == at' = 9 /\\ box' = box\nNever == FALSE\n");
+      replacements.add("Gone <- Never");
+      disjuncts.add("Gone");
     }
     if (random.nextInt(3) == 0) {
       disjuncts.add(
@@ -146,11 +185,13 @@ public final class MachineSpec implements AutoCloseable {
   }
 
   private String withInput(Action action, String formula) {
-    return action.hasInput ? "(\\E x \\in %s : %s)".formatted(values(), formula) : formula;
+    return style(action).needsInput(action)
+        ? "(\\E x \\in %s : %s)".formatted(values(random), formula)
+        : formula;
   }
 
   /// Returns the set of inputs or results, which TLC cannot split at if it depends on the state.
-  private String values() {
+  static String values(RandomGenerator random) {
     return random.nextInt(3) == 0 ? "{v \\in 1..2 : at >= 0}" : "1..2";
   }
 

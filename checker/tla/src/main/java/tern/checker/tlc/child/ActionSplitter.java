@@ -10,6 +10,7 @@ import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.tool.Action;
@@ -32,7 +33,7 @@ import util.Assert.TLCRuntimeException;
 /// TLC's own splitting continues into the bodies of these actions, so TLC names a step after the
 /// innermost operator that is called. Both ways of splitting give the same successor states.
 final class ActionSplitter {
-  private static final String NEXT = "Next";
+  static final String NEXT = "Next";
 
   private final ITool tool;
   private final List<NamedAction> actions = new ArrayList<>();
@@ -45,7 +46,8 @@ final class ActionSplitter {
     ActionSplitter splitter = new ActionSplitter(tool);
     Action next = tool.getNextStateSpec();
     if (next != null) {
-      Scope top = new Scope(next.con, next.con, next.getOpDef(), List.of());
+      Branch start = Branch.START.calling(Call.ofRelation(name(next.getOpDef())));
+      Scope top = new Scope(next.con, next.con, next.getOpDef(), List.of(), start);
       boolean isNamed = next.getOpDef() != null && Formulas.isAction(next.getOpDef());
       splitter.split(next.pred, isNamed ? top.in(next.getOpDef()) : top);
     }
@@ -60,19 +62,31 @@ final class ActionSplitter {
   ///   list is faster
   /// @param inside the enclosing operator, or null if there is none
   /// @param enclosing the names of the operators that have been split, apart from `Next`
+  /// @param path the calls and choices so far
   private record Scope(
-      Context bound, Context outside, @Nullable OpDefNode inside, List<String> enclosing) {
+      Context bound,
+      Context outside,
+      @Nullable OpDefNode inside,
+      List<String> enclosing,
+      Branch path) {
     Scope let() {
-      return new Scope(bound, bound, inside, enclosing);
+      return new Scope(bound, bound, inside, enclosing, path);
     }
 
-    Scope exists(Context binding) {
-      return new Scope(binding, outside, inside, enclosing);
+    Scope exists(OpApplNode exists, Context binding) {
+      var chosen = path.choosing(exists, binding, path.calls());
+      return new Scope(binding, outside, inside, enclosing, chosen);
+    }
+
+    Scope calling(OpDefNode operator, OpApplNode call) {
+      var called = path.calling(Call.of(operator, call, bound));
+      return new Scope(bound, outside, inside, enclosing, called);
     }
 
     Scope in(OpDefNode operator) {
       var names = Stream.concat(enclosing.stream(), Stream.of(name(operator)));
-      return new Scope(bound, outside, operator, names.filter(it -> !it.equals(NEXT)).toList());
+      var named = names.filter(it -> !it.equals(NEXT)).toList();
+      return new Scope(bound, outside, operator, named, path);
     }
   }
 
@@ -103,9 +117,9 @@ final class ActionSplitter {
       addUnsplit(call, scope);
     } else if (operator.getArity() == 0
         && (isDisjunction(operator.getBody()) || isOnlyAction(operator))) {
-      split(operator.getBody(), scope.in(operator));
+      split(operator.getBody(), scope.calling(operator, call).in(operator));
     } else {
-      addCall(call, scope, operator);
+      addCall(call, scope.calling(operator, call), operator);
     }
   }
 
@@ -122,11 +136,11 @@ final class ActionSplitter {
       addUnsplit(exists, scope);
       return;
     }
-    bindings.forEach(binding -> split(exists.getArgs()[0], scope.exists(binding)));
+    bindings.forEach(binding -> split(exists.getArgs()[0], scope.exists(exists, binding)));
   }
 
-  /// Adds an operator call as an action. If all its arguments are constant, they are evaluated here
-  /// and become the action's parameters.
+  /// Adds an operator call as an action. If all its arguments are constant values that a state
+  /// could hold, they are evaluated here and become the action's parameters.
   private void addCall(OpApplNode call, Scope scope, OpDefNode operator) {
     String name = operator.getName().toString();
     FormalParamNode[] formals = operator.getParams();
@@ -134,16 +148,31 @@ final class ActionSplitter {
     List<IValue> parameters = new ArrayList<>();
     Context bound = scope.outside();
     for (int i = 0; i < arguments.length; i++) {
-      if (arguments[i].getLevel() != LevelConstants.ConstantLevel) {
+      IValue value = constantValue(arguments[i], scope);
+      if (value == null) {
         add(name, List.of(), new Action(call, scope.bound(), operator), scope);
         return;
       }
-      IValue value = tool.eval(arguments[i], scope.bound(), TLCState.Empty);
-      value.deepNormalize();
       parameters.add(value);
       bound = bound.cons(formals[i], value);
     }
     add(name, parameters, new Action(operator.getBody(), bound, operator), scope);
+  }
+
+  /// Returns the value of an argument; null for an operator, an infinite set or a state function.
+  private @Nullable IValue constantValue(ExprOrOpArgNode argument, Scope scope) {
+    if (argument.getLevel() != LevelConstants.ConstantLevel || argument instanceof OpArgNode) {
+      return null;
+    }
+    try {
+      // The level of a * b is constant even if b is a variable, and then this evaluation fails.
+      IValue value = tool.eval(argument, scope.bound(), TLCState.Empty);
+      value.deepNormalize();
+      value.fingerPrint(0); // fails unless a state could hold the value
+      return value;
+    } catch (RuntimeException ignored) {
+      return null;
+    }
   }
 
   private void addUnsplit(SemanticNode node, Scope scope) {
@@ -153,7 +182,7 @@ final class ActionSplitter {
 
   private void add(String name, List<IValue> parameters, Action action, Scope scope) {
     List<String> enclosing = scope.enclosing().stream().filter(it -> !it.equals(name)).toList();
-    actions.add(new NamedAction(name, parameters, action, enclosing));
+    actions.add(new NamedAction(name, parameters, action, enclosing, scope.path()));
   }
 
   /// Returns the name of a disjunct that stands directly in this operator, or in none.

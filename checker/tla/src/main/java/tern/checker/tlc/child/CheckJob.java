@@ -156,7 +156,11 @@ final class CheckJob {
       throw unreadable();
     }
     if (writer == null || !writer.hasBegun()) {
-      frames.send(KnownBugScanner.frame(tool, location, List.of()));
+      frames.send(DoubtFinder.frame(tool, location, List.of()));
+    }
+    var warnings = DoubtFinder.frameOfNewWarnings();
+    if (warnings.isPresent()) {
+      frames.send(warnings.get());
     }
     ByteWriter out = new ByteWriter();
     out.writeByte(ReplyKind.RESULT);

@@ -78,7 +78,10 @@ record CheckReport(int code, ITool tool, boolean nestsActions) {
   /// Returns TLC's own error message as a fault.
   private Fault reportedFault() {
     int about = code == EC.NO_ERROR ? EC.TLC_FEATURE_UNSUPPORTED_LIVENESS_SYMMETRY : code;
-    String text = TlcErrors.simplify(Messages.text(about));
+    String text =
+        about == EC.TLC_STATES_AND_NO_NEXT_ACTION
+            ? DoubtFinder.NO_ACTION
+            : TlcErrors.simplify(Messages.text(about));
     Kind faultKind =
         switch (about) {
           case EC.TLC_ASSUMPTION_FALSE -> Kind.ASSUMPTION;

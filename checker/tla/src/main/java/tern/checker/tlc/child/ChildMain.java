@@ -76,6 +76,7 @@ public final class ChildMain {
       int request = job.readByte();
       SpecLocation location = SpecLocation.read(job);
       ModelValues.forget();
+      CommunityOperators.installIfDropped(location);
       if (request == RequestKind.CHECK) {
         check(frames, location, job).run();
       } else {

@@ -3,17 +3,35 @@ package tern.checker.tlc.child;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.wire.Doubt;
+import tlc2.output.EC;
 
-/// TLC's standard output. It discards everything except the last errors, which explain a failure
-/// for which TLC returns no error code.
+/// TLC's standard output. It discards everything except the warnings, and the last errors, which
+/// explain a failure for which TLC returns no error code.
 final class Console extends PrintStream {
   private static final String ERROR = "Error: ";
   private static final int KEPT = 2;
   private static final Deque<String> ERRORS = new ConcurrentLinkedDeque<>();
+
+  /// Matches a warning of TLC or of its parser, without the advice on TLC's options.
+  private static final Pattern WARNING =
+      Pattern.compile("(?s)(?:Warning|!! WARNING): (.*?)\\.?\\s*(?:\\(Use the -nowarning.*)?");
+
+  /// The warnings about Tern's own options, or that [DoubtFinder] words better.
+  private static final Set<Integer> IGNORED =
+      Set.of(EC.TLC_ENVIRONMENT_JVM_GC, EC.TLC_FEATURE_LIVENESS_CONSTRAINTS);
+
+  private static final Queue<String> WARNINGS = new ConcurrentLinkedQueue<>();
 
   Console() {
     super(OutputStream.nullOutputStream(), /* autoFlush= */ false, StandardCharsets.UTF_8);
@@ -28,6 +46,20 @@ final class Console extends PrintStream {
         ERRORS.pollFirst();
       }
     }
+    var warning = WARNING.matcher(String.valueOf(message));
+    if (warning.matches() && !IGNORED.contains(Messages.takeLastCode())) {
+      String text = warning.group(1).replaceAll("\\s+", " ");
+      WARNINGS.add(text.replace(" filename since ", " have changed since ")); // a slip in TLC
+    }
+  }
+
+  /// Returns the warnings since the last call. TLC prints each only once.
+  static List<Doubt> takeWarnings() {
+    List<Doubt> taken = new ArrayList<>();
+    for (String text = WARNINGS.poll(); text != null; text = WARNINGS.poll()) {
+      taken.add(new Doubt(Doubt.Kind.TLC_WARNING, /* subject= */ "", "TLC warns: " + text));
+    }
+    return taken;
   }
 
   /// Returns the last errors since [#forget], on one line.

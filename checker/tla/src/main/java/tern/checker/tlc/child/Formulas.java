@@ -1,20 +1,41 @@
 package tern.checker.tlc.child;
 
+import static java.util.stream.Collectors.joining;
+
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.LevelNode;
 import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.Subst;
 import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
+import tla2sany.st.TreeNode;
 import tlc2.tool.ITool;
 import tlc2.tool.ToolGlobals;
 import tlc2.util.Context;
+import tlc2.value.impl.LazyValue;
 
 /// Queries on the formulas in TLC's semantic tree.
 final class Formulas {
+  /// The built-in operators that combine actions. A `pair` is an arm of a `CASE`.
+  static final Set<Integer> CONNECTIVES =
+      Set.of(
+          ToolGlobals.OPCODE_cl,
+          ToolGlobals.OPCODE_land,
+          ToolGlobals.OPCODE_dl,
+          ToolGlobals.OPCODE_lor,
+          ToolGlobals.OPCODE_be,
+          ToolGlobals.OPCODE_ite,
+          ToolGlobals.OPCODE_case,
+          ToolGlobals.OPCODE_pair);
+
   private Formulas() {}
 
   /// Returns the bindings `bound`, extended by the substitutions of an `INSTANCE`.
@@ -46,6 +67,64 @@ final class Formulas {
       case ToolGlobals.OPCODE_eq -> isAction(call.getArgs()[1]);
       default -> false;
     };
+  }
+
+  /// Whether an argument of `call` is an action operator, or a formula that calls one.
+  static boolean wrapsAction(OpApplNode call) {
+    if (SpecTree.opcode(call) == SpecTree.NOT_BUILT_IN) {
+      for (SemanticNode argument : call.getArgs()) {
+        if (callsAction(argument)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean callsAction(@Nullable SemanticNode node) {
+    if (node == null || !isAction(node)) {
+      return false;
+    }
+    return switch (node) {
+      case OpArgNode unused -> true;
+      case LetInNode let -> callsAction(let.getBody());
+      case OpApplNode call when CONNECTIVES.contains(SpecTree.opcode(call)) ->
+          Stream.of(call.getArgs()).anyMatch(Formulas::callsAction);
+      case OpApplNode call ->
+          SpecTree.opcode(call) == SpecTree.NOT_BUILT_IN
+              && (isAction(call.getOperator()) || wrapsAction(call));
+      default -> false;
+    };
+  }
+
+  /// Returns the names that a quantifier binds, in the order of its text.
+  static Stream<FormalParamNode> boundNames(OpApplNode quantifier) {
+    return Stream.of(quantifier.getBdedQuantSymbolLists()).flatMap(Stream::of);
+  }
+
+  /// Returns an expression as it is written, with a space between any two tokens.
+  static String text(SemanticNode expression) {
+    return tokens(expression.getTreeNode()).collect(joining(" "));
+  }
+
+  private static Stream<String> tokens(TreeNode node) {
+    return node.heirs().length > 0
+        ? Stream.of(node.heirs()).flatMap(Formulas::tokens)
+        : Stream.of(node.getImage()).filter(it -> !it.startsWith("N_")); // an empty production
+  }
+
+  /// Whether a formula is an action, given the arguments for its parameters in `bound`.
+  static boolean isAction(SemanticNode node, Context bound) {
+    if (isAction(node)) {
+      return true;
+    }
+    return node instanceof LevelNode leveled
+        && leveled.getLevelParams().stream()
+            .map(bound::lookup)
+            .anyMatch(it ->
+                it instanceof LazyValue argument
+                    ? isAction(argument.expr, argument.con)
+                    : it instanceof OpDefNode operator && isAction(operator));
   }
 
   /// Whether a formula or an operator has primed variables, but is not temporal.

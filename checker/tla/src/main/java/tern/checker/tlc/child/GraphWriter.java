@@ -188,7 +188,7 @@ final class GraphWriter implements InvocationHandler {
     }
     specInfo = SpecInfo.of(TLCGlobals.mainChecker.tool, request);
     LoadedSpec spec = specInfo.spec();
-    send(KnownBugScanner.frame(spec.tool(), location, request.predicates()));
+    send(DoubtFinder.frame(spec.tool(), location, request.predicates()));
     beginFrame(ReplyKind.BEGINNING);
     spec.writeSignature(frame);
     spec.writeOutline(frame);

@@ -2,25 +2,13 @@ package tern.checker.tlc.child;
 
 import static tern.checker.tlc.child.SpecTree.opcode;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.tlc.wire.KnownBug;
 import tern.checker.tlc.wire.KnownBugSite;
-import tern.checker.tlc.wire.ReplyKind;
-import tern.checker.tlc.wire.SpecLocation;
-import tern.checker.value.ByteWriter;
-import tern.tla.UserError;
-import tern.tla.config.ConfigFile;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.LevelNode;
 import tla2sany.semantic.OpApplNode;
@@ -44,6 +32,8 @@ final class KnownBugScanner {
   /// The standard operators that take an operator.
   private static final Set<String> WITH_OPERATOR = Set.of("SelectSeq", "SortSeq", "BagOfAll");
 
+  private static final Set<String> PRINTING = Set.of("Print", "PrintT");
+
   /// Each strong fairness condition doubles a count that TLC keeps in an `int`.
   private static final int MAX_STRONG_FAIRNESS = 30;
 
@@ -56,55 +46,23 @@ final class KnownBugScanner {
   private final Set<SemanticNode> functionSets;
   private final Set<SemanticNode> sequenceSets;
 
+  /// The expressions whose value may be a result of `@@`.
+  private final Set<SemanticNode> merged;
+
   private final Set<KnownBugSite> found = new HashSet<>();
 
-  private KnownBugScanner(ITool tool, SpecTree tree) {
+  KnownBugScanner(ITool tool, SpecTree tree, ValueFlow flow) {
     this.tool = tool;
     this.tree = tree;
-    ValueFlow flow = new ValueFlow(tree);
     this.lazy = flow.lazyUpdates();
     this.tuples = flow.from(tree.callsOf(ToolGlobals.OPCODE_tup));
     this.functionSets = flow.from(tree.callsOf(ToolGlobals.OPCODE_sof));
-    this.sequenceSets =
-        flow.from(
-            tree.callsOf(SpecTree.NOT_BUILT_IN)
-                .filter(call -> standardName(call).filter("Seq"::equals).isPresent()));
+    this.sequenceSets = flow.from(tree.callsOfNative("Seq"));
+    this.merged = flow.storedFrom(tree.callsOfNative("@@"));
   }
 
-  /// Returns the sites in the assumptions, and in the definitions that the configuration or
-  /// `predicates` use, sorted by position.
-  static List<KnownBugSite> of(ITool tool, SpecLocation location, List<String> predicates) {
-    Predicate<String> named = mentions(location).or(predicates::contains);
-    List<SemanticNode> roots = new ArrayList<>(List.of(tool.getAssumptions()));
-    for (OpDefNode operator : LoadedSpec.processor(tool).getRootModule().getOpDefs()) {
-      if (named.test(operator.getName().toString())) {
-        roots.add(operator.getBody());
-      }
-    }
-    return new KnownBugScanner(tool, new SpecTree(tool, roots)).scan();
-  }
-
-  /// Returns a [ReplyKind#BUG_SITES] frame with the result of [#of].
-  static ByteWriter frame(ITool tool, SpecLocation location, List<String> predicates) {
-    ByteWriter out = new ByteWriter();
-    out.writeByte(ReplyKind.BUG_SITES);
-    KnownBugSite.write(of(tool, location, predicates), out);
-    return out;
-  }
-
-  /// Returns a test of whether the configuration mentions a name.
-  private static Predicate<String> mentions(SpecLocation location) {
-    try {
-      String file = location.config() + ".cfg";
-      return new ConfigFile(line -> file, Files.readString(Path.of(file)))::mentions;
-    } catch (UserError ignored) {
-      return name -> true; // TLC has accepted the file, so any definition may be in use
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
-  }
-
-  private List<KnownBugSite> scan() {
+  /// Returns the sites, sorted by position.
+  List<KnownBugSite> scan() {
     tree.calls().forEach(this::inspect);
     for (Action conjunct : tool.getTemporals()) {
       if (conjunct.pred instanceof OpApplNode call
@@ -125,7 +83,7 @@ final class KnownBugScanner {
     var arguments = call.getArgs();
     switch (opcode(call)) {
       case SpecTree.NOT_BUILT_IN ->
-          standardName(call).ifPresent(name -> inspectStandard(name, call));
+          tree.nativeName(call).ifPresent(name -> inspectStandard(name, call));
       case ToolGlobals.OPCODE_eq, ToolGlobals.OPCODE_noteq -> inspectEquation(call);
       case ToolGlobals.OPCODE_in, ToolGlobals.OPCODE_notin -> {
         if (lazy.contains(arguments[0]) && sequenceSets.contains(arguments[1])) {
@@ -168,6 +126,16 @@ final class KnownBugScanner {
         && isInEnabledOrFairness(call)) {
       add(KnownBug.PRIMED_LAMBDA, call);
     }
+    if (PRINTING.contains(name)
+        && tree.below(List.of(arguments)).stream().anyMatch(this::isNewlyMerged)) {
+      add(KnownBug.PRINTED_MERGE, call);
+    }
+  }
+
+  /// Whether an expression may be a result of `@@` that is not yet part of a state.
+  private boolean isNewlyMerged(SemanticNode node) {
+    return merged.contains(node)
+        && !(node instanceof OpApplNode call && ValueFlow.isDeclared(call));
   }
 
   private boolean isInInstance(OpApplNode call) {
@@ -188,13 +156,6 @@ final class KnownBugScanner {
     if (Stream.of(sides).allMatch(functionSets::contains)) {
       add(KnownBug.FUNCTION_SETS, call);
     }
-  }
-
-  /// Returns the name of the operator if TLC implements it in Java.
-  private Optional<String> standardName(OpApplNode call) {
-    return call.getOperator() instanceof OpDefNode operator && tree.isNative(operator)
-        ? Optional.of(operator.getSource().getName().toString())
-        : Optional.empty();
   }
 
   /// Whether a formula is constant. A parameter has the level of a constant, but may stand for

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.wire.ActionSignature;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Fault.Kind;
 import tern.checker.tlc.wire.ReplyKind;
@@ -180,10 +181,10 @@ final class LoadedSpec {
     actions.forEach(action -> action.write(out, encoder));
   }
 
-  /// Writes the roles of the operators in the next-state relation, those around each action, and
-  /// the names of the helpers.
+  /// Writes the roles of the operators in the next-state relation, those around each action, the
+  /// names of the helpers and of the steps, and the signatures of the actions.
   void writeRoles(ByteWriter out) {
-    var roles = roles().byName();
+    var roles = roles().listed();
     out.writeCount(roles.size());
     roles.forEach((name, role) -> {
       out.writeString(name);
@@ -196,6 +197,9 @@ final class LoadedSpec {
     Set<String> helpers = InnerActions.helpers(this);
     out.writeCount(helpers.size());
     helpers.forEach(out::writeString);
+    out.writeCount(roles().stepNames().size());
+    roles().stepNames().forEach(out::writeString);
+    ActionSignature.write(new ChoiceNames(tool).signatures(), out);
   }
 
   /// Writes the operators of the root module, the names that steps can have, and whether the

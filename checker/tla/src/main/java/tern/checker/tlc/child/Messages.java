@@ -15,6 +15,7 @@ import tlc2.tool.TLCStateInfo;
 /// parsed.
 final class Messages {
   private static final Queue<Message> RECORDED = new ConcurrentLinkedQueue<>();
+  private static final ThreadLocal<Integer> LAST_CODE = ThreadLocal.withInitial(() -> EC.NO_ERROR);
 
   // The indexes of the parameters of the message TLC_STATS.
   private static final int GENERATED = 0;
@@ -38,6 +39,10 @@ final class Messages {
   }
 
   static void add(int code, @Nullable Object @Nullable [] parameters) {
+    LAST_CODE.set(code);
+    if (code == EC.TLC_UNCHANGED_VARIABLE_CHANGED) {
+      return; // TLC reports this in every state, and the Console keeps it once
+    }
     List<Object> present = new ArrayList<>();
     if (parameters != null) {
       for (Object each : parameters) {
@@ -45,6 +50,13 @@ final class Messages {
       }
     }
     RECORDED.add(new Message(code, List.copyOf(present)));
+  }
+
+  /// Returns the code of the message that this thread is about to print, and forgets it.
+  static int takeLastCode() {
+    int code = LAST_CODE.get();
+    LAST_CODE.remove();
+    return code;
   }
 
   private static Stream<Message> with(int code) {

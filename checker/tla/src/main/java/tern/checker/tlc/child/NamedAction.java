@@ -12,7 +12,19 @@ import tlc2.value.IValue;
 ///
 /// @param parameters the values of the parameters, in declaration order
 /// @param enclosing the parameterless operators that were split to reach it, outermost first
-record NamedAction(String name, List<IValue> parameters, Action action, List<String> enclosing) {
+/// @param origin the calls and choices that lead to it from the next-state relation
+record NamedAction(
+    String name, List<IValue> parameters, Action action, List<String> enclosing, Branch origin) {
+
+  /// Returns a call that is made inside this action.
+  NamedAction inner(String operator, List<IValue> arguments) {
+    return new NamedAction(operator, arguments, action, List.of(), Branch.START);
+  }
+
+  /// Whether both calls have the same name and number of parameters.
+  boolean hasSignatureOf(NamedAction other) {
+    return name.equals(other.name) && parameters.size() == other.parameters.size();
+  }
 
   void write(ByteWriter out, TlcEncoder encoder) {
     out.writeString(name);

@@ -3,7 +3,6 @@ package tern.checker.tlc.child;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import tern.checker.tlc.child.Branches.Call;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
@@ -72,7 +71,7 @@ final class PieceSplitter {
         IContextEnumerator all =
             tool.contexts(call, bound, from, TLCState.Empty, EvalControl.Clear);
         for (Context next = all.nextElement(); next != null; next = all.nextElement()) {
-          split(piece.part(arguments[0], next));
+          split(inner.keepsChoices() ? piece.choosing(call, next) : piece.part(arguments[0], next));
         }
       }
       default -> pieces.add(piece);
@@ -92,11 +91,13 @@ final class PieceSplitter {
     split(new Piece(piece.outer(), operator.getBody(), inside, path, piece.frame()));
   }
 
-  /// Enters the only conjunct that calls actions, as in `Next == (A \/ B) /\ history' = ...`.
+  /// Enters the only conjunct that needs a search, as in `Next == (A \/ B) /\ history' = ...`.
   private void splitConjunction(Piece piece, OpApplNode call) {
     ExprOrOpArgNode[] conjuncts = call.getArgs();
     int[] calling =
-        IntStream.range(0, conjuncts.length).filter(i -> inner.hasCalls(conjuncts[i])).toArray();
+        IntStream.range(0, conjuncts.length)
+            .filter(i -> inner.needsSearch(piece, conjuncts[i]))
+            .toArray();
     if (calling.length != 1) {
       pieces.add(piece);
       return;

@@ -7,10 +7,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// Generates stand-ins for the libraries of the TLA+ proof system. A stand-in extends the modules
-/// that the library extends, and declares the operators that the statement of a theorem may use.
-/// Evaluating such an operator is an error, so a stand-in never contributes a value.
+/// Generates stand-ins for the libraries of the TLA+ proof system, and for [#TLC_EXT]. A stand-in
+/// extends the modules that the library extends, and declares the operators that the statement of a
+/// theorem may use. Evaluating such an operator is an error, so a stand-in never contributes a
+/// value.
 final class ProofLibraries {
+  /// A standard module that the bundled TLC lacks. Many specs extend it without using it.
+  static final String TLC_EXT = "TLCExt";
+
   // The kinds of parameter, each as the text that follows the parameter's name.
   private static final String VALUE = "";
   private static final String UNARY = "(_)";
@@ -19,6 +23,7 @@ final class ProofLibraries {
   private static final List<Library> LIBRARIES =
       List.of(
           library("TLAPS", List.of()),
+          library(TLC_EXT, List.of()),
           library(
               "NaturalsInduction",
               List.of("Integers"),

@@ -131,12 +131,25 @@ final class Sany {
     List<String> lines = new ArrayList<>();
     lines.add(first.message());
     messages.stream().skip(1).map(message -> fault(message).toString()).forEach(lines::add);
-    if (first.message().startsWith("Unknown operator") && !resolver.standIns().isEmpty()) {
-      lines.add(
-          "If the name comes from %s, add the real module to the library: Tern used a stand-in."
-              .formatted(String.join(" or ", resolver.standIns())));
+    if (first.message().startsWith("Unknown operator")) {
+      lines.addAll(adviceOnStandIns());
     }
     return new Fault(Kind.PARSE, String.join("\n", lines), first.spots());
+  }
+
+  private List<String> adviceOnStandIns() {
+    List<String> advice = new ArrayList<>();
+    List<String> libraries = new ArrayList<>(resolver.standIns());
+    if (libraries.remove(ProofLibraries.TLC_EXT)) {
+      advice.add(
+          "If the name comes from TLCExt, name a current tla2tools.jar with --tlc or a TlcJar: this TLC lacks that module.");
+    }
+    if (!libraries.isEmpty()) {
+      advice.add(
+          "If the name comes from %s, add the real module to the library: Tern used a stand-in."
+              .formatted(String.join(" or ", libraries)));
+    }
+    return advice;
   }
 
   /// Returns the errors at which SANY gave up. Newer versions list them with the other errors.

@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -58,7 +59,8 @@ final class SpecTree {
     calls.add(call);
     byOpcode.computeIfAbsent(opcode(call), unused -> new ArrayList<>()).add(call);
     var arguments = call.getArgs();
-    if (call.getOperator() instanceof OpDefNode operator && operator.getBody() != null) {
+    if (definition(call.getOperator()) instanceof OpDefNode operator
+        && operator.getBody() != null) {
       for (int i = 0; i < arguments.length; i++) {
         pass(operator.getParams()[i], arguments[i]);
       }
@@ -89,6 +91,18 @@ final class SpecTree {
         .flatMap(it -> byOpcode.getOrDefault(it, List.of()).stream());
   }
 
+  /// Returns the applications of an operator that TLC implements in Java.
+  Stream<OpApplNode> callsOfNative(String name) {
+    return callsOf(NOT_BUILT_IN).filter(call -> nativeName(call).filter(name::equals).isPresent());
+  }
+
+  /// Returns the name of the operator if TLC implements it in Java.
+  Optional<String> nativeName(OpApplNode call) {
+    return call.getOperator() instanceof OpDefNode operator && isNative(operator)
+        ? Optional.of(operator.getSource().getName().toString())
+        : Optional.empty();
+  }
+
   /// Returns every expression that may be evaluated as part of one of `roots`.
   Set<SemanticNode> below(Collection<? extends SemanticNode> roots) {
     return closure(roots, this::parts);
@@ -114,12 +128,17 @@ final class SpecTree {
 
   /// Returns the expressions that a name stands for; none if TLC implements it in Java.
   List<SemanticNode> meanings(SymbolNode name) {
-    if (name instanceof OpDefNode operator) {
+    if (definition(name) instanceof OpDefNode operator) {
       return operator.getBody() == null || isNative(operator)
           ? List.of()
           : List.of(operator.getBody());
     }
     return passed.getOrDefault(name, List.of());
+  }
+
+  /// Returns the operator by which the configuration has replaced a name, or else the name.
+  SymbolNode definition(SymbolNode name) {
+    return lookup(name) instanceof OpDefNode operator ? operator : name;
   }
 
   boolean isNative(SymbolNode name) {

@@ -83,7 +83,8 @@ final class ValueFlow {
             .allMatch(it -> it instanceof OpApplNode other && isDeclared(other));
   }
 
-  private static boolean isDeclared(OpApplNode call) {
+  /// Whether an expression is the name of a variable.
+  static boolean isDeclared(OpApplNode call) {
     return call.getOperator().getKind() == ASTConstants.VariableDeclKind;
   }
 
@@ -95,6 +96,11 @@ final class ValueFlow {
   /// Returns the expressions that may have the value of one of `origins`.
   Set<SemanticNode> from(Stream<OpApplNode> origins) {
     return reach(origins, new IdentityHashMap<>());
+  }
+
+  /// Like [#from], but also follows a value through the variables to which it is assigned.
+  Set<SemanticNode> storedFrom(Stream<OpApplNode> origins) {
+    return reach(origins, stored);
   }
 
   /// Returns the expressions that may be a function that TLC evaluates lazily, and that has an

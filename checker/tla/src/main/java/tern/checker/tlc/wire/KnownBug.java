@@ -9,7 +9,8 @@ public enum KnownBug {
       725, "ENABLED or fairness of an instantiated action with a primed variable in a LAMBDA"),
   STRONG_FAIRNESS(742, "a quantifier that yields more than 30 strong fairness conditions"),
   CONSTANT_TEMPORAL(604, "<> or ~> applied to a constant"),
-  ALWAYS_IN_SPEC(525, "a specification with a conjunct []P, where P is a state predicate");
+  ALWAYS_IN_SPEC(525, "a specification with a conjunct []P, where P is a state predicate"),
+  PRINTED_MERGE(726, "a function that is built with @@ and then printed");
 
   private final int issue;
   private final String construct;

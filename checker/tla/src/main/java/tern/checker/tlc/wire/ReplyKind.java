@@ -2,8 +2,8 @@ package tern.checker.tlc.wire;
 
 /// The kinds of frame that the child JVM sends. The kind is the frame's first byte.
 public final class ReplyKind {
-  /// The spec was loaded. Contains its variables, its actions with their parameters, and its
-  /// [KnownBugSite]s.
+  /// The spec was loaded. Contains its variables, its actions with their parameters, the
+  /// assumptions that were skipped, and the content of a [#DOUBTS] frame.
   public static final int READY = 1;
 
   /// The job failed. Contains a [Fault].
@@ -38,8 +38,9 @@ public final class ReplyKind {
   /// the state in which it failed, and the [Fault].
   public static final int UNEVALUATED = 9;
 
-  /// The [KnownBugSite]s of the spec. A check sends this frame before [#BEGINNING] or [#RESULT].
-  public static final int BUG_SITES = 10;
+  /// Some [KnownBugSite]s and other [Doubt]s about the spec. This frame precedes the first result
+  /// that they concern.
+  public static final int DOUBTS = 10;
 
   /// In an [#ERROR] frame, the index that says that none of the request's states is the cause.
   public static final int NO_STATE = -1;

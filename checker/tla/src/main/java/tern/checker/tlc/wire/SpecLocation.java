@@ -11,6 +11,8 @@ import tern.checker.value.ByteWriter;
 /// @param config the name of the configuration file in the child's working directory, without the
 ///   suffix `.cfg`
 public record SpecLocation(List<String> directories, String module, String config) {
+  /// The folder, in one of the `directories`, for Java overrides that TLC must not load.
+  public static final String UNLOADED = "unloaded-overrides";
 
   public SpecLocation {
     directories = List.copyOf(directories);

@@ -1,0 +1,221 @@
+package tern.checker.tlc.child;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import tern.checker.tlc.wire.Doubt;
+import tern.checker.tlc.wire.Doubt.Kind;
+import tern.checker.tlc.wire.KnownBugSite;
+import tern.checker.tlc.wire.ReplyKind;
+import tern.checker.tlc.wire.SpecLocation;
+import tern.checker.value.ByteWriter;
+import tern.tla.UserError;
+import tern.tla.config.ConfigFile;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tlc2.tool.ITool;
+import tlc2.tool.ToolGlobals;
+
+/// Finds the [Doubt]s that a spec raises before any state is evaluated. It looks at the
+/// assumptions, and at the definitions that the run uses.
+final class DoubtFinder {
+  static final String NO_ACTION =
+      "the constants leave no action, so the spec has only its initial states";
+
+  /// The operators of the standard modules whose results TLC draws at random.
+  private static final List<String> RANDOM =
+      List.of("RandomElement", "RandomSubset", "RandomSetOfSubsets", "RandomSubsetSet");
+
+  private static final Comparator<SemanticNode> BY_POSITION =
+      Comparator.comparing((SemanticNode it) -> it.getLocation().source())
+          .thenComparingInt(it -> it.getLocation().beginLine());
+
+  private final ITool tool;
+  private final SpecLocation location;
+  private final Optional<ConfigFile> config;
+  private final List<OpDefNode> definitions;
+  private final SpecTree tree;
+  private final ValueFlow flow;
+  private final List<Doubt> found = new ArrayList<>();
+
+  private DoubtFinder(ITool tool, SpecLocation location, List<String> predicates) {
+    this.tool = tool;
+    this.location = location;
+    this.config = readConfig(location);
+    this.definitions = List.of(LoadedSpec.processor(tool).getRootModule().getOpDefs());
+    List<SemanticNode> roots = new ArrayList<>(List.of(tool.getAssumptions()));
+    for (OpDefNode operator : definitions) {
+      String name = operator.getName().toString();
+      if (config.map(it -> it.mentions(name)).orElse(true) || predicates.contains(name)) {
+        roots.add(operator.getBody());
+      }
+    }
+    this.tree = new SpecTree(tool, roots);
+    this.flow = new ValueFlow(tree);
+  }
+
+  /// Returns the configuration, unless only TLC can read it.
+  private static Optional<ConfigFile> readConfig(SpecLocation location) {
+    try {
+      String file = location.config() + ".cfg";
+      return Optional.of(new ConfigFile(line -> file, Files.readString(Path.of(file))));
+    } catch (UserError ignored) {
+      return Optional.empty();
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  /// Writes the known bugs and the other doubts, with the warnings that TLC has printed so far.
+  ///
+  /// @param predicates the definitions that the run uses besides those of the configuration
+  static void write(ITool tool, SpecLocation location, List<String> predicates, ByteWriter out) {
+    var finder = new DoubtFinder(tool, location, predicates);
+    KnownBugSite.write(new KnownBugScanner(tool, finder.tree, finder.flow).scan(), out);
+    Doubt.write(finder.doubts(), out);
+  }
+
+  /// Returns a [ReplyKind#DOUBTS] frame with the content of [#write].
+  static ByteWriter frame(ITool tool, SpecLocation location, List<String> predicates) {
+    ByteWriter out = new ByteWriter();
+    out.writeByte(ReplyKind.DOUBTS);
+    write(tool, location, predicates, out);
+    return out;
+  }
+
+  /// Returns a [ReplyKind#DOUBTS] frame if TLC has printed warnings since the last frame.
+  static Optional<ByteWriter> frameOfNewWarnings() {
+    List<Doubt> warnings = Console.takeWarnings();
+    if (warnings.isEmpty()) {
+      return Optional.empty();
+    }
+    ByteWriter out = new ByteWriter();
+    out.writeByte(ReplyKind.DOUBTS);
+    KnownBugSite.write(List.of(), out);
+    Doubt.write(warnings, out);
+    return Optional.of(out);
+  }
+
+  private List<Doubt> doubts() {
+    findForcedUpdates();
+    findRandomOperators();
+    findDroppedOverrides();
+    config.ifPresent(this::findWeakProperties);
+    if (tool.getNextStateSpec() != null && tool.getActions().length == 0) {
+      var text = location.module() + ".tla: " + NO_ACTION;
+      found.add(new Doubt(Kind.NO_ACTION, /* subject= */ "", text));
+    }
+    found.addAll(Console.takeWarnings());
+    return found;
+  }
+
+  private void findForcedUpdates() {
+    Set<SemanticNode> forced = flow.from(tree.callsOfNative("TLCEval"));
+    addAtFirst(
+        tree.callsOf(ToolGlobals.OPCODE_exc).filter(it -> forced.contains(it.getArgs()[0])),
+        Kind.FORCED_UPDATE,
+        "TLCEval",
+        "EXCEPT can update the wrong element of a sequence that %s returns: apply %1$s after the update");
+  }
+
+  private void findRandomOperators() {
+    for (String operator : RANDOM) {
+      addAtFirst(
+          tree.callsOfNative(operator),
+          Kind.RANDOM,
+          operator,
+          "TLC tries only some results of %s, so the spec may have steps that were not checked: use \\E");
+    }
+  }
+
+  private void findDroppedOverrides() {
+    var overrides = LibraryOverrides.of(location);
+    var uses = new TreeMap<String, List<SemanticNode>>();
+    for (SemanticNode node : tree.nodes().toList()) {
+      operatorIn(node)
+          .filter(it -> overrides.has(it) && usesDefinition(it, overrides))
+          .map(it -> it.getSource().getName().toString())
+          .ifPresent(name -> uses.computeIfAbsent(name, unused -> new ArrayList<>()).add(node));
+    }
+    uses.forEach((operator, nodes) ->
+        addAtFirst(
+            nodes.stream(),
+            Kind.DROPPED_OVERRIDE,
+            operator,
+            "TLC has not loaded the library's Java override of %s, and its TLA+ definition may give another result: use a current TLC, with the override's jar first in the library"));
+  }
+
+  /// Whether TLC evaluates an operator in TLA+, and the definition is more than a call of an
+  /// operator whose override it has loaded.
+  private boolean usesDefinition(OpDefNode operator, LibraryOverrides overrides) {
+    if (tree.isNative(operator) || !operator.equals(tree.definition(operator))) {
+      return false;
+    }
+    return operatorIn(operator.getSource().getBody())
+        .filter(it -> overrides.has(it) && !it.getInRecursive())
+        .map(it -> usesDefinition(it, overrides))
+        .orElse(true);
+  }
+
+  private static Optional<OpDefNode> operatorIn(SemanticNode node) {
+    return switch (node) {
+      case OpApplNode call when call.getOperator() instanceof OpDefNode it -> Optional.of(it);
+      case OpArgNode argument when argument.getOp() instanceof OpDefNode it -> Optional.of(it);
+      default -> Optional.empty();
+    };
+  }
+
+  private void findWeakProperties(ConfigFile entries) {
+    boolean isConstrained = !entries.names(ConfigFile.CONSTRAINTS).isEmpty();
+    for (OpDefNode property : definitions) {
+      String name = property.getName().toString();
+      if (!entries.names(ConfigFile.PROPERTIES).contains(name)) {
+        continue;
+      }
+      if (property.getLevel() == LevelConstants.VariableLevel) {
+        addAtFirst(
+            Stream.of(property),
+            Kind.STATE_PROPERTY,
+            name,
+            "%s is a state predicate, so as a PROPERTY it is tested only in the initial states: use INVARIANT");
+      } else if (isConstrained && isLiveness(property)) {
+        addAtFirst(
+            Stream.of(property),
+            Kind.CONSTRAINED_LIVENESS,
+            name,
+            "%s may hold merely because a constraint cuts off the behaviours that violate it: bound the actions instead");
+      }
+    }
+  }
+
+  private boolean isLiveness(OpDefNode property) {
+    return new SpecTree(tool, List.of(property.getBody()))
+        .callsOf(
+            ToolGlobals.OPCODE_diamond,
+            ToolGlobals.OPCODE_leadto,
+            ToolGlobals.OPCODE_wf,
+            ToolGlobals.OPCODE_sf)
+        .findAny()
+        .isPresent();
+  }
+
+  /// Adds a doubt at the first of some places, if there is one. `%s` in `text` is the subject.
+  private void addAtFirst(
+      Stream<? extends SemanticNode> places, Kind kind, String subject, String text) {
+    places
+        .min(BY_POSITION)
+        .map(it -> it.getLocation().source() + ".tla:" + it.getLocation().beginLine() + ": ")
+        .ifPresent(place -> found.add(new Doubt(kind, subject, place + text.formatted(subject))));
+  }
+}

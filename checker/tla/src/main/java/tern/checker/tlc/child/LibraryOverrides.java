@@ -1,0 +1,63 @@
+package tern.checker.tlc.child;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import tern.checker.tlc.wire.SpecLocation;
+import tern.tla.support.ClassFileText;
+import tla2sany.semantic.OpDefNode;
+
+/// The classes with Java overrides that a spec's directories and jars contain, whether or not TLC
+/// loads them. TLC loads only those of the first jar that has some.
+record LibraryOverrides(List<ClassFileText> classes) {
+  private static final String PACKAGE = "tlc2/overrides";
+
+  /// The number of entries on the class path before the library's jars: TLC and Tern.
+  private static final int OWN_ENTRIES = 2;
+
+  static LibraryOverrides of(SpecLocation location) {
+    var overrides = new LibraryOverrides(new ArrayList<>());
+    var classPath = List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
+    try {
+      for (String directory : location.directories()) {
+        overrides.addFrom(Path.of(directory, PACKAGE));
+        overrides.addFrom(Path.of(directory, SpecLocation.UNLOADED, PACKAGE));
+      }
+      for (String jar : classPath.subList(OWN_ENTRIES, classPath.size())) {
+        try (var files = FileSystems.newFileSystem(Path.of(jar))) {
+          overrides.addFrom(files.getPath(PACKAGE));
+        }
+      }
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure.getMessage(), failure);
+    }
+    return overrides;
+  }
+
+  private void addFrom(Path directory) throws IOException {
+    if (Files.isDirectory(directory)) {
+      try (var files = Files.newDirectoryStream(directory, "*.class")) {
+        for (Path file : files) {
+          classes.add(ClassFileText.of(Files.readAllBytes(file)));
+        }
+      }
+    }
+  }
+
+  /// Whether a class overrides this operator of a module.
+  boolean has(OpDefNode operator) {
+    OpDefNode source = operator.getSource();
+    return source.getBody() != null
+        && has(source.getLocation().source(), source.getName().toString());
+  }
+
+  /// Whether a class names this module and this operator, as the annotation of an override does.
+  boolean has(String module, String operator) {
+    return classes.stream().anyMatch(it -> it.has(module) && it.has(operator));
+  }
+}

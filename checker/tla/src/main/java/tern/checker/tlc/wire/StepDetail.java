@@ -1,0 +1,23 @@
+package tern.checker.tlc.wire;
+
+import tern.checker.value.ByteReader;
+import tern.checker.value.ByteWriter;
+
+/// The optional parts of a reply to [RequestKind#EXPAND_DETAILED]. Each costs further evaluations.
+///
+/// @param helpers whether a chain of calls must go on below the action that names the step
+/// @param choices whether a chain has the values that its actions bind with `\E`
+public record StepDetail(boolean helpers, boolean choices) {
+  public static final StepDetail NAMES = new StepDetail(/* helpers= */ false, /* choices= */ false);
+  public static final StepDetail HELPERS =
+      new StepDetail(/* helpers= */ true, /* choices= */ false);
+
+  public void write(ByteWriter out) {
+    out.writeBoolean(helpers);
+    out.writeBoolean(choices);
+  }
+
+  public static StepDetail read(ByteReader in) {
+    return new StepDetail(in.readBoolean(), in.readBoolean());
+  }
+}

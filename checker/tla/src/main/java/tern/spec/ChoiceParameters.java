@@ -1,0 +1,77 @@
+package tern.spec;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.Choice;
+import tern.checker.value.Value;
+import tern.checker.value.ValueJson;
+import tern.spec.DriverClass.Command;
+
+/// The parameters by which a method takes the values that its action binds with `\E`. They follow
+/// the action's inputs, and are matched by name if the action binds all their names, and otherwise
+/// in the order of binding.
+///
+/// @param call the action with its own parameters, of which the last is the result unless the
+///   method is `void`
+/// @param chosen the choices of one step
+/// @param names the names that the action binds in any step
+record ChoiceParameters(Method method, ActionCall call, List<Choice> chosen, List<String> names) {
+  /// Whether the method has further parameters, and the action has enough choices for them.
+  boolean fit() {
+    int further = method.getParameterCount() - inputs();
+    return inputs() >= 0 && further > 0 && further <= Math.max(names.size(), chosen.size());
+  }
+
+  private boolean hasResult() {
+    return method.getReturnType() != void.class;
+  }
+
+  private int inputs() {
+    return call.parameters().size() - (hasResult() ? 1 : 0);
+  }
+
+  /// Returns the call of the method. Its text has the choices in the spec's order.
+  Command command(Class<?> driver) {
+    var taken = Stream.of(method.getParameters()).skip(inputs()).map(Parameter::getName).toList();
+    boolean byName = names.containsAll(taken);
+    var arguments = afterInputs(byName ? named(taken) : first(taken.size()));
+    var shown =
+        byName ? afterInputs(named(names.stream().filter(taken::contains).toList())) : arguments;
+    var parameters = shown.stream().map(it -> Objects.requireNonNullElse(it, ValueJson.NULL));
+    return new Command(
+        driver,
+        method,
+        new ActionCall(call.name(), parameters.toList()),
+        arguments,
+        hasResult() ? call.parameters().getLast() : null);
+  }
+
+  private List<@Nullable Value> afterInputs(List<@Nullable Value> choices) {
+    List<@Nullable Value> all = new ArrayList<>(call.parameters().subList(0, inputs()));
+    all.addAll(choices);
+    return all;
+  }
+
+  private List<@Nullable Value> named(List<String> wanted) {
+    var boundNames = chosen.stream().map(Choice::name).toList();
+    return valuesAt(wanted.stream().mapToInt(boundNames::indexOf));
+  }
+
+  private List<@Nullable Value> first(int count) {
+    return valuesAt(IntStream.range(0, count));
+  }
+
+  /// Returns the values of some choices, with null for an index that the step lacks.
+  private List<@Nullable Value> valuesAt(IntStream indexes) {
+    List<@Nullable Value> values = new ArrayList<>();
+    indexes.forEach(i -> values.add(i >= 0 && i < chosen.size() ? chosen.get(i).value() : null));
+    return values;
+  }
+}

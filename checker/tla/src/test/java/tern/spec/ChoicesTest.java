@@ -1,0 +1,203 @@
+package tern.spec;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static tern.spec.SmallSpecs.warnings;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import tern.tla.UserError;
+
+/// Tests drivers of specs that choose a value inside an action.
+@Isolated // reads standard error
+@SuppressWarnings({"unused", "NullAway.Init"}) // reflection finds the drivers' methods
+final class ChoicesTest {
+  private static final String INBOX =
+      """
+      VARIABLES sent, net, version
+      Init == sent = 0 /\\ net = {} /\\ version = 0
+      Send == sent < 3 /\\ sent' = sent + 1 /\\ net' = net \\cup {sent + 1} /\\ UNCHANGED version
+      Deliver == \\E m \\in net : /\\ net' = net \\ {m}
+                                /\\ version' = IF m > version THEN m ELSE version
+                                /\\ UNCHANGED sent
+      Next == Send \\/ Deliver
+      """;
+
+  private static final String UNTAKEN =
+      "Warning: the code never took some steps of Deliver, because the driver is not told what the spec chose: write void deliver(int m).";
+
+  private static Spec inbox;
+  private static TraceSeries runningTlc;
+
+  abstract static class Replica {
+    final TreeSet<Integer> net = new TreeSet<>();
+    int sent;
+    int version;
+
+    void send() {
+      net.add(++sent);
+    }
+
+    Map<String, ?> observe() {
+      return Map.of("net", net, "version", version);
+    }
+  }
+
+  static class Right extends Replica {
+    void deliver(int message) {
+      net.remove(message);
+      version = Math.max(version, message);
+    }
+  }
+
+  /// Lets a late message overwrite a newer one.
+  static class Overwriting extends Replica {
+    void deliver(int message) {
+      net.remove(message);
+      version = message;
+    }
+  }
+
+  /// Has the same fault, but always takes the oldest message.
+  static class Untold extends Replica {
+    void deliver() {
+      version = net.removeFirst();
+    }
+  }
+
+  @BeforeAll
+  static void open(@TempDir Path directory) throws IOException {
+    inbox = SmallSpecs.of(directory, INBOX);
+    runningTlc = inbox.series();
+  }
+
+  @AfterAll
+  static void close() {
+    runningTlc.close();
+  }
+
+  @Test
+  void eachChosenValueIsAnEdge() {
+    assertEquals(List.of(), warnings(() -> assertEquals(24, inbox.cover(Right::new, 1).edges())));
+  }
+
+  @Test
+  void aReorderingBugIsShrunkAndItsReplayLineHasTheChoices() {
+    var failure = assertThrows(AssertionError.class, () -> inbox.cover(Overwriting::new, 1));
+    var steps = "Send, Send, Deliver(2), Deliver(1)";
+    assertTrue(failure.toString().contains("behaviour(\"" + steps + "\")"), failure::toString);
+    assertEquals(steps, inbox.behaviour(steps).toString());
+    assertThrows(AssertionError.class, () -> inbox.behaviour(steps).replayOn(new Overwriting()));
+    assertThrows(UserError.class, () -> inbox.behaviour("Send, Deliver(2)"));
+    inbox.behaviour("Send, Deliver").replayOn(new Right());
+  }
+
+  @Test
+  void aDriverWithoutTheChoicePassesWithTheSignatureToWrite() {
+    assertEquals(List.of(UNTAKEN), warnings(() -> inbox.cover(Untold::new, 1).requireComplete()));
+    assertEquals(
+        List.of(), warnings(() -> inbox.behaviour("Send, Deliver, Send").replayOn(new Untold())));
+  }
+
+  @Test
+  void aStoredTraceFailsADriverWithTheChoiceAndWarnsOfOneWithout(@TempDir Path directory)
+      throws IOException {
+    var text =
+        """
+        {"vars": ["net"], "states": [
+        {"net": {"#set": []}},
+        {"net": {"#set": [1]}},
+        {"net": {"#set": [1, 2]}},
+        {"net": {"#set": [1]}},
+        {"net": {"#set": []}}]}
+        """;
+    var file = Files.writeString(directory.resolve("late.itf.json"), text);
+    var late = inbox.behaviour(file);
+    assertThrows(AssertionError.class, () -> late.replayOn(new Overwriting()));
+    assertEquals(List.of(), warnings(() -> late.replayOn(new Right())));
+    var left =
+        " took the code to another state than the recorded one, so the replay left the trace.";
+    assertEquals(
+        List.of("Warning: " + file + ":5: this step" + left, UNTAKEN),
+        warnings(() -> late.replayOn(new Untold())));
+  }
+
+  @Test
+  void aMethodWithMoreParametersThanChoicesIsRefused() {
+    class Greedy extends Replica {
+      void deliver(int message, int more) {}
+    }
+    var error = assertThrows(UserError.class, () -> inbox.cover(Greedy::new, 1));
+    assertTrue(error.toString().endsWith("and then any of its choices m"), error::toString);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void choicesOfHelpersFollowTheInputsByNameOrInOrder(@TempDir Path directory) throws IOException {
+    var spec =
+        SmallSpecs.of(
+            directory,
+            """
+            VARIABLE n
+            Init == n = 0
+            Pick(base) == \\E b \\in {3, 4} : n' = base + b
+            Move(k, r) == /\\ n = 0 /\\ r = k + 1 /\\ \\E q \\in {7} : q > 0
+                          /\\ IF k = 1 THEN \\E a \\in {10, 20} : Pick(a) ELSE Pick(0)
+            Next == \\E k \\in 1..2, r \\in 2..3 : Move(k, r)
+            """);
+    var calls = new TreeSet<String>();
+    class Observed {
+      int n;
+
+      int moved(int k, @Nullable Integer first, @Nullable Integer second) {
+        calls.add(k + " " + first + " " + second);
+        n = (first == null ? 0 : first) + (second == null ? 0 : second);
+        return k + 1;
+      }
+
+      Map<String, ?> observe() {
+        return Map.of("n", n);
+      }
+    }
+    class InOrder extends Observed {
+      int move(int k, int first, @Nullable Integer second) {
+        return moved(k, first, second);
+      }
+    }
+    class ByName extends Observed {
+      int move(int k, int b, @Nullable Integer a) {
+        return moved(k, b, a);
+      }
+    }
+    class WithoutNull extends Observed {
+      int move(int k, int a, int b) {
+        return moved(k, a, b);
+      }
+    }
+    try (var unused = spec.series()) {
+      spec.cover(InOrder::new, 1).requireComplete();
+      assertEquals(Set.of("1 10 3", "1 10 4", "1 20 3", "1 20 4", "2 3 null", "2 4 null"), calls);
+      calls.clear();
+      spec.cover(ByName::new, 1).requireComplete();
+      assertEquals(Set.of("1 3 10", "1 4 10", "1 3 20", "1 4 20", "2 3 null", "2 4 null"), calls);
+      calls.clear();
+      spec.behaviour("Move(2, [null |-> TRUE], 4)").replayOn(new ByName());
+      assertEquals(Set.of("2 4 null"), calls);
+      var error = assertThrows(UserError.class, () -> spec.cover(WithoutNull::new, 1));
+      assertTrue(error.toString().contains("no value for a, so it must allow"), error::toString);
+    }
+  }
+}
