@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestFactory;
 import tern.checker.binding.userclass.Examples;
 import tern.checker.ceph.play.HintSearch;
 import tern.checker.ceph.play.PlayRules;
-import tern.checker.cli.ModelOptions;
+import tern.checker.cli.command.ModelOptions;
 import tern.checker.cli.html.PageFile;
 import tern.checker.cli.lesson.Course;
 import tern.checker.cli.lesson.Lesson;

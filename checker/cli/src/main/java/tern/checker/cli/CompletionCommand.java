@@ -2,6 +2,7 @@ package tern.checker.cli;
 
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
+import tern.checker.cli.command.Subcommand;
 
 /// The command `tern completion`, which prints a shell completion script.
 @Command(
@@ -15,7 +16,7 @@ import picocli.CommandLine.Command;
 final class CompletionCommand extends Subcommand {
 
   @Override
-  boolean run() {
+  protected boolean run() {
     var tern = spec.parent();
     out().print(AutoComplete.bash(tern.name(), tern.commandLine()));
     return true;

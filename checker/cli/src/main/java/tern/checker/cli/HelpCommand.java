@@ -4,6 +4,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.cli.command.Subcommand;
 import tern.tla.UserError;
 
 /// The command `tern help`, which lists the commands or describes one command.
@@ -27,7 +28,7 @@ final class HelpCommand extends Subcommand {
   private boolean all;
 
   @Override
-  boolean run() {
+  protected boolean run() {
     var command = spec.parent().commandLine();
     HelpLayout.install(command, all);
     for (var word : words) {

@@ -15,7 +15,10 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import tern.checker.binding.CommandResult;
-import tern.checker.cli.Topic.Heading;
+import tern.checker.cli.command.OptionFilters;
+import tern.checker.cli.command.ToolCommand;
+import tern.checker.cli.command.Topic;
+import tern.checker.cli.command.Topic.Heading;
 import tern.harness.Paper;
 
 /// Arranges the help: commands in groups, and options by topic.

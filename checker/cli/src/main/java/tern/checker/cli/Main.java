@@ -9,20 +9,44 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.ResourceBundle;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
-import tern.checker.binding.Detail;
-import tern.checker.cli.Topic.Heading;
+import tern.checker.cli.advanced.ConformCommand;
+import tern.checker.cli.advanced.DiffCommand;
+import tern.checker.cli.advanced.KillpointsCommand;
+import tern.checker.cli.command.BindingCommand;
+import tern.checker.cli.command.Converters;
+import tern.checker.cli.command.ExitCodes;
+import tern.checker.cli.command.Release;
+import tern.checker.cli.command.ToolCommand;
+import tern.checker.cli.command.Topic;
+import tern.checker.cli.command.Topic.Heading;
+import tern.checker.cli.learn.AssignmentCommand;
+import tern.checker.cli.learn.CephCommand;
+import tern.checker.cli.learn.PageCommand;
+import tern.checker.cli.learn.RunCommand;
+import tern.checker.cli.learn.ServeCommand;
+import tern.checker.cli.reference.AssertionsCommand;
+import tern.checker.cli.reference.FindingsCommand;
+import tern.checker.cli.reference.ModelsCommand;
+import tern.checker.cli.reference.PropertiesCommand;
+import tern.checker.cli.reference.RepairsCommand;
+import tern.checker.cli.traces.ExplainCommand;
+import tern.checker.cli.traces.ReplayCommand;
+import tern.checker.cli.traces.ValidateCommand;
+import tern.checker.cli.verify.CheckCommand;
+import tern.checker.cli.verify.ExploreCommand;
+import tern.checker.cli.verify.FindCommand;
+import tern.checker.cli.verify.FuzzCommand;
+import tern.checker.cli.verify.LivenessCommand;
 import tern.checker.engine.CheckpointException;
 import tern.checker.engine.store.TooLargeException;
 import tern.checker.engine.usercode.HangException;
@@ -39,7 +63,7 @@ import tern.tla.trace.TraceFormatException;
 
 /// The entry point of `tern`. It runs the requested command, and reports any failure in one line.
 ///
-/// To add a command, write a [Subcommand] in this package and list it in `COMMANDS`.
+/// To add a command, write a `Subcommand` in the package of its group, and list it in `COMMANDS`.
 @Command(
     name = "tern",
     description =
@@ -62,18 +86,6 @@ import tern.tla.trace.TraceFormatException;
       "To replay a spec's traces on Java code with jqwik, see docs/testing-code.md.",
     })
 public final class Main {
-  /// The exit code for a result that is as expected.
-  public static final int HOLDS = 0;
-
-  /// The exit code for a violation or a difference.
-  public static final int VIOLATED = 1;
-
-  /// The exit code for bad input or a broken environment.
-  public static final int BROKEN = 2;
-
-  static final String VERSION =
-      ResourceBundle.getBundle("tern.checker.cli.build", Locale.ROOT).getString("version");
-
   private static final List<Class<?>> COMMANDS =
       List.of(
           CheckCommand.class,
@@ -139,14 +151,8 @@ public final class Main {
       names = "--verbose",
       scope = ScopeType.INHERIT,
       description = "Also print any legends, explanations and statistics (default: off).")
+  @SuppressWarnings("unused") // read by Subcommand, through picocli
   private boolean verbose;
-
-  /// Returns the amount of text that the user has asked of `command`.
-  static Detail detail(CommandSpec command) {
-    return command.root().userObject() instanceof Main it && it.verbose
-        ? Detail.FULL
-        : Detail.BRIEF;
-  }
 
   public static void main(String[] args) {
     Locale.setDefault(Locale.ROOT); // for the text of libraries and of a user's classes
@@ -155,10 +161,10 @@ public final class Main {
       run(args);
     } catch (OutOfMemoryError _) {
       System.err.println("tern: out of memory; enlarge the heap with TERN_OPTS=-Xmx...");
-      Cleanup.exit(BROKEN);
+      Cleanup.exit(ExitCodes.BROKEN);
     } catch (RuntimeException | Error e) { // Java would exit with 1, which means a violation
       System.err.println("tern: internal error or incomplete installation: " + e);
-      Cleanup.exit(BROKEN);
+      Cleanup.exit(ExitCodes.BROKEN);
     }
   }
 
@@ -206,7 +212,7 @@ public final class Main {
       COMMANDS.forEach(tern::addSubcommand);
       ServiceLoader.load(ToolCommand.class).forEach(tern::addSubcommand);
     }
-    tern.getCommandSpec().version("tern " + VERSION);
+    tern.getCommandSpec().version("tern " + Release.VERSION);
     Converters.register(tern);
     tern.setUsageHelpAutoWidth(true)
         .setCaseInsensitiveEnumValuesAllowed(true)
@@ -317,6 +323,6 @@ public final class Main {
     if (!Cleanup.interrupted()) {
       command.getErr().println(StatusLine.CLEAR + "tern: " + OneLine.of(message));
     }
-    return BROKEN;
+    return ExitCodes.BROKEN;
   }
 }

@@ -2,6 +2,8 @@ package tern.checker.cli;
 
 import picocli.CommandLine.Command;
 import tern.checker.binding.Installation;
+import tern.checker.cli.command.Release;
+import tern.checker.cli.command.Subcommand;
 
 /// The command `tern version`, which prints the versions of Tern and the JDK.
 @Command(
@@ -14,8 +16,8 @@ import tern.checker.binding.Installation;
 final class VersionCommand extends Subcommand {
 
   @Override
-  boolean run() {
-    out().println("tern  " + Main.VERSION);
+  protected boolean run() {
+    out().println("tern  " + Release.VERSION);
     out().println("java  " + Runtime.version() + " in " + System.getProperty("java.home"));
     out().println("home  " + Installation.home());
     return true;

@@ -1,4 +1,5 @@
-/// The command line: one class for each command, and the options that commands share.
+/// The entry point of the command line, and its help. Each group of `tern help` has a subpackage,
+/// and `command` has what they share.
 @Internal
 @NullMarked
 package tern.checker.cli;

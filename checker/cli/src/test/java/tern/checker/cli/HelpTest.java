@@ -13,6 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Command;
 import tern.checker.cli.MainTest.Outcome;
+import tern.checker.cli.command.AppliesTo;
+import tern.checker.cli.command.BindingCommand;
+import tern.checker.cli.command.ExitCodes;
+import tern.checker.cli.command.OptionFilters;
+import tern.checker.cli.command.Release;
+import tern.checker.cli.command.ToolCommand;
+import tern.checker.cli.command.Topic;
 
 /// Tests `--version`, `tern help` and `tern completion`.
 final class HelpTest {
@@ -20,7 +27,7 @@ final class HelpTest {
 
   @Test
   void theVersionIsOneLine() {
-    var version = new Outcome(0, "tern " + Main.VERSION + "\n", "");
+    var version = new Outcome(0, "tern " + Release.VERSION + "\n", "");
     assertEquals(version, MainTest.tern("--version"));
     assertEquals(version, MainTest.tern("-V"));
   }
@@ -39,7 +46,7 @@ final class HelpTest {
   static final class Measure implements ToolCommand {
     @Override
     public Integer call() {
-      return Main.HOLDS;
+      return ExitCodes.HOLDS;
     }
   }
 

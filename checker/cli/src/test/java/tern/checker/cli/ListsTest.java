@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import tern.checker.ceph.liveness.LivenessProperties;
+import tern.checker.cli.command.KnownModels;
 import tern.kernel.Assertion;
 import tern.kernel.Repair;
 import tern.kernel.invariant.Invariants;

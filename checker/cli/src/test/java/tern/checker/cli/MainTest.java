@@ -13,11 +13,12 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Command;
+import tern.checker.cli.command.Release;
 import tern.tla.UserError;
 
-final class MainTest {
+public final class MainTest {
   /// The exit code, standard output and standard error of a command.
-  record Outcome(int status, String out, String err) {}
+  public record Outcome(int status, String out, String err) {}
 
   @Command(name = "fail")
   static final class Fail implements Callable<Integer> {
@@ -49,7 +50,7 @@ final class MainTest {
     return new Outcome(Main.execute(tern, args), out.toString(), err.toString());
   }
 
-  static Outcome tern(String... args) {
+  public static Outcome tern(String... args) {
     return tern(new Fail(new UserError("unused")), args);
   }
 
@@ -154,9 +155,9 @@ final class MainTest {
   @Test
   void theVersionIsThatOfThePom() throws Exception {
     var pom = Files.readString(Path.of(System.getProperty("tern.home"), "pom.xml"));
-    assertTrue(pom.contains("<revision>" + Main.VERSION + "</revision>"));
+    assertTrue(pom.contains("<revision>" + Release.VERSION + "</revision>"));
     var tutorial = Path.of(System.getProperty("tern.home"), "docs/your-protocol.md");
-    assertTrue(Files.readString(tutorial).contains("<version>" + Main.VERSION + "</version>"));
+    assertTrue(Files.readString(tutorial).contains("<version>" + Release.VERSION + "</version>"));
   }
 
   @Command(name = "unlinked")

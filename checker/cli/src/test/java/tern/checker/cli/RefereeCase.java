@@ -22,6 +22,7 @@ import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.Repairs;
 import tern.checker.cli.MainTest.Outcome;
+import tern.checker.cli.command.ModelOptions;
 import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

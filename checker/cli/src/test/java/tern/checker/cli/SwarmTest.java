@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.ceph.fuzz.RandomModel;
+import tern.checker.cli.command.ModelOptions;
 import tern.kernel.cluster.Budget;
 import tools.jackson.databind.json.JsonMapper;
 

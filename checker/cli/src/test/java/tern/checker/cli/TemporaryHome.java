@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /// A temporary Tern home directory with the spec and one tiny model, which a test may modify. It
 /// replaces the real home until it is closed. The home is a system property, so a test class that
 /// uses this must be `@Isolated`.
-final class TemporaryHome implements AutoCloseable {
+public final class TemporaryHome implements AutoCloseable {
   private static final String PROPERTY = "tern.home";
   private static final String MODEL =
       """
@@ -30,7 +30,7 @@ final class TemporaryHome implements AutoCloseable {
   private final Path home;
   private final String before = System.getProperty(PROPERTY, "..");
 
-  TemporaryHome(Path home) {
+  public TemporaryHome(Path home) {
     this.home = home;
     try {
       Files.createDirectories(models());

@@ -15,7 +15,7 @@ import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.model.SpecActions;
-import tern.checker.cli.ModelOptions;
+import tern.checker.cli.command.ModelOptions;
 import tern.checker.cli.lesson.Course;
 import tern.checker.tools.docs.KernelMethods;
 import tools.jackson.databind.json.JsonMapper;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import tern.checker.binding.Binding;
 import tern.checker.binding.userclass.ClassBinding;
-import tern.checker.cli.SparkCommands;
+import tern.checker.cli.verify.SparkCommands;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.fuzz.RemoteBatch;

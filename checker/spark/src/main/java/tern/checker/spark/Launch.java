@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import tern.checker.cli.Main;
+import tern.checker.cli.command.ExitCodes;
 import tern.tla.support.Cleanup;
 
 /// The main class of the jar. It is compiled for Java 17, so that it can refuse an old Java.
@@ -54,6 +55,6 @@ public final class Launch {
 
   private static void fail(String message) {
     System.err.println("tern: " + message);
-    System.exit(Main.BROKEN);
+    System.exit(ExitCodes.BROKEN);
   }
 }

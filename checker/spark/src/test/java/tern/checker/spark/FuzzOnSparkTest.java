@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.cli.ModelOptions;
+import tern.checker.cli.command.ModelOptions;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.fuzz.Campaign;

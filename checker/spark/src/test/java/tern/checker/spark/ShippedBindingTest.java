@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.model.ModelFile;
-import tern.checker.cli.ModelOptions;
+import tern.checker.cli.command.ModelOptions;
 
 /// Tests that models and users' classes reach the executors.
 final class ShippedBindingTest {

@@ -8,11 +8,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tern.checker.binding.Installation;
-import tern.checker.cli.Main;
-import tern.checker.cli.TlcOption;
-import tern.checker.cli.ToolCommand;
-import tern.checker.cli.Topic;
-import tern.checker.cli.Topic.Heading;
+import tern.checker.cli.command.ExitCodes;
+import tern.checker.cli.command.TlcOption;
+import tern.checker.cli.command.ToolCommand;
+import tern.checker.cli.command.Topic;
+import tern.checker.cli.command.Topic.Heading;
 import tern.checker.tools.bench.Bench;
 import tern.checker.tools.bench.FuzzBench;
 import tern.checker.tools.bench.Results;
@@ -68,11 +68,11 @@ public final class BenchCommand implements ToolCommand {
         new UserBench(Installation.spec().resolve("..").normalize(), tlc.jar(), out::println);
     if (stateMachine) {
       write(userBench.run());
-      return Main.HOLDS;
+      return ExitCodes.HOLDS;
     }
     if (fuzz) {
       write(FuzzBench.run(Installation.spec(), tlc.jar(), out::println));
-      return Main.HOLDS;
+      return ExitCodes.HOLDS;
     }
     var results = measure();
     write(ResultsText.json(results));
@@ -80,7 +80,7 @@ public final class BenchCommand implements ToolCommand {
     out.println();
     var _ = userBench.run();
     out.flush();
-    return Main.HOLDS;
+    return ExitCodes.HOLDS;
   }
 
   private void write(String json) {

@@ -11,11 +11,11 @@ import picocli.CommandLine.Spec;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.model.Manifest.Size;
 import tern.checker.ceph.model.ModelFile;
-import tern.checker.cli.KnownModels;
-import tern.checker.cli.Main;
-import tern.checker.cli.ToolCommand;
-import tern.checker.cli.Topic;
-import tern.checker.cli.Topic.Heading;
+import tern.checker.cli.command.ExitCodes;
+import tern.checker.cli.command.KnownModels;
+import tern.checker.cli.command.ToolCommand;
+import tern.checker.cli.command.Topic;
+import tern.checker.cli.command.Topic.Heading;
 import tern.checker.engine.Text;
 import tern.checker.tools.corruption.DetectedCorruptions;
 import tern.checker.tools.corruption.Detector;
@@ -135,10 +135,10 @@ public final class CoverageCommand implements ToolCommand {
     spec.commandLine().getOut().print(report);
     spec.commandLine().getOut().flush();
     if (!names.isEmpty() || problems.isEmpty()) {
-      return Main.HOLDS;
+      return ExitCodes.HOLDS;
     }
     problems.forEach(problem -> spec.commandLine().getErr().println("tern: " + problem));
-    return Main.VIOLATED;
+    return ExitCodes.VIOLATED;
   }
 
   /// Explores these models under both the unrepaired and the repaired protocol, and returns their

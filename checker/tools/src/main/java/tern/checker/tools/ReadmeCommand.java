@@ -10,10 +10,10 @@ import picocli.CommandLine.Spec;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.model.Manifest.Size;
 import tern.checker.ceph.model.ModelFile;
-import tern.checker.cli.Main;
-import tern.checker.cli.ToolCommand;
-import tern.checker.cli.Topic;
-import tern.checker.cli.Topic.Heading;
+import tern.checker.cli.command.ExitCodes;
+import tern.checker.cli.command.ToolCommand;
+import tern.checker.cli.command.Topic;
+import tern.checker.cli.command.Topic.Heading;
 import tern.checker.tools.docs.CoverageReports;
 import tern.checker.tools.docs.Document;
 import tern.checker.tools.docs.Documents;
@@ -55,7 +55,7 @@ public final class ReadmeCommand implements ToolCommand {
       CoverageReports.write(file, Installation.home(), coverage);
       spec.commandLine().getOut().println("wrote " + file);
     });
-    return holds ? Main.HOLDS : Main.VIOLATED;
+    return holds ? ExitCodes.HOLDS : ExitCodes.VIOLATED;
   }
 
   /// Prints which generated sections of a document are out of date, and rewrites them if `--write`

@@ -28,7 +28,7 @@ import tern.checker.binding.Binding;
 import tern.checker.binding.Installation;
 import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.ClassPath;
-import tern.checker.cli.ModelOptions;
+import tern.checker.cli.command.ModelOptions;
 import tern.checker.engine.Step;
 import tern.harness.StateMachine;
 import tern.tla.UserError;

@@ -3,7 +3,7 @@ package tern.checker.tools.bench;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import tern.checker.cli.Main;
+import tern.checker.cli.command.ExitCodes;
 import tern.tla.support.Cleanup;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,7 +25,7 @@ record TernProcess(JsonNode json, TimedProcess ended) {
     builder.environment().put("TERN_OPTS", HEAP);
     builder.environment().put(Cleanup.CHILD, "bench");
     var ended = TimedProcess.run(builder);
-    if (!Set.of(Main.HOLDS, Main.VIOLATED).contains(ended.exitCode())
+    if (!Set.of(ExitCodes.HOLDS, ExitCodes.VIOLATED).contains(ended.exitCode())
         && !ended.output().contains("\"complete\":false")) {
       throw ended.failure("tern " + String.join(" ", arguments));
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tern.checker.cli.InProcess;
-import tern.checker.cli.Main;
+import tern.checker.cli.command.ExitCodes;
 import tern.testing.Sharded;
 import tern.tla.support.TextFiles;
 
@@ -93,7 +93,7 @@ final class SamplesTest {
       arguments.add(directory.resolve(arguments.getLast()).toString());
     }
     var result = InProcess.run(arguments);
-    assertNotEquals(Main.BROKEN, result.exitCode(), command + ": " + result.output());
+    assertNotEquals(ExitCodes.BROKEN, result.exitCode(), command + ": " + result.output());
     return result.output().replace(directory + "/", "").replace(HOME + "/", "");
   }
 

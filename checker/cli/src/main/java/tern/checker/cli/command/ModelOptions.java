@@ -1,0 +1,165 @@
+package tern.checker.cli.command;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Spec.Target;
+import tern.checker.binding.Installation;
+import tern.checker.binding.userclass.ClassPath;
+import tern.checker.binding.userclass.Examples;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.model.ModelFile;
+import tern.checker.ceph.model.ModelPath;
+import tern.checker.ceph.own.InvariantEvaluator;
+import tern.checker.ceph.own.OwnInvariants;
+import tern.checker.cli.command.AppliesTo.ProtocolKind;
+import tern.checker.cli.command.Topic.Heading;
+import tern.harness.Plain;
+import tern.kernel.Repair;
+import tern.tla.UserError;
+import tern.tla.support.FilesInUse;
+import tern.tla.trace.TraceHeader;
+
+/// The options `--protocol`, `--repair` and `--set` of the commands that take a model. They own the
+/// TLC that evaluates the invariants of a user's model, until the command closes them.
+public final class ModelOptions {
+  /// The values of `--protocol`, for the help of each command that takes it.
+  public static final String PROTOCOLS =
+      "'seed' (alias 'nautilus') is Ceph Nautilus's migration protocol, with its bugs; 'sound' "
+          + "(alias 'repaired') is that protocol with all of Tern's repairs; 'reef' is Ceph Reef's "
+          + "protocol, with its bugs";
+
+  @Topic(Heading.MODEL)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
+  @Option(
+      names = "--protocol",
+      paramLabel = "PROTOCOL",
+      description =
+          "Use the variant PROTOCOL: "
+              + PROTOCOLS
+              + " (default: the variant recorded in the trace or checkpoint file, if "
+              + "any; otherwise 'seed').")
+  private @Nullable Protocol protocol;
+
+  @Topic(Heading.MODEL)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
+  @Option(
+      names = "--repair",
+      paramLabel = "NAME",
+      description =
+          "Switch on the repair NAME, a fix for a bug in the modelled protocol; may be "
+              + "repeated. The command tern repairs lists the names (default: none).")
+  private List<Repair> repairs = new ArrayList<>();
+
+  @Mixin public SetOption set = new SetOption();
+
+  /// The command that has these options; null if they were created without a command line.
+  @Spec(Target.MIXEE)
+  private @Nullable CommandSpec command;
+
+  private final InvariantEvaluator evaluator = new InvariantEvaluator(it -> note(Plain.of(it)));
+  private boolean skipsOwnInvariants;
+
+  /// Returns the model with the given name or file path, with only `set` applied.
+  public static CephBinding with(String name, SortedMap<String, String> set) {
+    return new ModelOptions().choose(name, TraceHeader.ofModel(name, set));
+  }
+
+  /// Returns the model with the given name or file path, with the options applied.
+  public CephBinding choose(String name) {
+    return choose(name, TraceHeader.UNKNOWN);
+  }
+
+  /// Returns the name that selects the model that `file` refers to as `model`.
+  public String resolve(String model, Path file) {
+    return ModelPath.resolve(model, file, text -> note(Plain.of(text)));
+  }
+
+  /// Whether the command line has the option `name`.
+  public boolean isGiven(String name) {
+    return command != null && command.commandLine().getParseResult().hasMatchedOption(name);
+  }
+
+  /// Prints a line on standard error.
+  public void note(String text) {
+    var err =
+        command == null
+            ? new PrintWriter(System.err, /* autoFlush= */ true, System.err.charset())
+            : command.commandLine().getErr();
+    err.println("tern: " + text);
+    err.flush();
+  }
+
+  /// Prefixes `./` to a file name that begins with a dash, so that it is not mistaken for an
+  /// option.
+  private static String escapeLeadingDash(String name) {
+    return name.startsWith("-") ? "./" + name : name;
+  }
+
+  /// Makes the models that are chosen from now on leave out the invariants of their files.
+  public void skipOwnInvariants() {
+    skipsOwnInvariants = true;
+  }
+
+  /// Ends TLC, if a model's invariants have started it.
+  void close() {
+    evaluator.close();
+  }
+
+  /// Reads the named model, and applies first the settings in `header` and then the options.
+  public CephBinding choose(String name, TraceHeader header) {
+    refuseClassOrExample(name);
+    FilesInUse.reading(
+        Installation.models().resolve("manifest.json")); // read later for the expected results
+    var file = ModelFile.find(Installation.models(), name);
+    var variant = protocol == null ? recordedProtocol(header) : protocol;
+    var changes = set.over(header.set());
+    var allRepairs = new TreeSet<>(header.repairs());
+    repairs.forEach(repair -> allRepairs.add(repair.toString()));
+    var assignments = changes.entrySet().stream().map(Object::toString).toList();
+    var config = file.changed(assignments, variant, allRepairs);
+    var head =
+        new TraceHeader(
+            escapeLeadingDash(name),
+            variant.toString(),
+            List.copyOf(allRepairs),
+            changes,
+            header.violates());
+    // Without a command, nobody would close the evaluator.
+    var own =
+        skipsOwnInvariants || command == null
+            ? OwnInvariants.NONE
+            : OwnInvariants.of(file.properties(), config, evaluator);
+    return new CephBinding(file, config, file.model(config), head, own);
+  }
+
+  /// Throws a [UserError] if `name` is no model, but is a class or resembles an example.
+  private static void refuseClassOrExample(String name) {
+    if (ClassPath.isClassName(name, /* mayLackPackage= */ false)
+        && !ModelFile.isThere(Installation.models(), name)) {
+      throw new UserError(
+          name
+              + " is a class, but this command accepts only models of Ceph's protocol; "
+              + BindingCommand.FOR_CLASSES);
+    }
+    var example = Examples.nearest(name);
+    if (example.isPresent() && !ModelFile.isThere(Installation.models(), name)) {
+      throw new UserError(
+          "no model %s; did you mean the example %s?".formatted(name, example.get()));
+    }
+  }
+
+  /// Returns the protocol that a header names, or else `seed`.
+  public static Protocol recordedProtocol(TraceHeader header) {
+    return header.protocol() == null ? Protocol.SEED : Protocol.of(header.protocol());
+  }
+}

@@ -1,0 +1,41 @@
+package tern.checker.cli.command;
+
+import java.util.Set;
+import tern.checker.binding.CommandResult;
+import tern.checker.cli.html.Browser;
+import tern.checker.cli.html.PageHint;
+
+/// Prints a command's result as JSON, as text, or as its counterexample in the chosen format.
+public record ResultPrinter(BindingCommand command, FormatOptions formats) {
+  /// Prints a result, and returns whether no property is violated.
+  public boolean print(CommandResult result) {
+    return printRest(result, Set.of());
+  }
+
+  /// Prints a result without the violations whose texts have been `printed`, and returns whether no
+  /// property is violated.
+  public boolean printRest(CommandResult result, Set<String> printed) {
+    if (command.json) {
+      command.print(result.json().toString());
+    } else if (formats.printsDiagram()) {
+      printText(result, printed);
+    } else {
+      result
+          .counterexample()
+          .ifPresentOrElse(
+              trace -> formats.print(trace, command.out()), () -> printText(result, printed));
+    }
+    command.out().flush();
+    return result.holds();
+  }
+
+  private void printText(CommandResult result, Set<String> printed) {
+    command.out().print(result.text(formats.paper(), command.detail(), printed));
+    var pageCommand = result.pageCommand();
+    if (pageCommand.isPresent()) {
+      PageHint.print(pageCommand.get(), command.out());
+    } else if (Browser.isTerminal() && result.counterexample().isPresent()) {
+      PageHint.printRerun(command.spec);
+    }
+  }
+}

@@ -1,0 +1,7 @@
+/// The commands `page`, `serve`, `assignment`, `run` and `ceph`.
+@Internal
+@NullMarked
+package tern.checker.cli.learn;
+
+import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

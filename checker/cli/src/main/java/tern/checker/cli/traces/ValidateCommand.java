@@ -1,0 +1,246 @@
+package tern.checker.cli.traces;
+
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tern.checker.binding.Installation;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.format.TraceFile;
+import tern.checker.ceph.generated.ClusterSize;
+import tern.checker.ceph.model.RootModule;
+import tern.checker.ceph.validate.SpecValidator;
+import tern.checker.ceph.validate.Validation;
+import tern.checker.ceph.validate.Validator;
+import tern.checker.ceph.validate.Validator.Mode;
+import tern.checker.cli.command.GeneratedModel;
+import tern.checker.cli.command.ModelOptions;
+import tern.checker.cli.command.Subcommand;
+import tern.checker.cli.command.TlcOption;
+import tern.checker.cli.command.Topic;
+import tern.checker.cli.command.Topic.Heading;
+import tern.checker.conform.SpecEvaluator;
+import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
+import tern.checker.tlc.SpecService;
+import tern.checker.tlc.TlcException;
+import tern.checker.tlc.TlcJar;
+import tern.harness.Plain;
+import tern.spec.LogResult;
+import tern.tla.UserError;
+import tern.tla.log.LogOptions;
+import tern.tla.log.LogOptions.Matching;
+import tern.tla.log.LogReport;
+import tern.tla.log.RejectedLine;
+import tern.tla.support.StatusLine;
+import tern.tla.support.TextFiles;
+import tern.tla.trace.LogReader;
+
+/// The command `tern validate`, which checks that the Java kernel and the TLA+ spec allow every
+/// step in a log from another implementation of the protocol. A line of the log may omit its
+/// action, its parameters or parts of the state.
+@Command(
+    name = "validate",
+    description = {
+      "Tests another implementation's partial log on kernel and spec.",
+      "Checks that the Java kernel and the TLA+ spec allow every step of the log. A line "
+          + "of the log may omit its action, its parameters or any part of the state, provided "
+          + "that no more than "
+          + Validator.MAX_CANDIDATES
+          + " states of the model are consistent with the log.",
+      "With --spec, checks the log against that TLA+ spec and its invariants instead.",
+      "Exit code: 0 every step is allowed, even if a property of Ceph's model is violated; 1 a "
+          + "step is not allowed, or an invariant of --spec is violated; 2 bad input, or undecided "
+          + "because too many states are consistent with the log.",
+    },
+    footer = {
+      "  tern validate mds.ndjson",
+      "  tern validate long.ndjson --kernel-only --ignore-key time",
+      "  tern validate commit.ndjson --spec Commit.tla"
+    })
+public final class ValidateCommand extends Subcommand {
+  @Parameters(paramLabel = "FILE", description = "The log, or - for standard input.")
+  private Path file = Path.of("");
+
+  @Topic(Heading.MODEL)
+  @Option(
+      names = "--model",
+      paramLabel = "MODEL",
+      description = "Read the log as a trace of MODEL (default: the model that the log names).")
+  private @Nullable String model;
+
+  @Topic(Heading.MODEL)
+  @Option(
+      names = "--spec",
+      paramLabel = "FILE.tla",
+      description = "Check the log against the TLA+ module FILE.tla (default: Ceph's protocol).")
+  private @Nullable Path module;
+
+  @Topic(Heading.MODEL)
+  @Option(
+      names = "--config",
+      paramLabel = "FILE.cfg",
+      description =
+          "With --spec: use the configuration FILE.cfg (default: the .cfg file beside the module).")
+  private @Nullable Path config;
+
+  @Topic(Heading.MODEL)
+  @Option(
+      names = "--library",
+      paramLabel = "PATH",
+      description =
+          "With --spec: also look for TLA+ modules in PATH, a directory or a jar; may be "
+              + "repeated (default: only beside the module).")
+  private List<Path> library = List.of();
+
+  @Option(
+      names = "--exact",
+      description =
+          "With --spec: compare each logged variable and parameter as a whole value, and null as "
+              + "[null |-> TRUE] (default: an object may omit keys, and null matches any value).")
+  private boolean exact;
+
+  @Topic(Heading.TLC)
+  @Option(
+      names = "--kernel-only",
+      description =
+          "Skip TLC, which is much slower than the kernel. Required for logs of more than "
+              + SpecValidator.MAX_STEPS
+              + " steps (default: off).")
+  private boolean kernelOnly;
+
+  @Option(
+      names = "--ignore-key",
+      paramLabel = "KEY",
+      split = ",",
+      description =
+          "Skip KEY, such as a timestamp, wherever the log has it and the model does not; may be "
+              + "repeated (default: an unknown key is an error).")
+  private List<String> ignored = List.of();
+
+  @Topic(Heading.OUTPUT)
+  @Option(names = "--json", description = "Print the result as one JSON object (default: text).")
+  private boolean json;
+
+  @Mixin private ModelOptions models = new ModelOptions();
+  @Mixin private TlcOption tlc = new TlcOption();
+
+  @Override
+  protected boolean run() {
+    var jar = tlc.jar();
+    if (kernelOnly) {
+      ignore("--tlc", "--kernel-only skips TLC");
+      models.skipOwnInvariants();
+    }
+    return file.toString().equals("-")
+        ? validate("stdin", System.in, jar)
+        : TextFiles.read(file, in -> validate(file.toString(), in, jar));
+  }
+
+  private boolean validate(String logName, InputStream in, TlcJar jar) {
+    try {
+      return module == null
+          ? validateAgainstCeph(logName, in, jar)
+          : validateAgainstModule(module, logName, in, jar);
+    } catch (TlcException e) {
+      throw new UserError("TLC: " + e.getMessage(), e);
+    }
+  }
+
+  private boolean validateAgainstModule(Path root, String logName, InputStream in, TlcJar jar) {
+    allowOnly(
+        "--spec", List.of("--config", "--library", "--exact", "--ignore-key", "--json", "--tlc"));
+    try (var evaluator = SpecEvaluator.of(root, config, library, jar)) {
+      var options = new LogOptions(Set.copyOf(ignored), exact ? Matching.EXACT : Matching.PARTIAL);
+      var result = LogResult.of(evaluator, logName, in, options);
+      if (json) {
+        print(result.json());
+      }
+      if (result.verdict() == LogResult.Verdict.UNDECIDED) {
+        throw new UserError(result.toString());
+      }
+      if (!json) {
+        print(result.toString().lines().map(Plain::of).toList());
+      }
+      return result.verdict() == LogResult.Verdict.ACCEPTED;
+    }
+  }
+
+  private boolean validateAgainstCeph(String logName, InputStream in, TlcJar jar) {
+    refuse(List.of("--config", "--library", "--exact"), "%s needs --spec FILE.tla");
+    var log = TraceFile.log(logName, in, Set.copyOf(ignored));
+    var header = log.header();
+    var name = model != null ? model : header.head().model();
+    if (name == null) {
+      throw new UserError(header.place() + ": the log does not name its model; add --model MODEL");
+    }
+    var generatedSize = ClusterSize.named(name);
+    var requestedMode = kernelOnly ? Mode.KERNEL : Mode.SPEC;
+    var mode = generatedSize.isPresent() ? Mode.GENERATED : requestedMode;
+    var chosen =
+        generatedSize
+            .map(it -> GeneratedModel.of(models, it, header.head()))
+            .orElseGet(() -> new TraceModel(models).asRecorded(name, header));
+    var validator = new Validator(chosen.model(), chosen.own().strictProperties(), log, mode);
+    var rejected = firstRejectedByKernel(validator, chosen);
+    var warning =
+        rejected.isEmpty() ? checkHeader(log, chosen, validator) : Optional.<String>empty();
+    var report =
+        rejected.isEmpty() && mode == Mode.SPEC
+            ? checkWithTlc(logName, validator, chosen, jar)
+            : new LogReport(logName, validator, rejected, /* tlc= */ null);
+    printValidation(new Validation(name, chosen.established(), validator, report), warning);
+    return report.mismatch().isEmpty();
+  }
+
+  private void printValidation(Validation result, Optional<String> warning) {
+    if (json) {
+      var object = result.json();
+      warning.ifPresent(it -> object.putArray("warnings").add(it));
+      print(object.toString());
+    } else {
+      print(Stream.concat(result.lines().stream(), warning.stream()).map(Plain::of).toList());
+    }
+  }
+
+  /// Checks the claims of the header, and throws if one is false. Returns a warning about a claim
+  /// that cannot be checked.
+  private static Optional<String> checkHeader(
+      LogReader log, CephBinding chosen, Validator validator) {
+    var head = log.header().head();
+    var violationWarning =
+        chosen.isDescribedBy(head)
+            ? validator.checkHeader()
+            : Optional.ofNullable(head.violates())
+                .map(it -> ReplayReport.uncheckedViolationWarning(it, "another model or protocol"));
+    return violationWarning.isEmpty() && log.loops()
+        ? Optional.of(Warning.of("the log ends in a loop, which only tern replay checks").line())
+        : violationWarning;
+  }
+
+  private static Optional<RejectedLine> firstRejectedByKernel(
+      Validator validator, CephBinding chosen) {
+    try (var progress = new StatusLine()) {
+      return validator.run(
+          steps -> progress.show(() -> Text.format("%s: %,d steps", chosen.protocol(), steps)));
+    }
+  }
+
+  private static LogReport checkWithTlc(
+      String file, Validator validator, CephBinding chosen, TlcJar jar) {
+    var config = chosen.config();
+    var root = RootModule.of(Installation.spec(), /* beside= */ null, config.definitions());
+    try (var service = SpecService.open(jar, root.with(config.text()), CORES)) {
+      var warnings = service.warnings().stream().map(Object::toString).toList();
+      var mismatch = SpecValidator.run(service, chosen.model(), validator.explanation());
+      return new LogReport(file, validator, mismatch, new LogReport.Tlc(jar.version(), warnings));
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package tern.checker.cli.verify;
+
+import java.util.List;
+import java.util.function.Consumer;
+import tern.checker.binding.report.CaseVerdict;
+import tern.checker.binding.report.Deadline;
+import tern.checker.ceph.check.Case;
+import tern.checker.ceph.check.CaseReport;
+import tern.checker.ceph.check.Checker;
+import tern.checker.ceph.check.CounterexamplePage;
+import tern.checker.ceph.check.ReportJson;
+import tern.checker.ceph.check.ReportTable;
+import tern.checker.ceph.check.ReportText;
+import tern.checker.ceph.check.TlcUse;
+import tern.checker.cli.command.Subcommand;
+import tern.checker.cli.html.Browser;
+import tern.checker.cli.html.PageHint;
+import tern.checker.tlc.TlcJar;
+import tern.harness.Paper;
+import tern.harness.Plain;
+import tern.tla.UserError;
+import tern.tla.support.StatusLine;
+
+/// A run of `tern check` on models of Ceph. It checks the cases in parallel, and prints their
+/// reports.
+///
+/// @param deadline the end of `--time`, which all cases share
+record CaseCheckRun(
+    Subcommand command, List<Case> cases, Deadline deadline, TlcJar jar, TlcUse tlcUse) {
+
+  /// Checks the cases, and prints a line of JSON for each, in the order of the cases.
+  List<CaseReport> checkAndPrintJson() {
+    return check(
+        /* whenReady= */ _ -> {}, /* inOrder= */ report -> command.print(ReportJson.line(report)));
+  }
+
+  /// Checks the cases, and prints a row for each as soon as it is ready. Then prints the summary,
+  /// and suggests a command that shows a violation.
+  List<CaseReport> checkAndPrintTable(Paper paper) {
+    var table = new ReportTable(cases);
+    var reports =
+        check(/* whenReady= */ report -> command.print(table.next(report)), /* inOrder= */ _ -> {});
+    command.print(ReportText.of(reports, paper, command.detail()));
+    reports.stream()
+        .filter(report -> !report.violations().isEmpty())
+        .findFirst()
+        .ifPresent(this::suggestCounterexample);
+    return reports;
+  }
+
+  /// Checks the cases, and passes on each report as [Checker#check] does.
+  private List<CaseReport> check(Consumer<CaseReport> whenReady, Consumer<CaseReport> inOrder) {
+    List<CaseReport> reports;
+    try (var progress = new StatusLine()) {
+      var checker = new Checker(jar, tlcUse, Subcommand.CORES, deadline, progress);
+      reports = checker.check(cases, whenReady, inOrder);
+    }
+    if (tlcUse instanceof TlcUse.Cached(var cache, _)) {
+      cache.problem().ifPresent(problem -> command.note(Plain.of(problem)));
+    }
+    return reports;
+  }
+
+  private void suggestCounterexample(CaseReport report) {
+    var model = report.work().head().words();
+    if (Browser.isTerminal()) {
+      CounterexamplePage.command(
+              model, report.violations(), report.work().properties().invariantNames())
+          .ifPresent(it -> PageHint.print(it, command.out()));
+    } else {
+      // The report has already drawn the violation of an invariant of the model's file.
+      CounterexamplePage.search(model, report.violations(), /* own= */ List.of())
+          .map(PageHint::diagram)
+          .ifPresent(command::print);
+    }
+  }
+
+  private static boolean hasUnknownViolation(CaseReport report) {
+    return report.violations().stream().anyMatch(it -> report.known(it).isEmpty());
+  }
+
+  /// Whether every case is as expected. Throws a [UserError] if only a lack of time is in the way.
+  static boolean allHold(List<CaseReport> reports) {
+    var verdicts = reports.stream().map(CaseReport::verdict).toList();
+    if (verdicts.contains(CaseVerdict.DIFFERENT)
+        || reports.stream().anyMatch(CaseCheckRun::hasUnknownViolation)) {
+      return false;
+    }
+    long unfinished = verdicts.stream().filter(CaseVerdict.UNFINISHED::equals).count();
+    if (unfinished > 0) {
+      throw new UserError(
+          "%s of %s cases ran out of time; raise the limit with --time, or name fewer models"
+              .formatted(unfinished, verdicts.size()));
+    }
+    return true;
+  }
+}

@@ -1,0 +1,86 @@
+package tern.checker.cli.verify;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.function.Consumer;
+import tern.checker.binding.FuzzTarget;
+import tern.checker.binding.TraceView;
+import tern.checker.cli.html.BuiltPage;
+import tern.checker.cli.html.PageFile;
+import tern.checker.engine.fuzz.ShrunkViolation;
+import tern.tla.UserError;
+import tern.tla.support.OutputFile;
+
+/// Writes a JUnit test and an HTML page beside each trace that the fuzzer has saved. Both can be
+/// derived from the trace, so a failure is only noted, and does not end the campaign.
+final class DerivedFiles {
+  private final FuzzTarget target;
+  private final Consumer<String> notes;
+  private final boolean writesTests;
+  private final Deque<Page> queuedPages = new ArrayDeque<>();
+  private boolean writesPages = true;
+
+  private record Page(Path file, TraceView trace) {}
+
+  /// Prepares to write to `output`, if present, and tells `notes` if no tests can be written there.
+  DerivedFiles(FuzzTarget target, Optional<ViolationFiles> output, Consumer<String> notes) {
+    this.target = target;
+    this.notes = notes;
+    this.writesTests = output.isPresent() && canWriteTests(output.get().directory());
+  }
+
+  private boolean canWriteTests(Path directory) {
+    try {
+      target.requireTests(directory);
+      return true;
+    } catch (UserError e) {
+      notes.accept("tern: no JUnit tests will be written: " + e.getMessage());
+      return false;
+    }
+  }
+
+  /// Writes the test for the violation in `traceFile`, unless that test exists.
+  void writeTest(Path traceFile, ShrunkViolation found) {
+    var test = ViolationFiles.test(traceFile);
+    if (writesTests && !Files.exists(test)) {
+      attempt(test, () -> target.writeTest(test, found.name(), found.schedule()));
+    }
+  }
+
+  /// Queues the page for `traceFile` until the next call of [#writeQueuedPages].
+  void queuePage(Path traceFile, TraceView trace) {
+    queuedPages.add(new Page(ViolationFiles.page(traceFile), trace));
+  }
+
+  /// Writes the queued pages, after building the page's code if necessary.
+  void writeQueuedPages() {
+    if (queuedPages.isEmpty() || !writesPages) {
+      return;
+    }
+    Path built;
+    try {
+      built = BuiltPage.directory();
+    } catch (UserError e) {
+      writesPages = false;
+      notes.accept("tern: cannot write the HTML pages: " + e.getMessage());
+      return;
+    }
+    while (!queuedPages.isEmpty()) {
+      var page = queuedPages.remove();
+      attempt(
+          page.file(),
+          () -> OutputFile.write(page.file(), PageFile.of(page.trace().page(), () -> built)));
+    }
+  }
+
+  private void attempt(Path file, Runnable write) {
+    try {
+      write.run();
+    } catch (UserError e) {
+      notes.accept("tern: skipping %s: %s".formatted(file, e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,259 @@
+package tern.checker.cli.verify;
+
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tern.checker.binding.Binding;
+import tern.checker.binding.CommandResult;
+import tern.checker.binding.Detail;
+import tern.checker.binding.RunningCheck;
+import tern.checker.binding.report.Units;
+import tern.checker.cli.command.FormatOptions;
+import tern.checker.cli.command.KnownModels;
+import tern.checker.cli.command.ModelOptions;
+import tern.checker.cli.command.NotOnSpark;
+import tern.checker.cli.command.OptionFilters;
+import tern.checker.cli.command.ProtocolCommand;
+import tern.checker.cli.command.Topic;
+import tern.checker.cli.command.Topic.Heading;
+import tern.checker.cli.html.Browser;
+import tern.checker.cli.html.PageHint;
+import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.Guard;
+import tern.checker.engine.Limits;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Stop;
+import tern.checker.engine.Text;
+import tern.tla.UserError;
+import tern.tla.support.OutputFile;
+import tern.tla.support.StatusLine;
+
+/// The command `tern explore`, which checks the safety properties of a model in Java, without TLC.
+@Command(
+    name = "explore",
+    description = {
+      "Checks properties in every reachable state.",
+      "Visits every reachable state of a model, and checks the invariants, "
+          + "action properties and assertions, including each INVARIANT of a .cfg file. It does not check the liveness of a Ceph model: "
+          + "see tern liveness. If a limit stops the search, prints the limit and a command to "
+          + "continue. For your own Java class, also checks liveness if the search is complete. For "
+          + "FILE.tla, TLC evaluates each state and checks each PROPERTY.",
+      "Exit code: 0 no violation found, even if a limit cut the search of a Ceph model "
+          + "short; 1 a violation found; 2 bad input, interrupted, or a limit cut the search of"
+          + " your own Java class or FILE.tla short, or any search with --require-complete.",
+    },
+    footer = {
+      "  tern explore paxos --set skipsFirstPhase=true",
+      "  tern explore src/main/java/org/example/Lock.java --set clients=3",
+      "  tern explore attempts --protocol sound",
+      "  tern explore Lock.tla --config Small.cfg --set Clients=3",
+      "  tern explore cancel --set MaxStops=0 --dot cancel.dot",
+      "  tern explore handover --set MaxPins=4 --max-states 1000000 --time 5m",
+      "  tern explore bound-all --set MaxExports=3 --max-memory 8g --checkpoint b.ckpt",
+      "  tern explore --resume b.ckpt",
+      "  tern explore late-large --spark spark://head:7077 --work-dir hdfs:///tern/late",
+    })
+public final class ExploreCommand extends ProtocolCommand {
+  /// The upper limit for `--threads`, chosen to exceed any useful value.
+  private static final int MAX_THREADS = 1024;
+
+  @Parameters(
+      paramLabel = "MODEL",
+      completionCandidates = KnownModels.class,
+      arity = "0..1",
+      description =
+          "A model name that 'tern models' lists, a .cfg file, an example such as paxos, a TLA+ spec FILE.tla, or "
+              + "your own protocol as FILE.java or as a class name. Optional with --resume.")
+  private String name = ""; // empty if only --resume names the model
+
+  @Topic(Heading.OUTPUT)
+  @NotOnSpark
+  @Option(
+      names = "--dot",
+      paramLabel = "FILE",
+      description =
+          "Also write the state graph to FILE for Graphviz; the model may have at most "
+              + Binding.MAX_DRAWN_STATES
+              + " states (default: no graph).")
+  private @Nullable Path dot;
+
+  @Topic(Heading.SEARCH)
+  @NotOnSpark
+  @Option(
+      names = "--threads",
+      paramLabel = "NUMBER",
+      description = "Explore with NUMBER threads (default: one per processor).")
+  private int threads = CORES;
+
+  @Topic(Heading.LIMITS)
+  @Option(
+      names = "--require-complete",
+      description =
+          "Exit with 2 if a limit stops the search before it has found a violation (default: only "
+              + "for your own Java class or FILE.tla).")
+  private boolean requireComplete;
+
+  @Mixin private SymmetryOption symmetry = new SymmetryOption();
+  @Mixin private ExploreLimits limitOptions = new ExploreLimits();
+  @Mixin private CheckpointOptions checkpointOptions = new CheckpointOptions();
+  @Mixin private SparkExploreOptions spark = new SparkExploreOptions();
+  @Mixin private ModelOptions models = new ModelOptions();
+  @Mixin private FormatOptions formats = new FormatOptions();
+
+  /// Whether the search runs on Spark, which [#run] decides first.
+  private boolean onSpark;
+
+  @Override
+  protected boolean run() {
+    onSpark = spark.check();
+    if (onSpark) {
+      refuseIf(OptionFilters.notOnSpark(), "%s cannot be combined with --spark");
+      models.skipOwnInvariants();
+    }
+    Units.within("--threads", threads, 1, MAX_THREADS);
+    var _ = limitOptions.earlyStop(); // validate before any file is written
+    formats.check(json);
+    OutputFile.checkAny(dot);
+    if (dot != null && symmetry.wanted) {
+      throw new UserError("--dot draws every state, so it cannot be combined with --symmetry");
+    }
+    var resumeFile = checkpointOptions.check(name);
+    if (isClass(name)) {
+      return explore(symmetry.applyTo(load(name, models.set.over(Map.of()))));
+    }
+    if (resumeFile.isEmpty()) {
+      return explore(bind(models, name));
+    }
+    refuseClassOptions();
+    var _ = limitOptions.limits(Limits.NONE); // validate before renaming an old checkpoint
+    return explore(checkpointOptions.resume(models, name, resumeFile.get()));
+  }
+
+  /// Writes `--dot`, prepares the checkpoint, and then [searches][#search].
+  private <S, N, E> boolean explore(Binding<S, N, E> binding) {
+    var limits = limitOptions.limits(onSpark ? Limits.NONE : binding.limits());
+    if (dot != null) {
+      OutputFile.write(dot, binding.dot().orElseThrow(() -> tooLargeToDraw(binding)));
+    }
+    checkpointOptions.begin(binding, err());
+    printExpectedSize(binding);
+    try (var check = binding.beginCheck(limits)) {
+      return search(binding, check, limits);
+    }
+  }
+
+  private static UserError tooLargeToDraw(Binding<?, ?, ?> binding) {
+    return new UserError(
+        "%s has more than %s states, too many for --dot; lower a bound with --set"
+            .formatted(binding.name(), Binding.MAX_DRAWN_STATES));
+  }
+
+  private void printExpectedSize(Binding<?, ?, ?> binding) {
+    var size = binding.expectedSize();
+    if (size.isPresent() && detail() == Detail.FULL && !json && formats.printsDiagram()) {
+      print(
+          Text.format(
+              "Expected for %s %s: %,d states, %,d steps, depth %d",
+              binding.name(),
+              binding.protocol(),
+              size.get().states(),
+              size.get().transitions(),
+              size.get().depth()));
+    }
+  }
+
+  /// Runs the search, prints its result, and returns whether no property is violated.
+  private <S, N, E> boolean search(
+      Binding<S, N, E> binding, RunningCheck<S, E> check, Limits limits) {
+    long begin = System.nanoTime();
+    var progress = new StatusLine();
+    var printer = new ViolationPrinter<>(this, binding, formats, progress, check::newViolations);
+    var graph =
+        onSpark
+            ? spark.explore(binding, limits, this::note)
+            : exploreLocally(binding, limits, progress, printer);
+    var result = check.finish(graph, (System.nanoTime() - begin) / 1e9);
+    boolean holds = printer.finish(result);
+    var stop = graph.stopped();
+    if (!json) {
+      if (stop.isPresent()) {
+        printStop(binding, stop.get(), limits, holds);
+      } else if (holds || formats.printsDiagram()) {
+        printConclusion(binding, result);
+      }
+    }
+    if (requireComplete && holds && stop.isPresent()) {
+      out().flush();
+      throw new UserError(
+          Text.format(
+              "--require-complete: the search was stopped by %s after %,d states",
+              limitOptions.limitName(stop.get(), limits), graph.extent().size()));
+    }
+    return holds;
+  }
+
+  /// Prints which limit has stopped the search, and how to continue.
+  private void printStop(Binding<?, ?, ?> binding, Stop why, Limits limits, boolean holds) {
+    var hint = onSpark ? spark.continuationHint() : continuationHint(binding, why, limits);
+    var report = formats.printsDiagram() ? out() : err();
+    report.println("%nStopped by %s. %s".formatted(limitOptions.limitName(why, limits), hint));
+    report.println(
+        "The search is INCOMPLETE and found %s.%s"
+            .formatted(
+                holds ? "no violation so far" : "a violation",
+                binding.evaluatesLiveness() ? " Liveness was not checked." : ""));
+    if (!holds && !onSpark && why != Stop.VIOLATION) {
+      report.println("To stop at the first violation, add --until first.");
+    }
+  }
+
+  /// Prints the last lines for a complete search.
+  private void printConclusion(Binding<?, ?, ?> binding, CommandResult result) {
+    if (onSpark && binding.evaluatesLiveness()) {
+      print(
+          "The search is complete and found %s violation. Liveness was not checked: see tern liveness."
+              .formatted(result.holds() ? "no" : "a"));
+    }
+    var diagram = result.diagramCommand().filter(_ -> !Browser.isTerminal());
+    diagram.map(PageHint::diagram).ifPresent(this::print);
+  }
+
+  private <S, N, E> StateGraph<S, E> exploreLocally(
+      Binding<S, N, E> binding, Limits limits, StatusLine progress, ExploreProgress listener) {
+    try (progress) {
+      var explorer = new Explorer(threads).catching().stopping(limitOptions.earlyStop());
+      return checkpointOptions.isSaving()
+          ? checkpointOptions.explore(
+              explorer,
+              binding.checkpointing().orElseThrow(),
+              binding.questions(),
+              limits,
+              listener,
+              warning -> {
+                progress.clear();
+                note(warning);
+              })
+          : explorer.explore(Guard.of(binding.searched()), binding.questions(), limits, listener);
+    } catch (OutOfMemoryError e) {
+      throw new UserError("out of memory. " + continuationHint(binding, Stop.MEMORY, limits), e);
+    }
+  }
+
+  /// Returns a sentence on how to continue after a limit was reached. If a higher limit can help,
+  /// also [ends][CheckpointOptions#endEarly] the saving of checkpoints.
+  private String continuationHint(Binding<?, ?, ?> binding, Stop why, Limits limits) {
+    if (ExploreLimits.isFinal(why, limits)) {
+      return "Lower a bound with --set, or use tern fuzz.";
+    }
+    var raisedLimit = " " + limitOptions.raisedOption(why, limits);
+    return checkpointOptions
+        .endEarly()
+        .map(command -> why == Stop.MEMORY ? command + raisedLimit : command)
+        .orElse("To explore further: tern explore " + binding.arguments() + raisedLimit);
+  }
+}

@@ -1,0 +1,45 @@
+package tern.checker.cli.verify;
+
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import tern.checker.binding.report.RateMeter;
+import tern.checker.binding.report.ResidentSet;
+import tern.checker.binding.report.Units;
+import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Text;
+import tern.tla.support.StatusLine;
+
+/// The terminal line that shows the progress of an exploration.
+final class ExploreStatus implements ExploreProgress {
+  private final StatusLine progress;
+  private final String name;
+  private final OptionalLong expectedStates;
+  private @Nullable RateMeter meter;
+
+  /// Creates the progress line for the model `name`.
+  ///
+  /// @param expectedStates the total number of states, if known
+  ExploreStatus(StatusLine progress, String name, OptionalLong expectedStates) {
+    this.progress = progress;
+    this.name = name;
+    this.expectedStates = expectedStates;
+  }
+
+  @Override
+  public void at(int states, int waiting, long transitions, int depth) {
+    progress.show(() -> line(states, waiting, depth, System.nanoTime()));
+  }
+
+  private String line(int states, int waiting, int depth, long now) {
+    if (meter == null) {
+      meter = new RateMeter(states, now);
+    }
+    var line = new StringBuilder();
+    line.append(Text.format("%s: %,d states", name, states));
+    expectedStates.ifPresent(total -> line.append(" (%s%%)".formatted(100L * states / total)));
+    line.append(Text.format(", %,.0f per second", meter.rate(states, now)));
+    line.append(Text.format(", %,d queued, depth %d", waiting, depth));
+    ResidentSet.now().ifPresent(bytes -> line.append(", ").append(Units.bytes(bytes)));
+    return line.append(", ").append(Units.time(meter.seconds(now))).toString();
+  }
+}

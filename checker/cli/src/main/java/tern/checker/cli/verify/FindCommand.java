@@ -1,0 +1,161 @@
+package tern.checker.cli.verify;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tern.checker.binding.Binding;
+import tern.checker.binding.GoalSearch;
+import tern.checker.binding.userclass.ClassPredicate;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.situation.Situation;
+import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.Summary;
+import tern.checker.cli.command.AppliesTo;
+import tern.checker.cli.command.AppliesTo.ProtocolKind;
+import tern.checker.cli.command.FormatOptions;
+import tern.checker.cli.command.KnownModels;
+import tern.checker.cli.command.ModelOptions;
+import tern.checker.cli.command.ProtocolCommand;
+import tern.checker.cli.command.Topic;
+import tern.checker.cli.command.Topic.Heading;
+import tern.checker.cli.command.WaitingOptions;
+import tern.checker.engine.Bounded;
+import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
+import tern.harness.OneLine;
+import tern.harness.Plain;
+import tern.tla.support.OutputFile;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/// The command `tern find`, which searches for a shortest trace to a state that satisfies a
+/// predicate.
+@Command(
+    name = "find",
+    description = {
+      "Finds a shortest trace to a state that satisfies a predicate.",
+      "Prints the trace as a sequence diagram.",
+      "Exit code: 0 a trace was found; 1 no such state is reachable in the model; 2 bad input, or a limit cut the search short.",
+    },
+    footerHeading = "%nGrammar of predicates:%n%n",
+    footer = {
+      Situation.GRAMMAR,
+      "Examples:",
+      "  tern find cancel \"r0 exporting /a is WARNING and r1 importing /a is PREPPED\"",
+      "  tern find cancel \"any aborted on HandleExportCancelUnknown\" --trace k1.ndjson",
+      "  tern find cancel \"any aborted on ShutdownPassMigration\" --fewest-faults",
+      "  tern find bystander \"r0 exporting /a is WARNING\" --waiting",
+      "  tern find Lock.tla \"Contended and queue[1] = 2\"",
+    })
+public final class FindCommand extends ProtocolCommand {
+
+  @Parameters(
+      index = "0",
+      paramLabel = "MODEL",
+      completionCandidates = KnownModels.class,
+      description =
+          "A model name that 'tern models' lists, a .cfg file, a TLA+ spec FILE.tla, or the name of a Java class "
+              + "that implements your own protocol.")
+  private String name = "";
+
+  @Parameters(
+      index = "1..*",
+      arity = "1..*",
+      paramLabel = "PREDICATE",
+      description =
+          "The condition that the state must satisfy, written in the grammar below. For "
+              + "FILE.tla: a state predicate of the spec, or comparisons of its variables and operators.")
+  private List<String> predicate = List.of();
+
+  @Topic(Heading.OUTPUT)
+  @Option(
+      names = "--trace",
+      paramLabel = "FILE",
+      description = "Also write the trace to FILE, as NDJSON (default: no file).")
+  private @Nullable Path trace;
+
+  @Topic(Heading.SEARCH)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
+  @Option(
+      names = "--fewest-faults",
+      description =
+          "Find a trace with the fewest faults and external events, and print their number "
+              + "(default: a trace with the fewest steps).")
+  private boolean fewestFaults;
+
+  @Mixin private WaitingOptions waiting = new WaitingOptions();
+  @Mixin private ModelOptions models = new ModelOptions();
+  @Mixin private FormatOptions formats = new FormatOptions();
+
+  @Override
+  protected boolean run() {
+    formats.check(json);
+    OutputFile.checkAny(trace);
+    waiting.check(formats, json);
+    return find(bind(models, name), String.join(" ", predicate));
+  }
+
+  private <S, N, E> boolean find(Binding<S, N, E> binding, String text) {
+    var result = binding.identify(JsonNodeFactory.instance.objectNode());
+    var goal = binding.situation(text);
+    var notes = new ArrayList<String>();
+    var search =
+        fewestFaults
+            ? binding.analysis().orElseThrow().findWithFewestFaults(goal, notes::add)
+            : GoalSearch.find(binding.name(), binding.system(), goal, binding.limits());
+    if (goal instanceof ClassPredicate predicate) {
+      var doubts = predicate.doubts(/* isReached= */ search.path().isPresent());
+      Warning.all(doubts).forEach(it -> err().println(Plain.of(it.line())));
+    }
+    for (var doubt : binding.doubts()) {
+      err().println(Plain.of(doubt.line()));
+      result.withArrayProperty("warnings").add(doubt.text());
+    }
+    result.put("found", search.path().isPresent()).put("states", search.states());
+    notes.forEach(it -> result.put("faults", it));
+    var established =
+        binding instanceof CephBinding ceph
+            ? List.of(ceph.searched(search.aborts(), /* complete= */ search.path().isEmpty()))
+            : List.<Established>of();
+    established.forEach(it -> it.addTo(result));
+    if (search.path().isEmpty()) {
+      boolean bounded = !Bounded.of(binding.system()).isEmpty();
+      if (bounded) {
+        result.put("bounded", true);
+      }
+      print(
+          json
+              ? result.toString()
+              : Text.format(
+                  "not reachable in %s: searched all %,d states%s",
+                  binding.title(), search.states(), bounded ? " up to its bound" : ""));
+      if (!json && !established.isEmpty()) {
+        print(Summary.ofSearch(established, formats.paper().width()));
+      }
+      return false;
+    }
+    var path = search.path().get();
+    var view = binding.explainPath(path, headline(path.length(), text), notes);
+    if (trace != null) {
+      OutputFile.write(trace, view.storedIn(trace).ndjson());
+    }
+    if (waiting.wanted()) {
+      waiting.print(binding, binding.behaviour(path), formats, json, out());
+    } else if (json) {
+      result.put("steps", view.length()).putArray("trace").addAll(view.steps());
+      print(result.toString());
+    } else {
+      formats.print(view, out());
+    }
+    return true;
+  }
+
+  private static String headline(int steps, String situation) {
+    return "Found, %s from the start: %s"
+        .formatted(Text.count(steps, "step"), OneLine.of(situation));
+  }
+}

@@ -1,0 +1,28 @@
+package tern.checker.cli.verify;
+
+import java.util.List;
+import tern.checker.binding.Binding;
+import tern.checker.binding.FuzzTarget;
+import tern.checker.cli.command.StepsFile;
+import tern.harness.Fault;
+
+/// The protocol that one run of `tern fuzz` works on, with the goal and the faults of that run.
+///
+/// @param predicate a predicate on states to search for instead of violations; empty for none
+/// @param faults the kinds of network fault to inject
+/// @param maxFaults the maximum number of network faults in a trace
+record FuzzTask(Binding<?, ?, ?> binding, String predicate, List<Fault> faults, int maxFaults) {
+  /// Whether the run searches for violations, rather than for a state that satisfies a predicate.
+  boolean seeksViolations() {
+    return predicate.isEmpty();
+  }
+
+  FuzzTarget newTarget() {
+    return binding.fuzz(predicate, faults, maxFaults);
+  }
+
+  /// Returns the file from which `--replay` repeats a schedule.
+  StepsFile stepsFile(List<String> schedule) {
+    return new StepsFile(binding.head(), faults, maxFaults, predicate, schedule);
+  }
+}

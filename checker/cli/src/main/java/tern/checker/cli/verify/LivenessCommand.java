@@ -1,0 +1,112 @@
+package tern.checker.cli.verify;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.liveness.FairSource;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.cli.command.AppliesTo;
+import tern.checker.cli.command.AppliesTo.ProtocolKind;
+import tern.checker.cli.command.BindingCommand;
+import tern.checker.cli.command.FormatOptions;
+import tern.checker.cli.command.KnownModels;
+import tern.checker.cli.command.ModelOptions;
+import tern.checker.cli.command.ResultPrinter;
+import tern.checker.cli.command.TimeOption;
+import tern.checker.cli.command.Topic;
+import tern.checker.cli.command.Topic.Heading;
+import tern.tla.trace.TraceHeader;
+
+/// The command `tern liveness`, which checks liveness properties under fairness.
+@Command(
+    name = "liveness",
+    description = {
+      "Checks liveness properties under fairness.",
+      "In a model of Ceph, checks that every export, import, recovery and stop ends, and "
+          + "that every state can reach a quiescent state, in which no step of the "
+          + "protocol is enabled. Assumes weak fairness for each source of steps, such as a "
+          + "channel, a journal or the monitor: a step that stays enabled is eventually taken. "
+          + "A counterexample is a trace that ends in a cycle, which repeats forever. For your own "
+          + "Java class, checks its liveness properties under the fairness that it declares.",
+      "Exit code: 0 all liveness properties hold; 1 a property is violated; 2 bad input, or"
+          + " a limit cut the search short.",
+    },
+    footer = {
+      "  tern liveness                               all small models, both protocols",
+      "  tern liveness handover --protocol sound     one model under one protocol",
+      "  tern liveness handover --without channels   let messages stay in flight",
+    })
+public final class LivenessCommand extends BindingCommand {
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "MODEL",
+      completionCandidates = KnownModels.class,
+      description =
+          "The models to check: names that 'tern models' lists, or .cfg files. Alternatively,"
+              + " the name of one Java class that implements your own protocol (default: Tern's "
+              + "small built-in models; without --protocol or --repair, each is checked once "
+              + "without repairs and once with all repairs).")
+  private List<String> names = List.of();
+
+  @Topic(Heading.SEARCH)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
+  @Option(
+      names = "--without",
+      paramLabel = "SOURCES",
+      split = ",",
+      hideParamSyntax = true,
+      description =
+          "Drop the weak fairness assumption for SOURCES, a kind of step, so that such steps "
+              + "need never happen; may be repeated; valid names: ${COMPLETION-CANDIDATES} "
+              + "(default: every kind is weakly fair).")
+  private List<FairSource> without = new ArrayList<>();
+
+  @Mixin private TimeOption time = new TimeOption();
+  @Mixin private ModelOptions models = new ModelOptions();
+  @Mixin private FormatOptions formats = new FormatOptions();
+
+  @Override
+  protected boolean run() {
+    formats.check(json && names.size() == 1);
+    if (names.size() != 1) {
+      return checkSeveral();
+    }
+    var binding = bind(models, names.getFirst());
+    var limits = time.limits(binding.limits());
+    var result =
+        without.isEmpty()
+            ? binding.liveness(limits)
+            : binding.analysis().orElseThrow().liveness(FairSource.names(without), limits);
+    return new ResultPrinter(this, formats).print(result);
+  }
+
+  /// Checks several of Ceph's models, and prints a line for each.
+  private boolean checkSeveral() {
+    formats.checkTable("name one model");
+    requireSingleClass(names);
+    refuseClassOptions();
+    var deadline = time.deadline();
+    return new LivenessTable(without, json, out(), this::note)
+        .check(chosen(), model -> model.liveness(new TreeSet<>(without), deadline));
+  }
+
+  /// Returns the models named on the command line, or the small built-in models if none is named.
+  /// Each built-in model appears twice, unrepaired and fully repaired, unless `--protocol` or
+  /// `--repair` is given.
+  private List<CephBinding> chosen() {
+    if (!names.isEmpty()) {
+      return names.stream().map(models::choose).toList();
+    }
+    boolean variantGiven = isGiven("--protocol") || isGiven("--repair");
+    var protocols = variantGiven ? List.of(Protocol.SEED) : Protocol.USUAL;
+    return KnownModels.small().stream()
+        .flatMap(name ->
+            protocols.stream().map(it -> models.choose(name, TraceHeader.of(it.toString()))))
+        .toList();
+  }
+}

@@ -1,0 +1,66 @@
+package tern.checker.cli.verify;
+
+import static java.util.stream.Collectors.joining;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import tern.checker.binding.CommandResult;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.liveness.FairSource;
+import tern.checker.ceph.liveness.LivenessReport;
+import tern.checker.cli.html.PageHint;
+import tern.tla.UserError;
+import tern.tla.support.FoundSoFar;
+
+/// The report of `tern liveness` on several of Ceph's models, with a line for each.
+///
+/// @param without the kinds of step that are not weakly fair
+/// @param json whether each line is a JSON object rather than a row of a table
+/// @param note prints a line on standard error
+record LivenessTable(
+    List<FairSource> without, boolean json, PrintWriter out, Consumer<String> note) {
+  /// Checks the models in turn, and returns whether all properties hold. If `checker` throws, as it
+  /// does when time runs out, the earlier models are still reported, and a violation among them
+  /// decides the result.
+  boolean check(List<CephBinding> models, Function<CephBinding, LivenessReport> checker) {
+    var reports = new ArrayList<LivenessReport>();
+    var violating = new ArrayList<CephBinding>();
+    var found = new FoundSoFar();
+    try {
+      for (var model : models) {
+        var report = checker.apply(model);
+        reports.add(report);
+        if (json) {
+          print(List.of(report.json().toString()));
+        } else if (!report.holds()) {
+          found.add(CommandResult.text(report.lines()));
+          violating.add(model);
+        }
+      }
+    } catch (UserError e) {
+      if (reports.stream().allMatch(LivenessReport::holds)) {
+        throw e;
+      }
+      note.accept(String.valueOf(e.getMessage()));
+    } finally {
+      if (!json && !reports.isEmpty()) {
+        print(LivenessReport.table(reports));
+        violating.stream().findFirst().ifPresent(this::suggestPage);
+      }
+    }
+    return reports.stream().allMatch(LivenessReport::holds);
+  }
+
+  private void suggestPage(CephBinding model) {
+    var options = without.stream().map(source -> " --without " + source).collect(joining());
+    PageHint.print("liveness " + model.arguments() + options + " --format html", out);
+  }
+
+  private void print(List<String> lines) {
+    lines.forEach(out::println);
+    out.flush();
+  }
+}

@@ -1,0 +1,45 @@
+package tern.checker.cli.verify;
+
+import java.util.Objects;
+import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import tern.checker.cli.command.AppliesTo;
+import tern.checker.cli.command.AppliesTo.ProtocolKind;
+import tern.checker.cli.command.Topic;
+import tern.checker.cli.command.Topic.Heading;
+import tern.checker.engine.fuzz.RemoteBatch;
+import tern.tla.UserError;
+
+/// The option `--spark`.
+final class SparkOption {
+  @Topic(Heading.SPARK)
+  @AppliesTo({ProtocolKind.CEPH_MODEL, ProtocolKind.JAVA_CLASS})
+  @Option(
+      names = "--spark",
+      paramLabel = "MASTER",
+      description =
+          "Run on Apache Spark, where MASTER is spark://HOST:PORT, local[THREADS] or "
+              + "local-cluster[WORKERS,CORES,MIB]; see docs/clusters.md (default: without Spark).")
+  private @Nullable String master = System.getProperty("spark.master"); // set by spark-submit
+
+  boolean wanted() {
+    return master != null;
+  }
+
+  String master() {
+    return Objects.requireNonNull(master);
+  }
+
+  /// Returns the executors that fuzz a task.
+  RemoteBatch.Workers workers(FuzzTask task) {
+    return commands()
+        .fuzz(master(), task.binding(), task.predicate(), task.faults(), task.maxFaults());
+  }
+
+  SparkCommands commands() {
+    return ServiceLoader.load(SparkCommands.class)
+        .findFirst()
+        .orElseThrow(() -> new UserError("--spark needs the launcher checker/tern of a clone"));
+  }
+}
