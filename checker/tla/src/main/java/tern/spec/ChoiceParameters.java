@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Choice;
+import tern.checker.tlc.wire.ActionSignature;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
 import tern.spec.DriverClass.Command;
@@ -21,12 +22,24 @@ import tern.spec.DriverClass.Command;
 /// @param call the action with its own parameters, of which the last is the result unless the
 ///   method is `void`
 /// @param chosen the choices of one step
-/// @param names the names that the action binds in any step
-record ChoiceParameters(Method method, ActionCall call, List<Choice> chosen, List<String> names) {
+/// @param signature the names that the action has in any step
+record ChoiceParameters(
+    Method method, ActionCall call, List<Choice> chosen, ActionSignature signature) {
   /// Whether the method has further parameters, and the action has enough choices for them.
   boolean fit() {
     int further = method.getParameterCount() - inputs();
-    return inputs() >= 0 && further > 0 && further <= Math.max(names.size(), chosen.size());
+    return inputs() >= 0
+        && further > 0
+        && further <= Math.max(signature.choices().size(), chosen.size())
+        && !takesResultAsInput();
+  }
+
+  /// Whether the first further parameter is named after the one that would be the result.
+  private boolean takesResultAsInput() {
+    var own = signature.parameters();
+    return hasResult()
+        && !own.isEmpty()
+        && own.getLast().equals(method.getParameters()[inputs()].getName());
   }
 
   private boolean hasResult() {
@@ -37,20 +50,18 @@ record ChoiceParameters(Method method, ActionCall call, List<Choice> chosen, Lis
     return call.parameters().size() - (hasResult() ? 1 : 0);
   }
 
-  /// Returns the call of the method. Its text has the choices in the spec's order.
   Command command(Class<?> driver) {
     var taken = Stream.of(method.getParameters()).skip(inputs()).map(Parameter::getName).toList();
-    boolean byName = names.containsAll(taken);
+    boolean byName = signature.choices().containsAll(taken);
     var arguments = afterInputs(byName ? named(taken) : first(taken.size()));
-    var shown =
-        byName ? afterInputs(named(names.stream().filter(taken::contains).toList())) : arguments;
-    var parameters = shown.stream().map(it -> Objects.requireNonNullElse(it, ValueJson.NULL));
+    var parameters = arguments.stream().map(it -> Objects.requireNonNullElse(it, ValueJson.NULL));
     return new Command(
         driver,
         method,
         new ActionCall(call.name(), parameters.toList()),
         arguments,
-        hasResult() ? call.parameters().getLast() : null);
+        hasResult() ? call.parameters().getLast() : null,
+        /* takesChoices= */ true);
   }
 
   private List<@Nullable Value> afterInputs(List<@Nullable Value> choices) {

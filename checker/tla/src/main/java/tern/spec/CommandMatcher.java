@@ -57,7 +57,17 @@ final class CommandMatcher {
   /// actions, or else the call of `perform`.
   Command match(NamedStep step) {
     var named = named(step);
-    return named.isPresent() ? ofOwnMethod(step, named.get()) : ofPerform(step);
+    return named.isPresent() && !isLeftToPerform(step)
+        ? ofOwnMethod(step, named.get())
+        : ofPerform(step);
+  }
+
+  /// Whether `perform` knows a step by its name in version 1.2, which saw only direct calls.
+  private boolean isLeftToPerform(NamedStep step) {
+    return step.written() != null
+        && methods.names().contains("perform")
+        && literals.has(step.listedAction().name())
+        && step.calls().stream().limit(step.direct()).noneMatch(this::hasMethod);
   }
 
   /// Returns the best name of a step for which the driver has a method.
@@ -97,7 +107,8 @@ final class CommandMatcher {
       }
     }
     var choices =
-        new ChoiceParameters(method(best), best, step.choicesOf(best.name()), choiceNames(best));
+        new ChoiceParameters(
+            method(best), best, step.choicesOf(best.name()), signatures.apply(best.name()));
     if (lifecycle.contains(choices.method()) || !choices.fit()) {
       return bind(best); // throws, and says why the method does not fit
     }

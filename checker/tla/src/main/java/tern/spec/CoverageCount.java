@@ -1,5 +1,6 @@
 package tern.spec;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -31,7 +32,7 @@ final class CoverageCount {
   private final Set<Outcome> outcomes = new HashSet<>();
 
   /// The number of further edges for which a call of `perform` stands. It receives an action as
-  /// version 1.2 has named it, and so perhaps without its arguments.
+  /// version 1.2 has named it, and so may take several edges to one state at once.
   private final Map<Call, Integer> extraEdges = new HashMap<>();
 
   /// The visited states whose edges have yet to be counted.
@@ -128,18 +129,21 @@ final class CoverageCount {
   }
 
   private void countExtraEdges(DriverClass driver, List<Edge> edges) {
-    var written = new HashMap<Call, Set<ActionCall>>();
+    var written = new HashMap<Call, List<Edge>>();
     for (var edge : edges) {
       var command = driver.command(edge);
       if (command.isGeneral() && edge.step.written() != null) {
         var call = new Call(edge.from.state, command.call());
-        written.computeIfAbsent(call, unused -> new HashSet<>()).add(edge.call());
+        written.computeIfAbsent(call, unused -> new ArrayList<>()).add(edge);
       }
     }
     written.forEach((call, all) -> {
-      extraEdges.put(call, all.size() - 1);
-      offeredEdges += all.size() - 1;
-      bytes += ENTRY_BYTES;
+      if (all.stream().allMatch(it -> it.to.equals(all.getFirst().to))) {
+        int extra = (int) all.stream().map(Edge::call).distinct().count() - 1;
+        extraEdges.put(call, extra);
+        offeredEdges += extra;
+        bytes += ENTRY_BYTES;
+      }
     });
   }
 

@@ -53,7 +53,7 @@ final class Divergence extends ShrinkingFailure {
     }
     lines.addAll(StepTable.finalState(behaviour));
     driver
-        .replayStatement(behaviour.text(edge -> driver.command(edge).call()))
+        .replayStatement(behaviour.text(driver::replayed))
         .ifPresent(it -> lines.add("Replay: " + it));
     var kind = new Kind(place, cause == null ? null : cause.getClass().getName());
     return new Divergence(String.join("\n", lines), behaviour, kind, cause);

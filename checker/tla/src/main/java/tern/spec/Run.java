@@ -188,6 +188,14 @@ final class Run {
     }
   }
 
+  /// Makes a recorded call if the driver knows it, and otherwise [follows][#follow] its edge.
+  void follow(Edge edge, ActionCall stated) {
+    boolean takesChoices = driverClass.performs(edge) && driverClass.command(edge).takesChoices();
+    if (takesChoices || !take(stated)) {
+      follow(edge);
+    }
+  }
+
   /// Makes a call unless it is disabled in one of [#states], and returns whether it did.
   boolean take(ActionCall call) {
     var allowed = new ArrayList<SpecPath>();

@@ -4,15 +4,15 @@ import static java.util.stream.Collectors.groupingBy;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import tern.checker.tlc.ActionCall;
-import tern.checker.value.Bool;
-import tern.checker.value.Int;
-import tern.checker.value.Str;
 import tern.checker.value.Value;
+import tern.checker.value.ValueJson;
 import tern.spec.DriverClass.Command;
 import tern.spec.LazyGraph.Edge;
 
@@ -25,13 +25,13 @@ final class UntakenChoices {
   /// The variants that have not been taken, for each call that has several.
   private final Map<Site, Variants> open = new HashMap<>();
 
-  /// Each distinct warning, so that the variants can share it.
-  private final Map<String, String> warnings = new HashMap<>();
+  /// For each action that has variants, the method that would be told which to take.
+  private final Map<String, AdvisedMethod> advice = new HashMap<>();
 
   private record Site(Value state, ActionCall call) {}
 
   private static final class Variants {
-    final Map<ActionCall, String> warningIfUntaken = new HashMap<>();
+    final Set<ActionCall> untaken = new HashSet<>();
     boolean wasCalled;
   }
 
@@ -46,11 +46,16 @@ final class UntakenChoices {
       if (sharing.stream().map(it -> variant(driver, it)).distinct().count() > 1) {
         var variants = new Variants();
         for (var edge : sharing) {
-          var warning = warnings.computeIfAbsent(warning(driver, edge), it -> it);
-          variants.warningIfUntaken.put(variant(driver, edge), warning);
+          var command = driver.command(edge);
+          advice
+              .computeIfAbsent(edge.call().name(), it -> advisedMethod(edge, command))
+              .add(edge.step.choicesOf(edge.call().name()));
+          if (!isReceived(variant(driver, edge), command)) {
+            variants.untaken.add(variant(driver, edge));
+          }
         }
         open.put(site(driver, sharing.getFirst()), variants);
-        count += variants.warningIfUntaken.size();
+        count += variants.untaken.size();
       }
     }
     return count;
@@ -61,17 +66,29 @@ final class UntakenChoices {
     var variants = open.isEmpty() ? null : open.get(site(driver, edge));
     if (variants != null) {
       variants.wasCalled = true;
-      variants.warningIfUntaken.remove(variant(driver, edge));
+      variants.untaken.remove(variant(driver, edge));
     }
   }
 
-  /// Returns a sentence for each signature that would make the code take a missing variant.
+  /// Returns a sentence for each action with a variant that the code has not taken.
   Stream<String> warnings() {
     return open.values().stream()
         .filter(it -> it.wasCalled)
-        .flatMap(it -> it.warningIfUntaken.values().stream())
+        .flatMap(it -> it.untaken.stream().map(ActionCall::name))
         .distinct()
-        .sorted();
+        .sorted()
+        .map(action ->
+            "the code never took some steps of %s, because the driver is not told what the spec chose: write %s."
+                .formatted(action, advice.get(action)));
+  }
+
+  /// Whether a method receives all values of a variant. The code may then decline it, as it may any
+  /// disjunct.
+  private static boolean isReceived(ActionCall variant, Command command) {
+    return !command.isGeneral()
+        && command.call().name().equals(variant.name())
+        && command.arguments().stream().filter(Objects::nonNull).count()
+            >= variant.parameters().stream().filter(it -> !it.equals(ValueJson.NULL)).count();
   }
 
   private static Site site(DriverClass driver, Edge edge) {
@@ -91,43 +108,13 @@ final class UntakenChoices {
     return !parameters.isEmpty() && parameters.getLast().equals(command.result());
   }
 
-  private String warning(DriverClass driver, Edge edge) {
-    var command = driver.command(edge);
-    var action = edge.call().name();
-    boolean hasOtherName = !command.isGeneral() && !command.call().name().equals(action);
-    return "the code never took some steps of %s, because the driver is not told what the spec chose: write %s%s."
-        .formatted(
-            action,
-            signature(edge, command),
-            hasOtherName ? " in place of " + command.method().getName() : "");
-  }
-
-  /// Returns the signature of a method that takes all inputs and choices of an edge.
-  private String signature(Edge edge, Command command) {
+  private AdvisedMethod advisedMethod(Edge edge, Command command) {
     var call = edge.call();
-    boolean hasResult = endsWithResult(edge, command);
-    var names = graph.signature(call.name()).parameters();
-    var parameters = new ArrayList<String>();
-    for (int i = 0; i < call.parameters().size() - (hasResult ? 1 : 0); i++) {
-      var name = i < names.size() ? names.get(i) : "input" + i;
-      parameters.add(javaType(call.parameters().get(i)) + " " + name);
-    }
-    edge.step
-        .choicesOf(call.name())
-        .forEach(it -> parameters.add(javaType(it.value()) + " " + it.name()));
-    return "%s %s(%s)"
-        .formatted(
-            hasResult ? javaType(Objects.requireNonNull(command.result())) : "void",
-            DriverMethods.methodName(call.name()),
-            String.join(", ", parameters));
-  }
-
-  private static String javaType(Value value) {
-    return switch (value) {
-      case Int unused -> "int";
-      case Bool unused -> "boolean";
-      case Str unused -> "String";
-      default -> "Value";
-    };
+    boolean hasOtherName = !command.isGeneral() && !command.call().name().equals(call.name());
+    return new AdvisedMethod(
+        call,
+        graph.signature(call.name()).parameters(),
+        endsWithResult(edge, command),
+        hasOtherName ? command.method() : null);
   }
 }

@@ -2,13 +2,11 @@ package tern.spec;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Choice;
 import tern.checker.value.Value;
-import tern.checker.value.ValueJson;
 import tern.spec.LazyGraph.Edge;
 import tern.spec.LazyGraph.Node;
 import tern.tla.log.PartialValue;
@@ -36,27 +34,27 @@ record WantedStep(String place, @Nullable NamedCall call, Value state, boolean i
   }
 
   boolean matches(Edge edge) {
-    return (call == null
-            || edge.step.calls().stream()
-                .anyMatch(it -> names(it) || namesWithChoices(it, edge.step.choicesOf(it.name()))))
-        && reaches(edge.to);
+    return (call == null || names(edge)) && reaches(edge.to);
   }
 
-  /// Whether the step has the action and the inputs of `other`, followed by some of its choices.
-  private boolean namesWithChoices(ActionCall other, List<Choice> choices) {
-    if (call == null || !call.action().equals(other.name())) {
-      return false;
+  /// Whether this step names a call of an edge. Its leading choices may follow the parameters.
+  private boolean names(Edge edge) {
+    return names(edge.callWithChoices())
+        || edge.step.calls().stream().anyMatch(it -> names(it) || names(withChoices(it, edge)));
+  }
+
+  private static ActionCall withChoices(ActionCall call, Edge edge) {
+    var chosen = edge.step.choicesOf(call.name()).stream().map(Choice::value);
+    return new ActionCall(call.name(), Stream.concat(call.parameters().stream(), chosen).toList());
+  }
+
+  /// Whether the code may be in a state after this step, which `edge` matches. If the step names a
+  /// choice, one of the edges with that choice must lead there.
+  boolean allows(Edge edge, Node state) {
+    if (call == null || call.parameters().size() <= edge.call().parameters().size()) {
+      return reaches(state);
     }
-    var given = positional(call).parameters();
-    var own = other.parameters();
-    // The null of a driver's parameter stands for a value that the step does not choose.
-    var chosen = Stream.concat(choices.stream().map(Choice::value), Stream.of(ValueJson.NULL));
-    var allowed = chosen.toList();
-    return IntStream.of(own.size(), own.size() - 1) // the last parameter may be a result
-        .filter(inputs -> inputs >= 0 && inputs < given.size())
-        .anyMatch(inputs ->
-            given.subList(0, inputs).equals(own.subList(0, inputs))
-                && allowed.containsAll(given.subList(inputs, given.size())));
+    return edge.from.edges().stream().anyMatch(it -> it.to.equals(state) && matches(it));
   }
 
   /// Whether a state has the values of the variables that this step gives.

@@ -1,7 +1,7 @@
 /// Tests ordinary Java code against a TLA+ spec. Begin with [tern.spec.Spec].
 ///
-/// In this spec, `Inbox.tla`, the network chooses which message arrives, and a replica must ignore a
-/// late one:
+/// In this spec, `Inbox.tla`, the network chooses which message arrives, and a replica must ignore
+/// a late one:
 ///
 /// ```tla
 /// ---- MODULE Inbox ----

@@ -109,7 +109,9 @@ final class ChoicesTest {
   void aDriverWithoutTheChoicePassesWithTheSignatureToWrite() {
     assertEquals(List.of(UNTAKEN), warnings(() -> inbox.cover(Untold::new, 1).requireComplete()));
     assertEquals(
-        List.of(), warnings(() -> inbox.behaviour("Send, Deliver, Send").replayOn(new Untold())));
+        List.of(), warnings(() -> inbox.behaviour("Send, Send, Deliver").replayOn(new Untold())));
+    var lines = warnings(() -> inbox.behaviour("Send, Send, Deliver(2)").replayOn(new Untold()));
+    assertEquals(List.of(UNTAKEN), lines.subList(1, lines.size()));
   }
 
   @Test
@@ -133,6 +135,67 @@ final class ChoicesTest {
     assertEquals(
         List.of("Warning: " + file + ":5: this step" + left, UNTAKEN),
         warnings(() -> late.replayOn(new Untold())));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void onlyAnUntakenValueIsWarnedOfAndNotADisjunctWithoutOne(@TempDir Path directory)
+      throws IOException {
+    var spec =
+        SmallSpecs.of(
+            directory,
+            """
+            VARIABLE n
+            Init == n = 0
+            Next == \\E m \\in {1, 2} : n = 0 /\\ (n' = n \\/ \\E c \\in {7} : n' = m + c)
+            """);
+    class Answering {
+      int n;
+
+      void next(int m) {
+        n = m + 7;
+      }
+
+      Map<String, ?> observe() {
+        return Map.of("n", n);
+      }
+    }
+    class Losing extends Answering {
+      @Override
+      void next(int m) {}
+    }
+    assertEquals(List.of(), warnings(() -> spec.cover(Answering::new, 1)));
+    assertEquals(
+        List.of(
+            UNTAKEN.replace("Deliver", "Next").replace("deliver(int m", "next(int m, Integer c")),
+        warnings(() -> spec.cover(Losing::new, 1)));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aChoiceIsFoundInEachKindOfFormula(@TempDir Path directory) throws IOException {
+    var spec =
+        SmallSpecs.of(
+            directory,
+            """
+            VARIABLE n
+            Init == n = 0
+            Keep(A) == A /\\ n' > 0
+            Each(H(_)) == \\E m \\in {2} : H(m)
+            Add(old, new) == \\E v \\in {3} : new = old + v
+            Pick == \\E v \\in {7} : n' = v
+            Argument == n = 0 /\\ Keep(\\E v \\in {1} : n' = v)
+            Operator == n = 1 /\\ Each(LAMBDA k : n' = k)
+            Primed == n = 2 /\\ Add(0, n')
+            Implied == n = 3 /\\ (n = 3 => \\E v \\in {4} : n' = v)
+            Changing == n = 4 /\\ <<\\E v \\in {5} : n' = v>>_n
+            All == n = 5 /\\ \\A i \\in {1} : \\E v \\in {6} : n' = v
+            Twice == n = 6 /\\ Pick /\\ Pick
+            Next == Argument \\/ Operator \\/ Primed \\/ Implied \\/ Changing \\/ All \\/ Twice
+            """);
+    assertEquals(
+        "Argument(1), Operator(2), Primed(3), Implied(4), Changing(5), All(6), Twice(7, 7)",
+        spec.behaviour("Argument, Operator, Primed, Implied, Changing, All, Twice").toString());
   }
 
   @Test
@@ -194,8 +257,9 @@ final class ChoicesTest {
       spec.cover(ByName::new, 1).requireComplete();
       assertEquals(Set.of("1 3 10", "1 4 10", "1 3 20", "1 4 20", "2 3 null", "2 4 null"), calls);
       calls.clear();
-      spec.behaviour("Move(2, [null |-> TRUE], 4)").replayOn(new ByName());
+      spec.behaviour("Move(2, 3, [null |-> TRUE], 4)").replayOn(new ByName());
       assertEquals(Set.of("2 4 null"), calls);
+      assertThrows(UserError.class, () -> spec.behaviour("Move(1, 2, 3, 10)"));
       var error = assertThrows(UserError.class, () -> spec.cover(WithoutNull::new, 1));
       assertTrue(error.toString().contains("no value for a, so it must allow"), error::toString);
     }

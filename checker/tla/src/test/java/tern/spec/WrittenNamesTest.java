@@ -123,6 +123,22 @@ final class WrittenNamesTest {
   }
 
   @Test
+  void performKeepsAnActionThatItNamesEvenIfAHelperHasTheWrittenName() {
+    class Dispatching extends General {
+      @Override
+      void perform(ActionCall call) {
+        calls.add(call.name().equals("MCAdd") ? "performed" : "other");
+      }
+
+      void add(int key) {
+        calls.add("helper");
+      }
+    }
+    spec.behaviour("Add(2)").replayOn(new Dispatching());
+    assertEquals(Set.of("performed"), calls);
+  }
+
+  @Test
   void aReplayLineAndALogMayHaveEitherName(@TempDir Path directory) throws IOException {
     var written = "Get(1, 5), Drop(1), Add(2), Put(3)";
     for (var steps : List.of(written, "Get, Faults, MCAdd(2), Counted")) {

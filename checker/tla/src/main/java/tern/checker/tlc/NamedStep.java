@@ -1,10 +1,12 @@
 package tern.checker.tlc;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.value.Value;
+import tern.checker.value.ValueJson;
 import tern.tla.trace.Fields;
 
 /// One way in which a spec takes a step, under the name of the action that the user wrote in
@@ -12,6 +14,7 @@ import tern.tla.trace.Fields;
 ///
 /// @param calls the actions that the step satisfies, outermost first
 /// @param named the index of the [#listedAction]
+/// @param direct as in [CallChain]
 /// @param formerAction the name of the step in version 1.1, which stored files and drivers may use
 /// @param written the [#action] with the name of its instance; null if it is the listed action
 /// @param choices the values that the step binds with `\E`, in that order; none unless requested
@@ -21,6 +24,7 @@ import tern.tla.trace.Fields;
 public record NamedStep(
     List<ActionCall> calls,
     int named,
+    int direct,
     ActionCall formerAction,
     @Nullable ActionCall written,
     List<Choice> choices,
@@ -40,6 +44,7 @@ public record NamedStep(
     return new NamedStep(
         Stream.of(call, unqualified).distinct().toList(),
         /* named= */ 0,
+        /* direct= */ 1,
         /* formerAction= */ call,
         /* written= */ null,
         /* choices= */ List.of(),
@@ -50,7 +55,7 @@ public record NamedStep(
 
   public NamedStep withState(Value state) {
     return new NamedStep(
-        calls, named, formerAction, written, choices, state, withinConstraints, stutters);
+        calls, named, direct, formerAction, written, choices, state, withinConstraints, stutters);
   }
 
   /// Returns the action with the name and the arguments that the user wrote.
@@ -76,14 +81,22 @@ public record NamedStep(
   }
 
   /// Returns the [#action], with the values that it chooses as further parameters.
-  public ActionCall actionWithChoices() {
+  ///
+  /// @param names the names that the action binds in any step, in order. One that this step leaves
+  ///   out gets the value of `null`, unless no other value follows
+  public ActionCall actionWithChoices(List<String> names) {
     var action = action();
-    var chosen = choicesOf(action.name());
-    if (chosen.isEmpty()) {
+    var left = new ArrayList<>(choicesOf(action.name()));
+    if (left.isEmpty()) {
       return action;
     }
-    var values = Stream.concat(action.parameters().stream(), chosen.stream().map(Choice::value));
-    return new ActionCall(action.name(), values.toList());
+    var values = new ArrayList<>(action.parameters());
+    for (int i = 0; i < names.size() && !left.isEmpty(); i++) {
+      int index = left.stream().map(Choice::name).toList().indexOf(names.get(i));
+      values.add(index < 0 ? ValueJson.NULL : left.remove(index).value());
+    }
+    left.forEach(it -> values.add(it.value()));
+    return new ActionCall(action.name(), values);
   }
 
   /// Returns the name of the listed action with that of its instance, as in `Left!Put`.

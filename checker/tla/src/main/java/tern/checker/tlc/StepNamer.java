@@ -79,6 +79,7 @@ final class StepNamer {
     return new NamedStep(
         calls,
         named,
+        direct,
         chain.mainCall(),
         chain.written(),
         chain.choices(),

@@ -55,7 +55,7 @@ final class OverridesTest {
         LET S == DOMAIN B
             s == Sorted(S)
         IN <<SetToSeq(S) = s,
-             FoldSet(Mix, 7, S) = Mixed(s),
+             FoldSet(Mix, 7, S) = Mixed(s) /\\ FoldSet(\\cup, {}, SUBSET S) = S,
              FoldFunctionOnSet(Mix, 7, B @@ 99 :> 1, S) = Mixed([i \\in DOMAIN s |-> B[s[i]]]),
              FoldBag(LAMBDA sofar, e : Mix(e, sofar), 7, B) = Mixed(Copies(s, B))>>
       """;

@@ -54,12 +54,11 @@ record Branch(int successor, List<Call> calls, int firstHelper, List<Bound> choi
   ///
   /// @param outer the name of the action in which the branch begins
   Branch settled(String outer) {
-    String last = calls.isEmpty() ? outer : calls.getLast().name();
-    return last.endsWith("Next") ? this : beforeHelpers();
-  }
-
-  /// Makes all further calls helpers.
-  Branch beforeHelpers() {
-    return firstHelper == UNSETTLED ? new Branch(successor, calls, calls.size(), choices) : this;
+    if (firstHelper != UNSETTLED) {
+      return this;
+    }
+    var direct = calls.reversed().stream().filter(it -> !it.isWrapped());
+    boolean isInRelation = direct.map(Call::name).findFirst().orElse(outer).endsWith("Next");
+    return isInRelation ? this : new Branch(successor, calls, calls.size(), choices);
   }
 }

@@ -9,12 +9,20 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import tern.checker.tlc.wire.SpecLocation;
 import tern.tla.support.ClassFileText;
+import tla2sany.semantic.AbortException;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.st.TreeNode;
 import tlc2.overrides.ITLCOverrides;
 import tlc2.overrides.TLAPlusOperator;
 import tlc2.tool.EvalControl;
+import tlc2.tool.TLCState;
+import tlc2.util.Context;
 import tlc2.value.impl.Applicable;
 import tlc2.value.impl.FcnRcdValue;
 import tlc2.value.impl.IntValue;
+import tlc2.value.impl.OpLambdaValue;
 import tlc2.value.impl.SetEnumValue;
 import tlc2.value.impl.TupleValue;
 import tlc2.value.impl.Value;
@@ -128,7 +136,27 @@ public final class CommunityOperators {
   }
 
   private static Value apply(Value operator, Value first, Value second) {
+    if (operator instanceof OpLambdaValue it && it.opDef.getBody() == null) {
+      return applyBuiltIn(it, first, second);
+    }
     return ((Applicable) operator).apply(new Value[] {first, second}, EvalControl.Clear);
+  }
+
+  /// Applies an operator such as `\cup`, which TLC can evaluate only in an expression.
+  private static Value applyBuiltIn(OpLambdaValue operator, Value first, Value second) {
+    FormalParamNode[] names = operator.opDef.getParams();
+    TreeNode place = operator.opDef.getTreeNode();
+    try {
+      ExprOrOpArgNode[] operands = new ExprOrOpArgNode[names.length];
+      for (int i = 0; i < names.length; i++) {
+        operands[i] = new OpApplNode(names[i], new ExprOrOpArgNode[0], place, null);
+      }
+      var expression = new OpApplNode(operator.opDef.getName(), operands, place, null);
+      Context values = Context.Empty.cons(names[0], first).cons(names[1], second);
+      return (Value) operator.tool.eval(expression, values, TLCState.Empty);
+    } catch (AbortException failure) {
+      throw new IllegalStateException("a parameter takes no arguments", failure);
+    }
   }
 
   private static void require(boolean holds, String expected, Value found) {

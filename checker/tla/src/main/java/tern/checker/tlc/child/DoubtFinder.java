@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tern.checker.tlc.wire.Doubt;
 import tern.checker.tlc.wire.Doubt.Kind;
@@ -54,14 +55,21 @@ final class DoubtFinder {
     this.location = location;
     this.config = readConfig(location);
     this.definitions = List.of(LoadedSpec.processor(tool).getRootModule().getOpDefs());
+    Set<String> replaced =
+        config.stream()
+            .flatMap(it -> it.assignments().stream())
+            .map(it -> it.name().text())
+            .collect(Collectors.toSet());
     List<SemanticNode> roots = new ArrayList<>(List.of(tool.getAssumptions()));
     for (OpDefNode operator : definitions) {
       String name = operator.getName().toString();
-      if (config.map(it -> it.mentions(name)).orElse(true) || predicates.contains(name)) {
+      boolean isUsed =
+          config.map(it -> it.mentions(name)).orElse(true) || predicates.contains(name);
+      if (isUsed && !replaced.contains(name)) {
         roots.add(operator.getBody());
       }
     }
-    this.tree = new SpecTree(tool, roots);
+    this.tree = new SpecTree(tool, roots, replaced);
     this.flow = new ValueFlow(tree);
   }
 

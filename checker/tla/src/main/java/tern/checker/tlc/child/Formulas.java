@@ -36,6 +36,14 @@ final class Formulas {
           ToolGlobals.OPCODE_case,
           ToolGlobals.OPCODE_pair);
 
+  /// The other built-in operators inside which TLC evaluates an action.
+  static final Set<Integer> ENCLOSING =
+      Set.of(
+          ToolGlobals.OPCODE_implies,
+          ToolGlobals.OPCODE_bf,
+          ToolGlobals.OPCODE_aa,
+          ToolGlobals.OPCODE_sa);
+
   private Formulas() {}
 
   /// Returns the bindings `bound`, extended by the substitutions of an `INSTANCE`.
@@ -62,23 +70,27 @@ final class Formulas {
   static boolean bindsPrimed(OpApplNode call) {
     return switch (SpecTree.opcode(call)) {
       case SpecTree.NOT_BUILT_IN -> Stream.of(call.getArgs()).anyMatch(Formulas::isAction);
-      case ToolGlobals.OPCODE_be ->
+      case ToolGlobals.OPCODE_be, ToolGlobals.OPCODE_bf ->
           Stream.of(call.getBdedQuantBounds()).anyMatch(Formulas::isAction);
       case ToolGlobals.OPCODE_eq -> isAction(call.getArgs()[1]);
       default -> false;
     };
   }
 
-  /// Whether an argument of `call` is an action operator, or a formula that calls one.
+  /// Whether exactly one argument of `call` is an action operator, or a formula that calls one.
   static boolean wrapsAction(OpApplNode call) {
+    return countPassedActions(call) == 1;
+  }
+
+  /// Returns the number of arguments that are action operators, or formulas that call one.
+  static int countPassedActions(OpApplNode call) {
+    int count = 0;
     if (SpecTree.opcode(call) == SpecTree.NOT_BUILT_IN) {
       for (SemanticNode argument : call.getArgs()) {
-        if (callsAction(argument)) {
-          return true;
-        }
+        count += callsAction(argument) ? 1 : 0;
       }
     }
-    return false;
+    return count;
   }
 
   private static boolean callsAction(@Nullable SemanticNode node) {
@@ -92,7 +104,7 @@ final class Formulas {
           Stream.of(call.getArgs()).anyMatch(Formulas::callsAction);
       case OpApplNode call ->
           SpecTree.opcode(call) == SpecTree.NOT_BUILT_IN
-              && (isAction(call.getOperator()) || wrapsAction(call));
+              && (isAction(call.getOperator()) || countPassedActions(call) > 0);
       default -> false;
     };
   }

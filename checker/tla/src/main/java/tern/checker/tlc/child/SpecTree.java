@@ -34,6 +34,7 @@ final class SpecTree {
   static final int NOT_BUILT_IN = 0;
 
   private final ITool tool;
+  private final Set<String> assigned;
   private final Set<SemanticNode> nodes;
   private final List<OpApplNode> calls = new ArrayList<>();
   private final Map<Integer, List<OpApplNode>> byOpcode = new HashMap<>();
@@ -42,7 +43,13 @@ final class SpecTree {
   private final IdentityHashMap<SymbolNode, List<SemanticNode>> passed = new IdentityHashMap<>();
 
   SpecTree(ITool tool, Collection<? extends SemanticNode> roots) {
+    this(tool, roots, Set.of());
+  }
+
+  /// Creates a tree without the definitions to which the configuration has `assigned` a value.
+  SpecTree(ITool tool, Collection<? extends SemanticNode> roots, Set<String> assigned) {
     this.tool = tool;
+    this.assigned = assigned;
     this.nodes = below(roots);
     for (SemanticNode node : nodes) {
       if (node instanceof OpApplNode call) {
@@ -129,7 +136,9 @@ final class SpecTree {
   /// Returns the expressions that a name stands for; none if TLC implements it in Java.
   List<SemanticNode> meanings(SymbolNode name) {
     if (definition(name) instanceof OpDefNode operator) {
-      return operator.getBody() == null || isNative(operator)
+      return operator.getBody() == null
+              || isNative(operator)
+              || assigned.contains(operator.getName().toString())
           ? List.of()
           : List.of(operator.getBody());
     }

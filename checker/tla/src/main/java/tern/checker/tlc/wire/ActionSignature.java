@@ -1,5 +1,6 @@
 package tern.checker.tlc.wire;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +12,11 @@ import tern.checker.value.ByteWriter;
 public record ActionSignature(List<String> parameters, List<String> choices) {
   public static final ActionSignature UNKNOWN = new ActionSignature(List.of(), List.of());
 
-  /// Returns a signature for two actions that have the same name, as those of two instances do.
+  /// Returns a signature for two calls of actions that have the same name.
   public ActionSignature merge(ActionSignature other) {
-    var both = Stream.concat(choices.stream(), other.choices.stream()).distinct().toList();
-    return new ActionSignature(parameters, both);
+    var more = new ArrayList<>(other.choices);
+    choices.forEach(more::remove);
+    return new ActionSignature(parameters, Stream.concat(choices.stream(), more.stream()).toList());
   }
 
   public static void write(Map<String, ActionSignature> signatures, ByteWriter out) {

@@ -1,0 +1,90 @@
+package tern.spec;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.Choice;
+import tern.checker.value.Bool;
+import tern.checker.value.Int;
+import tern.checker.value.Str;
+import tern.checker.value.Value;
+
+/// The signature of a method that would take all inputs and choices of an action, for a warning.
+/// The types are guessed from the values in some steps.
+final class AdvisedMethod {
+  private final ActionCall call;
+  private final List<String> parameterNames;
+  private final boolean hasResult;
+  private final @Nullable Method replaced;
+
+  /// A value of each choice, and the number of the `steps` that make it.
+  private final Map<String, Value> samples = new LinkedHashMap<>();
+
+  private final Map<String, Long> stepsWithChoice = new HashMap<>();
+  private long steps;
+
+  /// Begins a signature.
+  ///
+  /// @param replaced the method of another name that performs the action so far; null if none does
+  AdvisedMethod(
+      ActionCall call, List<String> parameterNames, boolean hasResult, @Nullable Method replaced) {
+    this.call = call;
+    this.parameterNames = parameterNames;
+    this.hasResult = hasResult;
+    this.replaced = replaced;
+  }
+
+  /// Adds the choices of one step.
+  void add(List<Choice> choices) {
+    steps++;
+    var occurrences = new HashMap<String, Integer>();
+    for (var choice : choices) {
+      int occurrence = occurrences.merge(choice.name(), 1, Integer::sum);
+      var name = choice.name() + (occurrence == 1 ? "" : occurrence);
+      samples.putIfAbsent(name, choice.value());
+      stepsWithChoice.merge(name, 1L, Long::sum);
+    }
+  }
+
+  @Override
+  public String toString() {
+    var inputs = call.parameters();
+    var parameters = new ArrayList<String>();
+    for (int i = 0; i < inputs.size() - (hasResult ? 1 : 0); i++) {
+      var name = i < parameterNames.size() ? parameterNames.get(i) : "input" + i;
+      parameters.add(type(inputs.get(i)) + " " + name);
+    }
+    samples.forEach((name, value) -> {
+      boolean mayBeNull = stepsWithChoice.getOrDefault(name, 0L) < steps;
+      parameters.add((mayBeNull ? referenceType(value) : type(value)) + " " + name);
+    });
+    return "%s %s(%s)%s"
+        .formatted(
+            hasResult ? type(inputs.getLast()) : "void",
+            DriverMethods.methodName(call.name()),
+            String.join(", ", parameters),
+            replaced == null ? "" : " in place of " + replaced.getName());
+  }
+
+  private static String type(Value value) {
+    return switch (value) {
+      case Int unused -> "int";
+      case Bool unused -> "boolean";
+      default -> referenceType(value);
+    };
+  }
+
+  private static String referenceType(Value value) {
+    return switch (value) {
+      case Int unused -> "Integer";
+      case Bool unused -> "Boolean";
+      case Str unused -> "String";
+      default -> "Value";
+    };
+  }
+}
