@@ -60,6 +60,9 @@ public final class Actors<M> {
 
   /// Adds a group of actors that are interchangeable, for [Check#symmetry()] to exploit. Neither an
   /// actor nor a property may then depend on the order or the numbers of the members.
+  ///
+  /// Tern tests each call of a handler under every renaming, up to 2,000 calls and outcomes. It
+  /// tests each property under up to 24 renamings, which are all those of four members.
   public <S> ActorGroup<S> addSymmetric(String name, int count, Actor<S, M> actor) {
     var members = addActors(name, indices(name, count), actor);
     return roster.addGroup(new ActorGroup<>(name, members, /* symmetric= */ true));

@@ -316,6 +316,10 @@ public final class Fuzz<S, E> {
 
   /// Replays the named steps from the initial state, checking the invariants in every state.
   ///
+  /// `Elect [outcome 2]` is an event's second outcome, sorted by the resulting states. `Elect #2`
+  /// is the second step of that name in the protocol's order, which a `Set.of` can vary between
+  /// JVMs.
+  ///
   /// @throws IllegalArgumentException if a step is not enabled
   public Schedule<S, E> replay(String... steps) {
     return replay(List.of(steps));

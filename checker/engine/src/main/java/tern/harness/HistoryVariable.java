@@ -21,6 +21,8 @@ import tern.checker.engine.Internal;
 /// Each update must be pure, and return an immutable value. Within a step, the variable sees the
 /// received message, then the handler's messages and records in order, and then the new state.
 ///
+/// Only `onRecord` needs a change to the actors. An ignored message does not count as received.
+///
 /// @param <H> the variable's value
 public final class HistoryVariable<H> {
   final String name;

@@ -18,6 +18,14 @@ import tern.checker.engine.Step;
 /// records, enums, strings and unmodifiable collections of them. A search or walk throws an
 /// [tern.checker.engine.InvalidProtocolException] if one of them is changed in place.
 ///
+/// If states are records, a search stores each distinct component once, and a state as their
+/// numbers. Steps are not stored, so liveness checks call [#steps] again. A state is stored whole,
+/// and takes more memory, if:
+/// - its class differs from that of the first initial state;
+/// - its constructor would not rebuild it, or has code of its own and a modifiable component;
+/// - it contains a hand-written `equals`, or a set or map that keeps the order of insertion;
+/// - the search has checkpoints, or a `Question` about node values.
+///
 /// @param <S> a state
 /// @param <E> an event: an action with its parameters
 public interface StateMachine<S, E> extends NodeSystem<S, S, Void, E>, Promises<S> {

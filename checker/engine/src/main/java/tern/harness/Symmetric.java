@@ -4,6 +4,9 @@ package tern.harness;
 /// usually because they differ only in the names of interchangeable processes. The declaration has
 /// no effect unless [Check#symmetry()] or `--symmetry` asks for the reduction.
 ///
+/// Tern tests the declaration on the properties in every state, and on the steps in a sample of up
+/// to 2,000 states.
+///
 /// @param <S> a state
 public interface Symmetric<S> {
 

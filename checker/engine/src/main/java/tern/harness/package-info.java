@@ -1,6 +1,5 @@
-/// Model-checks and fuzzes a protocol written in Java. Implement [StateMachine], or
-/// [ActorSystem] for a protocol with messages. State each requirement as a [Property], and run
-/// [Check] or [Fuzz].
+/// Model-checks and fuzzes a protocol written in Java. Implement [StateMachine], or [ActorSystem]
+/// for a protocol with messages. State each requirement as a [Property], and run [Check] or [Fuzz].
 ///
 /// In this example, two clients each read a counter and then write back one more. The check tries
 /// every order of their steps, and prints the shortest one in which an update is lost:

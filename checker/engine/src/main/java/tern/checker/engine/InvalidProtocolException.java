@@ -3,6 +3,19 @@ package tern.checker.engine;
 /// Thrown when a protocol or a property breaks a rule on which every result depends: for example,
 /// it changes a state in place, or sends on a link of another node. Unlike an exception from the
 /// protocol's own code, this is never reported as a violation.
+///
+/// Tern cannot see a change made before the [Step] exists, such as reusing one set for several
+/// successors; `Set.copyOf` in a constructor rules this out. Tern does not watch static fields, and
+/// reads the fields of at most 256 objects in one value that are neither records nor collections.
+/// The fuzzer watches only a state machine's latest 20,000 modifiable values.
+///
+/// Equal values are stored once, so a step may receive an equal value of another class, such as
+/// `Set.of()` for an empty `EnumSet`. If equal collections differ in their order, as two
+/// `LinkedHashSet`s may, Tern explores up to 100,000 states again and keeps them apart if the
+/// protocol distinguishes them. It warns if that search reaches its limit, if liveness is checked,
+/// or if the values differ in a field that a hand-written `equals` may ignore. The page and Spark
+/// do not make this test. Steps whose order differs between JVMs may change the counterexample, but
+/// no verdict.
 public final class InvalidProtocolException extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
 

@@ -50,6 +50,18 @@ import tern.tla.trace.Fields;
 ///
 /// [SameGraph] also infers from the spec's values that a record is a tuple there, or that its tag
 /// has another field or text.
+///
+/// Traces, `--json` and predicates also accept the values that a spec cannot have:
+///
+/// | Java | in a trace |
+/// |---|---|
+/// | a number that is fractional or exceeds 32 bits | its text, which a predicate compares as a number |
+/// | `Optional`, vavr's `Option` | a set of at most one element |
+/// | `null` | `{"null": true}` |
+/// | another value that TLA+ does not have | its `toString` |
+/// | a record of a sealed interface | a record whose field `type` has its tag. In a trace, but not in a predicate, the tag replaces a component of that name. |
+/// | a state that is not a record, or is one of several records | the variable `state` |
+/// | an action whose names are not TLA+ identifiers | the action `_`, with the parameters `action` and `params` |
 public final class ByName<S, E> implements Translation<S, E> {
   /// The fields of a value of one of Quint's sum types.
   private static final List<Value> VARIANT = List.of(Value.of("tag"), Value.of("value"));

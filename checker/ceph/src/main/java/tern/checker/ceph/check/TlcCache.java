@@ -27,6 +27,10 @@ import tern.tla.support.TextFiles;
 /// A file is one line: the fields of an [Entry], then a SHA-256 of the key and those fields. A file
 /// that cannot be read or fails its checksum is a miss. Files are replaced atomically, so several
 /// processes can share the directory without a lock.
+///
+/// The key covers the spec, its configuration, TLC and Tern's code in TLC's process. A result is
+/// stored only if both sides were equal, every property that TLC checked holds, and there was no
+/// warning.
 public final class TlcCache {
   /// The maximum number of files in the cache. That many files occupy 16 MB on a file system with
   /// blocks of 4 KB.

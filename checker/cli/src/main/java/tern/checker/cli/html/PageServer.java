@@ -33,6 +33,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Serves the browser page on the loopback interface. All files are read into a map at startup, so
 /// a request never reaches the file system.
+///
+/// It rejects a request whose `Host` is not a loopback name or whose `Origin` is another site, and
+/// forbids content from other origins.
 public final class PageServer implements AutoCloseable {
   private static final String LOOPBACK = "127.0.0.1";
   private static final Pattern LOOPBACK_HOST =

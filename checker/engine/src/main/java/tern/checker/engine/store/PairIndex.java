@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The low bits of an entry hold a pair's id. The remaining bits, called the tag, hold part of the
 /// pair's hash, so that mismatches can be detected without reading the pair.
+///
+/// The index grows in segments of 256 MiB, and is rebuilt in place, so it never exists twice.
 final class PairIndex {
   /// The slots of a full-sized segment. Segments are few, so their headers stay in the CPU cache.
   static final int SEGMENT = 1 << 26;

@@ -33,6 +33,10 @@
 /// Recorded runs reach fewer than half of the kernel's kinds of event. The only one about clients
 /// is the end of a flush of sessions. `DamagedLogsTest` checks that an exact log is no longer exact
 /// once a step is dropped, or a receiver or an owner is changed.
+///
+/// The kernel's assertion `ESubtreeMapReplay` aborts Ceph only with `mds_debug_subtrees` (read in
+/// the source, not run). Before Reef, many kill points log no condition, so a plain `assert` in a
+/// kill point's function counts as that kill point.
 @Internal
 @NullMarked
 package tern.checker.lab.validate;
