@@ -64,8 +64,7 @@ final class CommandMatcher {
 
   /// Whether `perform` knows a step by its name in version 1.2, which saw only direct calls.
   private boolean isLeftToPerform(NamedStep step) {
-    return step.written() != null
-        && methods.names().contains("perform")
+    return methods.names().contains("perform")
         && literals.has(step.listedAction().name())
         && step.calls().stream().limit(step.direct()).noneMatch(this::hasMethod);
   }

@@ -209,6 +209,7 @@ final class ChoicesTest {
 
   @Test
   @Tag("exhaustive")
+  @SuppressWarnings("try") // the series only keeps TLC running
   void choicesOfHelpersFollowTheInputsByNameOrInOrder(@TempDir Path directory) throws IOException {
     var spec =
         SmallSpecs.of(

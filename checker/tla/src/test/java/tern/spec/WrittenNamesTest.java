@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.tlc.ActionCall;
@@ -136,6 +137,27 @@ final class WrittenNamesTest {
     }
     spec.behaviour("Add(2)").replayOn(new Dispatching());
     assertEquals(Set.of("performed"), calls);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aReplacedHelperKeepsItsWrittenName(@TempDir Path directory) throws IOException {
+    var unused =
+        SmallSpecs.of(
+            directory,
+            """
+            VARIABLE n
+            Init == n = 0
+            Add(k) == n' = 9
+            MCAdd(k) == n' = n
+            Guarded == \\E k \\in {2} : n = 0 /\\ Add(k)
+            Next == Guarded
+            """);
+    var config = "INIT Init NEXT Next CONSTANT Add <- MCAdd";
+    Spec.of(directory.resolve("Small.tla"), Files.writeString(directory.resolve("MC.cfg"), config))
+        .cover(AsWritten::new, 1)
+        .requireComplete();
+    assertEquals(Set.of("add 2"), calls);
   }
 
   @Test
