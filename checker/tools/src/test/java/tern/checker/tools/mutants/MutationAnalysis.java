@@ -16,7 +16,7 @@ import tern.checker.tools.mutants.Outcome.Result;
 /// The full mutation analysis of the kernel. Only the Maven profile `mutants` runs it.
 final class MutationAnalysis {
   private static final int MUTANTS = 500;
-  private static final long SEED = 281_228;
+  private static final long SEED = 878_229;
   private static final int MAX_STATES = 60_000;
   private static final Path OUTPUT = AllModels.HOME.resolve("checker/target/mutants");
 

@@ -8,7 +8,7 @@
 ///    assertions, kill points, conditions that bind a pattern variable, the state records that use
 ///    Lombok, and the packages `invariant`, `cluster` and `tern.kernel` itself.
 /// 2. A candidate's name consists of its class, method and source text. The names are hashed with
-///    random seed 281228, and the 500 with the lowest hashes become the mutants, so an edit of the
+///    random seed 878229, and the 500 with the lowest hashes become the mutants, so an edit of the
 ///    kernel barely changes the sample.
 /// 3. All mutants are compiled into one copy of the kernel, and a run-time switch selects one of
 ///    them, but only while a step is computed. Properties and initial states use the original code.
