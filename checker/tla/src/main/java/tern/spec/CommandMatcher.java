@@ -95,8 +95,11 @@ final class CommandMatcher {
   /// Tries the meanings that a method had in earlier releases before those with choices.
   private Command ofOwnMethod(NamedStep step, ActionCall named) {
     var best = named.name().equals(step.action().name()) ? step.action() : named;
+    var meanings =
+        new ArrayList<>(step.names().filter(it -> it.name().equals(named.name())).toList());
     // In a driver for version 1.1, a method that does not fit may be a helper.
-    for (var call : List.of(named, step.formerAction(), step.action())) {
+    meanings.addAll(List.of(best, step.formerAction(), step.action()));
+    for (var call : meanings) {
       var command = cache.get(call);
       if (command == null && hasMethod(call) && takesParameters(call)) {
         command = bindIfTypesFit(call);

@@ -75,7 +75,7 @@ final class WrittenNamesTest {
     }
   }
 
-  class AsListed extends Observed {
+  static class AsListed extends Observed {
     void get() {}
 
     void faults() {}

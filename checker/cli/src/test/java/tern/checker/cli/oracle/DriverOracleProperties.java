@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import net.jqwik.api.Data;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.FromData;
@@ -169,9 +170,20 @@ class DriverOracleProperties {
       assertEquals(Value.of(machine.outcome(edge).to()), Fields.field(last.state(), "at"));
       if (files.namesItsSteps(edge.action())) {
         assertTrue(
-            (", " + behaviour).endsWith(", " + step),
+            spellings(machine, edge, step).anyMatch(it -> (", " + behaviour).endsWith(", " + it)),
             () -> behaviour + " does not end with " + step + "\n" + files);
       }
     }
+  }
+
+  /// Returns the texts that a step may have. An action that delegates to another one also shows
+  /// that action's choices, and one style of [ActionText] binds the next state twice.
+  private static Stream<String> spellings(Machine machine, Edge edge, String step) {
+    boolean delegates =
+        machine.delegations().stream()
+            .anyMatch(it -> it.action() == edge.action() && it.states().contains(edge.from()));
+    var start = step.endsWith(")") ? step.substring(0, step.length() - 1) + ", " : step + "(";
+    int to = machine.outcome(edge).to();
+    return delegates ? Stream.of(step, start + to + ", " + to + ")") : Stream.of(step);
   }
 }

@@ -21,11 +21,6 @@ record NamedAction(
     return new NamedAction(operator, arguments, action, List.of(), Branch.START);
   }
 
-  /// Whether both calls have the same name and number of parameters.
-  boolean hasSignatureOf(NamedAction other) {
-    return name.equals(other.name) && parameters.size() == other.parameters.size();
-  }
-
   void write(ByteWriter out, TlcEncoder encoder) {
     out.writeString(name);
     out.writeCount(parameters.size());
