@@ -177,8 +177,11 @@ public final class Stage<S, E> {
           Outcome.REACHED, reached.get(), quoted + " is reached" + reached.get().when());
     }
     var checked = quoted + ": no violation in " + Text.count(graph.expanded(), "state");
+    var noMore =
+        "; the allowed events lead to no more"
+            + (graph.outside() > 0 ? " within the protocol's bound" : "");
     return graph.complete()
-        ? StageResult.of(Outcome.EXHAUSTED, this, checked + "; the allowed events lead to no more")
+        ? StageResult.of(Outcome.EXHAUSTED, this, checked + noMore)
         : StageResult.of(Outcome.LIMIT, this, checked + ", but the search stopped at its limit");
   }
 

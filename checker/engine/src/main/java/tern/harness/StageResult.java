@@ -15,7 +15,8 @@ public final class StageResult<S, E> {
     REACHED,
     /// An invariant is false, a node has failed, or a step or a property has thrown.
     VIOLATED,
-    /// The allowed events lead neither to the goal nor to a violation.
+    /// The allowed events lead neither to the goal nor to a violation, within the protocol's bound
+    /// if it has one.
     EXHAUSTED,
     /// The search found neither the goal nor a violation within its limit on states, time or
     /// memory. Either may lie beyond that limit.

@@ -99,6 +99,19 @@ class StageTest {
   }
 
   @Test
+  void anExhaustedSearchNamesTheProtocolsBound() {
+    record FewRuns() implements ActorSystem<String> {
+      @Override
+      public void define(Actors<String> system) {
+        new Retries(3, 0).define(system);
+        system.bound(world -> runs(world) < 2);
+      }
+    }
+    var verdict = Stage.of(new FewRuns()).explore("all", event -> true).toString();
+    assertTrue(verdict.endsWith("lead to no more within the protocol's bound"), verdict);
+  }
+
+  @Test
   void aLimitIsNotAnExhaustedSearch() {
     var start = Stage.of(new Retries(20, 0), AT_MOST_TWICE);
     var all = start.explore("retries", at("client"));

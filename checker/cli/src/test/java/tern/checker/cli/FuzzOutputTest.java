@@ -261,9 +261,11 @@ final class FuzzOutputTest {
 
   @Test
   void aListOfStepsOfAClassKeepsItsPredicate() {
-    tern(
-        1,
-        "fuzz org.example.Courier --set lossy=false 'arrived = 3' --network duplication --events 300 --random-seed 1 --output TMP");
+    var found =
+        tern(
+            1,
+            "fuzz org.example.Courier --set lossy=false 'arrived = 3' --network duplication --events 300 --random-seed 1 --output TMP");
+    assertContains(found.out(), "Not searched: traces with more than 1 network fault");
     assertContains(tern(1, "fuzz --replay TMP/Courier-situation.steps").out(), "Duplicate(0, 1)");
   }
 

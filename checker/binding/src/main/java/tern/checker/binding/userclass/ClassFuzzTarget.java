@@ -18,6 +18,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Text;
 import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Causes;
@@ -49,6 +50,9 @@ final class ClassFuzzTarget implements FuzzTarget {
   /// Whether the user searches for a predicate, instead of only checking the properties.
   private final boolean searchesPredicate;
 
+  /// The traces that the limits on network faults exclude; empty without faults.
+  private final Optional<String> beyondFaults;
+
   private final Fuzz<Object, ?> fuzz;
   private final ClassTestSource testSource;
 
@@ -67,6 +71,8 @@ final class ClassFuzzTarget implements FuzzTarget {
     this.binding = binding;
     this.withFaults = binding.runningAs(system);
     this.searchesPredicate = !situation.isEmpty();
+    this.beyondFaults =
+        faults.isEmpty() ? Optional.empty() : Optional.of(beyond(faults, maxFaults));
     this.testSource = new ClassTestSource(binding, faults, maxFaults);
     this.unreached =
         new LinkedHashSet<>(binding.propertiesOf(Kind.SOMETIMES).map(Property::name).toList());
@@ -75,6 +81,11 @@ final class ClassFuzzTarget implements FuzzTarget {
       // The fuzzer checks only invariants, so reaching the predicate must violate one.
       fuzz.check(Property.always(situation, binding.situation(situation).negate()));
     }
+  }
+
+  private static String beyond(List<Fault> faults, int maxFaults) {
+    var more = "more than " + Text.count(maxFaults, "network fault");
+    return faults.contains(Fault.REORDER) ? more + ", or a message that overtakes two" : more;
   }
 
   @Override
@@ -130,6 +141,7 @@ final class ClassFuzzTarget implements FuzzTarget {
     var gaps =
         new Gaps(
             describeBound(),
+            beyondFaults,
             binding.machine().map(it -> new LeftOutParts(it.spec()).ofWalks()).orElse(List.of()),
             List.copyOf(unreached),
             binding.livenessProperties().map(Property::name).toList());
@@ -149,10 +161,15 @@ final class ClassFuzzTarget implements FuzzTarget {
   /// @param leftOut the parts of a spec and its configuration that walks miss
   /// @param liveness the names of the liveness properties, which walks cannot check
   private record Gaps(
-      Optional<String> bound, List<String> leftOut, List<String> unreached, List<String> liveness) {
+      Optional<String> bound,
+      Optional<String> beyondFaults,
+      List<String> leftOut,
+      List<String> unreached,
+      List<String> liveness) {
     List<String> lines() {
       var lines = new ArrayList<String>();
       bound.ifPresent(it -> lines.add("Not searched: states beyond " + it));
+      beyondFaults.ifPresent(it -> lines.add("Not searched: traces with " + it));
       listing("Left out", leftOut).ifPresent(lines::add);
       listing("Not reached", unreached).ifPresent(lines::add);
       listing("Liveness is not checked", liveness).ifPresent(lines::add);

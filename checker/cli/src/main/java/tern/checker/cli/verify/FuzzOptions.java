@@ -116,7 +116,7 @@ final class FuzzOptions {
       split = ",",
       description =
           "Allow the network fault FAULT; separate several with commas. A trace has at most "
-              + "one fault, or at most N faults with --scale N. The valid names are 'reorder', "
+              + "one fault; in a model of Ceph, --scale N allows N. The valid names are 'reorder', "
               + "'loss', 'duplication' and 'reset' (default: none).")
   private List<Fault> faults = new ArrayList<>();
 
