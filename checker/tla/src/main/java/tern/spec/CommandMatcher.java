@@ -7,13 +7,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Text;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.NamedStep;
-import tern.checker.tlc.wire.ActionSignature;
 import tern.checker.value.Value;
 import tern.spec.DriverClass.Command;
 import tern.tla.UserError;
@@ -30,7 +28,7 @@ final class CommandMatcher {
   private final List<Method> lifecycle;
   private final StringLiterals literals;
   private final Spec.Source source;
-  private final Function<String, ActionSignature> signatures;
+  private final LazyGraph graph;
 
   /// The commands of recent calls, whose parameters are known to fit.
   private final Map<ActionCall, Command> cache = new ConcurrentHashMap<>();
@@ -44,13 +42,13 @@ final class CommandMatcher {
       List<Method> lifecycle,
       StringLiterals literals,
       Spec.Source source,
-      Function<String, ActionSignature> signatures) {
+      LazyGraph graph) {
     this.type = type;
     this.methods = methods;
     this.lifecycle = lifecycle;
     this.literals = literals;
     this.source = source;
-    this.signatures = signatures;
+    this.graph = graph;
   }
 
   /// Returns the call of the method that is named after the step, or else after one of its other
@@ -72,7 +70,8 @@ final class CommandMatcher {
   /// Returns the best name of a step for which the driver has a method.
   private Optional<ActionCall> named(NamedStep step) {
     if (hasMethod(step.listedAction())) {
-      return Optional.of(step.listedAction());
+      boolean prefersWritten = isListedAsOtherAction(step) && hasMethod(step.action());
+      return Optional.of(prefersWritten ? step.action() : step.listedAction());
     }
     for (var call : step.calls()) {
       if (hasMethod(call)) {
@@ -82,6 +81,12 @@ final class CommandMatcher {
       }
     }
     return Optional.empty();
+  }
+
+  /// Whether version 1.2 mistook a step for one of another action, which the step's action calls.
+  boolean isListedAsOtherAction(NamedStep step) {
+    var listed = step.listedAction().name();
+    return !listed.equals(step.action().name()) && graph.listedActions().contains(listed);
   }
 
   private boolean hasMethod(ActionCall call) {
@@ -110,7 +115,7 @@ final class CommandMatcher {
     }
     var choices =
         new ChoiceParameters(
-            method(best), best, step.choicesOf(best.name()), signatures.apply(best.name()));
+            method(best), best, step.choicesOf(best.name()), graph.signature(best.name()));
     if (lifecycle.contains(choices.method()) || !choices.fit()) {
       return bind(best); // throws, and says why the method does not fit
     }
@@ -120,7 +125,7 @@ final class CommandMatcher {
   }
 
   private List<String> choiceNames(ActionCall call) {
-    return signatures.apply(call.name()).choices();
+    return graph.signature(call.name()).choices();
   }
 
   /// Whether a method takes all parameters of a call and is `void`, or takes all but the result.

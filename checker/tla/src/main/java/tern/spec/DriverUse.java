@@ -141,8 +141,7 @@ final class DriverUse {
             command.isGeneral()
                 ? byCall.computeIfAbsent(command.call(), unused -> new TreeSet<>())
                 : byMethod.computeIfAbsent(command.method(), unused -> new TreeSet<>());
-        boolean isWritten =
-            !command.isGeneral() && command.call().name().equals(edge.call().name());
+        boolean isWritten = driver.servesWrittenAction(edge);
         served.add(isWritten ? edge.step.qualifiedWrittenName() : edge.step.qualifiedName());
       }
       noteBypassed(driver, edge);
