@@ -93,8 +93,8 @@ public final class OwnInvariants {
     };
   }
 
-  /// Throws a [UserError] if TLC cannot evaluate an invariant in some state of a behaviour. The
-  /// message has the steps to the first such state.
+  /// Throws a [tern.tla.UserError] if TLC cannot evaluate an invariant in some state of a
+  /// behaviour. The message has the steps to the first such state.
   public void requireEvaluable(ValuePath behaviour) {
     if (all.isEmpty()) {
       return;
