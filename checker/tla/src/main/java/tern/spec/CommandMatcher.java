@@ -70,7 +70,7 @@ final class CommandMatcher {
   /// Returns the best name of a step for which the driver has a method.
   private Optional<ActionCall> named(NamedStep step) {
     if (hasMethod(step.listedAction())) {
-      boolean prefersWritten = isListedAsOtherAction(step) && hasMethod(step.action());
+      boolean prefersWritten = step.isListedAsInnerAction() && hasMethod(step.action());
       return Optional.of(prefersWritten ? step.action() : step.listedAction());
     }
     for (var call : step.calls()) {
@@ -81,12 +81,6 @@ final class CommandMatcher {
       }
     }
     return Optional.empty();
-  }
-
-  /// Whether version 1.2 mistook a step for one of another action, which the step's action calls.
-  boolean isListedAsOtherAction(NamedStep step) {
-    var listed = step.listedAction().name();
-    return !listed.equals(step.action().name()) && graph.listedActions().contains(listed);
   }
 
   private boolean hasMethod(ActionCall call) {

@@ -136,6 +136,11 @@ public record NamedStep(
     return false;
   }
 
+  /// Whether version 1.2 mistook the step for one of another action, which its own action calls.
+  public boolean isListedAsInnerAction() {
+    return written != null && isListedBy(action().name());
+  }
+
   /// Returns the actions by which a user may refer to the step, best first.
   public Stream<ActionCall> names() {
     // The naming call comes first, followed by any calls between it and the former name.

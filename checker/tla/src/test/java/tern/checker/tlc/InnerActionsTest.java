@@ -191,10 +191,12 @@ final class InnerActionsTest {
   }
 
   @Test
-  void anActionHasNoParametersIfOneIsAHugeSetOrAnOperator() {
-    assertEquals(List.of("1: [Huge] Within"), steps(Start.HUGE_SET));
+  void anActionWithAHugeSetOrAnOperatorAppearsWithoutParametersAndAsWritten() {
+    assertEquals(List.of("1: [Huge] Within Within(\"0 .. 2000000000\")"), steps(Start.HUGE_SET));
     assertEquals(
-        List.of("1: [Endless] Within", (Start.NOT_A_VALUE.x() + 1) + ": [Endless] Apply"),
+        List.of(
+            "1: [Endless] Within Within(\"Nat\")",
+            (Start.NOT_A_VALUE.x() + 1) + ": [Endless] Apply Apply(\"LAMBDA n : n + 1\")"),
         steps(Start.NOT_A_VALUE));
   }
 
