@@ -124,7 +124,10 @@ final class LibraryTest {
     assertEquals(
         List.of(
             "the library was " + jar,
-            "the library's Java overrides need a newer TLC, so its TLA+ definitions were used"),
+            "the library's Java overrides need a newer TLC, so its TLA+ definitions were used",
+            "Warning: Own.tla:4: TLC has not loaded the library's Java override of Twice, and its"
+                + " TLA+ definition may give another result: use a current TLC, with the override's"
+                + " jar first in the library"),
         notes(new Still(0), module, jar("NewValue")));
   }
 
