@@ -121,7 +121,7 @@ final class ReleasedFilesTest {
     var replayed =
         tern(0, "replay --model @cd61b71b/own-tree/Home.cfg @cd61b71b/own-tree/home.ndjson");
     assertContains(replayed.out(), "18 steps");
-    assertContains(replayed.err(), "OneFreezeInv");
+    assertContains(replayed.out(), "OneFreezeInv is violated after step 13");
   }
 
   @ParameterizedTest
