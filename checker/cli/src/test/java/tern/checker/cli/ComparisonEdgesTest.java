@@ -77,7 +77,7 @@ final class ComparisonEdgesTest {
   @Test
   void aStatePredicateAsAPropertyGivesAWarning() throws IOException {
     Files.writeString(directory.resolve("Flip.cfg"), "SPECIFICATION Spec\nPROPERTY Zero");
-    assertOutcome(0, "Warning: Flip.cfg:2: Zero is a state predicate", "Zero == x = 0", "conform");
+    assertOutcome(0, "Warning: Flip.tla:6: Zero is a state predicate", "Zero == x = 0", "conform");
   }
 
   @Test
