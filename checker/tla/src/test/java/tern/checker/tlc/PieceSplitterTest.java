@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.tlc.wire.StepDetail;
 import tern.checker.value.Value;
 
 /// Tests the steps that TLC computes piece by piece. The reference is the search for all calls
@@ -54,6 +55,7 @@ final class PieceSplitterTest {
                 helpers.contains(step.formerAction().name()) ? step.action() : step.formerAction(),
                 step.state(),
                 step.stutters(),
+                step.choices(),
                 step.calls().stream().filter(it -> !helpers.contains(it.name())).toList()))
         .collect(toSet());
   }
@@ -64,14 +66,16 @@ final class PieceSplitterTest {
   void leavingOutHelpersChangesNoOtherPartOfAStep(long seed) throws IOException {
     try (var spec = open(RandomRelation.definitions(seed))) {
       var states = states(IntStream.range(0, RandomRelation.STATES).toArray());
-      var whole = spec.namedSteps(states);
-      var pieces = spec.namedStepsWithoutHelpers(states);
-      for (int i = 0; i < states.size(); i++) {
-        assertEquals(
-            withoutHelpers(whole.get(i), spec.helpers()),
-            withoutHelpers(pieces.get(i), spec.helpers()));
+      for (boolean choices : List.of(false, true)) {
+        var whole = spec.namedSteps(states, new StepDetail(/* helpers= */ true, choices));
+        var pieces = spec.namedSteps(states, new StepDetail(/* helpers= */ false, choices));
+        for (int i = 0; i < states.size(); i++) {
+          assertEquals(
+              withoutHelpers(whole.get(i), spec.helpers()),
+              withoutHelpers(pieces.get(i), spec.helpers()));
+        }
+        assertTrue(whole.stream().mapToInt(List::size).sum() > 100);
       }
-      assertTrue(whole.stream().mapToInt(List::size).sum() > 100);
     }
   }
 

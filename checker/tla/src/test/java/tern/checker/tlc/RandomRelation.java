@@ -50,7 +50,7 @@ final class RandomRelation {
   private String compound(String n, int depth) {
     var guard = "x %% 3 # %d".formatted(random.nextInt(3));
     var bound = "k" + depth;
-    return switch (random.nextInt(12)) {
+    return switch (random.nextInt(14)) {
       case 0, 1 -> formula(n, depth) + " \\/ " + formula(n, depth);
       case 2 -> guard + " /\\ " + formula(n, depth);
       case 3 -> formula(n, depth) + " /\\ x' # 3";
@@ -59,6 +59,12 @@ final class RandomRelation {
       case 7 -> "IF %s THEN %s ELSE %s".formatted(guard, formula(n, depth), formula(n, depth));
       case 8 -> "LET %s == %s + 1 IN %s".formatted(bound, n, formula(bound, depth));
       case 9 -> define("", formula("2", depth));
+      case 10 -> // in some states, both conditions are true
+          "CASE %s -> %s [] x > 2 -> %s [] OTHER -> %s"
+              .formatted(guard, formula(n, depth), formula(n, depth), formula(n, depth));
+      case 11 ->
+          "x' \\in 0..3 /\\ IF x' > 1 THEN %s ELSE %s"
+              .formatted(formula(n, depth), formula(n, depth));
       default -> define("(p)", formula("p", depth)) + "(" + n + ")";
     };
   }

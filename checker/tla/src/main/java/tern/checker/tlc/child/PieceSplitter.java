@@ -3,6 +3,7 @@ package tern.checker.tlc.child;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
@@ -74,8 +75,36 @@ final class PieceSplitter {
           split(inner.keepsChoices() ? piece.choosing(call, next) : piece.part(arguments[0], next));
         }
       }
+      case ToolGlobals.OPCODE_ite -> splitIf(piece, arguments[0], arguments[1], arguments[2]);
+      case ToolGlobals.OPCODE_case -> splitCase(piece, arguments);
       default -> pieces.add(piece);
     }
+  }
+
+  private void splitIf(
+      Piece piece, SemanticNode condition, SemanticNode then, SemanticNode otherwise) {
+    BoolValue truth = truthInState(condition, piece.bound());
+    if (truth == null) {
+      pieces.add(piece);
+    } else {
+      split(piece.part(truth.getVal() ? then : otherwise, piece.bound()));
+    }
+  }
+
+  /// Enters the first arm whose condition is true, as TLC does.
+  private void splitCase(Piece piece, ExprOrOpArgNode[] arms) {
+    for (ExprOrOpArgNode arm : arms) {
+      ExprOrOpArgNode condition = ((OpApplNode) arm).getArgs()[0]; // null for OTHER
+      BoolValue truth =
+          condition == null ? BoolValue.ValTrue : truthInState(condition, piece.bound());
+      if (truth == null) {
+        break;
+      } else if (truth.getVal()) {
+        split(piece.part(((OpApplNode) arm).getArgs()[1], piece.bound()));
+        return;
+      }
+    }
+    pieces.add(piece);
   }
 
   private void splitOperator(Piece piece, OpApplNode call) {
@@ -109,13 +138,20 @@ final class PieceSplitter {
       }
     }
     var path = piece.path().settled(piece.outer().name());
-    var frame = new Piece.Frame(call, index, piece.frame());
+    var frame = conjuncts.length == 1 ? piece.frame() : new Piece.Frame(call, index, piece.frame());
     split(new Piece(piece.outer(), conjuncts[index], piece.bound(), path, frame));
   }
 
   private boolean isFalseGuard(SemanticNode conjunct, Context bound) {
-    return !Formulas.isAction(conjunct)
-        && tool.eval(conjunct, bound, from) instanceof BoolValue truth
-        && !truth.getVal();
+    BoolValue truth = truthInState(conjunct, bound);
+    return truth != null && !truth.getVal();
+  }
+
+  /// Evaluates a condition. Returns null if it depends on the next state, or is not a Boolean.
+  private @Nullable BoolValue truthInState(SemanticNode condition, Context bound) {
+    return !Formulas.isAction(condition)
+            && tool.eval(condition, bound, from) instanceof BoolValue truth
+        ? truth
+        : null;
   }
 }
