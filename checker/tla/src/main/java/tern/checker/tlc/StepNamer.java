@@ -82,6 +82,7 @@ final class StepNamer {
         direct,
         chain.mainCall(),
         chain.written(),
+        chain.isListedAsInnerAction(),
         chain.choices(),
         to,
         step.withinConstraints(),
@@ -96,7 +97,7 @@ final class StepNamer {
   }
 
   private int namingIndex(List<ActionCall> calls, int otherwise) {
-    int index = OperatorRole.namingIndex(calls.stream().map(ActionCall::name).toList(), roles);
+    int index = OperatorRole.namingIndex(calls, it -> roles.get(it.name()));
     if (index < 0) {
       return otherwise;
     }

@@ -16,6 +16,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.FromData;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
+import net.jqwik.api.Tuple;
 import net.jqwik.api.Tuple.Tuple1;
 import tern.checker.cli.oracle.Machine.Edge;
 import tern.checker.cli.oracle.Machine.Outcome;
@@ -32,9 +33,16 @@ class DriverOracleProperties {
       AnyInit == at \\in 0..1 /\\ box = <<>>
       """;
 
+  /// Seeds with a rare style: a member of a group calls another action, and is replaced in the
+  /// first spec, and has a helper of its own in the second.
+  private static final List<Long> RARE_SEEDS = List.of(1253L, 2420L);
+
   @Data
   Iterable<Tuple1<Long>> seeds() {
-    return Seeds.of(3, 15);
+    var seeds = new ArrayList<Tuple1<Long>>();
+    Seeds.of(3, 15).forEach(seeds::add);
+    RARE_SEEDS.forEach(it -> seeds.add(Tuple.of(it)));
+    return seeds;
   }
 
   @Property

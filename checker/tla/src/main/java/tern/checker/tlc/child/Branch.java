@@ -57,8 +57,13 @@ record Branch(int successor, List<Call> calls, int firstHelper, List<Bound> choi
     if (firstHelper != UNSETTLED) {
       return this;
     }
-    var direct = calls.reversed().stream().filter(it -> !it.isWrapped());
-    boolean isInRelation = direct.map(Call::name).findFirst().orElse(outer).endsWith("Next");
+    String last = outer;
+    for (Call call : calls) {
+      if (!call.isWrapped()) {
+        last = call.name();
+      }
+    }
+    boolean isInRelation = last.endsWith("Next");
     return isInRelation ? this : new Branch(successor, calls, calls.size(), choices);
   }
 }

@@ -49,6 +49,11 @@ record Call(
     return written.getName().toString();
   }
 
+  /// Whether the configuration has replaced the operator of this call.
+  boolean isReplaced() {
+    return !writtenName.equals(name);
+  }
+
   /// Returns every name by which a user may refer to this call.
   Stream<String> names() {
     return Stream.of(name, writtenName).flatMap(it -> spellings(it).stream()).distinct();

@@ -1,7 +1,8 @@
 package tern.checker.tlc.wire;
 
 import java.util.List;
-import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// The part that an operator plays in a spec's next-state relation.
 public enum OperatorRole {
@@ -14,10 +15,10 @@ public enum OperatorRole {
 
   /// Returns the index of the operator that names a step with these calls: the outermost action, or
   /// else the innermost group that has steps. Returns -1 if there is neither.
-  public static int namingIndex(List<String> calls, Map<String, OperatorRole> roles) {
+  public static <C> int namingIndex(List<C> calls, Function<C, @Nullable OperatorRole> roles) {
     int found = -1;
     for (int i = 0; i < calls.size(); i++) {
-      var role = roles.get(calls.get(i));
+      var role = roles.apply(calls.get(i));
       if (role == ACTION) {
         return i;
       } else if (role == GROUP_WITH_STEPS) {
