@@ -36,10 +36,16 @@ public final class Shapes {
   private static final Rank R3 = new Rank(3);
   private static final Client C1 = new Client("c1");
 
+  private static final TreeMap<String, Shape> ALL = builtIn();
+
   private Shapes() {}
 
   /// Returns all built-in shapes by name. TLA+: `Shapes`.
   public static TreeMap<String, Shape> all() {
+    return ALL;
+  }
+
+  private static TreeMap<String, Shape> builtIn() {
     return TreeMap.<String, Shape>empty()
         .put("one", oneExport(2))
         .put("oneCaps", oneExport(2).withCaps(TreeSet.of(dir("/a"))))

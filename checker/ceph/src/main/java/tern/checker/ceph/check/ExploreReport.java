@@ -35,7 +35,6 @@ public final class ExploreReport implements CommandResult {
   private final double seconds;
   private final List<PropertyReport> properties;
   private final List<Counterexample> violations;
-  private final MemoryReport memory;
   private final Established established;
 
   /// Evaluates an exploration.
@@ -55,7 +54,6 @@ public final class ExploreReport implements CommandResult {
     this.seconds = seconds;
     this.properties = PropertyResults.properties(graph);
     this.violations = PropertyResults.violations(graph);
-    this.memory = new MemoryReport(graph);
     this.established = start.sampledOwn(ownNames, Established.BEFORE_LIMIT).searched(properties);
   }
 
@@ -150,7 +148,7 @@ public final class ExploreReport implements CommandResult {
     var actions = new TextTable(/* headerRows= */ 0);
     graph.actionCounts().forEach((action, count) -> actions.add("  " + action, number(count)));
     addSection(lines, "Actions", actions.lines());
-    addSection(lines, "Memory", memory.lines());
+    addSection(lines, "Memory", new MemoryReport(graph).lines());
     lines.add("");
     lines.add(timing());
     return lines;
@@ -192,7 +190,7 @@ public final class ExploreReport implements CommandResult {
     json.withObjectProperty("kernel").put("seconds", Units.rounded(seconds));
     json.put("livenessChecked", false);
     json.set("properties", ReportJson.properties(properties));
-    json.set("memory", memory.json());
+    json.set("memory", new MemoryReport(graph).json());
     json.set("violations", ReportJson.violationsWithoutRepairs(violations));
     return established.addTo(json);
   }

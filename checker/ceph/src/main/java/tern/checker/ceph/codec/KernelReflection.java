@@ -8,6 +8,8 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// the browser. The build of `tern:page` replaces this class with a generated one, whose methods
 /// return precomputed results.
 public final class KernelReflection {
+  /// The parts of each record. Java generates code for every new accessor, so codecs share them.
+  private static final Map<Class<?>, Parts> PARTS = new ConcurrentHashMap<>();
+
   private KernelReflection() {}
 
   /// A component of a record.
@@ -34,6 +39,10 @@ public final class KernelReflection {
   }
 
   public static Parts parts(Class<?> record) {
+    return PARTS.computeIfAbsent(record, KernelReflection::inspect);
+  }
+
+  private static Parts inspect(Class<?> record) {
     var components = record.getRecordComponents();
     return new Parts(
         Arrays.stream(components).map(KernelReflection::component).toList(),

@@ -30,8 +30,11 @@ public record LocatedJson(String place, @Nullable Object content) {
 
   /// Reads a file; throws a [UserError] with the position if it is not valid JSON.
   public static LocatedJson read(Path file) {
-    try (JsonParser parser =
-        new JsonFactory().createParser(ObjectReadContext.empty(), TextFiles.read(file))) {
+    return parse(file, TextFiles.read(file));
+  }
+
+  static LocatedJson parse(Path file, String text) {
+    try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), text)) {
       LocatedJson json = read(parser, parser.nextToken(), file.toString(), TOP_LEVEL);
       if (parser.nextToken() != null) {
         throw new UserError(

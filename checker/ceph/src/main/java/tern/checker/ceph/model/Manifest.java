@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.codec.EventCodec;
 import tern.checker.ceph.format.EnabledRepairs;
@@ -18,6 +19,7 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.tla.UserError;
 import tern.tla.support.Suggestions;
+import tern.tla.support.TextFiles;
 
 /// The expected results of each model, from `spec/models/manifest.json`. The file is maintained by
 /// hand and Tern never writes it: a changed number must be investigated, not overwritten.
@@ -28,6 +30,11 @@ public record Manifest(List<Entry> models) {
               new EventCodec().names().keySet().stream(),
               Invariants.all().toJavaStream().map(Property::name))
           .toList();
+
+  /// The manifest that was read last. One command may ask for it several times.
+  private static volatile @Nullable Parsed last;
+
+  private record Parsed(String text, Manifest manifest) {}
 
   /// A variant of the protocol under which a model is checked.
   public enum Protocol {
@@ -149,7 +156,17 @@ public record Manifest(List<Entry> models) {
 
   /// Reads a manifest; throws a [UserError] with `file:line:column:` if it is malformed.
   public static Manifest read(Path file) {
-    List<LocatedJson> models = LocatedJson.read(file).object("models").get("models").array();
+    String text = TextFiles.read(file);
+    Parsed parsed = last;
+    if (parsed == null || !parsed.text().equals(text)) {
+      parsed = new Parsed(text, readModels(LocatedJson.parse(file, text)));
+      last = parsed;
+    }
+    return parsed.manifest();
+  }
+
+  private static Manifest readModels(LocatedJson root) {
+    List<LocatedJson> models = root.object("models").get("models").array();
     Set<String> names = new HashSet<>();
     return new Manifest(models.stream().map(json -> readEntry(json, names)).toList());
   }
