@@ -234,6 +234,8 @@
             <!-- javac ends before the optimising compiler has earned its time. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseParallelGC</arg>
+            <!-- javac would begin with a heap of 8 MB. -->
+            <arg>-J-Xms512m</arg>
             <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
             <!-- Error Prone needs the rest. -->
             <arg>-XDcompilePolicy=simple</arg>
@@ -369,16 +371,17 @@
           <jvm>${tests.jvm}</jvm>
           <statelessTestsetInfoReporter><disable>${tests.quiet}</disable></statelessTestsetInfoReporter>
           <redirectTestOutputToFile>${tests.quiet}</redirectTestOutputToFile>
-          <!-- One fork: with more, Surefire loads the tests into Maven's own JVM, which may be too old. -->
-          <argLine>-Xmx4g -XX:+UseParallelGC ${tests.compiler}</argLine>
+          <!-- One fork: with more, Surefire loads the tests into Maven's own JVM, which may be too old.
+               With less room for classes and code, loading them would cause full collections. -->
+          <argLine>-Xmx4g -XX:+UseParallelGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${tests.compiler}</argLine>
           <!-- As in checker/tern: Java can name a file with any letter only in a UTF-8 locale. -->
           <environmentVariables><LC_ALL>C.UTF-8</LC_ALL><LANGUAGE>C</LANGUAGE></environmentVariables>
           <systemPropertyVariables>
             <excludedGroups>${excludedGroups}</excludedGroups>
             <tern.home>${maven.multiModuleProjectDirectory}</tern.home>
             <!-- Tests start TLC for small models. It then needs no optimising compiler, and sizes its tables by a smaller heap.
-                 It starts sooner without the flight recorder, whose option would print a warning. -->
-            <tern.tlc.options>-XX:CompileThresholdScaling=1 -XX:TieredStopAtLevel=1 -XX:MaxRAM=2g -XX:-PrintWarnings -XX:-FlightRecorder</tern.tlc.options>
+                 It starts sooner if it compiles fewer methods, verifies no bytecode and has no flight recorder, whose option would print a warning. -->
+            <tern.tlc.options>-XX:CompileThresholdScaling=5 -XX:TieredStopAtLevel=1 -XX:MaxRAM=2g -XX:-PrintWarnings -XX:-FlightRecorder -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tern.tlc.options>
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
           </systemPropertyVariables>
           <!-- Methods run concurrently only with @Execution(CONCURRENT). -->

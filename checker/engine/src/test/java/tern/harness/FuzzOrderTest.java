@@ -129,6 +129,7 @@ class FuzzOrderTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void neitherHashCodesNorSetsInsideEventsChangeAResult() {
     assertSameForEverySalt(
         salt -> Fuzz.of(new Ballots(salt)).check(always("NotEight", it -> it.number != 8)));

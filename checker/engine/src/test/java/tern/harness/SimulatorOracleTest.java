@@ -141,6 +141,7 @@ final class SimulatorOracleTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void fuzzReachesNearlyEveryOutcomeAndNoOther() {
     compare(fuzz -> assertTrue(fuzz.run().holds()), 0.005);
   }

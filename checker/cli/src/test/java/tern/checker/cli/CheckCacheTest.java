@@ -60,7 +60,7 @@ final class CheckCacheTest {
   }
 
   @Test
-  void aCachedRowIsMarkedAndOtherwiseEqualUntilTheSpecChanges() {
+  void aCachedRowIsMarkedAndOtherwiseEqual() {
     var fresh = json(check(0, "--json", "--fresh"));
     assertFalse(fresh.get("cached").booleanValue());
     assertEquals(fresh.deepCopy().put("cached", true), json(check(0, "--json")));
@@ -69,6 +69,12 @@ final class CheckCacheTest {
     assertSays("properties hold (cached)\n", table);
     assertSays("Checked with TLC 2.18 of 20 March 2023\n", table);
     assertSays("1 of 1 used TLC's cached result; --fresh runs TLC again\n", table);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void tlcRunsAgainOnRequestAndAfterAChangeOfTheSpec() {
+    var fresh = json(check(0, "--json", "--fresh"));
     assertEquals(fresh, json(check(0, "--json", "--fresh")));
 
     home.replace("spec/Properties.tla", "NoAssertionInv == Alive", "NoAssertionInv == ~Alive");

@@ -92,6 +92,7 @@ final class OwnInvariantTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void withoutTlcTheVerdictSaysThatTheInvariantsAreUnchecked() throws IOException {
     checking("INVARIANT PairedInv");
     var validated = tern(0, "validate TMP/t.ndjson --kernel-only");

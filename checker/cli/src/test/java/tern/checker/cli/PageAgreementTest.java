@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.example.Maze;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Limits;
@@ -60,6 +61,7 @@ final class PageAgreementTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void thePageGivesTheExplorersAnswerOrSaysWhatItLeftOut() throws IOException {
     for (int seed = 1; seed <= MAZES; seed++) {
       var maze = new Maze(seed);

@@ -33,7 +33,7 @@ import tern.tla.support.Cleanup;
 import tools.jackson.databind.JsonNode;
 
 /// Runs the commands on random small models, and checks the claims of each against the others.
-@Tag("larger-when-exhaustive")
+@Tag("exhaustive")
 class RefereeProperties {
   private static final Pattern ADVICE =
       Pattern.compile("(?m)(?::|run) (?:checker/)?tern ((?:check|explore|find|liveness) .*)$");
@@ -58,7 +58,7 @@ class RefereeProperties {
   @Data
   Iterable<Tuple1<Long>> seeds() {
     var seeds = new ArrayList<Tuple1<Long>>();
-    Seeds.of(2, 23).forEach(seeds::add);
+    Seeds.of(0, 23).forEach(seeds::add);
     if (seeds.size() > 2) {
       seeds.add(Tuple.of(SEED_WITH_OWN_INVARIANT));
     }

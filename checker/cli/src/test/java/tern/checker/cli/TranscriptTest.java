@@ -34,6 +34,7 @@ final class TranscriptTest {
       List.of(
           "diff.txt",
           "killpoints.txt",
+          "own-actors.txt",
           "own.txt",
           "own-names.txt",
           "own-spec.txt",

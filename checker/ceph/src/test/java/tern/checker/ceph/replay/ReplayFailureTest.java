@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -124,6 +125,7 @@ final class ReplayFailureTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void everyActionAndPropertyHasAPlaceOnBothSides() {
     var outline = TLC.on(CANCEL).outline();
     var actions = new EventCodec().names().keySet().stream();

@@ -4,31 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.codec.SmallModel;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.findings.ReplayedFinding;
-import tern.checker.ceph.model.ModelFile;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Checks the fields of the report's JSON form.
 final class WaitingJsonTest {
-  private static final List<ReplayedFinding> WITNESSES =
-      ReplayedFinding.all(SmallModel.SPEC, Findings.of(SmallModel.SPEC));
+  private static final Findings FINDINGS = Findings.of(SmallModel.SPEC);
 
-  private static JsonNode json(String finding, int before) {
-    var witness =
-        WITNESSES.stream()
-            .filter(it -> it.finding().name().equals(finding))
-            .findFirst()
-            .orElseThrow();
-    var file = ModelFile.find(SmallModel.SPEC.resolve("models"), witness.finding().model());
-    var config = file.changed(witness.finding().changes(), witness.finding().head().repairs());
+  private static JsonNode json(String name, int before) {
+    var finding = FINDINGS.named(name);
+    var model = ReplayedFinding.model(SmallModel.SPEC, finding);
+    var witness = ReplayedFinding.read(SmallModel.SPEC.resolve("findings"), finding, model);
     var path = KernelMachine.path(witness.behaviour());
-    var report =
-        WaitingReport.of(ModelCodec.decode(config.constants()), path, path.length() - before);
+    var report = WaitingReport.of(model, path, path.length() - before);
     return JsonMapper.builder().build().readTree(WaitingJson.of("m", "seed", report));
   }
 
