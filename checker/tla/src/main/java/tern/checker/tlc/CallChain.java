@@ -16,7 +16,6 @@ import tern.checker.value.ValueDecoder;
 /// @param direct the number of calls that the step makes directly. Those after them are passed to a
 ///   wrapper, or are another spelling of a call
 /// @param written as in [NamedStep]
-/// @param isListedAsInnerAction as in [NamedStep]
 /// @param choices the values that the step has chosen, if they were requested
 @Internal
 public record CallChain(
@@ -24,7 +23,6 @@ public record CallChain(
     int main,
     int direct,
     @Nullable ActionCall written,
-    boolean isListedAsInnerAction,
     List<Choice> choices) {
   public CallChain {
     calls = List.copyOf(calls);
@@ -32,13 +30,7 @@ public record CallChain(
   }
 
   public CallChain(List<ActionCall> calls, int main) {
-    this(
-        calls,
-        main,
-        calls.size(),
-        /* written= */ null,
-        /* isListedAsInnerAction= */ false,
-        /* choices= */ List.of());
+    this(calls, main, calls.size(), /* written= */ null, /* choices= */ List.of());
   }
 
   /// Reads the chains of a step whose outermost action is `outer`.
@@ -50,9 +42,8 @@ public record CallChain(
       int main = in.readCount();
       int direct = in.readCount();
       var written = in.readBoolean() ? ActionCall.read(in, values) : null;
-      boolean isListedAsInnerAction = in.readBoolean();
-      var choices = in.readList(() -> Choice.read(in, values));
-      chains.add(new CallChain(calls, main, direct, written, isListedAsInnerAction, choices));
+      chains.add(
+          new CallChain(calls, main, direct, written, in.readList(() -> Choice.read(in, values))));
     }
     return chains;
   }

@@ -17,8 +17,6 @@ import tern.tla.trace.Fields;
 /// @param direct as in [CallChain]
 /// @param formerAction the name of the step in version 1.1, which stored files and drivers may use
 /// @param written the [#action] with the name of its instance; null if it is the listed action
-/// @param isListedAsInnerAction whether version 1.2 mistook the step for one of another action,
-///   which its own action calls
 /// @param choices the values that the step binds with `\E`, in that order; none unless requested
 /// @param withinConstraints as in [SpecStep]
 /// @param stutters whether the step is a disjunct of `Next` such as `UNCHANGED vars`, and no action
@@ -29,7 +27,6 @@ public record NamedStep(
     int direct,
     ActionCall formerAction,
     @Nullable ActionCall written,
-    boolean isListedAsInnerAction,
     List<Choice> choices,
     Value state,
     boolean withinConstraints,
@@ -50,7 +47,6 @@ public record NamedStep(
         /* direct= */ 1,
         /* formerAction= */ call,
         /* written= */ null,
-        /* isListedAsInnerAction= */ false,
         /* choices= */ List.of(),
         step.state(),
         /* withinConstraints= */ true,
@@ -59,16 +55,7 @@ public record NamedStep(
 
   public NamedStep withState(Value state) {
     return new NamedStep(
-        calls,
-        named,
-        direct,
-        formerAction,
-        written,
-        isListedAsInnerAction,
-        choices,
-        state,
-        withinConstraints,
-        stutters);
+        calls, named, direct, formerAction, written, choices, state, withinConstraints, stutters);
   }
 
   /// Returns the action with the name and the arguments that the user wrote.
@@ -147,6 +134,11 @@ public record NamedStep(
       }
     }
     return false;
+  }
+
+  /// Whether version 1.2 mistook the step for one of another action, which its own action calls.
+  public boolean isListedAsInnerAction() {
+    return written != null && isListedBy(action().name());
   }
 
   /// Returns the actions by which a user may refer to the step, best first.

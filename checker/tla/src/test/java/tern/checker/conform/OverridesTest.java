@@ -20,6 +20,8 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
@@ -37,7 +39,7 @@ final class OverridesTest {
           "FiniteSetsExt", "FoldSet(op(_, _), base, S) == \"unused\"",
           "Functions", "FoldFunctionOnSet(op(_, _), base, f, S) == \"unused\"",
           "BagsExt", "FoldBag(op(_, _), base, B) == \"unused\"",
-          "Packed", "Twice(n) == 0");
+          "Packed", "Twice(n) == LET I == 0 IN I");
 
   /// The meaning of the four operators in TLA+, with the elements in ascending order. The result of
   /// `Mix` depends on that order, and on the order of its arguments.
@@ -125,10 +127,12 @@ final class OverridesTest {
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @CsvSource({"EXTENDS Packed, Twice(4)", "'', LET P == INSTANCE Packed IN P!Twice(4)"})
   @Tag("exhaustive")
-  void anotherOperatorWhoseOverrideIsDroppedRaisesADoubt() throws IOException {
-    try (var spec = spec("EXTENDS Packed", "Twice(4)", jarForANewerTlc())) {
+  void anotherOperatorWhoseOverrideIsDroppedRaisesADoubt(String head, String call)
+      throws IOException {
+    try (var spec = spec(head, call, jarForANewerTlc())) {
       assertEquals("0", start(spec));
       assertEquals(List.of("Twice"), spec.doubts().others().stream().map(Doubt::subject).toList());
     }

@@ -13,13 +13,11 @@ import tlc2.value.impl.StringValue;
 /// @param direct the number of calls before the wrapped ones and any copy of `written`
 /// @param written the call that the user wrote in `Next`; null if it is the one that
 ///   [OperatorRoles.Roles#listed] selects among the direct calls
-/// @param isListedAsInnerAction whether the call that is selected there lies inside `written`
 record Chain(
     List<NamedAction> calls,
     int main,
     int direct,
     @Nullable NamedAction written,
-    boolean isListedAsInnerAction,
     List<Branch.Bound> choices) {
   NamedAction mainCall() {
     return calls.get(main);
@@ -36,7 +34,6 @@ record Chain(
     if (written != null) {
       written.write(out, encoder);
     }
-    out.writeBoolean(isListedAsInnerAction);
     out.writeCount(choices.size());
     choices.forEach(choice -> write(choice, out, encoder));
   }

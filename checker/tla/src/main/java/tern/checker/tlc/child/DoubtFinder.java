@@ -20,6 +20,7 @@ import tern.checker.tlc.wire.SpecLocation;
 import tern.checker.value.ByteWriter;
 import tern.tla.UserError;
 import tern.tla.config.ConfigFile;
+import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
@@ -149,9 +150,15 @@ final class DoubtFinder {
 
   private void findDroppedOverrides() {
     var overrides = LibraryOverrides.of(location);
+    // An operator of a LET has no override, but a name such as I occurs in many class files.
+    Set<OpDefNode> local =
+        tree.nodes()
+            .flatMap(it -> it instanceof LetInNode let ? Stream.of(let.getLets()) : Stream.empty())
+            .collect(Collectors.toSet());
     var uses = new TreeMap<String, List<SemanticNode>>();
     for (SemanticNode node : tree.nodes().toList()) {
       operatorIn(node)
+          .filter(it -> !local.contains(it.getSource()))
           .filter(it -> overrides.has(it) && usesDefinition(it, overrides))
           .map(it -> it.getSource().getName().toString())
           .ifPresent(name -> uses.computeIfAbsent(name, unused -> new ArrayList<>()).add(node));
