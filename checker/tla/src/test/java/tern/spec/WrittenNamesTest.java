@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.tlc.ActionCall;
 
 /// Tests that steps have the names and arguments that are written in `Next`, and that drivers and
@@ -157,6 +159,54 @@ final class WrittenNamesTest {
     Spec.of(directory.resolve("Small.tla"), Files.writeString(directory.resolve("MC.cfg"), config))
         .cover(AsWritten::new, 1)
         .requireComplete();
+    assertEquals(Set.of("add 2"), calls);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Take, 'Poll, Poll'", "(n < 5 /\\ Take), 'Take, Refuse'"})
+  @Tag("exhaustive")
+  void operatorsThatCallEachOtherAreActionsOnlyInAGuardedGroup(
+      String first, String names, @TempDir Path directory) throws IOException {
+    var text =
+        """
+        VARIABLE n
+        Init == n = 0
+        Refuse == n = 1 /\\ n' = 0
+        Do == IF n = 0 THEN n' = 1 ELSE Refuse
+        Take == n = 0 /\\ Do
+        Poll == %s \\/ Refuse
+        Next == Poll
+        """
+            .formatted(first);
+    class Polling {
+      private int n;
+
+      void poll() {
+        n = 1 - n;
+      }
+
+      Map<String, ?> observe() {
+        return Map.of("n", n);
+      }
+    }
+    var polls = SmallSpecs.of(directory, text);
+    polls.cover(Polling::new, 1).requireComplete();
+    assertEquals(names, polls.behaviour("Poll, Poll").toString());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aMethodKeepsItsStepBesideAWrappedConjunct(@TempDir Path directory) throws IOException {
+    var text =
+        """
+        VARIABLE n
+        Init == n = 0
+        When(A) == n = 0 /\\ A
+        Put(k) == n' = n
+        Add(k) == n' = n
+        Next == When(Put(3)) /\\ Add(2)
+        """;
+    var unused = SmallSpecs.of(directory, text).cover(AsWritten::new, 1);
     assertEquals(Set.of("add 2"), calls);
   }
 

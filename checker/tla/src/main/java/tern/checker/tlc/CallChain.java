@@ -1,7 +1,9 @@
 package tern.checker.tlc;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.value.ByteReader;
@@ -16,6 +18,7 @@ import tern.checker.value.ValueDecoder;
 /// @param direct the number of calls that the step makes directly. Those after them are passed to a
 ///   wrapper, or are another spelling of a call
 /// @param written as in [NamedStep]
+/// @param writtenNames as in [NamedStep]
 /// @param choices the values that the step has chosen, if they were requested
 @Internal
 public record CallChain(
@@ -23,14 +26,22 @@ public record CallChain(
     int main,
     int direct,
     @Nullable ActionCall written,
+    Map<String, String> writtenNames,
     List<Choice> choices) {
   public CallChain {
     calls = List.copyOf(calls);
+    writtenNames = Map.copyOf(writtenNames);
     choices = List.copyOf(choices);
   }
 
   public CallChain(List<ActionCall> calls, int main) {
-    this(calls, main, calls.size(), /* written= */ null, /* choices= */ List.of());
+    this(
+        calls,
+        main,
+        calls.size(),
+        /* written= */ null,
+        /* writtenNames= */ Map.of(),
+        /* choices= */ List.of());
   }
 
   /// Reads the chains of a step whose outermost action is `outer`.
@@ -42,8 +53,13 @@ public record CallChain(
       int main = in.readCount();
       int direct = in.readCount();
       var written = in.readBoolean() ? ActionCall.read(in, values) : null;
-      chains.add(
-          new CallChain(calls, main, direct, written, in.readList(() -> Choice.read(in, values))));
+      var writtenNames = new HashMap<String, String>();
+      for (int left = in.readCount(); left > 0; left--) {
+        writtenNames.put(
+            in.readString().intern(), StepNamer.withoutInstance(in.readString()).intern());
+      }
+      var choices = in.readList(() -> Choice.read(in, values));
+      chains.add(new CallChain(calls, main, direct, written, writtenNames, choices));
     }
     return chains;
   }

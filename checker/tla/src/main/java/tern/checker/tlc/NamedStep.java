@@ -2,6 +2,7 @@ package tern.checker.tlc;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
@@ -17,6 +18,8 @@ import tern.tla.trace.Fields;
 /// @param direct as in [CallChain]
 /// @param formerAction the name of the step in version 1.1, which stored files and drivers may use
 /// @param written the [#action] with the name of its instance; null if it is the listed action
+/// @param writtenNames for each call of a replacement, the name in the spec's text: `Add` for
+///   `MCAdd`
 /// @param choices the values that the step binds with `\E`, in that order; none unless requested
 /// @param withinConstraints as in [SpecStep]
 /// @param stutters whether the step is a disjunct of `Next` such as `UNCHANGED vars`, and no action
@@ -27,6 +30,7 @@ public record NamedStep(
     int direct,
     ActionCall formerAction,
     @Nullable ActionCall written,
+    Map<String, String> writtenNames,
     List<Choice> choices,
     Value state,
     boolean withinConstraints,
@@ -47,6 +51,7 @@ public record NamedStep(
         /* direct= */ 1,
         /* formerAction= */ call,
         /* written= */ null,
+        /* writtenNames= */ Map.of(),
         /* choices= */ List.of(),
         step.state(),
         /* withinConstraints= */ true,
@@ -55,7 +60,16 @@ public record NamedStep(
 
   public NamedStep withState(Value state) {
     return new NamedStep(
-        calls, named, direct, formerAction, written, choices, state, withinConstraints, stutters);
+        calls,
+        named,
+        direct,
+        formerAction,
+        written,
+        writtenNames,
+        choices,
+        state,
+        withinConstraints,
+        stutters);
   }
 
   /// Returns the action with the name and the arguments that the user wrote.
@@ -138,13 +152,28 @@ public record NamedStep(
 
   /// Whether version 1.2 mistook the step for one of another action, which its own action calls.
   public boolean isListedAsInnerAction() {
-    return written != null && isListedBy(action().name());
+    return written != null
+        && calls.stream()
+            .limit(named)
+            .flatMap(this::withWrittenName)
+            .anyMatch(it -> it.name().equals(action().name()));
   }
 
   /// Returns the actions by which a user may refer to the step, best first.
   public Stream<ActionCall> names() {
     // The naming call comes first, followed by any calls between it and the former name.
     var outer = calls.subList(named, Math.max(named + 1, calls.indexOf(formerAction)));
-    return Stream.of(outer, List.of(formerAction), calls).flatMap(List::stream).distinct();
+    return Stream.of(outer, List.of(formerAction), calls)
+        .flatMap(List::stream)
+        .flatMap(this::withWrittenName)
+        .distinct();
+  }
+
+  /// Returns a call, and then the calls of the operator that it replaces.
+  private Stream<ActionCall> withWrittenName(ActionCall call) {
+    var name = writtenNames.get(call.name());
+    return name == null
+        ? Stream.of(call)
+        : Stream.concat(Stream.of(call), calls.stream().filter(it -> it.name().equals(name)));
   }
 }

@@ -82,7 +82,7 @@ final class StepNamer {
         direct,
         chain.mainCall(),
         chain.written(),
-        chain.isListedAsInnerAction(),
+        chain.writtenNames(),
         chain.choices(),
         to,
         step.withinConstraints(),

@@ -33,15 +33,17 @@ class DriverOracleProperties {
       AnyInit == at \\in 0..1 /\\ box = <<>>
       """;
 
-  /// Seeds with a rare style: a member of a group calls another action, and is replaced in the
-  /// first spec, and has a helper of its own in the second.
-  private static final List<Long> RARE_SEEDS = List.of(1253L, 2420L);
+  /// Seeds with a rare style: a member of a guarded group calls another action, and is replaced or
+  /// wrapped, or has a helper of its own.
+  private static final List<Long> RARE_SEEDS = List.of(1253L, 2420L, 5184L, 10_366L, 12_864L);
 
   @Data
   Iterable<Tuple1<Long>> seeds() {
     var seeds = new ArrayList<Tuple1<Long>>();
     Seeds.of(3, 15).forEach(seeds::add);
-    RARE_SEEDS.forEach(it -> seeds.add(Tuple.of(it)));
+    if (Seeds.EXHAUSTIVE) {
+      RARE_SEEDS.forEach(it -> seeds.add(Tuple.of(it)));
+    }
     return seeds;
   }
 

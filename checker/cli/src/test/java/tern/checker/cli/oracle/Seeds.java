@@ -7,7 +7,7 @@ import net.jqwik.api.Tuple.Tuple1;
 /// The seeds from which the oracles generate their specs. To run an oracle on other specs, pass
 /// `-Doracle.specs=COUNT` and `-Doracle.seed=FIRST`.
 public final class Seeds {
-  private static final boolean EXHAUSTIVE = System.getProperty("excludedGroups", "").isEmpty();
+  static final boolean EXHAUSTIVE = System.getProperty("excludedGroups", "").isEmpty();
 
   private Seeds() {}
 

@@ -13,11 +13,13 @@ import tlc2.value.impl.StringValue;
 /// @param direct the number of calls before the wrapped ones and any copy of `written`
 /// @param written the call that the user wrote in `Next`; null if it is the one that
 ///   [OperatorRoles.Roles#listed] selects among the direct calls
+/// @param replaced the calls whose operators the configuration has replaced
 record Chain(
     List<NamedAction> calls,
     int main,
     int direct,
     @Nullable NamedAction written,
+    List<Call> replaced,
     List<Branch.Bound> choices) {
   NamedAction mainCall() {
     return calls.get(main);
@@ -33,6 +35,11 @@ record Chain(
     out.writeBoolean(written != null);
     if (written != null) {
       written.write(out, encoder);
+    }
+    out.writeCount(replaced.size());
+    for (Call call : replaced) {
+      out.writeString(call.name());
+      out.writeString(call.writtenName());
     }
     out.writeCount(choices.size());
     choices.forEach(choice -> write(choice, out, encoder));
