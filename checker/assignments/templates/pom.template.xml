@@ -44,6 +44,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
+          <!-- A project without tests must not look like a correct solution. -->
+          <failIfNoTests>true</failIfNoTests>
           <trimStackTrace>true</trimStackTrace>
           <!-- Prints a failure only in the summary, and not also as a stack trace before it. -->
           <statelessTestsetInfoReporter><disable>true</disable></statelessTestsetInfoReporter>

@@ -53,6 +53,7 @@ public final class Stage<S, E> {
   private record Position<S, N, M, E>(
       NodeSystem<S, N, M, E> protocol,
       List<Property<S>> invariants,
+      List<String> unchecked,
       Walk<S, N, M, E> walk,
       Path<S, E> path,
       List<Leg> legs) {
@@ -77,6 +78,7 @@ public final class Stage<S, E> {
       return new Position<>(
           protocol,
           invariants,
+          unchecked,
           Walk.along(legs.isEmpty() ? Walk.all(protocol) : List.of(walk), more),
           new Path<>(legs.isEmpty() ? more.initial() : path.initial(), steps),
           all);
@@ -97,15 +99,19 @@ public final class Stage<S, E> {
   public static <S, N, M, E> Stage<S, E> of(
       NodeSystem<S, N, M, E> protocol, Property<S>... properties) {
     var unused = PurityCheck.require(protocol);
+    var all = Check.all(protocol, List.of(properties));
     var invariants =
-        Check.all(protocol, List.of(properties)).stream()
+        all.stream()
             .filter(it -> !it.kind().isLiveness())
             .filter(it -> it.kind() != Property.Kind.SOMETIMES)
             .filter(it -> it.kind() != Property.Kind.NO_DEADLOCK)
             .toList();
+    var unchecked =
+        all.stream().filter(it -> !invariants.contains(it)).map(Property::name).toList();
     var walk = new Walk<>(protocol);
     return new Stage<>(
-        new Position<>(protocol, invariants, walk, new Path<>(walk.state(), List.of()), List.of()),
+        new Position<>(
+            protocol, invariants, unchecked, walk, new Path<>(walk.state(), List.of()), List.of()),
         new Limits(100_000, Duration.ofMinutes(1), Runtime.getRuntime().maxMemory()));
   }
 
@@ -180,9 +186,14 @@ public final class Stage<S, E> {
     var noMore =
         "; the allowed events lead to no more"
             + (graph.outside() > 0 ? " within the protocol's bound" : "");
+    var unchecked =
+        position.unchecked.isEmpty()
+            ? ""
+            : "; not checked: " + String.join(", ", position.unchecked);
     return graph.complete()
-        ? StageResult.of(Outcome.EXHAUSTED, this, checked + noMore)
-        : StageResult.of(Outcome.LIMIT, this, checked + ", but the search stopped at its limit");
+        ? StageResult.of(Outcome.EXHAUSTED, this, checked + noMore + unchecked)
+        : StageResult.of(
+            Outcome.LIMIT, this, checked + ", but the search stopped at its limit" + unchecked);
   }
 
   private Stage<S, E> after(String name, Path<S, E> more) {

@@ -108,7 +108,7 @@ class StageTest {
       }
     }
     var verdict = Stage.of(new FewRuns()).explore("all", event -> true).toString();
-    assertTrue(verdict.endsWith("lead to no more within the protocol's bound"), verdict);
+    assertTrue(verdict.contains("lead to no more within the protocol's bound"), verdict);
   }
 
   @Test
@@ -117,12 +117,12 @@ class StageTest {
     var all = start.explore("retries", at("client"));
     assertEquals(Outcome.EXHAUSTED, all.outcome());
     assertEquals(
-        "\"retries\": no violation in 21 states; the allowed events lead to no more",
+        "\"retries\": no violation in 21 states; the allowed events lead to no more; not checked: Answered",
         all.toString());
     var some = start.maxStates(5).explore("retries", at("client")).requireNoViolation();
     assertEquals(Outcome.LIMIT, some.outcome());
     assertEquals(
-        "\"retries\": no violation in 5 states, but the search stopped at its limit",
+        "\"retries\": no violation in 5 states, but the search stopped at its limit; not checked: Answered",
         some.toString());
     assertThrows(AssertionError.class, some::requireReached);
   }

@@ -81,8 +81,10 @@ public record PropertyVerdicts<S, E>(
   /// Returns the text that follows the diagrams.
   public String summary() {
     var others = Plain.of(String.join(", ", unchecked()));
-    return result.summaryNaming(checked.stream().map(Property::name).toList())
-        + (result.holds() && !checked.isEmpty() ? constantsClause() : "")
+    boolean passes = result.holds() && !checked.isEmpty();
+    return (passes ? NetworkText.of(binding.system()) : "")
+        + result.summaryNaming(checked.stream().map(Property::name).toList())
+        + (passes ? constantsClause() : "")
         + (others.isEmpty() ? "" : "; not checked: " + others)
         + (binding.leftOut().isEmpty() ? "" : "; left out: " + String.join(", ", binding.leftOut()))
         + "\n";

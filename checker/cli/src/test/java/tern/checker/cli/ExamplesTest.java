@@ -102,6 +102,15 @@ final class ExamplesTest {
   }
 
   @Test
+  void aPassStatesTheNetworkAndTheBudgets() {
+    var outcome = tern("explore", "two-phase-commit", "--symmetry", "--set", "crashes=1");
+    assertEquals(0, outcome.status(), outcome.toString());
+    assertEquals(
+        "The network reorders and repeats messages. Budgets: crashes=1. Tern adds no other fault.",
+        outcome.out().lines().findFirst().orElseThrow());
+  }
+
+  @Test
   void symmetryListsLivenessAsNotChecked() {
     var outcome = tern("explore", "two-phase-commit", "--symmetry");
     assertEquals(0, outcome.status(), outcome.toString());
