@@ -86,10 +86,9 @@ final class KillRun {
   }
 
   private void recordViolations(int state) {
-    var names = graph.verdicts();
     for (int question : violated) {
       if (!graph.isTrue(question, state)) {
-        problems.add(names.get(question).name());
+        problems.add(graph.questions().get(question).name());
       }
     }
     var failure = cursor.failure();
