@@ -16,6 +16,7 @@
   <properties>
     <!-- A student may still be on Java 21. -->
     <maven.compiler.release>21</maven.compiler.release>
+    <tests.compiler>${tests.long-compiler}</tests.compiler>
     <tests.jvm>${java21}</tests.jvm>
     <!-- The module has only tests, so there is nothing to install, and its class path names a missing directory. -->
     <maven.install.skip>true</maven.install.skip>

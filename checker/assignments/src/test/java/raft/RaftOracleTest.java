@@ -48,7 +48,9 @@ class RaftOracleTest {
   static Stream<Arguments> mutants() throws IOException {
     var all = Mutations.of(Path.of("src/test/java/raft/Solution.java"));
     var styles = Style.values();
-    return Grading.shard(all, 2).mapToObj(i -> Arguments.of(all.get(i), styles[i % styles.length]));
+    int size = Boolean.getBoolean("tests.sharded") ? 1 : 2;
+    return Grading.shard(all, size)
+        .mapToObj(i -> Arguments.of(all.get(i), styles[i % styles.length]));
   }
 
   @ParameterizedTest

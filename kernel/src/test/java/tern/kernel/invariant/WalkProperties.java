@@ -18,6 +18,7 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shapes;
+import tern.testing.Sharded;
 
 /// Evaluates the properties along random walks through the state graph.
 final class WalkProperties {
@@ -76,6 +77,7 @@ final class WalkProperties {
 
   @Property(edgeCases = EdgeCasesMode.NONE, tries = 300)
   @Tag("exhaustive")
+  @Sharded(3)
   void owesIsTrueExactlyIfAWeaklyFairEventIsEnabled(
       @ForAll("shapes") String shape, @ForAll("choices") List<Integer> choices) {
     var model = Model.of(Shapes.named(shape), GENEROUS, TreeSet.empty());

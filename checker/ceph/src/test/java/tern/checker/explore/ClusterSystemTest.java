@@ -22,6 +22,7 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
+import tern.testing.Sharded;
 
 /// Tests that a cluster split into nodes, channels and a budget has the same transitions and
 /// property values as the kernel's whole `Cluster`.
@@ -56,6 +57,7 @@ class ClusterSystemTest {
         "client-stops"
       })
   @Tag("exhaustive")
+  @Sharded(3)
   void everyStateHasTheStepsOfTheWholeCluster(String name) {
     var model = model(name);
     var graph = explore(model);
@@ -85,6 +87,7 @@ class ClusterSystemTest {
         "client-stops"
       })
   @Tag("exhaustive")
+  @Sharded(3)
   void everyPropertyIsTrueWhereItIsTrueOfTheWholeCluster(String name) {
     assertSameProperties(model(name));
   }

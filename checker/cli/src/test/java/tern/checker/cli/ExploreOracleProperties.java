@@ -26,7 +26,7 @@ import tern.tla.support.JavaLauncher;
 
 /// Compares the verdicts of `tern explore FILE.tla` with those of plain TLC, on random machines
 /// with random invariants, properties, constraints and settings of `CHECK_DEADLOCK`.
-@Tag("larger-when-exhaustive")
+@Tag("exhaustive")
 class ExploreOracleProperties {
   private static final int DEADLOCK = 11;
 
@@ -47,7 +47,7 @@ class ExploreOracleProperties {
 
   @Data
   Iterable<Tuple1<Long>> seeds() {
-    return Seeds.of(1, 8);
+    return Seeds.of(0, 8);
   }
 
   @Property

@@ -28,6 +28,7 @@ import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.Verdict;
+import tern.testing.Sharded;
 import tern.tla.config.Config;
 import tern.tla.support.Cleanup;
 import tools.jackson.databind.JsonNode;
@@ -67,6 +68,7 @@ class RefereeProperties {
 
   @Property
   @FromData("seeds")
+  @Sharded(4)
   void theCommandsAgreeWithEachOther(@ForAll long seed) throws IOException {
     var directory = Files.createTempDirectory("referee");
     try {

@@ -12,8 +12,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import tern.checker.tlc.wire.KnownBug;
 import tern.checker.tlc.wire.KnownBugSite;
+import tern.testing.Sharded;
 
 final class KnownBugsTest {
   /// The line of the module on which the definitions begin.
@@ -26,16 +29,14 @@ final class KnownBugsTest {
     assertEquals("2.18 of 20 March 2023", Specs.TLC.version());
   }
 
-  @Test
+  @ParameterizedTest
+  @EnumSource
   @Tag("exhaustive")
-  void theBundledTlcHasEachBugAndWarnsOfIt() {
-    for (KnownBug bug : KnownBug.values()) {
-      TlcResult result =
-          TlcRun.run(Specs.TLC, BugProbes.spec(bug, directory), TlcOptions.workers(1));
-      assertTrue(BugProbes.isWrong(bug, result.verdict()), () -> bug + ": " + result);
-      assertEquals(
-          List.of(bug.issue()), result.warnings().stream().map(TlcWarning::issue).toList());
-    }
+  @Sharded(4)
+  void theBundledTlcHasEachBugAndWarnsOfIt(KnownBug bug) {
+    TlcResult result = TlcRun.run(Specs.TLC, BugProbes.spec(bug, directory), TlcOptions.workers(1));
+    assertTrue(BugProbes.isWrong(bug, result.verdict()), () -> bug + ": " + result);
+    assertEquals(List.of(bug.issue()), result.warnings().stream().map(TlcWarning::issue).toList());
   }
 
   @Test

@@ -25,6 +25,7 @@ import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shape;
+import tern.testing.Sharded;
 
 /// Continues every stored counterexample under the repaired protocol, with larger budgets and any
 /// export allowed, since a bug's siblings lie near its trace. For a long run, set
@@ -41,6 +42,7 @@ final class ContinuationTest {
   @ParameterizedTest
   @MethodSource("traces")
   @Tag("exhaustive")
+  @Sharded(3)
   void aContinuedTraceViolatesNothingButItsOwnOpenViolation(Path file) {
     var found = continued(file, TRIES);
     if (StoredTraces.open().contains(file)) {

@@ -22,6 +22,7 @@ import tern.checker.ceph.replay.ReplayPath.Kind;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
 import tern.spec.Spec;
+import tern.testing.Sharded;
 import tern.testing.TestSeed;
 
 /// Extends [TraceReplayProperties] to more continuations, counterexamples and random models.
@@ -34,17 +35,20 @@ class ExhaustiveReplayProperties {
   private final Random random = new Random(TestSeed.VALUE);
 
   @Property(generation = EXHAUSTIVE)
+  @Sharded(3)
   void theKernelGoesOnFromEveryStoredPath(@ForAll("storedPaths") ReplayPath path) {
     Replay.compare(path.continued(random.nextLong(), 40));
   }
 
   @Property(generation = EXHAUSTIVE)
+  @Sharded(3)
   void theKernelReplaysEveryCounterexampleAndGoesOn(@ForAll("counterexamples") ReplayPath path) {
     Replay.compare(path);
     Replay.compare(path.continued(random.nextLong(), 40));
   }
 
   @Property(generation = EXHAUSTIVE)
+  @Sharded(3)
   void eachSideReplaysRandomBehavioursOfTheOther(@ForAll("randomModels") ReplayPath start) {
     var ofSpec = TLC.on(start.model()).simulate(1, 60, random.nextLong()).getFirst();
     var steps = ofSpec.stream().skip(1).map(it -> EVENTS.decode(it.action())).toList();

@@ -21,6 +21,7 @@ import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.model.Repairs;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.kernel.cluster.Model;
+import tern.testing.Sharded;
 import tern.tla.log.LoggedViolation;
 import tern.tla.trace.NdjsonTrace;
 import tern.tla.trace.TraceReplay;
@@ -37,6 +38,7 @@ final class ValidatorTest {
   @ParameterizedTest
   @MethodSource("findings")
   @Tag("exhaustive")
+  @Sharded(4)
   void completeStatesMatchAndEveryViolationIsFoundAtItsFirstStep(Path path) {
     var trace = TraceFile.read(path);
     var head = trace.head();
