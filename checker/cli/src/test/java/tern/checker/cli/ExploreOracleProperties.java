@@ -22,6 +22,7 @@ import tern.checker.cli.oracle.Machine;
 import tern.checker.cli.oracle.MachineSpec;
 import tern.checker.cli.oracle.Seeds;
 import tern.checker.tlc.TlcJar;
+import tern.testing.Sharded;
 import tern.tla.support.JavaLauncher;
 
 /// Compares the verdicts of `tern explore FILE.tla` with those of plain TLC, on random machines
@@ -52,6 +53,7 @@ class ExploreOracleProperties {
 
   @Property
   @FromData("seeds")
+  @Sharded(2)
   void exploreAndTlcAgreeOnTheVerdict(@ForAll long seed) throws IOException, InterruptedException {
     var machine = Machine.of(seed);
     var random = new SplittableRandom(~seed);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tern.testing.Sharded;
 
 /// Tests other orders of the finding `no-owner`, in traces from before its repair.
 final class LostOwnerTest {
@@ -16,6 +17,7 @@ final class LostOwnerTest {
     "stale-owner, QuietViewInv is violated",
   })
   @Tag("exhaustive")
+  @Sharded(3)
   void aTraceShowsItsBugAndTheRepairRefusesIt(String name, String violation) {
     var file = "../ceph/src/test/resources/traces/" + name + ".ndjson";
     var explained = MainTest.tern("explain", file);
