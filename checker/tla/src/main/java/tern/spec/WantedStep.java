@@ -43,7 +43,16 @@ record WantedStep(String place, @Nullable NamedCall call, Value state, boolean i
         || edge.step.calls().stream().anyMatch(it -> names(it) || names(withChoices(it, edge)));
   }
 
+  /// Appends the choices to a call, unless it is a spelling of version 1.2 that lacks the
+  /// arguments. The choices would be mistaken for those.
   private static ActionCall withChoices(ActionCall call, Edge edge) {
+    boolean lacksArguments =
+        call.parameters().isEmpty()
+            && edge.step.calls().stream()
+                .anyMatch(it -> it.name().equals(call.name()) && !it.parameters().isEmpty());
+    if (lacksArguments) {
+      return call;
+    }
     var chosen = edge.step.choicesOf(call.name()).stream().map(Choice::value);
     return new ActionCall(call.name(), Stream.concat(call.parameters().stream(), chosen).toList());
   }

@@ -33,9 +33,10 @@ class DriverOracleProperties {
       AnyInit == at \\in 0..1 /\\ box = <<>>
       """;
 
-  /// Seeds with a rare style: a member of a guarded group calls another action, and is replaced or
-  /// wrapped, or has a helper of its own.
-  private static final List<Long> RARE_SEEDS = List.of(1253L, 2420L, 5184L, 10_366L, 12_864L);
+  /// Seeds with a rare style. In all but the last, a member of a group calls another action, and is
+  /// guarded, replaced or wrapped. In the last, one step's choices equal another step's arguments.
+  private static final List<Long> RARE_SEEDS =
+      List.of(1253L, 2420L, 5184L, 10_366L, 12_864L, 20_092L);
 
   @Data
   Iterable<Tuple1<Long>> seeds() {
