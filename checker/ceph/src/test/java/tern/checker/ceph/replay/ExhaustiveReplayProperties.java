@@ -48,7 +48,6 @@ class ExhaustiveReplayProperties {
   }
 
   @Property(generation = EXHAUSTIVE)
-  @Sharded(3)
   void eachSideReplaysRandomBehavioursOfTheOther(@ForAll("randomModels") ReplayPath start) {
     var ofSpec = TLC.on(start.model()).simulate(1, 60, random.nextLong()).getFirst();
     var steps = ofSpec.stream().skip(1).map(it -> EVENTS.decode(it.action())).toList();
