@@ -18,7 +18,6 @@ import tern.checker.binding.Installation;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.cli.MainTest.Outcome;
 import tern.kernel.cluster.Shapes;
-import tern.testing.Sharded;
 
 /// Tests a model whose topology and invariant are defined in a TLA+ module beside its `.cfg` file.
 @Isolated
@@ -160,7 +159,6 @@ final class OwnModuleTest {
           HomTree | :4: Home.tla does not define HomTree, did you mean HomeTree?
           """)
   @Tag("exhaustive")
-  @Sharded(4)
   void anInvalidTopologyIsReportedWithItsLine(String name, String message) {
     home.replace("Home.cfg", "HomeTree", name);
     assertRefused("Home.cfg" + message, tern("explore"));
