@@ -21,6 +21,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// Marks a slow parameterised test or property. With `-Dtests.sharded=true`, as in CI, it runs only
 /// the shard of its cases that the [TestSeed] picks.
+///
+/// JUnit constructs the test class even for a skipped case, but runs no `@AfterEach` for it.
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(Sharded.Condition.class)

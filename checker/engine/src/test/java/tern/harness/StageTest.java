@@ -108,7 +108,9 @@ class StageTest {
       }
     }
     var verdict = Stage.of(new FewRuns()).explore("all", event -> true).toString();
-    assertTrue(verdict.contains("lead to no more within the protocol's bound"), verdict);
+    assertTrue(
+        verdict.endsWith("lead to no more within the protocol's bound; not checked: Answered"),
+        verdict);
   }
 
   @Test

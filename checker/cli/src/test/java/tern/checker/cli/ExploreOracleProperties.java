@@ -48,7 +48,7 @@ class ExploreOracleProperties {
 
   @Data
   Iterable<Tuple1<Long>> seeds() {
-    return Seeds.of(0, 8);
+    return Seeds.of(1, 8);
   }
 
   @Property

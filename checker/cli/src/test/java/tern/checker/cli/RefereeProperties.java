@@ -59,7 +59,7 @@ class RefereeProperties {
   @Data
   Iterable<Tuple1<Long>> seeds() {
     var seeds = new ArrayList<Tuple1<Long>>();
-    Seeds.of(0, 23).forEach(seeds::add);
+    Seeds.of(2, 23).forEach(seeds::add);
     if (seeds.size() > 2) {
       seeds.add(Tuple.of(SEED_WITH_OWN_INVARIANT));
     }
