@@ -48,6 +48,8 @@
     <distribution.skip>true</distribution.skip>
     <!-- The only tags to run in the modules that pass it on as `groups`. .ci/run sets it, as it has run their other tests before. -->
     <tests.rest/>
+    <!-- `-Dtests.sharded=true` runs only one shard of the cases of the slowest tests, as .ci/run does. -->
+    <tests.sharded>false</tests.sharded>
     <!-- The phase in which old class files are deleted. Maven would take them for up to date, and skip the lint. -->
     <relint.phase>none</relint.phase>
     <lint.javac>-Xlint:all,-processing,-classfile,-requires-automatic</lint.javac>
@@ -372,8 +374,9 @@
           <statelessTestsetInfoReporter><disable>${tests.quiet}</disable></statelessTestsetInfoReporter>
           <redirectTestOutputToFile>${tests.quiet}</redirectTestOutputToFile>
           <!-- One fork: with more, Surefire loads the tests into Maven's own JVM, which may be too old.
-               With less room for classes and code, loading them would cause full collections. -->
-          <argLine>-Xmx4g -XX:+UseParallelGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${tests.compiler}</argLine>
+               With less room for classes and code, loading them would cause full collections.
+               A small young generation reuses its pages, and one collector thread leaves the other cores to other JVMs. -->
+          <argLine>-Xms1g -Xmx4g -Xmn128m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${tests.compiler}</argLine>
           <!-- As in checker/tern: Java can name a file with any letter only in a UTF-8 locale. -->
           <environmentVariables><LC_ALL>C.UTF-8</LC_ALL><LANGUAGE>C</LANGUAGE></environmentVariables>
           <systemPropertyVariables>

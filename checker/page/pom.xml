@@ -166,6 +166,7 @@
               <executable>npm</executable>
               <toolchain>none</toolchain>
               <commandlineArgs>test</commandlineArgs>
+              <environmentVariables><TESTS_SHARDED>${tests.sharded}</TESTS_SHARDED></environmentVariables>
             </configuration>
           </execution>
         </executions>

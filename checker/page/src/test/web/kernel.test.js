@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { data, text } from './built.js';
+import { shard } from './shard.js';
 
 const kernel = new Function(`${text('checker/page/target/page/site/kernel-classes.js')}; return ternKernel;`)();
 const ask = (name, ...args) => JSON.parse(kernel[name](...args));
@@ -12,13 +13,12 @@ test('it gives the answers that SameWordsTest has got on a JVM', () => {
   for (const [name, args, answer] of asked) assert.deepEqual(ask(name, ...args), answer);
 });
 
-test('models of up to 3,000 states have the numbers of the manifest', t => {
+test('models of up to 3,000 states have the numbers of the manifest', () => {
   const models = JSON.parse(text('spec/models/manifest.json')).models.filter(it => it.seed?.distinct <= 3000);
-  for (const { name, seed } of models) {
+  for (const { name, seed } of shard(3, models)) {
     ask('begin', data.models.find(it => it.name === name).config, '', '', '');
     assert.equal(ask('search', 'NoAssertionInv holds and NoAssertionInv fails', 4000).states, seed.distinct, name);
   }
-  t.diagnostic(`${models.length} models`);
   assert.ok(models.length > 50);
 });
 

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import test, { after } from 'node:test';
 import { click, key, launch, says, step, type, visit } from './browser.js';
 import { FILE, data } from './built.js';
+import { shard } from './shard.js';
 
 const browser = await launch();
 after(() => browser.close());
@@ -34,7 +35,7 @@ async function predict(page, use, task) {
   await says(page, '#task .verdict', 'Right.');
 }
 
-for (const [name, use] of [['clicks', click], ['keyboard', type]]) {
+for (const [name, use] of shard(2, [['clicks', click], ['keyboard', type]])) {
   test(`all lessons and the first finding, by ${name}`, () => visit(browser, FILE, async page => {
     await use(page, key('begin'));
     for (const lesson of data.lessons) {

@@ -4,13 +4,14 @@ import test, { after } from 'node:test';
 import axe from 'axe-core';
 import { click, key, launch, step, visit } from './browser.js';
 import { FILE, data } from './built.js';
+import { shard } from './shard.js';
 
 const browser = await launch();
 after(() => browser.close());
 
 const CRASH = 'model=cancel&rules=order+loss&steps=ExportDir(r0,/a,r1);RemoteWaiter(r0,/a);FindStaleExportFreeze(r0,/a);HandleExportCancel(r1,r0)~2';
 
-for (const [width, colorScheme] of [[320, 'light'], [390, 'dark'], [800, 'light'], [1280, 'dark'], [1920, 'light']]) {
+for (const [width, colorScheme] of shard(3, [[320, 'light'], [390, 'dark'], [800, 'light'], [1280, 'dark'], [1920, 'light']])) {
   test(`${width} pixels, ${colorScheme}: axe finds nothing serious, nothing scrolls sideways`, () => visit(browser, FILE, async page => {
     await page.evaluate(axe.source);
     for (const address of ['', 'lesson=paxos&part=break', 'lesson=raft-log&part=break', 'lesson=abd-register', 'lesson=bystanders&part=break', 'lesson=journal', CRASH]) {

@@ -8,18 +8,24 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import tern.checker.ceph.describe.TraceDescription;
 import tern.checker.ceph.explain.TraceConclusions;
+import tern.checker.ceph.findings.Finding;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.findings.ReplayedFinding;
 import tern.checker.ceph.format.Diagram;
 import tern.checker.ceph.format.Legend;
 import tern.checker.ceph.model.Manifest;
 import tern.harness.Paper;
+import tern.testing.Sharded;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -88,31 +94,35 @@ final class SameWordsTest {
     assertTrue(lost.contains("does not end in RejoinSendRejoinsFirst"), lost);
   }
 
-  @Test
+  static Stream<Named<Finding>> findings() {
+    return Findings.of(SPEC).all().stream().map(it -> Named.of(it.name(), it));
+  }
+
+  @ParameterizedTest
+  @MethodSource("findings")
   @Tag("exhaustive")
-  void everyFindingHasTheKernelsStatesAndTheTerminalsTexts() throws Exception {
-    for (var witness : ReplayedFinding.all(SPEC, Findings.of(SPEC))) {
-      var finding = witness.finding();
-      var trace = read(ReplayedFinding.trace(SPEC.resolve("findings"), finding));
-      ask(
-          "begin",
-          Clone.config(finding.model()) + "\n" + trace.get("set").asString(),
-          trace.get("repairs").asString(),
-          "",
-          "");
-      int at = 0;
-      for (var step : trace.get("steps")) {
-        assertTrue(ask("take", step.asString()).isEmpty(), finding.name());
-        at++;
-        assertEquals(JSON.readTree(Json.text(witness.behaviour().state(at))), ask("state", at));
-      }
-      assertEquals(witness.length(), at);
-      assertTrue(
-          ask("waits", at).isArray() && ask("whyNot", "r0", at / 2).isArray(), finding.name());
-      var terminal = bare(diagram(witness));
-      for (var text : texts(ask("look", at))) {
-        assertTrue(terminal.contains(bare(text.asString())), finding.name() + ": " + text);
-      }
+  @Sharded(3)
+  void everyFindingHasTheKernelsStatesAndTheTerminalsTexts(Finding finding) throws Exception {
+    var model = ReplayedFinding.model(SPEC, finding);
+    var witness = ReplayedFinding.read(SPEC.resolve("findings"), finding, model);
+    var trace = read(ReplayedFinding.trace(SPEC.resolve("findings"), finding));
+    ask(
+        "begin",
+        Clone.config(finding.model()) + "\n" + trace.get("set").asString(),
+        trace.get("repairs").asString(),
+        "",
+        "");
+    int at = 0;
+    for (var step : trace.get("steps")) {
+      assertTrue(ask("take", step.asString()).isEmpty(), finding.name());
+      at++;
+      assertEquals(JSON.readTree(Json.text(witness.behaviour().state(at))), ask("state", at));
+    }
+    assertEquals(witness.length(), at);
+    assertTrue(ask("waits", at).isArray() && ask("whyNot", "r0", at / 2).isArray(), finding.name());
+    var terminal = bare(diagram(witness));
+    for (var text : texts(ask("look", at))) {
+      assertTrue(terminal.contains(bare(text.asString())), finding.name() + ": " + text);
     }
   }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,14 +19,16 @@ import tern.checker.binding.Installation;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.cli.MainTest.Outcome;
 import tern.kernel.cluster.Shapes;
+import tern.testing.Sharded;
 
 /// Tests a model whose topology and invariant are defined in a TLA+ module beside its `.cfg` file.
 @Isolated
 final class OwnModuleTest {
-  private final Path directory;
-  private final TemporaryHome home;
+  private Path directory;
+  private TemporaryHome home;
 
-  OwnModuleTest(@TempDir Path directory) {
+  @BeforeEach
+  void writeModel(@TempDir Path directory) {
     this.directory = directory;
     home = new TemporaryHome(directory);
     home.write(
@@ -159,6 +162,7 @@ final class OwnModuleTest {
           HomTree | :4: Home.tla does not define HomTree, did you mean HomeTree?
           """)
   @Tag("exhaustive")
+  @Sharded(4)
   void anInvalidTopologyIsReportedWithItsLine(String name, String message) {
     home.replace("Home.cfg", "HomeTree", name);
     assertRefused("Home.cfg" + message, tern("explore"));

@@ -17,6 +17,7 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 import tern.harness.StateMachine;
+import tern.testing.Sharded;
 
 /// Tests that sleep sets change neither the states nor their order, parents and counts.
 class SleepSetsProperties {
@@ -61,6 +62,7 @@ class SleepSetsProperties {
 
   @Property(tries = 500, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
   @Tag("exhaustive")
+  @Sharded(2)
   void sleepSetsKeepTheGraphOfARandomSystem(@ForAll long seed) {
     var system = RandomSystem.of(seed);
     var plain = new PlainSearch<>(system, MAX);

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.ceph.fuzz.LazyWalk;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.kernel.cluster.Cluster;
+import tern.testing.Sharded;
 
 /// Compares spec and kernel on the branches of repairs that the manifest's models seldom or never
 /// take. It follows the trace of each violation under the repaired protocol, and goes on until the
@@ -32,6 +33,7 @@ final class RepairedStepsTest {
         REPAIRED + "unmounting-flush",
       })
   @Tag("exhaustive")
+  @Sharded(2)
   void specAndKernelHaveTheSameStepsInEveryState(String file) {
     var path =
         Counterexamples.read(

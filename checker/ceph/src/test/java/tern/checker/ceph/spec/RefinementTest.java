@@ -41,6 +41,7 @@ final class RefinementTest {
   @Execution(ExecutionMode.CONCURRENT)
   @ValueSource(strings = {"client", "exporter-recovers"})
   @Tag("exhaustive")
+  @Sharded(2)
   void migrationRefinesHandover(String model) {
     assertEquals(new Verdict.Holds(), check(Specs.sound(Specs.model(model))).verdict());
   }

@@ -12,6 +12,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
+import tern.testing.Sharded;
 
 /// Tests on random graphs that the liveness check agrees with the brute-force [Oracle].
 class OracleProperties {
@@ -27,6 +28,7 @@ class OracleProperties {
 
   @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
   @Tag("exhaustive")
+  @Sharded(3)
   void quiescenceIsReachableFromTheSameStatesAsInTheOracle(@ForAll("graphs") SmallGraph graph) {
     var oracle = new Oracle(graph, SmallGraphs.STATES);
     var rest = graph.check().rest();
@@ -39,6 +41,7 @@ class OracleProperties {
 
   @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
   @Tag("exhaustive")
+  @Sharded(3)
   void aLassoIsFoundExactlyWhenTheOracleFindsAFairSetOfStates(@ForAll("graphs") SmallGraph graph) {
     compare(graph);
     requireEveryOutcome("A");
@@ -46,6 +49,7 @@ class OracleProperties {
 
   @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
   @Tag("exhaustive")
+  @Sharded(3)
   void livenessAgreesWithTheOracleUnderStrongFairnessAPremiseAndABound(
       @ForAll("withAssumptions") SmallGraph graph) {
     compare(graph);

@@ -1,5 +1,6 @@
 package tern.checker.tools.corruption;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,13 +10,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.tools.coverage.AllModels;
+import tern.testing.Sharded;
 import tern.tla.UserError;
 
 final class StateReportTest {
@@ -34,17 +44,25 @@ final class StateReportTest {
     assertTrue(Structure.components().containsAll(noticed.keySet()));
   }
 
-  @Test
-  @Tag("exhaustive")
-  void exactlyTheComponentsWithoutAReasonAreDetected() {
+  /// Returns each state component, with one detector for all of them.
+  static Stream<Arguments> components() {
     var models =
         Detector.MODELS.stream().map(name -> ModelFile.find(SPEC.resolve("models"), name)).toList();
-    var detector = Detector.in(models);
-    var others = new TreeSet<>(Structure.components());
-    others.removeAll(UNNOTICED.why().keySet());
-    var noticed = detector.of(others, 1);
-    noticed.putAll(detector.of(new TreeSet<>(UNNOTICED.why().keySet()), 1, FEW));
-    assertEquals(List.of(), StateReport.of(noticed, UNNOTICED).problems());
+    var detector = Named.of("small models", Detector.in(models));
+    return Structure.components().stream().map(it -> Arguments.of(it, detector));
+  }
+
+  @ParameterizedTest
+  @MethodSource("components")
+  @Execution(ExecutionMode.CONCURRENT)
+  @Tag("exhaustive")
+  @Sharded(3)
+  void aComponentIsDetectedExactlyIfItHasNoReason(String component, Detector detector) {
+    var reason = UNNOTICED.of(component);
+    var only = sorted(component);
+    var noticed = reason.isPresent() ? detector.of(only, 1, FEW) : detector.of(only, 1);
+    var line = new StateReport.Line(component, requireNonNull(noticed.get(component)), reason);
+    assertEquals(Optional.empty(), line.problem());
   }
 
   @Test
