@@ -72,6 +72,7 @@ final class AuthorityProperties {
   }
 
   @Property
+  @Tag("exhaustive")
   void everyRootButTheTopmostIsABoundOfExactlyOneOther(@ForAll World w) {
     var m = adjustSubtreeAuth(w.begin(), w.d(), NEW).mds();
     var roots = w.held().filter(d -> m.dirfrag(d).isSubtreeRoot());
@@ -94,6 +95,7 @@ final class AuthorityProperties {
   }
 
   @Property
+  @Tag("exhaustive")
   void aMergeUndoesAnAdjustment(@ForAll World w) {
     var before = authorityOf(w.tree(), w.mds(), w.d());
     var there = adjustSubtreeAuth(w.begin(), w.d(), NEW);

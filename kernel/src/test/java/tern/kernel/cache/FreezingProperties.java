@@ -21,6 +21,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
+import net.jqwik.api.Tag;
 import net.jqwik.api.domains.Domain;
 import tern.kernel.Context;
 import tern.kernel.Rank;
@@ -51,6 +52,7 @@ final class FreezingProperties {
   }
 
   @Property
+  @Tag("exhaustive")
   void anUnfreezeUndoesAFreeze(@ForAll World w) {
     assumeMine(w);
     assertEquals(w.begin(), thawed(w, freezeTree(w.begin(), w.d())));

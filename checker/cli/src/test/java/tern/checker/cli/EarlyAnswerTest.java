@@ -27,6 +27,7 @@ class EarlyAnswerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aViolationIsPrintedWhileTheSearchGoesOn() throws IOException {
     var process = start("explore", ENDLESS);
     try {

@@ -119,6 +119,7 @@ class ExploreCheckpointTest {
 
   /// The checkpoint in this test was written by the first release.
   @Test
+  @Tag("exhaustive")
   void aCheckpointOfAnotherVersionIsKeptAndExplorationRestarts() throws Exception {
     var released = Path.of("src/test/resources/released/restarts-twice.ckpt");
     Files.copy(released, Path.of(file()));

@@ -242,6 +242,7 @@ final class FuzzOutputTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aListOfStepsNamesItsModelProtocolAndFault() throws IOException {
     tern(1, LOSS + "--scale 2 --events 2000 --random-seed 1 --output TMP");
     var file = directory.resolve("handover-RestInv-no-loss.steps");

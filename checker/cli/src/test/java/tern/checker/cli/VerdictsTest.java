@@ -79,6 +79,7 @@ class VerdictsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theBoundsIncludeFaultsThatSpendNoBudget() {
     var respawning = "drain --protocol sound --set MaxErrors=1";
     assertContains("the crash of a read-only rank", text(0, "explore " + respawning));

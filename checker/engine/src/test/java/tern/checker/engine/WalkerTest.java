@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
@@ -50,6 +51,7 @@ class WalkerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void neitherAFullHeapNorTheSpeedOfThreadsChangesAWalk() {
     for (int seed = 0; seed < 8; seed++) {
       assertEquals(history(seed, false), history(seed, true));

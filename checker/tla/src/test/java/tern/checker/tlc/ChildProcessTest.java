@@ -119,6 +119,7 @@ final class ChildProcessTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aKilledRunIsReportedAndLeavesNoProcessOrFile() throws InterruptedException {
     try (TlcRun run = running()) {
       ProcessHandle child = child(ProcessHandle.current());

@@ -73,6 +73,7 @@ final class LibraryTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anUnusedTlcExtIsNoObstacleAndAUsedOneNamesTheRemedy() throws IOException {
     try (var spec = open("EXTENDS TLCExt\n" + STILL)) {
       assertEquals(1, spec.initialStates().size());

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.tlc.wire.Fault.Kind;
@@ -106,6 +107,7 @@ final class SpecServiceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void randomBehavioursTakeEachEnabledActionEquallyOften(@TempDir Path directory)
       throws IOException {
     var module =
@@ -165,6 +167,7 @@ final class SpecServiceTest {
 
   /// The action meets TLC's issue 1302.
   @Test
+  @Tag("exhaustive")
   void anExceptionInsideTlcNamesTheActionAndTheState(@TempDir Path directory) throws IOException {
     var definitions =
         """
@@ -250,6 +253,7 @@ final class SpecServiceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void equalValuesAreDecodedAlikeWhateverTlcsRepresentation() {
     try (SpecService zoo = open("Zoo")) {
       List<Value> animals = assertInstanceOf(Tuple.class, zoo.constant("Animals")).elements();
@@ -278,6 +282,7 @@ final class SpecServiceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aValueSharedByRequestAndReplyIsTheSameObject() {
     try (SpecService zoo = open("Zoo")) {
       Value animal = Value.tuple(Value.set(Value.of(1)), Value.of("x"));

@@ -129,6 +129,7 @@ final class TlcRunTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anEvaluationErrorHasItsPosition() {
     var failed = verdict(Verdict.Failed.class, Specs.grid(2, "INIT Init\nNEXT FallingNext"));
     assertEquals(Kind.EVALUATION, failed.fault().kind());
