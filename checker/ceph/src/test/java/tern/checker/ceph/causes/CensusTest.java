@@ -2,6 +2,7 @@ package tern.checker.ceph.causes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 import static tern.checker.ceph.codec.SmallModel.SPEC;
 
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ class CensusTest {
     for (long left = STEPS; left > 0; ) {
       var sample = walks.next(WALKS_OF_MODEL);
       for (var walk : sample.walks()) {
-        assertEquals(Set.of(), faults(sample.model(), walk), () -> describe(sample.model(), walk));
+        assertAgrees(sample.model(), walk);
         left -= walk.size();
       }
     }
@@ -79,8 +80,13 @@ class CensusTest {
     assertTrue(faults.contains(fault), faults.toString());
   }
 
-  private static String describe(Model model, List<Move> walk) {
-    return model + ": " + walk.stream().map(move -> Actions.call(move.event())).toList();
+  /// Names the faults and the seed first, since a log may cut off the long model and walk.
+  static void assertAgrees(Model model, List<Move> walk) {
+    var faults = faults(model, walk);
+    if (!faults.isEmpty()) {
+      var steps = walk.stream().map(move -> Actions.call(move.event())).toList();
+      fail("%s with %s%n%s%n%s".formatted(faults, TestSeed.OPTION, model, steps));
+    }
   }
 
   /// Returns what a walk shows against the tables.

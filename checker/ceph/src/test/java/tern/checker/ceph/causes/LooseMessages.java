@@ -10,14 +10,12 @@ import tern.kernel.importing.Import;
 
 /// Finds messages in flight that nothing keeps true until they arrive. Outside a recovery, bounds
 /// may be in flight only while their sender is frozen, and a cache expire only while its receiver
-/// lists the sender or is frozen. A recovery waits for every migration.
+/// lists the sender or is frozen. A recovery waits for every migration, and a resolve may be in
+/// flight only while its sender has none.
 final class LooseMessages {
   private LooseMessages() {}
 
   static Vector<Message> of(Cluster cluster) {
-    if (!cluster.isWhole()) {
-      return Vector.empty();
-    }
     var loose = Vector.<Message>empty();
     for (var outgoing : cluster.net()) {
       var from = cluster.mds().get(outgoing._1).get();
@@ -28,7 +26,7 @@ final class LooseMessages {
                 channel._2.filter(it -> isCurrent(cluster, from, to, it) && isLoose(from, to, it)));
       }
     }
-    return loose;
+    return cluster.isWhole() ? loose : loose.filter(Message.MMDSResolve.class::isInstance);
   }
 
   /// Whether the incarnations at both ends of a message are still up.
@@ -51,6 +49,7 @@ final class LooseMessages {
       case Message.MCacheExpire it ->
           !to.cache().get(it.dir()).exists(f -> f.replicas().containsKey(from.rank()))
               && isThawed(to, it.container());
+      case Message.MMDSResolve _ -> !from.exports().isEmpty() || !from.imports().isEmpty();
       default -> false;
     };
   }
