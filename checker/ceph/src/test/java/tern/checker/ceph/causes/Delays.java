@@ -15,6 +15,7 @@ import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Mds;
+import tern.kernel.MdsMap;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Waiter;
@@ -62,7 +63,7 @@ final class Delays {
     }
     if (meanwhile.stream().filter(it -> isDegraded(it.before()) != isDegraded(it.after())).count()
         > 1) {
-      marks.add(new Mark(name(item.getClass()), "recovery"));
+      marks.add(new Mark(name(item.getClass()), reachesStoppedRank(last) ? "stop" : "recovery"));
     }
     return marks.isEmpty() || takesEffect(last) ? marks : Set.of();
   }
@@ -149,6 +150,16 @@ final class Delays {
         .withJournal(after.journal())
         .withDraining(after.draining())
         .equals(after);
+  }
+
+  /// Whether a rank handles a resolve or a rejoin after the monitor has marked it stopped, and its
+  /// cache stays empty.
+  private static boolean reachesStoppedRank(Move move) {
+    return move.event() instanceof Event.Delivery event
+        && (event instanceof Event.HandleResolve || event instanceof Event.HandleCacheRejoin)
+        && move.before().monitor().map().stateOf(event.r()) == MdsMap.State.STOPPED
+        && mds(move.before(), event.r()).cache().isEmpty()
+        && mds(move.after(), event.r()).cache().isEmpty();
   }
 
   private static boolean isDegraded(Cluster cluster) {

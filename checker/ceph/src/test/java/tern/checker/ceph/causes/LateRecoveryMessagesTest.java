@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.ceph.causes.Table.Mark;
@@ -29,11 +28,10 @@ import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shape;
 import tern.kernel.invariant.Invariants;
 
-/// Two ranks that have not yet seen a failure migrate a subtree while a message of the recovery is
-/// in flight. The random walks of [CensusTest] seldom reach this order, and have at most four
-/// ranks.
+/// Delays a message of a recovery while some ranks have an old MDS map. The random walks of
+/// [CensusTest] seldom reach these orders, and have at most four ranks.
 @Tag("exhaustive")
-class MigrationDuringRecoveryTest {
+class LateRecoveryMessagesTest {
   private static final Rank EXPORTER = new Rank(1);
   private static final Rank IMPORTER = new Rank(2);
   private static final Rank FAILED = new Rank(3);
@@ -47,33 +45,49 @@ class MigrationDuringRecoveryTest {
               TreeMap.of(Dir.ROOT, Rank.ROOT, A, EXPORTER),
               TreeMap.ofAll(Vector.range(0, 5).toJavaStream(), Rank::new, _ -> TreeSet.empty()),
               TreeSet.of(new Rules.Wish(EXPORTER, A, IMPORTER))),
-          Budget.NONE.with(Kind.EXPORTS, 1).with(Kind.FAILURES, 1).with(Kind.STANDBYS, 1),
+          Budget.NONE
+              .with(Kind.EXPORTS, 1)
+              .with(Kind.FAILURES, 2)
+              .with(Kind.STANDBYS, 2)
+              .with(Kind.STOPS, 1)
+              .with(Kind.DRAINS, 3),
           TreeSet.of(Repair.values()));
 
   private final List<Move> walk = new ArrayList<>();
   private Cluster state = Cluster.initial(MODEL);
 
-  @BeforeEach
-  void beginRecovery() {
-    take(new Event.Halt(FAILED));
-    take(new Event.PublishFailed(FAILED));
-    take(new Event.PublishReplay(FAILED));
-  }
-
   @Test
   void aMigrationMayOvertakeAResolve() {
-    assertHarmlessWhenLate(new Event.HandleResolve(Rank.ROOT, FAILED), "Message.MMDSResolve");
+    assertHarmlessAfterMigration(new Event.HandleResolve(Rank.ROOT, FAILED), "Message.MMDSResolve");
   }
 
   @Test
   void aMigrationMayOvertakeTheReplyToATableQuery() {
-    assertHarmlessWhenLate(
+    assertHarmlessAfterMigration(
         new Event.HandleTableQueryReply(SURVIVOR, Rank.ROOT), "Message.MMDSTableQueryReply");
+  }
+
+  @Test
+  void aResolveAndARejoinForAStoppedRankMayOutliveTheirRecovery() {
+    var delivery = new Event.HandleResolve(SURVIVOR, FAILED);
+    var stop = new Event.PublishStopped(SURVIVOR);
+    take(new Event.PublishStopping(SURVIVOR));
+    takeFairStepsExcept(stop::equals);
+    beginRecovery();
+    takeFairStepsExcept(Set.of(delivery, stop)::contains);
+    take(stop);
+    takeFairStepsExcept(it -> it.equals(delivery) || isMapFor(SURVIVOR, it));
+    beginRecovery();
+    deliver(delivery, new Mark("Message.MMDSResolve", "stop"));
+    deliver(
+        new Event.HandleCacheRejoin(SURVIVOR, FAILED), new Mark("Message.MMDSCacheRejoin", "stop"));
+    assertRecoveryEnds();
   }
 
   @Test
   void theSenderOfAResolveImportsOnlyWithoutTheRepair() {
     var delivery = new Event.HandleResolve(FAILED, IMPORTER);
+    beginRecovery();
     takeFairStepsExcept(it -> it.equals(delivery) || isMapFor(EXPORTER, it));
     take(new Event.ExportDir(EXPORTER, A, IMPORTER));
     var discover = new Event.HandleExportDiscover(IMPORTER, EXPORTER);
@@ -84,19 +98,34 @@ class MigrationDuringRecoveryTest {
         Message.MMDSResolve.class, LooseMessages.of(after(unrepaired, discover)).single());
   }
 
-  private void assertHarmlessWhenLate(Event delivery, String row) {
+  private void assertHarmlessAfterMigration(Event delivery, String row) {
     Predicate<Event> isDelayed =
         it -> it.equals(delivery) || isMapFor(EXPORTER, it) || isMapFor(IMPORTER, it);
+    beginRecovery();
     takeFairStepsExcept(isDelayed);
     take(new Event.ExportDir(EXPORTER, A, IMPORTER));
     takeFairStepsExcept(isDelayed);
     takeFairStepsExcept(delivery::equals);
-    take(delivery);
-    assertEquals(Set.of(new Mark(row, "migration")), Delays.ofLast(MODEL.rules().tree(), walk));
+    deliver(delivery, new Mark(row, "migration"));
+    assertRecoveryEnds();
+  }
 
+  /// Delivers a message that must have the mark.
+  private void deliver(Event delivery, Mark mark) {
+    take(delivery);
+    assertEquals(Set.of(mark), Delays.ofLast(MODEL.rules().tree(), walk));
+  }
+
+  private void assertRecoveryEnds() {
     takeFairStepsExcept(_ -> false);
     assertTrue(state.isWhole(), "the recovery ends");
     CensusTest.assertAgrees(MODEL, walk);
+  }
+
+  private void beginRecovery() {
+    take(new Event.Halt(FAILED));
+    take(new Event.PublishFailed(FAILED));
+    take(new Event.PublishReplay(FAILED));
   }
 
   private static boolean isMapFor(Rank rank, Event event) {
