@@ -27,7 +27,7 @@
     <dependency>
       <groupId>tern</groupId>
       <artifactId>jqwik</artifactId>
-      <version>1.3</version>
+      <version>1.4</version>
       <scope>test</scope>
     </dependency>
     <dependency>
