@@ -3,7 +3,6 @@ package tern.checker.ceph.fuzz;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vavr.collection.TreeSet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,15 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.format.TraceFile;
-import tern.kernel.Dir;
 import tern.kernel.Event;
-import tern.kernel.Rank;
 import tern.kernel.Repair;
-import tern.kernel.Rules;
-import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.kernel.cluster.Shape;
 import tern.testing.Sharded;
 
 /// Continues every stored counterexample under the repaired protocol, with larger budgets and any
@@ -72,7 +66,7 @@ final class ContinuationTest {
     var random = new SplittableRandom(SEED);
     var found = new TreeMap<String, String>();
     for (int i = 0; i < tries; i++) {
-      var model = enlarged(original, random);
+      var model = LargerModels.of(original, random);
       var prefix = new LazyWalk(model, Cluster.initial(model), random);
       int length = events.size() - (i == 0 ? 0 : random.nextInt(events.size() / 3 + 1));
       events.subList(0, length).forEach(prefix::take); // skips the steps that a repair forbids
@@ -88,34 +82,5 @@ final class ContinuationTest {
   private static String describe(Model model, Stream<Event> steps) {
     return "Reef=%s, %s: %s"
         .formatted(model.reef(), model.bounds(), steps.map(Actions::call).toList());
-  }
-
-  /// Allows every export, three more of them, and two more of some other optional steps.
-  private static Model enlarged(Model model, SplittableRandom random) {
-    var budget = model.bounds().with(Kind.EXPORTS, model.bounds().exports() + 3);
-    for (var kind : Kind.values()) {
-      budget = random.nextInt(5) == 0 ? budget.with(kind, budget.left(kind) + 2) : budget;
-    }
-    budget =
-        budget
-            .with(Kind.STANDBYS, Math.max(budget.standbys(), budget.failures()))
-            .with(Kind.DRAINS, Math.max(budget.drains(), 3 * budget.stops()));
-    return Model.of(withAllExports(model.shape()), model.kills(), budget, model.repairs())
-        .withReef(model.reef() || random.nextBoolean());
-  }
-
-  private static Shape withAllExports(Shape shape) {
-    var ranks = TreeSet.range(0, shape.ranks()).map(Rank::new);
-    var dirs = shape.parent().keySet().remove(Dir.ROOT);
-    var exports =
-        ranks.flatMap(r -> dirs.flatMap(d -> ranks.remove(r).map(q -> new Rules.Wish(r, d, q))));
-    return Shape.plain(shape.ranks(), shape.parent(), shape.owner(), shape.holds(), exports)
-        .withCaps(shape.caps())
-        .withClients(shape.clients())
-        .withUntargeted(shape.untargeted())
-        .withUncommitted(shape.uncommitted())
-        .withRequests(shape.requests())
-        .withSettings(shape.settings())
-        .withSizing(shape.sizing());
   }
 }

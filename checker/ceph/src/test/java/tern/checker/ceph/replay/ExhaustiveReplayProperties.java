@@ -4,7 +4,6 @@ import static net.jqwik.api.GenerationMode.EXHAUSTIVE;
 import static net.jqwik.api.lifecycle.PropagationMode.ALL_DESCENDANTS;
 import static tern.checker.ceph.replay.SharedTlc.TLC;
 
-import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import net.jqwik.api.Arbitraries;
@@ -80,9 +79,7 @@ class ExhaustiveReplayProperties {
     return Arbitraries.of(
         LongStream.range(0, Integer.getInteger("replay.models", 24))
             .map(i -> TestSeed.VALUE + i)
-            .mapToObj(seed ->
-                new ReplayPath(
-                    "random model " + seed, ReplayModel.random(seed), List.of(), Kind.STRICT))
+            .mapToObj(ReplayPath::ofRandomModel)
             .toList());
   }
 }

@@ -16,7 +16,7 @@ final class Mismatch extends AssertionError {
   /// The steps that show the difference, without any after it.
   final transient ReplayPath path;
 
-  /// The states of the path, from the initial one on.
+  /// The states of the path, from the first that both sides have had.
   final transient List<TraceStep> trace;
 
   Mismatch(String message, String subject, ReplayPath path, List<TraceStep> trace) {

@@ -11,8 +11,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Reporter;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.PerProperty;
@@ -32,6 +30,10 @@ import tern.testing.TestSeed;
 /// property has covered, and replaces jqwik's report of a failure.
 final class Replay implements AroundPropertyHook {
   static final Set<String> ACTIONS = new EventCodec().names().keySet();
+
+  /// The number of walked steps between two lines of a long run.
+  private static final long PROGRESS_INTERVAL = 10_000_000;
+
   private static Run run = new Run();
 
   /// The progress of one property.
@@ -40,6 +42,8 @@ final class Replay implements AroundPropertyHook {
     final Set<String> actions = new TreeSet<>();
     long traces;
     long steps;
+    long walked;
+    long inspected;
   }
 
   /// Drops jqwik's own report, which would repeat a failure before and after shrinking.
@@ -64,20 +68,30 @@ final class Replay implements AroundPropertyHook {
     }
   }
 
-  /// Returns a generator that draws one of these paths, and adds up to `length` random steps.
-  static Arbitrary<ReplayPath> continuations(List<ReplayPath> paths, int length) {
-    return Arbitraries.fromGenerator(random -> {
-      var path = paths.get(random.nextInt(paths.size()));
-      return new ShrinkablePath(path.continued(random.nextLong(), length));
-    });
-  }
-
   /// Compares spec and kernel on a path.
   static void compare(ReplayPath path) {
     var sides = SideBySide.replay(path);
     run.traces++;
     run.steps += sides.steps();
     run.actions.addAll(sides.actions());
+  }
+
+  /// Compares spec and kernel on the new steps of some walks.
+  static void compare(Walks walks) {
+    for (var step : walks.newSteps()) {
+      var sides = new SideBySide(step.earlier(), step.before());
+      sides.take(step.event());
+      if (step.inspected()) {
+        sides.inspect();
+        run.inspected++;
+      }
+      run.steps++;
+      run.actions.addAll(sides.actions());
+    }
+    run.walked += Walks.STEPS;
+    if (run.walked % PROGRESS_INTERVAL == 0) {
+      System.out.println("So far: " + summaryOfWalks());
+    }
   }
 
   /// Returns the spec of a model for Tern's public API, evaluated by the shared TLC.
@@ -115,6 +129,8 @@ final class Replay implements AroundPropertyHook {
     }
     if (run.traces > 0) {
       System.out.println(summary(run.traces, run.steps, run.actions.size()));
+    } else if (run.walked > 0) {
+      System.out.println(summaryOfWalks());
     }
     return result;
   }
@@ -123,6 +139,13 @@ final class Replay implements AroundPropertyHook {
     return Text.format(
         "Spec and kernel agree on %,d traces with %,d steps, which cover %d of %d actions.",
         traces, steps, actions, ACTIONS.size());
+  }
+
+  private static String summaryOfWalks() {
+    return Text.format(
+        "Spec and kernel agree on the %,d new steps among %,d walked, and on all successors and"
+            + " properties after %,d of them.",
+        run.steps, run.walked, run.inspected);
   }
 
   /// Runs outside [EveryActionRuns].
@@ -141,8 +164,7 @@ final class Replay implements AroundPropertyHook {
     if (mismatch.isEmpty()) {
       return new AssertionError(failure.getMessage() + "\n" + repeat, failure);
     }
-    // jqwik shrinks only the samples that it has drawn at random.
-    var report = new FailureReport(ShrinkablePath.shrunk(mismatch.get()));
+    var report = new FailureReport(PathShrinker.shrunk(mismatch.get()));
     System.out.println(report.beginning() + "\n" + report.diagram(method) + repeat);
     var error = new AssertionError(report.beginning() + "\n" + repeat);
     error.setStackTrace(new StackTraceElement[0]);
@@ -155,7 +177,7 @@ final class Replay implements AroundPropertyHook {
     return run.drivers.stream()
         .map(KernelDriver::pathOf)
         .sorted(Comparator.comparingInt(it -> it.steps().size()))
-        .flatMap(it -> ShrinkablePath.mismatch(it).stream())
+        .flatMap(it -> PathShrinker.mismatch(it).stream())
         .findFirst();
   }
 }

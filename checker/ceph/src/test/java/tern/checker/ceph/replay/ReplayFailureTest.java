@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -18,11 +19,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.codec.SmallModel;
+import tern.checker.ceph.fuzz.LazyWalk;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.replay.ReplayPath.Kind;
+import tern.checker.ceph.replay.Walks.NewStep;
 import tern.kernel.Event;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Budget;
+import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shape;
 import tern.kernel.invariant.Invariants;
@@ -53,11 +58,11 @@ final class ReplayFailureTest {
         LongStream.range(0, 5_000)
             .mapToObj(seed -> start(CANCEL.kernel()).continued(seed, 30).steps())
             .filter(it -> it.size() > 9 && it.getLast() instanceof Event.HandleExportCancel)
-            .flatMap(it -> ShrinkablePath.mismatch(repaired.with(it, Kind.STEPS_ONLY)).stream())
+            .flatMap(it -> PathShrinker.mismatch(repaired.with(it, Kind.STEPS_ONLY)).stream())
             .findFirst()
             .orElseThrow();
 
-    var mismatch = ShrinkablePath.shrunk(failing);
+    var mismatch = PathShrinker.shrunk(failing);
 
     var report = new FailureReport(mismatch);
     var lines = report.beginning().lines().toList();
@@ -78,6 +83,32 @@ final class ReplayFailureTest {
     var saved = PathFile.read(Path.of("target/ReplayFailureTest.paths")).getFirst();
     assertEquals(mismatch.path.steps(), saved.steps());
     assertEquals(CANCEL.kernel(), saved.model().kernel());
+  }
+
+  @Test
+  void aNewStepAndItsSuccessorsAreComparedFromTheKernelsState() {
+    var model = CANCEL.kernel().repairedBy(TreeSet.of(Repair.IgnoreUnknownCancel));
+    var finding = SmallModel.SPEC.resolve("findings/unknown-cancel.ndjson");
+    var steps = Counterexamples.read(finding, Protocol.SEED, Kind.STRICT).steps();
+    var path = start(model).with(steps, Kind.STRICT);
+    var harmless = newStep(path, steps.size() - 2);
+
+    Replay.compare(new Walks(List.of(harmless)));
+
+    for (var step : List.of(harmless.toInspect(), newStep(path, steps.size() - 1))) {
+      var failure = assertThrows(Mismatch.class, () -> Replay.compare(new Walks(List.of(step))));
+      assertEquals("HandleExportCancel", failure.subject);
+      assertEquals(steps, failure.path.steps());
+    }
+  }
+
+  private static NewStep newStep(ReplayPath path, int index) {
+    var earlier = path.steps().subList(0, index);
+    var model = path.model().kernel();
+    var walk = new LazyWalk(model, Cluster.initial(model), new SplittableRandom(0));
+    earlier.forEach(walk::take);
+    return new NewStep(
+        path.with(earlier, Kind.STRICT), walk.state(), path.steps().get(index), /* inspected= */ false);
   }
 
   @Test

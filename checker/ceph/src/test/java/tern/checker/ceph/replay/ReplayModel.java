@@ -2,11 +2,14 @@ package tern.checker.ceph.replay;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.SplittableRandom;
 import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.codec.SmallModel;
+import tern.checker.ceph.fuzz.LargerModels;
 import tern.checker.ceph.fuzz.RandomModel;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
+import tern.checker.value.Value;
 import tern.kernel.cluster.Model;
 import tern.tla.config.Config;
 
@@ -46,6 +49,16 @@ record ReplayModel(Config config, Model kernel) {
     var protocol =
         List.of(Protocol.SEED, Protocol.SOUND, Protocol.REEF).get(Math.floorMod(seed, 3));
     return new ReplayModel(BASE.changed(assignments, protocol, List.of()));
+  }
+
+  /// Returns this model with larger budgets, as [LargerModels] draws them.
+  ReplayModel enlarged(SplittableRandom random) {
+    var larger = LargerModels.of(kernel, random);
+    var changed = config.with(ModelCodec.REEF, Value.of(larger.reef()));
+    for (var constant : ModelCodec.topologyAndBounds(larger).entrySet()) {
+      changed = changed.set(constant.toString());
+    }
+    return new ReplayModel(changed);
   }
 
   static ModelFile file(String name) {

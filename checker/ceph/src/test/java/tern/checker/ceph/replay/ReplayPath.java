@@ -24,6 +24,11 @@ record ReplayPath(String origin, ReplayModel model, List<Event> steps, Kind kind
     steps = List.copyOf(steps);
   }
 
+  /// Returns a path without steps, on a [ReplayModel#random] model.
+  static ReplayPath ofRandomModel(long seed) {
+    return new ReplayPath("random model " + seed, ReplayModel.random(seed), List.of(), Kind.STRICT);
+  }
+
   ReplayPath with(List<Event> otherSteps, Kind otherKind) {
     return new ReplayPath(origin, model, otherSteps, otherKind);
   }

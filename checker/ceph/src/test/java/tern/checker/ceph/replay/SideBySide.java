@@ -56,13 +56,21 @@ final class SideBySide {
     }
   }
 
+  /// Lets both sides go on from a state that the kernel alone has reached by the steps of a path.
+  SideBySide(ReplayPath path, Cluster reached) {
+    this.path = path;
+    this.model = path.model();
+    taken.addAll(path.steps());
+    inSpec.add(new TraceStep(ActionCall.INIT, codec.encode(reached)));
+    inKernel.add(reached);
+  }
+
   /// Compares the two sides on a whole path, as its [Kind] demands.
   static SideBySide replay(ReplayPath path) {
     var sides = new SideBySide(path);
     path.steps().forEach(sides::take);
     if (path.kind() != Kind.STEPS_ONLY) {
-      sides.compareSuccessors();
-      sides.compareProperties();
+      sides.inspect();
     }
     return sides;
   }
@@ -136,6 +144,12 @@ final class SideBySide {
     actions.add(EventCodec.name(event));
   }
 
+  /// Compares the successors and the properties of the last state.
+  void inspect() {
+    compareSuccessors();
+    compareProperties();
+  }
+
   /// Compares all steps from the last state, in both directions.
   void compareSuccessors() {
     var ofSpec =
@@ -167,14 +181,15 @@ final class SideBySide {
       boolean truth = truths.next().equals(Value.of(true));
       compareTruth(property, truth, () -> property.holds(kernel, cluster()));
     }
-    if (!taken.isEmpty()) {
-      var before = inSpec.get(steps() - 1).state();
+    int previous = inSpec.size() - 2;
+    if (previous >= 0) {
+      var before = inSpec.get(previous).state();
       var allowed = ask(() -> TLC.on(model).stepPropertiesAllow(before, state())).iterator();
       for (var property : SharedTlc.STEP_PROPERTIES) {
         compareTruth(
             property,
             allowed.next(),
-            () -> property.allows(kernel, inKernel.get(steps() - 1), cluster()));
+            () -> property.allows(kernel, inKernel.get(previous), cluster()));
       }
     }
   }

@@ -1,17 +1,18 @@
 package tern.checker.ceph.replay;
 
 import static net.jqwik.api.GenerationMode.EXHAUSTIVE;
+import static net.jqwik.api.ShrinkingMode.FULL;
+import static net.jqwik.api.ShrinkingMode.OFF;
 import static net.jqwik.api.lifecycle.PropagationMode.ALL_DESCENDANTS;
 
 import java.util.List;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
-import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.PerProperty;
@@ -22,10 +23,9 @@ import tern.testing.TestSeed;
 
 /// Replays TLC's traces on the kernel. TLC computes every state from the spec, and the kernel must
 /// reach the same one. At the end of a path, both must also have the same successors, and agree on
-/// every property. Run these tests alone with `mvn -Preplay -Dquick test`.
+/// every property. [Replay] shrinks a path that fails. Run these tests alone with `mvn -Preplay -Dquick test`.
 @Tag("larger-when-exhaustive")
 @AddLifecycleHook(value = Replay.class, propagateTo = ALL_DESCENDANTS)
-@PropertyDefaults(shrinking = ShrinkingMode.FULL)
 class TraceReplayProperties {
   private static final List<ReplayPath> CORPUS = PathFile.corpus();
   private static final ReplayModel RANDOM_MODEL = ReplayModel.random(TestSeed.VALUE);
@@ -36,12 +36,13 @@ class TraceReplayProperties {
     Replay.compare(path);
   }
 
-  @Property(tries = 30)
-  void theKernelReplaysRandomContinuations(@ForAll("continuations") ReplayPath path) {
-    Replay.compare(path);
+  @Property(shrinking = OFF)
+  @AddLifecycleHook(Walks.Tries.class)
+  void theKernelReplaysTheNewStepsOfLongWalks(@ForAll("walks") Walks walks) {
+    Replay.compare(walks);
   }
 
-  @Property(tries = 10)
+  @Property(tries = 10, shrinking = FULL)
   void theKernelReplaysBehavioursOfARandomModel(@ForAll("behaviours") Behaviour behaviour) {
     behaviour.replayOn(Replay.driver(RANDOM_MODEL));
   }
@@ -58,8 +59,9 @@ class TraceReplayProperties {
   }
 
   @Provide
-  Arbitrary<ReplayPath> continuations() {
-    return Replay.continuations(CORPUS, 40);
+  Arbitrary<Walks> walks() {
+    var stored = Stream.concat(CORPUS.stream(), Counterexamples.all().stream()).toList();
+    return Arbitraries.randomValue(new Walker(stored)::next);
   }
 
   @Provide
