@@ -218,12 +218,13 @@ public record ClientState(
         .mapValues(from -> from.get(r).get().capId());
   }
 
-  /// Returns a copy in which the sequence numbers of all caps from a rank are reset to 0. TLA+:
-  /// `ClientReconnect`.
+  /// Returns a copy in which the sequence numbers of all caps from a rank are reset to 0. No cap is
+  /// new, so `unheard` stays. TLA+: `ClientReconnect`.
   ClientState withCapsReset(Rank r) {
-    return capIds(r)
-        .foldLeft(
-            this, (k, cap) -> k.put(cap._1, r, new Held(cap._2, /* seq= */ 0, /* mseq= */ 0)));
+    return withCaps(
+        caps.mapValues(from ->
+            from.computeIfPresent(r, (_, cap) -> new Held(cap.capId(), /* seq= */ 0, /* mseq= */ 0))
+                ._2));
   }
 
   /// Returns a copy without the session with rank `r`, and without the caps that `r` issued. TLA+:

@@ -415,6 +415,18 @@ public enum Correction {
     boolean concerns(Model model) {
       return false; // changes only properties, and no step
     }
+  },
+
+  UNHEARD_RECONNECT(
+      /* revision= */ 5,
+      "In the kernel, as in the spec, a client that reconnects remembers the caps that it has given up.") {
+    // The client gives up a cap after one failure, and reconnects after another.
+    @Override
+    boolean concerns(Model model) {
+      return !model.shape().clients().isEmpty()
+          && model.repairs().contains(Repair.MatchCapExport)
+          && (model.bounds().failures() > 1 || !model.kills().isEmpty());
+    }
   };
 
   private final int revision;
