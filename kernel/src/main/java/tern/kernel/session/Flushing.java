@@ -37,6 +37,9 @@ public final class Flushing {
   /// the session. If the client is gone or blacklisted, the end of its session ends the wait. The
   /// repair `AlwaysRespond` makes a mounted client follow every redirection, and lets an unmounting
   /// one go. Any failure or stop also cancels the export, for which no other rank has prepared yet.
+  ///
+  /// A recovering issuer redirects only a client that reports the cap. If the client has released
+  /// it, nothing ends the wait: see `spec/open/released-export.ndjson`.
   @Internal
   public static boolean awaitsConnection(Step t, TreeSet<Dir> dirs) {
     var clients = t.mds().sessionMap();

@@ -17,6 +17,8 @@ import tools.jackson.core.JacksonException;
 
 /// Lists the manual's files that have generated sections, and generates the text of those sections.
 public final class Documents {
+  private static final int FINDINGS_IN_MANUAL = 10;
+
   private Documents() {}
 
   /// Returns every file that has generated parts, with the expected text of those parts.
@@ -30,7 +32,9 @@ public final class Documents {
         "docs/findings.md",
         Map.of(
             "evidence", FindingsParts.evidence(findings),
-            "findings", FindingsParts.table(findings)));
+            "findings", FindingsParts.table(findings, FINDINGS_IN_MANUAL)));
+    contents.put(
+        "spec/findings.md", Map.of("findings", FindingsParts.table(findings, Integer.MAX_VALUE)));
     contents.put("docs/performance.md", Map.of("bench", bench(home)));
     contents.put(
         "docs/reference/model.md",

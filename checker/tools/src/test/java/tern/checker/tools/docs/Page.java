@@ -52,6 +52,7 @@ record Page(Path file, String text) {
       var others =
           Stream.of(
               "README.md",
+              "spec/findings.md",
               "spec/coverage/COVERAGE.md",
               "checker/studies/grpc/README.md",
               "checker/studies/kafka/README.md",
