@@ -64,7 +64,7 @@ class CheckCommandTest {
     assertContains("steps  in the spec only", outcome);
     assertContains("●", outcome);
     assertContains(" is violated.\n", outcome);
-    assertContains("\"no lost update\" (in the spec only)", outcome);
+    assertContains("\"no lost update\" fails (in the spec only): JournalAuthInv", outcome);
     assertFalse(outcome.out().contains("tern find"), outcome.out());
   }
 
@@ -77,7 +77,7 @@ class CheckCommandTest {
     var outcome = MainTest.tern("check", "tiny", "--protocol", "seed");
     assertEquals(1, outcome.status());
     assertContains("of module PropertiesOfOwnership  1 step", outcome);
-    assertFalse(outcome.out().contains("guarantees that hold"), outcome.out());
+    assertFalse(outcome.out().contains("the conditions hold"), outcome.out());
   }
 
   @Test
@@ -137,7 +137,7 @@ class CheckCommandTest {
 
     int depth = report.at("/kernel/depth").intValue();
     expect(report, depth);
-    var second = MainTest.tern("check");
+    var second = MainTest.tern("check", "--verbose");
     assertEquals(0, second.status(), second.toString());
     assertContains("as expected", second);
 

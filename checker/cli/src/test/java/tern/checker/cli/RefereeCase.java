@@ -194,11 +194,10 @@ final class RefereeCase {
     return JsonMapper.shared().readTree(line);
   }
 
-  /// Returns the guarantees in those lines of the summary of `check` whose heading begins with
-  /// `guarantees that` and `status`.
+  /// Returns the guarantees in those lines of the summary of `check` that contain `status`.
   List<String> guarantees(String status) {
     var text = run("check").out().replace("\n    ", " ");
-    var lines = text.lines().filter(it -> it.startsWith("  guarantees that " + status)).toList();
+    var lines = text.lines().filter(it -> it.contains(status)).toList();
     return Stream.of("one owner", "no lost update", "no abort", "no hang")
         .filter(name -> lines.stream().anyMatch(it -> it.contains('"' + name + '"')))
         .toList();

@@ -140,7 +140,7 @@ record VerdictComparison(RefereeCase drawn) {
     if (drawn.guarantees("hold").contains("no hang")) {
       assertFalse(violated.contains("ExportEndsProp"), "no hang holds beside a hang");
       assertTrue(
-          !answers.contains("VIOLATED") || text("check").contains("Not counted as a hang"),
+          !answers.contains("VIOLATED") || text("check").contains("(with exemptions)"),
           "no hang holds without an exemption, but liveness fails");
     }
     if (liveness.at("/properties/4/answer").asString().equals("holds")
@@ -181,7 +181,7 @@ record VerdictComparison(RefereeCase drawn) {
   private void theSummaryAgreesWithTheJson() {
     var established = drawn.json("check").path("established");
     assertEquals(guarantees(established, "holds", "exempted"), drawn.guarantees("hold"));
-    assertEquals(guarantees(established, "violated"), drawn.guarantees("are violated"));
+    assertEquals(guarantees(established, "violated"), drawn.guarantees(" fail"));
     assertEquals(guarantees(established, "left out"), drawn.guarantees("are not established"));
     assertEquals(drawn.needsTlc ? 2 : 1, established.path("sides").size());
     assertEquals(drawn.needsTlc, text("check").contains("spec and the Java code agree"));

@@ -44,17 +44,24 @@ class VerdictsTest {
         Bounds: 2 ranks, 2 directories, no client, no crash; at most 1 requested export, 1 lock taken, 1
           remote waiter, 1 stop; other budgets are 0.
         "seed" is the model of Ceph 14 (Nautilus), with its bugs. Within these bounds:
-          guarantees that hold until an abort, which ends some traces early: "one owner", "no lost update"
-          guarantees that are violated: "no abort", "no hang"
+          the conditions hold for "one owner", "no lost update", until an abort ends a trace early
+          a condition of "no abort" fails: NoAssertionInv
+          a condition of "no hang" fails: StoppedReplicasInv
         "sound" is the model of Ceph 14 (Nautilus) with all of Tern's repairs. Within these bounds:
-          guarantees that hold: "one owner", "no lost update", "no abort", "no hang" (no state is stuck)
-        Not counted as a hang: a freeze that can time out; a stop that needs more exports than allowed.
+          the conditions hold for "one owner", "no lost update", "no abort", "no hang" (with exemptions)
         Not checked: liveness. To check liveness: checker/tern liveness cancel --protocol sound
-
-        2 cases as expected: the counts and 3 known violations are those in spec/models/manifest.json
         For a diagram: checker/tern find cancel --protocol seed 'any aborted on HandleExportCancelUnknown'
         """,
         out.substring(out.indexOf("Only the Java code")));
+    var verbose = text(0, "check cancel --kernel-only --verbose");
+    assertContains("Not counted as a hang: a freeze that can time out; a stop that", verbose);
+    assertContains("2 cases as expected: the counts and 3 known violations are", verbose);
+  }
+
+  @Test
+  void checkCountsTheCasesOfSeveralModels() {
+    var text = text(0, "check client drain --protocol sound --kernel-only");
+    assertContains("2 cases as expected", text);
   }
 
   @Test
@@ -206,9 +213,9 @@ class VerdictsTest {
 
   @Test
   void noLostUpdateNeedsOneOwner() {
-    assertContains(
-        "are violated: \"one owner\", \"no lost update\"",
-        text(0, "check recovers-again --protocol seed --kernel-only"));
+    var text = text(0, "check recovers-again --protocol seed --kernel-only");
+    assertContains("conditions of \"one owner\" fail: DurableOwnerInv, ", text);
+    assertContains("conditions of \"no lost update\" fail: DurableOwnerInv, ", text);
   }
 
   @Test

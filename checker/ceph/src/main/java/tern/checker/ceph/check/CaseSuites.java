@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tern.checker.binding.Detail;
 import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.JUnitXml;
 import tern.checker.binding.report.JUnitXml.Suite;
@@ -180,7 +181,7 @@ public final class CaseSuites {
 
   /// Returns the summary that the command prints for this case, on one line.
   private static String summary(CaseReport report) {
-    var lines = Summary.ofGuarantees(List.of(report.established()), Integer.MAX_VALUE);
+    var lines = Summary.ofGuarantees(List.of(report.established()), Integer.MAX_VALUE, Detail.FULL);
     return lines.stream()
         .map(it -> it.strip() + (it.startsWith(" ") ? "." : ""))
         .collect(Collectors.joining(" "));

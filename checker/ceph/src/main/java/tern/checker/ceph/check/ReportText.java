@@ -39,7 +39,9 @@ public final class ReportText {
     text.addWarnings();
     text.addProperties();
     text.addGuarantees();
-    text.addSummary();
+    if (detail == Detail.FULL || !text.isOneModelAsExpected()) {
+      text.addSummary();
+    }
     return text.lines.stream().map(Plain::of).toList();
   }
 
@@ -163,7 +165,13 @@ public final class ReportText {
 
   private void addGuarantees() {
     var established = reports.stream().map(CaseReport::established).toList();
-    addParagraph(Summary.ofGuarantees(established, paper.width()));
+    addParagraph(Summary.ofGuarantees(established, paper.width(), detail));
+  }
+
+  /// Whether the table already shows at a glance what [#addSummary] would count.
+  private boolean isOneModelAsExpected() {
+    return withVerdict(CaseVerdict.AS_EXPECTED).count() == reports.size()
+        && reports.stream().map(it -> it.work().head().model()).distinct().count() == 1;
   }
 
   private void addSummary() {

@@ -43,21 +43,23 @@ final class GuaranteeText {
     var lines = new ArrayList<String>();
     lines.add("\"%s\" is %s. Within these bounds:".formatted(protocol.word(), subject(protocol)));
     var holding = new ArrayList<String>();
-    var violated = new ArrayList<String>();
+    var failing = new ArrayList<String>();
     var open = new ArrayList<String>();
     for (var guarantee : Guarantee.values()) {
       var name = "\"" + guarantee + "\"";
       switch (weakest(guarantee, runs)) {
-        case HOLDS, EXEMPTED ->
-            holding.add(guarantee == Guarantee.NO_HANG ? name + " (no state is stuck)" : name);
-        case VIOLATED -> violated.add(name + sideOfViolation(guarantee, runs));
+        case HOLDS -> holding.add(name);
+        case EXEMPTED -> holding.add(name + " (with exemptions)");
+        case VIOLATED -> failing.add(failure(guarantee, runs));
         case SAMPLED, LEFT_OUT -> open.add(name + doubt(guarantee, runs));
       }
     }
-    boolean aborts = runs.stream().anyMatch(Established::aborts);
-    var until = aborts ? " until an abort, which ends some traces early" : "";
-    addIfAny(lines, "guarantees that hold" + until, holding);
-    addIfAny(lines, "guarantees that are violated", violated);
+    if (!holding.isEmpty()) {
+      boolean aborts = runs.stream().anyMatch(Established::aborts);
+      var until = aborts ? ", until an abort ends a trace early" : "";
+      lines.add("  the conditions hold for " + String.join(", ", holding) + until);
+    }
+    lines.addAll(failing);
     addIfAny(lines, "guarantees that are not established", open);
     addIfAny(lines, "other properties that are violated", otherViolations(runs));
     return lines;
@@ -84,13 +86,19 @@ final class GuaranteeText {
         .orElseThrow();
   }
 
-  private static String sideOfViolation(Guarantee guarantee, List<Established> runs) {
-    boolean isSpecOnly =
+  /// Returns the line that names the violated properties of a guarantee.
+  private static String failure(Guarantee guarantee, List<Established> runs) {
+    var violated =
         runs.stream()
             .flatMap(it -> it.checking(guarantee))
             .filter(it -> it.status() == Status.VIOLATED)
-            .allMatch(it -> it.note().equals(Established.SPEC_ONLY));
-    return isSpecOnly ? " (" + Established.SPEC_ONLY + ")" : "";
+            .toList();
+    var names = violated.stream().map(PropertyStatus::name).distinct().toList();
+    boolean isSpecOnly = violated.stream().allMatch(it -> it.note().equals(Established.SPEC_ONLY));
+    var side = isSpecOnly ? " (" + Established.SPEC_ONLY + ")" : "";
+    return names.size() == 1
+        ? "  a condition of \"%s\" fails%s: %s".formatted(guarantee, side, names.getFirst())
+        : "  conditions of \"%s\" fail%s: %s".formatted(guarantee, side, String.join(", ", names));
   }
 
   /// Names the violations that speak against a guarantee, in brackets; empty if there are none.

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tern.checker.binding.Detail;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.verdict.PropertyStatus.Origin;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
@@ -82,12 +83,14 @@ public final class Summary {
   }
 
   /// Returns the lines that end the report of `tern check`, with the status of each guarantee.
-  public static List<String> ofGuarantees(List<Established> runs, int width) {
+  public static List<String> ofGuarantees(List<Established> runs, int width, Detail detail) {
     var summary = new Summary(runs, width);
     GuaranteeText.comparison(runs).forEach(summary::add);
     summary.addBounds();
     summary.byProtocol().forEach(group -> GuaranteeText.of(group).forEach(summary::add));
-    summary.addExemptions(it -> it.status(Guarantee.NO_HANG).isTrue());
+    if (detail == Detail.FULL) {
+      summary.addExemptions(it -> it.status(Guarantee.NO_HANG).isTrue());
+    }
     summary.addLeftOut(List.of());
     return summary.lines;
   }

@@ -273,7 +273,7 @@ class CaseReportTest {
         The TLA+ spec and the Java code differ in 1 of 2 cases, in a step or in a property.
         Bounds: 2 ranks, 2 directories, no client, no crash; every budget is 0.
         "seed" is the model of Ceph 14 (Nautilus), with its bugs. Within these bounds:
-          guarantees that are violated: "no abort"
+          a condition of "no abort" fails: NoAssertionInv
           guarantees that are not established: "one owner", "no lost update", "no hang"
         "sound" is the model of Ceph 14 (Nautilus) with all of Tern's repairs. Within these bounds:
           guarantees that are not established: "one owner", "no lost update", "no abort", "no hang"

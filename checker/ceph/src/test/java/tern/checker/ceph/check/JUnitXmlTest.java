@@ -62,7 +62,7 @@ final class JUnitXmlTest {
               <system-out>1,500 states, 2,600 steps, depth 12. The TLA+ spec and the Java code agree: they have the same states and steps. \
         Bounds: 2 ranks, 2 directories, no client, no crash; every budget is 0. \
         "seed" is the model of Ceph 14 (Nautilus), with its bugs. Within these bounds: \
-        guarantees that are violated: "no abort". \
+        a condition of "no abort" fails: NoAssertionInv. \
         guarantees that are not established: "one owner", "no lost update", "no hang". \
         Not checked: whether the invariants hold, liveness.</system-out>
             </testcase>
