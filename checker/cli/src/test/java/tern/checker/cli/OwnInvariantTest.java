@@ -36,6 +36,7 @@ final class OwnInvariantTest {
       OneExportInv == \\A r \\in Ranks : Cardinality(DOMAIN mds[r].exports) <= Limit
       FaultyInv == DOMAIN mds[1].imports = {} \\/ mds[1].imports["/a"].phase = "x"
       EndsProp == <>[](DOMAIN mds[0].exports = {})
+      NoAckInv == \\A d \\in DOMAIN mds[1].imports : mds[1].imports[d].state # "ACKING"
       ====
       """;
 
@@ -89,6 +90,18 @@ final class OwnInvariantTest {
         "Not checked: EndsProp. Only TLC can check that:",
         "'PairedInv fails'");
     assertEquals("", outcome.err());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void exploreMarksEveryViolationAndAdvisesOnThatOfTheFile() throws IOException {
+    checking("INVARIANT NoAckInv");
+    assertContains(
+        tern(1, "explore TMP/Guarantees.cfg --set MaxLocks=1 --set MaxStops=1").out(),
+        "✗ NoAckInv is violated.\n✗ ",
+        "✗ StoppedReplicasInv is violated.\n",
+        "✗ The assertion HandleExportCancelUnknown fails.\n",
+        "'NoAckInv fails'");
   }
 
   @Test

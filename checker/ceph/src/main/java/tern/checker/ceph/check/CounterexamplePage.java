@@ -1,5 +1,6 @@
 package tern.checker.ceph.check;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,20 +20,24 @@ public final class CounterexamplePage {
   /// @param own the names of the invariants that the model's file adds
   public static Optional<String> command(
       String model, List<Counterexample> violations, List<String> own) {
-    return ofKernel(violations).findFirst().map(it -> command(model, it, own));
+    return inOrder(violations, own).findFirst().map(it -> command(model, it, own));
   }
 
-  /// Leaves out the violations of the kernel's properties that only the spec has.
-  private static Stream<Counterexample> ofKernel(List<Counterexample> violations) {
+  /// Puts the violations of the `own` invariants first, in their order. Leaves out the violations
+  /// of the kernel's properties that only the spec has.
+  static Stream<Counterexample> inOrder(List<Counterexample> violations, List<String> own) {
     return violations.stream()
-        .filter(it -> it.inSpec() == null || KernelViolation.named(it.property()).isEmpty());
+        .filter(it -> it.inSpec() == null || KernelViolation.named(it.property()).isEmpty())
+        .sorted(
+            Comparator.comparingInt(
+                it -> own.contains(it.property()) ? own.indexOf(it.property()) : own.size()));
   }
 
   /// Returns the arguments that draw, as text, the first of `violations` that `tern find` can
   /// search for.
   public static Optional<String> search(
       String model, List<Counterexample> violations, List<String> own) {
-    return ofKernel(violations)
+    return inOrder(violations, own)
         .flatMap(it -> situation(it.property(), own).stream())
         .findFirst()
         .map(it -> "find %s '%s'".formatted(model, it));

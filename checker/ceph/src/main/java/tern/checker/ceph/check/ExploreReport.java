@@ -76,7 +76,7 @@ public final class ExploreReport implements CommandResult {
 
   @Override
   public Optional<TraceView> counterexample() {
-    return violations.stream()
+    return CounterexamplePage.inOrder(violations, ownNames)
         .findFirst()
         .map(it -> PropertyResults.paths(graph).get(it.property()))
         .map(path -> binding.explainPath(path, /* headline= */ "", /* notes= */ List.of()));
@@ -110,14 +110,14 @@ public final class ExploreReport implements CommandResult {
         lines.addAll(violation.lines());
       }
     }
-    lines.addAll(detail == Detail.FULL ? statistics() : holdingSummary());
+    lines.addAll(detail == Detail.FULL ? statistics() : verdicts());
     lines.addAll(Summary.of(List.of(established), paper.width()));
     return CommandResult.text(lines.stream().map(Plain::of).toList());
   }
 
-  /// Returns a line for each decided invariant of the model's file, and one that counts the
-  /// built-in properties that hold.
-  private List<String> holdingSummary() {
+  /// Returns a line for each decided invariant of the model's file, one for each other violation,
+  /// and one that counts the built-in properties that hold.
+  private List<String> verdicts() {
     var lines = new ArrayList<String>();
     for (var it : established.own().toList()) {
       if (it.status() == Status.VIOLATED) {
@@ -125,6 +125,12 @@ public final class ExploreReport implements CommandResult {
       } else if (it.status().isTrue()) {
         lines.add(it.name() + " holds in every state.");
       }
+    }
+    var builtIn =
+        violations.stream().map(Counterexample::property).filter(it -> !ownNames.contains(it));
+    for (var name : builtIn.toList()) {
+      boolean isAssertion = Established.violatedBy(name).equals(Established.NO_ASSERTION);
+      lines.add((isAssertion ? "✗ The assertion %s fails." : "✗ %s is violated.").formatted(name));
     }
     long count =
         established.properties().stream().filter(it -> !it.isOwn() && it.status().isTrue()).count();
