@@ -65,6 +65,8 @@ import tern.harness.Paper;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
 import tern.tla.UserError;
 import tern.tla.config.Config;
 import tern.tla.support.StatusLine;
@@ -183,24 +185,24 @@ public record CephBinding(
         : established();
   }
 
-  /// Returns the verdict on a behaviour that the kernel allows. Of all properties, only the safety
-  /// properties that the model's file names are tested.
+  /// Returns the verdict of the safety properties on a behaviour that the kernel allows.
   public Established replayed(ValuePath behaviour) {
-    var builtIn = file.properties().ofKernel();
+    var builtIn = Invariants.mustHold().map(Property::name).toJavaList();
     var where = "in every state of this trace";
-    var result = established().sampled(builtIn::contains, where).sampledOwn(own.names(), where);
-    for (var violation : firstViolations(behaviour.withoutStuttering()).entrySet()) {
+    var result = established().sampled(_ -> true, where).sampledOwn(own.names(), where);
+    for (var violation : firstViolations(behaviour.withoutStuttering(), builtIn).entrySet()) {
       result = result.with(violation.getKey(), Status.VIOLATED, violation.getValue());
     }
     return result;
   }
 
-  /// Says where a behaviour first violates each safety property that the model's file names.
-  private Map<String, String> firstViolations(ValuePath behaviour) {
+  /// Says where a behaviour first violates each invariant of the model's file, and each of the
+  /// kernel's properties in `builtIn`.
+  private Map<String, String> firstViolations(ValuePath behaviour, List<String> builtIn) {
     own.requireEvaluable(behaviour);
     var named = new ArrayList<KernelViolation>();
     own.properties().forEach(it -> named.add(new KernelViolation.Broken(it)));
-    file.properties().ofKernel().forEach(it -> KernelViolation.named(it).ifPresent(named::add));
+    builtIn.forEach(it -> KernelViolation.named(it).ifPresent(named::add));
     var places = new LinkedHashMap<String, String>();
     if (!named.isEmpty()) {
       var path = KernelMachine.path(behaviour);
@@ -211,6 +213,10 @@ public record CephBinding(
                 places.put(
                     violation.name(), step == 0 ? "in the initial state" : "after step " + step));
       }
+      for (var assertion : KernelViolation.deaths(path.last())) {
+        places.computeIfPresent(
+            Established.NO_ASSERTION, (_, place) -> place + ", by the assertion " + assertion);
+      }
     }
     return places;
   }
@@ -219,7 +225,7 @@ public record CephBinding(
   ///
   /// @param unfair the sources of steps that get no weak fairness
   TraceConclusion conclusion(ValuePath behaviour, Set<FairSource> unfair) {
-    var violations = firstViolations(behaviour);
+    var violations = firstViolations(behaviour, file.properties().ofKernel());
     var ending = new TraceEnding(model, own.properties(), unfair, repairs(behaviour)).of(behaviour);
     var mentioned = List.of(ending.headline().split("\\W+"));
     return ending.with(

@@ -125,6 +125,20 @@ class VerdictsTest {
   }
 
   @Test
+  void replayNamesAViolatedBuiltInPropertyAndAFailedAssertion() throws IOException {
+    var findings = Installation.spec().resolve("findings");
+    write("stopped.ndjson", Files.readString(findings.resolve("stopped-replica.ndjson")));
+    write("cancel.ndjson", Files.readString(findings.resolve("unknown-cancel.ndjson")));
+    assertContains("✗ StoppedReplicasInv is violated after", text(0, "replay TMP/stopped.ndjson"));
+    assertContains(
+        "✗ NoAssertionInv is violated after step 7, by the assertion HandleExportCancelUnknown.",
+        text(0, "replay TMP/cancel.ndjson"));
+    var statuses = established(0, "replay TMP/stopped.ndjson").get("properties");
+    assertEquals("violated", statuses.get("StoppedReplicasInv").asString());
+    assertEquals("sampled", statuses.get("SingleOwnerInv").asString());
+  }
+
+  @Test
   void aTraceOfTheCurrentRevisionHasAllRepairsOfSound() throws IOException {
     var trace = Files.readString(Installation.spec().resolve("findings/stopped-replica.ndjson"));
     write(
