@@ -219,7 +219,7 @@ final class LogResultTest {
   void aViolationNamesItsLineAndTheResultWhatWasNotChecked() throws IOException {
     var result = validate("{'action':'Send'};{'state':{'dial':2}};{'action':'Reset'}");
     assertEquals(
-        List.of("  not checked: PROPERTY Done", "  step 2, on line 2, violates NotTwo"),
+        List.of("  not checked: PROPERTY Done", "✗ step 2, on line 2, violates NotTwo"),
         result.toString().lines().skip(1).limit(2).toList());
     assertTrue(result.json().contains("{\"property\":\"NotTwo\",\"line\":2,\"step\":2}"));
   }

@@ -131,12 +131,23 @@ final class OwnInvariantTest {
   void aStoredTraceIsTestedInEveryState() {
     assertContains(
         tern(0, "validate TMP/t.ndjson").out(),
-        "step 4, on line 5, violates PairedInv",
+        "✗ step 4, on line 5, violates PairedInv",
         "OneExportInv holds in the allowed steps");
     var replayed = tern(2, "replay TMP/t.ndjson --as-test TMP/PairedTest.java");
     assertContains(replayed.out(), "✗ PairedInv is violated after step 4.");
     assertContains(replayed.err(), "the trace violates PairedInv, which a generated test cannot");
     assertFalse(Files.exists(directory.resolve("PairedTest.java")));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void anInvariantThatOnlySomeMatchingBehavioursViolateIsNotSaidToHold() throws IOException {
+    var header = TRACE.lines().findFirst().orElseThrow();
+    var anyStep = "\n{\"state\":{\"mds\":[{\"rank\":0}]}}";
+    Files.writeString(directory.resolve("t.ndjson"), header + anyStep.repeat(6));
+    var out = tern(0, "validate TMP/t.ndjson").out();
+    assertContains(out, "✗ PairedInv is violated in some of the behaviours", "OneExportInv holds");
+    assertFalse(out.contains("PairedInv holds"), out);
   }
 
   @Test

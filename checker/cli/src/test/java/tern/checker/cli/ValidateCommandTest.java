@@ -285,7 +285,7 @@ final class ValidateCommandTest {
   @Test
   void aViolatedInvariantIsReportedEvenIfALaterStepRestoresIt() throws IOException {
     var log = finding("warned-stopped");
-    var violation = "\n  step 18, on line 19, violates RestInv\n";
+    var violation = "\n✗ step 18, on line 19, violates RestInv\n";
     assertSays(0, violation, validate(log));
     assertSays(0, violation, validate(log + "{'action':'PublishEpoch'}", "--set", "MaxEpochs=1"));
     assertSays(1, violation, validate(log + "{'action':'ExportFrozen'}"));
@@ -296,11 +296,12 @@ final class ValidateCommandTest {
   }
 
   @Test
-  void anAbortThatTheLogLeavesOpenIsNotReported() throws IOException {
+  void anAbortThatTheLogLeavesOpenIsReportedForSomeBehaviours() throws IOException {
     var log = finding("unknown-cancel").strip();
     var open = log.substring(0, log.lastIndexOf('\n')) + "\n{'state':{'mds':[{'rank':0}]}}";
-    assertSays(0, "aborts on assertion HandleExportCancelUnknown", validate(log));
-    assertSays(0, "7 steps, all allowed by the kernel\n", validate(open));
+    assertSays(0, "✗ the last step aborts on assertion HandleExportCancelUnknown", validate(log));
+    assertSays(0, "\n✗ NoAssertionInv is violated in some of the behaviours", validate(open));
+    assertSays(0, json("'NoAssertionInv':'violated'"), validate(open, "--json"));
   }
 
   @Test

@@ -1,6 +1,8 @@
 package tern.tla.log;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -10,17 +12,23 @@ import org.jspecify.annotations.Nullable;
 /// @param past the steps that lead to the state; at least the last of them
 /// @param fewestSteps the length of the shortest way to the state that matches the log
 /// @param violations the violations on every such way
+/// @param disputed the properties that only some ways had violated when they were merged
 public record Candidate<S, P>(
-    S state, @Nullable S unchecked, P past, int fewestSteps, List<LoggedViolation> violations) {
+    S state,
+    @Nullable S unchecked,
+    P past,
+    int fewestSteps,
+    List<LoggedViolation> violations,
+    Set<String> disputed) {
 
   /// Creates a candidate for an initial state.
   public Candidate(S state, P past) {
-    this(state, null, past, 0, List.of());
+    this(state, null, past, 0, List.of(), Set.of());
   }
 
   /// Returns the candidate that a step leads to.
   public Candidate<S, P> after(P steps, S next) {
-    return new Candidate<>(next, state, steps, fewestSteps + 1, violations);
+    return new Candidate<>(next, state, steps, fewestSteps + 1, violations, disputed);
   }
 
   /// Returns the names of the violated properties.
@@ -33,7 +41,7 @@ public record Candidate<S, P>(
     var found = properties.stream().map(name -> new LoggedViolation(name, line, step));
     var all =
         properties.isEmpty() ? violations : Stream.concat(violations.stream(), found).toList();
-    return new Candidate<>(state, null, past, fewestSteps, all);
+    return new Candidate<>(state, null, past, fewestSteps, all, disputed);
   }
 
   /// Returns a copy that claims only what also holds for another way of matching the log.
@@ -45,7 +53,11 @@ public record Candidate<S, P>(
                     .filter(theirs -> theirs.property().equals(mine.property()))
                     .limit(1)
                     .map(theirs -> theirs.step() > mine.step() ? theirs : mine));
+    var some = new HashSet<>(disputed);
+    some.addAll(other.disputed);
+    violated().stream().filter(it -> !other.violated().contains(it)).forEach(some::add);
+    other.violated().stream().filter(it -> !violated().contains(it)).forEach(some::add);
     return new Candidate<>(
-        state, null, past, Math.min(fewestSteps, other.fewestSteps), common.toList());
+        state, null, past, Math.min(fewestSteps, other.fewestSteps), common.toList(), some);
   }
 }

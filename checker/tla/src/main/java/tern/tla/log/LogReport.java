@@ -27,7 +27,7 @@ public record LogReport(
         new ArrayList<>(mismatch.map(this::rejection).orElseGet(() -> acceptance(summary, notes)));
     for (var it : search.violations()) {
       lines.add(
-          "  step %s, on line %s, violates %s".formatted(it.step(), it.line(), it.property()));
+          "✗ step %s, on line %s, violates %s".formatted(it.step(), it.line(), it.property()));
     }
     lines.addAll(warningLines());
     return lines;

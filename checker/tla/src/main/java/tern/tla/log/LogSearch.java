@@ -231,6 +231,12 @@ public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
     return mergedCandidates().violations();
   }
 
+  /// Returns the properties that some matching behaviours violate, but not all, sorted by name.
+  public List<String> disputed() {
+    var all = mergedCandidates();
+    return all.disputed().stream().filter(it -> !all.violated().contains(it)).sorted().toList();
+  }
+
   private Candidate<S, P> mergedCandidates() {
     return candidates.stream().reduce(this::merge).orElseThrow();
   }

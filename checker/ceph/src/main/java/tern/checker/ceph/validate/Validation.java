@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.ceph.verdict.Sides;
 import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.Text;
@@ -18,6 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record Validation(String model, Established start, Validator validator, LogReport report) {
   private static final String IN_LAST_STATE = "in the last state";
   private static final String IN_ALLOWED_STEPS = "in the allowed steps of this log";
+  private static final String IN_SOME = "in some of the behaviours that match this log";
 
   private boolean isGenerated() {
     return validator.mode() == Validator.Mode.GENERATED;
@@ -29,13 +31,17 @@ public record Validation(String model, Established start, Validator validator, L
             validator.violations().stream().map(it -> it.property()),
             validator.assertion().map(Object::toString).stream());
     var sides = report.mismatch().isEmpty() ? Sides.EQUAL : Sides.DIFFERENT;
-    return start
-        .on(report.tlc() == null ? Sides.KERNEL : sides)
-        .sampled(
-            it -> !isGenerated() || (report.mismatch().isEmpty() && validator.isChecked(it)),
-            isGenerated() ? IN_LAST_STATE : IN_ALLOWED_STEPS)
-        .sampledOwn(validator.ownNames(), IN_ALLOWED_STEPS)
-        .violating(violated.toList());
+    var result =
+        start
+            .on(report.tlc() == null ? Sides.KERNEL : sides)
+            .sampled(
+                it -> !isGenerated() || (report.mismatch().isEmpty() && validator.isChecked(it)),
+                isGenerated() ? IN_LAST_STATE : IN_ALLOWED_STEPS)
+            .sampledOwn(validator.ownNames(), IN_ALLOWED_STEPS);
+    for (var name : validator.disputed()) {
+      result = result.with(name, Status.VIOLATED, IN_SOME);
+    }
+    return result.violating(violated.toList());
   }
 
   public List<String> lines() {
@@ -43,20 +49,18 @@ public record Validation(String model, Established start, Validator validator, L
     var lines =
         new ArrayList<>(
             report.lines(
-                "%s (%s), %s, all allowed by %s%s"
+                "%s (%s), %s, all allowed by %s"
                     .formatted(
                         model,
                         start.protocol().word(),
                         Text.count(validator.steps(), "step"),
-                        tlc == null ? "the kernel" : "kernel and spec (TLC " + tlc.version() + ")",
-                        validator
-                            .assertion()
-                            .map(it -> "; the last step aborts on assertion " + it)
-                            .orElse("")),
+                        tlc == null ? "the kernel" : "kernel and spec (TLC " + tlc.version() + ")"),
                 isGenerated()
                     ? List.of("the invariants were checked only " + IN_LAST_STATE)
                     : List.of()));
     if (report.mismatch().isEmpty()) {
+      validator.assertion().ifPresent(it -> lines.add("✗ the last step aborts on assertion " + it));
+      validator.disputed().forEach(it -> lines.add("✗ %s is violated %s".formatted(it, IN_SOME)));
       lines.addAll(Summary.ofTrace(established()));
     }
     return lines;

@@ -13,6 +13,7 @@ import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.own.UnevaluableException;
 import tern.checker.ceph.reduce.KernelViolation;
+import tern.checker.ceph.verdict.Established;
 import tern.checker.engine.Text;
 import tern.checker.engine.Warning;
 import tern.kernel.Assertion;
@@ -281,6 +282,14 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
         .filter(
             it -> candidates.stream().allMatch(c -> KernelViolation.deaths(c.state()).contains(it)))
         .findFirst();
+  }
+
+  /// Adds `NoAssertionInv` if a matching behaviour aborts, but there is no common [#assertion].
+  @Override
+  public List<String> disputed() {
+    boolean aborts = assertion().isEmpty() && candidates.stream().anyMatch(Validator::hasAborted);
+    var abort = aborts ? Stream.of(Established.NO_ASSERTION) : Stream.<String>empty();
+    return Stream.concat(abort, super.disputed().stream()).toList();
   }
 
   /// Returns one sequence of kernel steps that matches the lines accepted so far. Requires
