@@ -46,6 +46,7 @@ import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.situation.Situation;
 import tern.checker.ceph.situation.Vocabulary;
 import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.PropertyStatus;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.Limits;
@@ -137,8 +138,8 @@ public record CephBinding(
   @Override
   public Predicate<Cluster> situation(String text) {
     try {
-      var situation = Situation.parse(text, Vocabulary.of(model).with(own.names()));
-      return OwnInvariants.orUnevaluable(situation.in(model, own.strictProperties()));
+      var vocabulary = Vocabulary.of(model).with(own.names());
+      return new CephGoal(this, Situation.parse(text, vocabulary), vocabulary.properties());
     } catch (Situation.BadSituation e) {
       throw new UserError(e.getMessage() + " (see tern find --help)", e);
     }
@@ -183,6 +184,21 @@ public record CephBinding(
     return aborts || complete
         ? established().deciding(Established.NO_ASSERTION, /* holds= */ !aborts)
         : established();
+  }
+
+  /// Returns the verdict of a search for a goal: the violations in the trace that it has found, or
+  /// else the properties that the goal has shown to hold in every state.
+  public Established searched(CephGoal goal, boolean aborts, Optional<ValuePath> found) {
+    var result = searched(aborts, /* complete= */ found.isEmpty());
+    if (found.isPresent()) {
+      var ofTrace = replayed(found.get()).properties().stream();
+      return result.violating(
+          ofTrace.filter(it -> it.status() == Status.VIOLATED).map(PropertyStatus::name).toList());
+    }
+    for (var name : goal.alwaysTrue()) {
+      result = result.deciding(name, /* holds= */ true);
+    }
+    return result;
   }
 
   /// Returns the verdict of the safety properties on a behaviour that the kernel allows.

@@ -106,6 +106,15 @@ final class OwnInvariantTest {
 
   @Test
   @Tag("exhaustive")
+  void findDecidesTheInvariantThatItSeeks() {
+    assertContains(
+        tern(1, "find " + MODEL + " 'OneExportInv fails'").out(),
+        "OneExportInv holds in every state.",
+        "Not checked: PairedInv, EndsProp.");
+  }
+
+  @Test
+  @Tag("exhaustive")
   void withoutTlcTheVerdictSaysThatTheInvariantsAreUnchecked() throws IOException {
     checking("INVARIANT PairedInv");
     var validated = tern(0, "validate TMP/t.ndjson --kernel-only");

@@ -98,6 +98,18 @@ class VerdictsTest {
   }
 
   @Test
+  void findDecidesOnlyThePropertiesThatItHasEvaluatedInEveryState() {
+    var goal = "'SingleOwnerInv fails or not AuditInv holds or r1 owns /a and CapsInv fails'";
+    var statuses = established(1, "find client " + goal).get("properties");
+    assertEquals("holds", statuses.get("SingleOwnerInv").asString());
+    assertEquals("holds", statuses.get("AuditInv").asString());
+    assertEquals("left out", statuses.get("CapsInv").asString());
+    var found = established(0, "find cancel 'SingleOwnerInv fails or StoppedReplicasInv fails'");
+    assertEquals("violated", found.at("/properties/StoppedReplicasInv").asString());
+    assertEquals("left out", found.at("/properties/SingleOwnerInv").asString());
+  }
+
+  @Test
   void diffStatesTheBoundsOfBothVariants() {
     assertContains(
         "crash of a read-only rank", text(1, "diff readonly sound seed --set MaxStops=1"));

@@ -51,9 +51,13 @@ public final class Summary {
     return summary.lines;
   }
 
-  /// Returns the lines that end the report of a search that makes no claim about a property.
+  /// Returns the lines that end the report of a search for something other than violations.
   public static List<String> ofSearch(List<Established> runs, int width) {
     var summary = new Summary(runs, width);
+    summary
+        .properties(Status.HOLDS)
+        .filter(PropertyStatus::isOwn)
+        .forEach(it -> summary.add(it.name() + " holds in every state."));
     summary.addBounds();
     summary.addAborts();
     if (summary.skipsSpec()) {

@@ -12,6 +12,7 @@ import tern.checker.binding.Binding;
 import tern.checker.binding.GoalSearch;
 import tern.checker.binding.userclass.ClassPredicate;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.CephGoal;
 import tern.checker.ceph.situation.Situation;
 import tern.checker.ceph.verdict.Established;
 import tern.checker.ceph.verdict.Summary;
@@ -118,8 +119,8 @@ public final class FindCommand extends ProtocolCommand {
     result.put("found", search.path().isPresent()).put("states", search.states());
     notes.forEach(it -> result.put("faults", it));
     var established =
-        binding instanceof CephBinding ceph
-            ? List.of(ceph.searched(search.aborts(), /* complete= */ search.path().isEmpty()))
+        binding instanceof CephBinding ceph && goal instanceof CephGoal tested
+            ? List.of(ceph.searched(tested, search.aborts(), search.path().map(binding::behaviour)))
             : List.<Established>of();
     established.forEach(it -> it.addTo(result));
     if (search.path().isEmpty()) {
