@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -210,6 +211,17 @@ public record CephBinding(
       result = result.with(violation.getKey(), Status.VIOLATED, violation.getValue());
     }
     return result;
+  }
+
+  /// Returns a copy without the file's invariants that TLC cannot load, or cannot evaluate in a
+  /// trace, so that the trace can still be shown.
+  ///
+  /// @param warnings receives the reasons
+  public CephBinding evaluableIn(Trace trace, Consumer<String> warnings) {
+    return !own.names().isEmpty()
+            && new StoredTrace(trace, model).replay() instanceof TraceReplay.Agreement(var steps)
+        ? new CephBinding(file, config, model, head, own.evaluableIn(steps, warnings))
+        : this;
   }
 
   /// Says where a behaviour first violates each invariant of the model's file, and each of the

@@ -50,7 +50,7 @@ record HeaderCheck(CephBinding ceph) {
     var violated = trace.head().violates();
     if (violated != null && TraceEnding.properties().contains(violated)) {
       requireLivenessViolation(trace, behaviour, violated);
-    } else if (violated != null && ceph.own().names().contains(violated)) {
+    } else if (violated != null && ceph.file().properties().invariantNames().contains(violated)) {
       requireOwnViolation(trace, behaviour, violated);
     } else {
       HeaderValidation.requireViolation(trace, ceph.model(), behaviour);
@@ -58,7 +58,7 @@ record HeaderCheck(CephBinding ceph) {
   }
 
   private void requireOwnViolation(Trace trace, ValuePath behaviour, String invariant) {
-    if (ceph.replayed(behaviour).status(invariant) != Status.VIOLATED) {
+    if (ceph.evaluableIn(trace, _ -> {}).replayed(behaviour).status(invariant) == Status.SAMPLED) {
       throw new TraceFormatException(
           trace.file(),
           trace.line(),

@@ -9,7 +9,6 @@ import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.format.ExplainedTrace;
 import tern.checker.ceph.format.Legend;
 import tern.checker.ceph.model.Manifest.Protocol;
-import tern.checker.ceph.model.SpecProperties;
 import tern.checker.engine.diff.Change;
 import tern.kernel.Event;
 import tern.kernel.Repair;
@@ -59,9 +58,11 @@ public record TraceExplainer(CephBinding ceph) {
   CephTrace explainWithUnchecked(ValuePath behaviour, TraceConclusion conclusion) {
     var skipped =
         ceph.file().properties().all().stream()
-            .map(SpecProperties.Named::name)
-            .filter(it -> !ceph.own().names().contains(it))
-            .map("%s was not evaluated: only tern check can do that."::formatted);
+            .filter(it -> !ceph.own().names().contains(it.name()))
+            .map(it ->
+                it.invariant()
+                    ? it.name() + " was not checked."
+                    : it.name() + " was not evaluated: only tern check can do that.");
     return explain(behaviour, conclusion.with(skipped.toList()));
   }
 

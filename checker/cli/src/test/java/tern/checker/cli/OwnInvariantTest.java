@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.binding.Installation;
 import tern.checker.cli.MainTest.Outcome;
@@ -178,10 +179,7 @@ final class OwnInvariantTest {
       strings = {
         "explore " + MODEL,
         "fuzz " + MODEL + " --events 2000",
-        "find " + MODEL + " \"FaultyInv holds and r1 owns /a\"",
-        "replay TMP/t.ndjson",
-        "explain TMP/t.ndjson",
-        "validate TMP/t.ndjson"
+        "find " + MODEL + " \"FaultyInv holds and r1 owns /a\""
       })
   @Tag("exhaustive")
   @Sharded(3)
@@ -194,9 +192,41 @@ final class OwnInvariantTest {
         "tern: Guarantees.tla:6:",
         "TLC cannot evaluate FaultyInv",
         "phase",
-        command.startsWith("validate")
-            ? "after step 2, on line 3"
-            : "after 2 steps: ExportDir(r0, /a, r1); HandleExportDiscover(r1, r0)");
+        "after 2 steps: ExportDir(r0, /a, r1); HandleExportDiscover(r1, r0)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "replay, Not checked: FaultyInv., after 2 steps: ExportDir",
+    "explain, FaultyInv was not checked., after 2 steps: ExportDir",
+    "validate, Not checked: FaultyInv., 'after step 2, on line 3'"
+  })
+  @Tag("exhaustive")
+  @Sharded(3)
+  void aTraceIsShownWithoutAnInvariantThatTlcCannotEvaluate(
+      String command, String verdict, String state) throws IOException {
+    checking("INVARIANTS FaultyInv PairedInv");
+    Files.writeString(
+        directory.resolve("t.ndjson"),
+        TRACE.replace("\"revision\"", "\"violates\":\"FaultyInv\",\"revision\""));
+    var outcome = tern(0, command + " TMP/t.ndjson");
+    assertContains(outcome.out(), verdict, "✗", "PairedInv");
+    assertContains(outcome.err(), "warning: not checking FaultyInv: Guarantees.tla:6:", state);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "explain --format ndjson, HandleExportCancel",
+    "validate, 'Not checked: PairedInv, OneExportInv, EndsProp.'"
+  })
+  @Tag("exhaustive")
+  void aTraceIsShownIfTlcCannotLoadItsModule(String command, String result) throws IOException {
+    Files.writeString(
+        directory.resolve("Guarantees.tla"), MODULE.replace("Limit", "AnnouncedToBystander"));
+    var outcome = tern(0, command + " TMP/t.ndjson");
+    assertContains(outcome.out(), result);
+    assertContains(outcome.err(), "not checking PairedInv, OneExportInv: ", "AnnouncedToBystander");
+    assertEquals(1, outcome.err().lines().count(), outcome.err());
   }
 
   @Test

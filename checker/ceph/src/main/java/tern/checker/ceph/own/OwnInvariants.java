@@ -2,7 +2,9 @@ package tern.checker.ceph.own;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import tern.checker.ceph.describe.KernelMachine;
@@ -14,6 +16,7 @@ import tern.checker.explore.Member;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.invariant.Check;
 import tern.kernel.invariant.Property;
+import tern.tla.UserError;
 import tern.tla.config.Config;
 import tern.tla.trace.ValuePath;
 
@@ -93,7 +96,7 @@ public final class OwnInvariants {
     };
   }
 
-  /// Throws a [tern.tla.UserError] if TLC cannot evaluate an invariant in some state of a
+  /// Throws a [UserError] if TLC cannot evaluate an invariant in some state of a
   /// behaviour. The message has the steps to the first such state.
   public void requireEvaluable(ValuePath behaviour) {
     if (all.isEmpty()) {
@@ -109,6 +112,31 @@ public final class OwnInvariants {
         }
       }
     }
+  }
+
+  /// Returns those invariants that TLC can load, and evaluate in every state of a behaviour.
+  ///
+  /// @param warnings receives the reason for leaving out any other
+  public OwnInvariants evaluableIn(ValuePath behaviour, Consumer<String> warnings) {
+    var kept = new ArrayList<OwnInvariant>();
+    for (var invariant : all) {
+      try {
+        new OwnInvariants(factory, List.of(invariant)).requireEvaluable(behaviour);
+        kept.add(invariant);
+      } catch (UserError e) {
+        if (!(e.getCause() instanceof UnevaluableException)) { // TLC would fail on each of them
+          warnings.accept(notChecking(names(), e));
+          return NONE;
+        }
+        warnings.accept(notChecking(List.of(invariant.named().name()), e));
+      }
+    }
+    return new OwnInvariants(factory, kept);
+  }
+
+  /// Returns the warning of a command that leaves out some invariants because of an error.
+  public static String notChecking(List<String> names, UserError cause) {
+    return "warning: not checking %s: %s".formatted(String.join(", ", names), cause.getMessage());
   }
 
   private static String stateAfter(ValuePath behaviour, int steps) {

@@ -11,6 +11,7 @@ import tern.checker.ceph.codec.PartialState;
 import tern.checker.ceph.correction.Corrections;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.liveness.TraceEnding;
+import tern.checker.ceph.own.OwnInvariants;
 import tern.checker.ceph.own.UnevaluableException;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.verdict.Established;
@@ -21,6 +22,7 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Property;
+import tern.tla.UserError;
 import tern.tla.log.Candidate;
 import tern.tla.log.LogSearch;
 import tern.tla.log.RejectedLine;
@@ -41,6 +43,7 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
   private final LoggedSteps lines;
   private final PropertyCheck properties;
   private final Corrections corrections;
+  private final List<String> warnings = new ArrayList<>();
 
   /// The use that is made of a validation.
   public enum Mode {
@@ -62,7 +65,7 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
   public Validator(Model model, List<Property> own, LogReader log, Mode mode) {
     super(log.header(), MAX_CANDIDATES);
     this.model = model;
-    this.own = own;
+    this.own = new ArrayList<>(own);
     this.mode = mode;
     this.lines = new LoggedSteps(model, log);
     this.properties = new PropertyCheck(model);
@@ -232,28 +235,42 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
   }
 
   /// Returns a copy of a candidate that also has the user's invariants that its state violates.
+  /// Stops testing an invariant that TLC cannot load or evaluate.
   private Candidate<Cluster, Seq<Taken>> withOwnViolations(
       Candidate<Cluster, Seq<Taken>> candidate, int line, int step) {
     if (own.isEmpty()) {
       return candidate;
     }
-    try {
-      var violated =
-          own.stream()
-              .filter(it -> !it.holds(model, candidate.state()))
-              .map(Property::name)
-              .filter(it -> !candidate.violated().contains(it));
-      return candidate.violating(violated.toList(), line, step);
-    } catch (UnevaluableException e) {
-      throw e.in(
-          step == 0
-              ? "the initial state"
-              : "the state after step %s, on line %s of the log".formatted(step, line));
+    var violated = new ArrayList<String>();
+    for (var invariant : List.copyOf(own)) {
+      try {
+        if (!invariant.holds(model, candidate.state())) {
+          violated.add(invariant.name());
+        }
+      } catch (UnevaluableException e) {
+        var state =
+            step == 0
+                ? "the initial state"
+                : "the state after step %s, on line %s of the log".formatted(step, line);
+        warnings.add(OwnInvariants.notChecking(List.of(invariant.name()), e.in(state)));
+        own.remove(invariant);
+      } catch (UserError e) { // TLC would fail on each of them
+        warnings.add(OwnInvariants.notChecking(ownNames(), e));
+        own.clear();
+        break;
+      }
     }
+    violated.removeAll(candidate.violated());
+    return candidate.violating(violated, line, step);
+  }
+
+  /// Returns the reason for each of the user's invariants that this validator no longer tests.
+  public List<String> warnings() {
+    return List.copyOf(warnings);
   }
 
   /// Returns the names of the user's invariants that this validator tests.
-  List<String> ownNames() {
+  public List<String> ownNames() {
     return own.stream().map(Property::name).toList();
   }
 

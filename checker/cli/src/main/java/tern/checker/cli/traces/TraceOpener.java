@@ -10,6 +10,7 @@ import tern.checker.ceph.generated.ClusterSize;
 import tern.checker.cli.command.BindingCommand;
 import tern.checker.cli.command.ModelOptions;
 import tern.checker.cli.command.StepsFile;
+import tern.harness.Plain;
 import tern.tla.UserError;
 import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
@@ -64,8 +65,10 @@ public record TraceOpener(BindingCommand command, ModelOptions models, @Nullable
   private OpenTrace openForCeph(Path file, String text) {
     var trace = TraceFile.parse(file.toString(), text);
     var name = model != null ? model : trace.head().model();
-    return name == null
-        ? new OpenTrace.WithoutModel(trace)
-        : new OpenTrace.Bound(trace, new TraceModel(models).bestFitting(name, trace));
+    if (name == null) {
+      return new OpenTrace.WithoutModel(trace);
+    }
+    var ceph = new TraceModel(models).bestFitting(name, trace);
+    return new OpenTrace.Bound(trace, ceph.evaluableIn(trace, it -> models.note(Plain.of(it))));
   }
 }

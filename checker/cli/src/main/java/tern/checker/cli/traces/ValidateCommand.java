@@ -190,6 +190,7 @@ public final class ValidateCommand extends Subcommand {
             .orElseGet(() -> new TraceModel(models).asRecorded(name, header));
     var validator = new Validator(chosen.model(), chosen.own().strictProperties(), log, mode);
     var rejected = firstRejectedByKernel(validator, chosen);
+    validator.warnings().forEach(it -> note(Plain.of(it)));
     var warning =
         rejected.isEmpty() ? checkHeader(log, chosen, validator) : Optional.<String>empty();
     var report =
@@ -215,10 +216,16 @@ public final class ValidateCommand extends Subcommand {
   private static Optional<String> checkHeader(
       LogReader log, CephBinding chosen, Validator validator) {
     var head = log.header().head();
+    var claimed = head.violates();
+    if (claimed != null
+        && chosen.file().properties().invariantNames().contains(claimed)
+        && !validator.ownNames().contains(claimed)) {
+      return Optional.of(ReplayReport.uncheckedViolationWarning(claimed, "this log"));
+    }
     var violationWarning =
         chosen.isDescribedBy(head)
             ? validator.checkHeader()
-            : Optional.ofNullable(head.violates())
+            : Optional.ofNullable(claimed)
                 .map(it -> ReplayReport.uncheckedViolationWarning(it, "another model or protocol"));
     return violationWarning.isEmpty() && log.loops()
         ? Optional.of(Warning.of("the log ends in a loop, which only tern replay checks").line())
