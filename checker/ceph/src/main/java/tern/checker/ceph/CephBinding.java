@@ -1,5 +1,7 @@
 package tern.checker.ceph;
 
+import static tern.checker.ceph.verdict.Established.NO_ASSERTION;
+
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,6 +48,7 @@ import tern.checker.ceph.own.OwnInvariants;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.situation.Situation;
 import tern.checker.ceph.situation.Vocabulary;
+import tern.checker.ceph.validate.PropertyCheck;
 import tern.checker.ceph.verdict.Established;
 import tern.checker.ceph.verdict.PropertyStatus;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
@@ -67,8 +70,6 @@ import tern.harness.Paper;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.kernel.invariant.Invariants;
-import tern.kernel.invariant.Property;
 import tern.tla.UserError;
 import tern.tla.config.Config;
 import tern.tla.support.StatusLine;
@@ -183,7 +184,7 @@ public record CephBinding(
   /// @param complete whether the search has visited every state
   public Established searched(boolean aborts, boolean complete) {
     return aborts || complete
-        ? established().deciding(Established.NO_ASSERTION, /* holds= */ !aborts)
+        ? established().deciding(NO_ASSERTION, /* holds= */ !aborts)
         : established();
   }
 
@@ -204,10 +205,16 @@ public record CephBinding(
 
   /// Returns the verdict of the safety properties on a behaviour that the kernel allows.
   public Established replayed(ValuePath behaviour) {
-    var builtIn = Invariants.mustHold().map(Property::name).toJavaList();
+    var steps = behaviour.withoutStuttering();
+    var path = KernelMachine.path(steps);
+    var places = firstViolations(steps);
+    PropertyCheck.firstViolations(model, path).forEach((it, step) -> places.put(it, place(step)));
+    for (var assertion : KernelViolation.deaths(path.last())) {
+      places.put(NO_ASSERTION, place(path.length()) + ", by the assertion " + assertion);
+    }
     var where = "in every state of this trace";
     var result = established().sampled(_ -> true, where).sampledOwn(own.names(), where);
-    for (var violation : firstViolations(behaviour.withoutStuttering(), builtIn).entrySet()) {
+    for (var violation : places.entrySet()) {
       result = result.with(violation.getKey(), Status.VIOLATED, violation.getValue());
     }
     return result;
@@ -224,36 +231,33 @@ public record CephBinding(
         : this;
   }
 
-  /// Says where a behaviour first violates each invariant of the model's file, and each of the
-  /// kernel's properties in `builtIn`.
-  private Map<String, String> firstViolations(ValuePath behaviour, List<String> builtIn) {
+  /// Says where a behaviour first violates each safety property that the model's file names.
+  private Map<String, String> firstViolations(ValuePath behaviour) {
     own.requireEvaluable(behaviour);
     var named = new ArrayList<KernelViolation>();
     own.properties().forEach(it -> named.add(new KernelViolation.Broken(it)));
-    builtIn.forEach(it -> KernelViolation.named(it).ifPresent(named::add));
+    file.properties().ofKernel().forEach(it -> KernelViolation.named(it).ifPresent(named::add));
     var places = new LinkedHashMap<String, String>();
     if (!named.isEmpty()) {
       var path = KernelMachine.path(behaviour);
       for (var violation : named) {
         violation
             .firstStepIn(model, path)
-            .ifPresent(step ->
-                places.put(
-                    violation.name(), step == 0 ? "in the initial state" : "after step " + step));
-      }
-      for (var assertion : KernelViolation.deaths(path.last())) {
-        places.computeIfPresent(
-            Established.NO_ASSERTION, (_, place) -> place + ", by the assertion " + assertion);
+            .ifPresent(step -> places.put(violation.name(), place(step)));
       }
     }
     return places;
+  }
+
+  private static String place(int step) {
+    return step == 0 ? "in the initial state" : "after step " + step;
   }
 
   /// Explains the end of a behaviour, which has no stuttering steps.
   ///
   /// @param unfair the sources of steps that get no weak fairness
   TraceConclusion conclusion(ValuePath behaviour, Set<FairSource> unfair) {
-    var violations = firstViolations(behaviour, file.properties().ofKernel());
+    var violations = firstViolations(behaviour);
     var ending = new TraceEnding(model, own.properties(), unfair, repairs(behaviour)).of(behaviour);
     var mentioned = List.of(ending.headline().split("\\W+"));
     return ending.with(

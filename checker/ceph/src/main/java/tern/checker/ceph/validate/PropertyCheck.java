@@ -1,11 +1,15 @@
 package tern.checker.ceph.validate;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Path;
+import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Cluster;
@@ -18,7 +22,7 @@ import tern.kernel.invariant.QuietInvariants;
 /// Finds the properties that the steps of a log violate. Checking a state costs many times as much
 /// as taking a step, so this class skips the ranks that a step has not changed, and the states that
 /// it has recently checked.
-final class PropertyCheck {
+public final class PropertyCheck {
   private static final List<Budget.Kind> BUDGETS = List.of(Budget.Kind.values());
 
   /// The properties apart from `NoAssertionInv`, because an abort is reported by its assertion.
@@ -35,6 +39,24 @@ final class PropertyCheck {
 
   PropertyCheck(Model model) {
     this.model = model;
+  }
+
+  /// Returns the number of the step in which a path of the model first violates each property, or 0
+  /// if the initial state does. Leaves out `NoAssertionInv`.
+  public static Map<String, Integer> firstViolations(Model model, Path<Cluster, Event> path) {
+    var check = new PropertyCheck(model);
+    var first = new LinkedHashMap<String, Integer>();
+    var state = path.initial();
+    check.violatedIn(state).forEach(it -> first.put(it, 0));
+    for (int i = 0; i < path.length(); i++) {
+      // The step is taken again, because decoded states do not share their unchanged ranks.
+      var after = (Cluster.Outcome.Happened) state.apply(model, path.steps().get(i).event());
+      for (var name : check.violatedBy(state, after.next(), List.copyOf(first.keySet()))) {
+        first.put(name, i + 1);
+      }
+      state = after.next();
+    }
+    return first;
   }
 
   /// Returns the names of the invariants that a state violates.
