@@ -1,5 +1,7 @@
 package tern.checker.ceph;
 
+import static tern.checker.ceph.verdict.Established.NO_ASSERTION;
+
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -45,7 +48,9 @@ import tern.checker.ceph.own.OwnInvariants;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.situation.Situation;
 import tern.checker.ceph.situation.Vocabulary;
+import tern.checker.ceph.validate.PropertyCheck;
 import tern.checker.ceph.verdict.Established;
+import tern.checker.ceph.verdict.PropertyStatus;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.Limits;
@@ -135,8 +140,8 @@ public record CephBinding(
   @Override
   public Predicate<Cluster> situation(String text) {
     try {
-      var situation = Situation.parse(text, Vocabulary.of(model).with(own.names()));
-      return OwnInvariants.orUnevaluable(situation.in(model, own.strictProperties()));
+      var vocabulary = Vocabulary.of(model).with(own.names());
+      return new CephGoal(this, Situation.parse(text, vocabulary), vocabulary.properties());
     } catch (Situation.BadSituation e) {
       throw new UserError(e.getMessage() + " (see tern find --help)", e);
     }
@@ -179,20 +184,51 @@ public record CephBinding(
   /// @param complete whether the search has visited every state
   public Established searched(boolean aborts, boolean complete) {
     return aborts || complete
-        ? established().deciding(Established.NO_ASSERTION, /* holds= */ !aborts)
+        ? established().deciding(NO_ASSERTION, /* holds= */ !aborts)
         : established();
   }
 
-  /// Returns the verdict on a behaviour that the kernel allows. Of all properties, only the safety
-  /// properties that the model's file names are tested.
+  /// Returns the verdict of a search for a goal: the violations in the trace that it has found, or
+  /// else the properties that the goal has shown to hold in every state.
+  public Established searched(CephGoal goal, boolean aborts, Optional<ValuePath> found) {
+    var result = searched(aborts, /* complete= */ found.isEmpty());
+    if (found.isPresent()) {
+      var ofTrace = replayed(found.get()).properties().stream();
+      return result.violating(
+          ofTrace.filter(it -> it.status() == Status.VIOLATED).map(PropertyStatus::name).toList());
+    }
+    for (var name : goal.alwaysTrue()) {
+      result = result.deciding(name, /* holds= */ true);
+    }
+    return result;
+  }
+
+  /// Returns the verdict of the safety properties on a behaviour that the kernel allows.
   public Established replayed(ValuePath behaviour) {
-    var builtIn = file.properties().ofKernel();
+    var steps = behaviour.withoutStuttering();
+    var path = KernelMachine.path(steps);
+    var places = firstViolations(steps);
+    PropertyCheck.firstViolations(model, path).forEach((it, step) -> places.put(it, place(step)));
+    for (var assertion : KernelViolation.deaths(path.last())) {
+      places.put(NO_ASSERTION, place(path.length()) + ", by the assertion " + assertion);
+    }
     var where = "in every state of this trace";
-    var result = established().sampled(builtIn::contains, where).sampledOwn(own.names(), where);
-    for (var violation : firstViolations(behaviour.withoutStuttering()).entrySet()) {
+    var result = established().sampled(_ -> true, where).sampledOwn(own.names(), where);
+    for (var violation : places.entrySet()) {
       result = result.with(violation.getKey(), Status.VIOLATED, violation.getValue());
     }
     return result;
+  }
+
+  /// Returns a copy without the file's invariants that TLC cannot load, or cannot evaluate in a
+  /// trace, so that the trace can still be shown.
+  ///
+  /// @param warnings receives the reasons
+  public CephBinding evaluableIn(Trace trace, Consumer<String> warnings) {
+    return !own.names().isEmpty()
+            && new StoredTrace(trace, model).replay() instanceof TraceReplay.Agreement(var steps)
+        ? new CephBinding(file, config, model, head, own.evaluableIn(steps, warnings))
+        : this;
   }
 
   /// Says where a behaviour first violates each safety property that the model's file names.
@@ -207,12 +243,14 @@ public record CephBinding(
       for (var violation : named) {
         violation
             .firstStepIn(model, path)
-            .ifPresent(step ->
-                places.put(
-                    violation.name(), step == 0 ? "in the initial state" : "after step " + step));
+            .ifPresent(step -> places.put(violation.name(), place(step)));
       }
     }
     return places;
+  }
+
+  private static String place(int step) {
+    return step == 0 ? "in the initial state" : "after step " + step;
   }
 
   /// Explains the end of a behaviour, which has no stuttering steps.

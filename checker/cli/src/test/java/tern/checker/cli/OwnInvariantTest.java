@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.binding.Installation;
 import tern.checker.cli.MainTest.Outcome;
@@ -36,6 +37,7 @@ final class OwnInvariantTest {
       OneExportInv == \\A r \\in Ranks : Cardinality(DOMAIN mds[r].exports) <= Limit
       FaultyInv == DOMAIN mds[1].imports = {} \\/ mds[1].imports["/a"].phase = "x"
       EndsProp == <>[](DOMAIN mds[0].exports = {})
+      NoAckInv == \\A d \\in DOMAIN mds[1].imports : mds[1].imports[d].state # "ACKING"
       ====
       """;
 
@@ -93,6 +95,27 @@ final class OwnInvariantTest {
 
   @Test
   @Tag("exhaustive")
+  void exploreMarksEveryViolationAndAdvisesOnThatOfTheFile() throws IOException {
+    checking("INVARIANT NoAckInv");
+    assertContains(
+        tern(1, "explore TMP/Guarantees.cfg --set MaxLocks=1 --set MaxStops=1").out(),
+        "✗ NoAckInv is violated.\n✗ ",
+        "✗ StoppedReplicasInv is violated.\n",
+        "✗ The assertion HandleExportCancelUnknown fails.\n",
+        "'NoAckInv fails'");
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void findDecidesTheInvariantThatItSeeks() {
+    assertContains(
+        tern(1, "find " + MODEL + " 'OneExportInv fails'").out(),
+        "OneExportInv holds in every state.",
+        "Not checked: PairedInv, EndsProp.");
+  }
+
+  @Test
+  @Tag("exhaustive")
   void withoutTlcTheVerdictSaysThatTheInvariantsAreUnchecked() throws IOException {
     checking("INVARIANT PairedInv");
     var validated = tern(0, "validate TMP/t.ndjson --kernel-only");
@@ -118,12 +141,23 @@ final class OwnInvariantTest {
   void aStoredTraceIsTestedInEveryState() {
     assertContains(
         tern(0, "validate TMP/t.ndjson").out(),
-        "step 4, on line 5, violates PairedInv",
+        "✗ step 4, on line 5, violates PairedInv",
         "OneExportInv holds in the allowed steps");
     var replayed = tern(2, "replay TMP/t.ndjson --as-test TMP/PairedTest.java");
     assertContains(replayed.out(), "✗ PairedInv is violated after step 4.");
     assertContains(replayed.err(), "the trace violates PairedInv, which a generated test cannot");
     assertFalse(Files.exists(directory.resolve("PairedTest.java")));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void anInvariantThatOnlySomeMatchingBehavioursViolateIsNotSaidToHold() throws IOException {
+    var header = TRACE.lines().findFirst().orElseThrow();
+    var anyStep = "\n{\"state\":{\"mds\":[{\"rank\":0}]}}";
+    Files.writeString(directory.resolve("t.ndjson"), header + anyStep.repeat(6));
+    var out = tern(0, "validate TMP/t.ndjson").out();
+    assertContains(out, "✗ PairedInv is violated in some of the behaviours", "OneExportInv holds");
+    assertFalse(out.contains("PairedInv holds"), out);
   }
 
   @Test
@@ -145,10 +179,7 @@ final class OwnInvariantTest {
       strings = {
         "explore " + MODEL,
         "fuzz " + MODEL + " --events 2000",
-        "find " + MODEL + " \"FaultyInv holds and r1 owns /a\"",
-        "replay TMP/t.ndjson",
-        "explain TMP/t.ndjson",
-        "validate TMP/t.ndjson"
+        "find " + MODEL + " \"FaultyInv holds and r1 owns /a\""
       })
   @Tag("exhaustive")
   @Sharded(3)
@@ -161,9 +192,41 @@ final class OwnInvariantTest {
         "tern: Guarantees.tla:6:",
         "TLC cannot evaluate FaultyInv",
         "phase",
-        command.startsWith("validate")
-            ? "after step 2, on line 3"
-            : "after 2 steps: ExportDir(r0, /a, r1); HandleExportDiscover(r1, r0)");
+        "after 2 steps: ExportDir(r0, /a, r1); HandleExportDiscover(r1, r0)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "replay, Not checked: FaultyInv., after 2 steps: ExportDir",
+    "explain, FaultyInv was not checked., after 2 steps: ExportDir",
+    "validate, Not checked: FaultyInv., 'after step 2, on line 3'"
+  })
+  @Tag("exhaustive")
+  @Sharded(3)
+  void aTraceIsShownWithoutAnInvariantThatTlcCannotEvaluate(
+      String command, String verdict, String state) throws IOException {
+    checking("INVARIANTS FaultyInv PairedInv");
+    Files.writeString(
+        directory.resolve("t.ndjson"),
+        TRACE.replace("\"revision\"", "\"violates\":\"FaultyInv\",\"revision\""));
+    var outcome = tern(0, command + " TMP/t.ndjson");
+    assertContains(outcome.out(), verdict, "✗", "PairedInv");
+    assertContains(outcome.err(), "warning: not checking FaultyInv: Guarantees.tla:6:", state);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "explain --format ndjson, HandleExportCancel",
+    "validate, 'Not checked: PairedInv, OneExportInv, EndsProp.'"
+  })
+  @Tag("exhaustive")
+  void aTraceIsShownIfTlcCannotLoadItsModule(String command, String result) throws IOException {
+    Files.writeString(
+        directory.resolve("Guarantees.tla"), MODULE.replace("Limit", "AnnouncedToBystander"));
+    var outcome = tern(0, command + " TMP/t.ndjson");
+    assertContains(outcome.out(), result);
+    assertContains(outcome.err(), "not checking PairedInv, OneExportInv: ", "AnnouncedToBystander");
+    assertEquals(1, outcome.err().lines().count(), outcome.err());
   }
 
   @Test
@@ -186,18 +249,6 @@ final class OwnInvariantTest {
         copy.replaceFirst("(LOCAL Claims.*?==)", "$1 IF FALSE THEN {} ELSE"));
     assertContains(
         tern(2, "explore " + MODEL).err(), "SingleCandidateInv has different definitions");
-  }
-
-  @Test
-  void replayTestsABuiltInInvariantThatTheFileNames() throws IOException {
-    var cancel = Files.readString(Installation.models().resolve("cancel.cfg"));
-    Files.writeString(directory.resolve("C.cfg"), cancel + "INVARIANT StoppedReplicasInv");
-    Files.copy(
-        Installation.spec().resolve("findings/stopped-replica.ndjson"),
-        directory.resolve("s.ndjson"));
-    assertContains(
-        tern(0, "replay TMP/s.ndjson --model TMP/C.cfg").out(),
-        "✗ StoppedReplicasInv is violated after step ");
   }
 
   @Test

@@ -44,17 +44,24 @@ class VerdictsTest {
         Bounds: 2 ranks, 2 directories, no client, no crash; at most 1 requested export, 1 lock taken, 1
           remote waiter, 1 stop; other budgets are 0.
         "seed" is the model of Ceph 14 (Nautilus), with its bugs. Within these bounds:
-          guarantees that hold until an abort, which ends some traces early: "one owner", "no lost update"
-          guarantees that are violated: "no abort", "no hang"
+          the conditions hold for "one owner", "no lost update", until an abort ends a trace early
+          a condition of "no abort" fails: NoAssertionInv
+          a condition of "no hang" fails: StoppedReplicasInv
         "sound" is the model of Ceph 14 (Nautilus) with all of Tern's repairs. Within these bounds:
-          guarantees that hold: "one owner", "no lost update", "no abort", "no hang" (no state is stuck)
-        Not counted as a hang: a freeze that can time out; a stop that needs more exports than allowed.
+          the conditions hold for "one owner", "no lost update", "no abort", "no hang" (with exemptions)
         Not checked: liveness. To check liveness: checker/tern liveness cancel --protocol sound
-
-        2 cases as expected: the counts and 3 known violations are those in spec/models/manifest.json
         For a diagram: checker/tern find cancel --protocol seed 'any aborted on HandleExportCancelUnknown'
         """,
         out.substring(out.indexOf("Only the Java code")));
+    var verbose = text(0, "check cancel --kernel-only --verbose");
+    assertContains("Not counted as a hang: a freeze that can time out; a stop that", verbose);
+    assertContains("2 cases as expected: the counts and 3 known violations are", verbose);
+  }
+
+  @Test
+  void checkCountsTheCasesOfSeveralModels() {
+    var text = text(0, "check client drain --protocol sound --kernel-only");
+    assertContains("2 cases as expected", text);
   }
 
   @Test
@@ -91,6 +98,18 @@ class VerdictsTest {
   }
 
   @Test
+  void findDecidesOnlyThePropertiesThatItHasEvaluatedInEveryState() {
+    var goal = "'SingleOwnerInv fails or not AuditInv holds or r1 owns /a and CapsInv fails'";
+    var statuses = established(1, "find client " + goal).get("properties");
+    assertEquals("holds", statuses.get("SingleOwnerInv").asString());
+    assertEquals("holds", statuses.get("AuditInv").asString());
+    assertEquals("left out", statuses.get("CapsInv").asString());
+    var found = established(0, "find cancel 'SingleOwnerInv fails or StoppedReplicasInv fails'");
+    assertEquals("violated", found.at("/properties/StoppedReplicasInv").asString());
+    assertEquals("left out", found.at("/properties/SingleOwnerInv").asString());
+  }
+
+  @Test
   void diffStatesTheBoundsOfBothVariants() {
     assertContains(
         "crash of a read-only rank", text(1, "diff readonly sound seed --set MaxStops=1"));
@@ -115,6 +134,20 @@ class VerdictsTest {
     assertContains(
         "Also met, but not shrunk: HandleMdsMapStopping, ReplicaMapInv", text(1, command));
     assertEquals("violated", established(1, command).at("/properties/ReplicaMapInv").asString());
+  }
+
+  @Test
+  void replayNamesAViolatedBuiltInPropertyAndAFailedAssertion() throws IOException {
+    var findings = Installation.spec().resolve("findings");
+    write("stopped.ndjson", Files.readString(findings.resolve("stopped-replica.ndjson")));
+    write("cancel.ndjson", Files.readString(findings.resolve("unknown-cancel.ndjson")));
+    assertContains("✗ StoppedReplicasInv is violated after", text(0, "replay TMP/stopped.ndjson"));
+    assertContains(
+        "✗ NoAssertionInv is violated after step 7, by the assertion HandleExportCancelUnknown.",
+        text(0, "replay TMP/cancel.ndjson"));
+    var statuses = established(0, "replay TMP/stopped.ndjson").get("properties");
+    assertEquals("violated", statuses.get("StoppedReplicasInv").asString());
+    assertEquals("sampled", statuses.get("SingleOwnerInv").asString());
   }
 
   @Test
@@ -206,9 +239,9 @@ class VerdictsTest {
 
   @Test
   void noLostUpdateNeedsOneOwner() {
-    assertContains(
-        "are violated: \"one owner\", \"no lost update\"",
-        text(0, "check recovers-again --protocol seed --kernel-only"));
+    var text = text(0, "check recovers-again --protocol seed --kernel-only");
+    assertContains("conditions of \"one owner\" fail: DurableOwnerInv, ", text);
+    assertContains("conditions of \"no lost update\" fail: DurableOwnerInv, ", text);
   }
 
   @Test
