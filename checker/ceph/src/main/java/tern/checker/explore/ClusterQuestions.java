@@ -56,16 +56,13 @@ public final class ClusterQuestions {
               switch (member) {
                 case Member.AtRank at -> ofRank.test(model, at.mds());
                 case Member.AtClient at -> ofClient.test(model, at.state());
-                case Member.AtWatchingClient at -> ofClient.test(model, at.node().state());
-                case Member.AtMonitor _ -> ifIgnored;
+                default -> ifIgnored;
               });
       case Check.OfRanks<?> ranks -> new Question.OfNodes<>(ranksView(ranks));
       case Check.WhenQuiet<?>(var ranks) -> new Question.WhenQuiet<>(ranksView(ranks));
       case Check.OfClient(var test) ->
           new Question.OfNode<>(member ->
-              plain(member) instanceof Member.AtClient at
-                  ? test.test(model, at.state())
-                  : ifIgnored);
+              member instanceof Member.AtClient at ? test.test(model, at.state()) : ifIgnored);
       case Check.OfClients<?> clients -> new Question.WhenQuiet<>(clientsView(clients));
       case Check.AtRest _ -> new Question.AtRest<>();
       case Check.OfRankAtRest(var test) ->
@@ -73,10 +70,6 @@ public final class ClusterQuestions {
               member -> !(member instanceof Member.AtRank at) || test.test(model, at.mds()));
       case Check.OfSteps<?> steps -> steps(steps);
     };
-  }
-
-  private static Member plain(Member member) {
-    return member instanceof Member.AtWatchingClient at ? at.node() : member;
   }
 
   private <V> Question.View<Member, Boolean> ranksView(Check.OfRanks<V> check) {
@@ -87,7 +80,7 @@ public final class ClusterQuestions {
   private <V> Question.View<Member, Boolean> clientsView(Check.OfClients<V> check) {
     return new Question.View<>(
         member ->
-            plain(member) instanceof Member.AtClient at
+            member instanceof Member.AtClient at
                 ? Member.AtClient.quiet(at.client(), at.state())
                 : partOf((model, m) -> check.ofRank().apply(model, m), member),
         views -> check.test().test(model, byRank(views), clients(views)));
@@ -113,10 +106,9 @@ public final class ClusterQuestions {
 
   /// Returns the part of a node that a property of ranks reads.
   private <V> Object partOf(BiFunction<Model, Mds, V> view, Member member) {
-    return switch (member) {
-      case Member.AtRank at -> new RankView(at.mds().rank(), view.apply(model, at.mds()));
-      case Member.AtMonitor _, Member.AtClient _, Member.AtWatchingClient _ -> NOT_LOOKED_AT;
-    };
+    return member instanceof Member.AtRank at
+        ? new RankView(at.mds().rank(), view.apply(model, at.mds()))
+        : NOT_LOOKED_AT;
   }
 
   /// The part of a rank's state that a property reads.

@@ -3,6 +3,7 @@ package tern.checker.explore;
 import io.vavr.Tuple;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
+import tern.checker.engine.ExtendedNode;
 import tern.kernel.Event;
 import tern.kernel.Input;
 import tern.kernel.Internal;
@@ -188,7 +189,7 @@ public sealed interface Member {
   ///   ranks with none are absent
   @Internal
   record AtWatchingClient(AtClient node, TreeSet<Rank> stopped, TreeMap<Rank, Integer> unread)
-      implements Member {
+      implements Member, ExtendedNode<Member> {
     /// Returns the stopped ranks whose messages the client has all received.
     TreeSet<Rank> silent() {
       return stopped.reject(unread::containsKey);

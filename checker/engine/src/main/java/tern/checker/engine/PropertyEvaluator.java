@@ -359,12 +359,14 @@ final class PropertyEvaluator<S, N> {
 
   private NodeFacts computeFacts(int node, int valueId) {
     var value = cache.value(node, valueId);
+    @SuppressWarnings("unchecked") // as the method promises
+    var shown = cache.system instanceof Trusted it ? (N) it.forQuestions(value) : value;
     var falses = new BitSet();
     var thrown = new ArrayList<Thrown>();
     for (int index = 0; index < questions.size(); index++) {
       var question = questions.get(index);
       try {
-        falses.set(index, !isTrueOfNode(question, value));
+        falses.set(index, !isTrueOfNode(question, shown));
       } catch (Throwable e) {
         if (!cache.catches(e)) {
           throw e;
@@ -374,7 +376,7 @@ final class PropertyEvaluator<S, N> {
         falses.set(index, question.kind() == Kind.REACH); // the value is no witness
       }
     }
-    int[] views = projections.stream().mapToInt(each -> each.viewId(value)).toArray();
+    int[] views = projections.stream().mapToInt(each -> each.viewId(shown)).toArray();
     return new NodeFacts(
         falseSets.value(falseSets.intern(falses)), // shares one instance among equal sets
         cache.system.isQuiet(value),

@@ -9,6 +9,11 @@ public interface Trusted {
     return false;
   }
 
+  /// Returns the form in which a [Question] receives a node's value, which has the same type.
+  default Object forQuestions(Object value) {
+    return ExtendedNode.plain(value);
+  }
+
   /// Whether an exception from the system is a violation, although it runs no user's Java code.
   default boolean throwsViolations() {
     return false;
