@@ -59,6 +59,7 @@ final class OverridesTest {
         IN <<SetToSeq(S) = s,
              FoldSet(Mix, 7, S) = Mixed(s) /\\ FoldSet(\\cup, {}, SUBSET S) = S,
              FoldFunctionOnSet(Mix, 7, B @@ 99 :> 1, S) = Mixed([i \\in DOMAIN s |-> B[s[i]]]),
+             FoldFunctionOnSet(Mix, 7, [i \\in Nat |-> i], S) = Mixed(s),
              FoldBag(LAMBDA sofar, e : Mix(e, sofar), 7, B) = Mixed(Copies(s, B))>>
       """;
 
@@ -121,7 +122,7 @@ final class OverridesTest {
             + MEANINGS
             + "NoBag == FoldBag(Mix, 0, <<0>>)";
     try (var spec = spec(head, cases.collect(joining(", ", "{", "}")), jarForANewerTlc())) {
-      assertEquals("{<<TRUE, TRUE, TRUE, TRUE>>}", start(spec));
+      assertEquals("{<<TRUE, TRUE, TRUE, TRUE, TRUE>>}", start(spec));
       assertEquals(List.of(), spec.doubts().others());
       assertThrows(TlcException.class, () -> spec.service().constant("NoBag"));
     }

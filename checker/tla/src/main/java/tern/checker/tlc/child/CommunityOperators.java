@@ -20,6 +20,7 @@ import tlc2.tool.EvalControl;
 import tlc2.tool.TLCState;
 import tlc2.util.Context;
 import tlc2.value.impl.Applicable;
+import tlc2.value.impl.FcnLambdaValue;
 import tlc2.value.impl.FcnRcdValue;
 import tlc2.value.impl.IntValue;
 import tlc2.value.impl.OpLambdaValue;
@@ -100,7 +101,8 @@ public final class CommunityOperators {
   /// The modules define `FoldFunction` and `FoldSeq` by this operator.
   @TLAPlusOperator(module = "Functions", identifier = "FoldFunctionOnSet", warn = false)
   public static Value foldFunctionOnSet(Value operator, Value base, Value function, Value keys) {
-    FcnRcdValue values = asFunction(function);
+    // The domain may be infinite, so the function is applied only to the keys.
+    Applicable values = function instanceof FcnLambdaValue lazy ? lazy : asFunction(function);
     Value result = base;
     for (Value key : ascending(keys)) {
       result = apply(operator, values.apply(key, EvalControl.Clear), result);
