@@ -51,6 +51,11 @@ final class AdvisedMethod {
     }
   }
 
+  /// Returns the number of steps that have been added.
+  long steps() {
+    return steps;
+  }
+
   @Override
   public String toString() {
     var inputs = call.parameters();

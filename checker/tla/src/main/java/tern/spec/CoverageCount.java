@@ -122,7 +122,7 @@ final class CoverageCount {
     offeredEdges += distinctCalls.size();
     countExtraEdges(driver, edges);
     if (distinctOutcomes.size() > distinctCalls.size()) {
-      bytes += (long) ENTRY_BYTES * untaken.offer(driver, edges);
+      bytes += ENTRY_BYTES * untaken.offer(driver, edges);
     }
     offeredOutcomes += distinctOutcomes.size();
     use.countOffers(driver, edges);
@@ -148,7 +148,7 @@ final class CoverageCount {
   }
 
   private static Stream<Edge> offers(DriverClass driver, Node node) {
-    return node.edges().stream().filter(it -> it.withinConstraints && driver.performs(it));
+    return driver.edges(node).stream().filter(it -> it.withinConstraints && driver.performs(it));
   }
 
   SpecCoverage.Counts covered() {

@@ -75,6 +75,13 @@ final class DriverMethods {
     return actionNames.contains(action);
   }
 
+  /// Whether a method for an action has more parameters and results than `parameters`.
+  boolean takesMoreThan(String action, int parameters) {
+    return methods.getOrDefault(methodName(action), List.of()).stream()
+        .anyMatch(
+            it -> it.getParameterCount() + (it.getReturnType() == void.class ? 0 : 1) > parameters);
+  }
+
   /// Returns the method with this name, or null if there is none. Throws if it is overloaded.
   @Nullable Method find(String name) {
     var found = methods.getOrDefault(name, List.of());

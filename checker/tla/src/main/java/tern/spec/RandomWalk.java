@@ -39,6 +39,7 @@ final class RandomWalk {
 
   private final SplittableRandom random;
   private final Node start;
+  private final boolean choices;
   private final double shareOfActionsOff;
   private final double preference;
   private final Map<String, Double> actionWeights = new HashMap<>();
@@ -51,26 +52,31 @@ final class RandomWalk {
   /// Whether a call of the initial state was still enabled after the walk had made it.
   private boolean hasMetRepeatableCall;
 
-  RandomWalk(Node start, SplittableRandom random) {
+  /// Begins a walk.
+  ///
+  /// @param choices whether the walk's edges must have their choices
+  RandomWalk(Node start, SplittableRandom random, boolean choices) {
+    this.choices = choices;
     this.random = random;
     this.start = start;
     this.shareOfActionsOff = random.nextInt(3) / 4.0; // none, a quarter or half
     this.preference = PREFERENCES[random.nextInt(PREFERENCES.length)];
-    start.edges().forEach(edge -> enabledAtStart.add(edge.callWithChoices()));
+    start.distinctEdges(choices).forEach(edge -> enabledAtStart.add(callOf(edge)));
   }
 
   /// Returns the edges of a walk of `length` steps, or of fewer if no step is left.
   List<Edge> take(int length) {
     var path = new ArrayList<Edge>();
     for (var at = start; path.size() < length; at = path.getLast().to) {
-      var edges = at.edges().stream().filter(Edge::canBeDrawn).toList();
+      var edges = at.distinctEdges(choices).stream().filter(Edge::canBeDrawn).toList();
       if (edges.isEmpty()) {
         break;
       }
-      if (!path.isEmpty() && isRepeatable(path.getLast().callWithChoices(), edges)) {
+      if (!path.isEmpty() && isRepeatable(callOf(path.getLast()), edges)) {
         hasMetRepeatableCall = true;
       }
-      path.add(choose(edges));
+      var alike = choose(edges).alike;
+      path.add(alike.get(choices && alike.size() > 1 ? random.nextInt(alike.size()) : 0));
       if (preference > 0) {
         remember(edges, path.getLast());
       }
@@ -78,9 +84,14 @@ final class RandomWalk {
     return path;
   }
 
+  /// Returns the call by which the walk knows an edge, and all that are [Edge#alike].
+  private ActionCall callOf(Edge edge) {
+    return choices ? edge.alike.getFirst().callWithChoices() : edge.call();
+  }
+
   private boolean isRepeatable(ActionCall made, List<Edge> next) {
     return enabledAtStart.contains(made)
-        && next.stream().anyMatch(it -> it.callWithChoices().equals(made));
+        && next.stream().anyMatch(it -> callOf(it).equals(made));
   }
 
   /// Chooses an edge by its weight. The edges of an action share the action's weight.
@@ -90,8 +101,7 @@ final class RandomWalk {
     double total = 0;
     for (var edge : edges) {
       var action = edge.call().name();
-      double weight =
-          weightOf(action) / counts.getOrDefault(action, 1L) + bonus(edge.callWithChoices());
+      double weight = weightOf(action) / counts.getOrDefault(action, 1L) + bonus(callOf(edge));
       total += weight;
       if (random.nextDouble() * total <= weight) {
         chosen = edge;
@@ -120,9 +130,8 @@ final class RandomWalk {
 
   private void remember(List<Edge> enabled, Edge chosen) {
     var older = new HashMap<ActionCall, Integer>();
-    enabled.forEach(edge ->
-        older.put(edge.callWithChoices(), 1 + ages.getOrDefault(edge.callWithChoices(), 0)));
+    enabled.forEach(edge -> older.put(callOf(edge), 1 + ages.getOrDefault(callOf(edge), 0)));
     ages = older;
-    timesMade.merge(chosen.callWithChoices(), 1, Integer::sum);
+    timesMade.merge(callOf(chosen), 1, Integer::sum);
   }
 }

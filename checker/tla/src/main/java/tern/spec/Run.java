@@ -139,6 +139,11 @@ final class Run {
     return paths.stream().map(SpecPath::end).toList();
   }
 
+  /// Returns an edge of a behaviour with all that the driver needs to know about it.
+  Edge current(Edge edge) {
+    return graph.current(edge, driverClass.mayTakeChoices);
+  }
+
   /// Prepares the values that the code will be compared with, if it takes these edges.
   void prefetch(List<Edge> edges) {
     graph.prefetch(edges.stream().map(it -> it.to).toList(), observed);
@@ -162,7 +167,7 @@ final class Run {
 
   /// Returns the calls that are enabled at the end of a path.
   private List<ActionCall> calls(SpecPath path) {
-    return path.end.edges().stream()
+    return driverClass.edges(path.end).stream()
         .filter(it -> it.withinConstraints && driverClass.performs(it))
         .map(it -> driverClass.command(it).call())
         .toList();
@@ -201,7 +206,7 @@ final class Run {
     var allowed = new ArrayList<SpecPath>();
     for (var path : paths) {
       int before = allowed.size();
-      for (var edge : path.end.edges()) {
+      for (var edge : driverClass.edges(path.end)) {
         if (driverClass.performs(edge) && driverClass.command(edge).call().equals(call)) {
           allowed.add(path.then(edge));
         }

@@ -153,7 +153,7 @@ final class Shortening {
     var path = new ArrayList<Edge>();
     for (var step : steps) {
       var from = path.isEmpty() ? whole.start : path.getLast().to;
-      from.edges().stream()
+      from.edges(step.hasChoices).stream()
           .filter(it -> it.withinConstraints && it.call().name().equals(step.call().name()))
           .max(
               Comparator.comparingLong(

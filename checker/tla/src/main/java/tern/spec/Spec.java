@@ -158,7 +158,7 @@ public final class Spec {
           for (long traces = 0; series.steps() < steps && traces < steps; traces++) {
             long before = series.steps();
             if (2 * covering > before || cover.isTooLarge()) {
-              series.replay(series.draw(random.nextLong(), WALK_LENGTH), drivers.get());
+              series.replay(series.drawForDriver(random.nextLong(), WALK_LENGTH), drivers.get());
             } else {
               cover.runTrace();
               covering += series.steps() - before;

@@ -63,7 +63,8 @@ record WantedStep(String place, @Nullable NamedCall call, Value state, boolean i
     if (call == null || call.parameters().size() <= edge.call().parameters().size()) {
       return reaches(state);
     }
-    return edge.from.edges().stream().anyMatch(it -> it.to.equals(state) && matches(it));
+    return edge.from.edges(/* choices= */ true).stream()
+        .anyMatch(it -> it.to.equals(state) && matches(it));
   }
 
   /// Whether a state has the values of the variables that this step gives.

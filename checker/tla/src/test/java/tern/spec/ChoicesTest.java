@@ -199,6 +199,50 @@ final class ChoicesTest {
   }
 
   @Test
+  @Tag("exhaustive")
+  void choicesAreFoundOnlyForADriverThatTakesThem(@TempDir Path directory) throws IOException {
+    var text =
+        """
+        ---- MODULE Votes ----
+        CONSTANT M
+        VARIABLE on
+        Init == on = FALSE
+        Flip == \\E s \\in {"M", "a", "b"} : \\E m \\in {M} : on' = ~on
+        Next == TRUE => Flip
+        ====
+        """;
+    Files.writeString(directory.resolve("Votes.cfg"), "INIT Init NEXT Next CONSTANT M = M");
+    var spec = Spec.of(Files.writeString(directory.resolve("Votes.tla"), text));
+    var taken = new TreeSet<String>();
+    class Observed {
+      boolean on;
+
+      Map<String, ?> observe() {
+        return Map.of("on", on);
+      }
+    }
+    class Plain extends Observed {
+      void flip() {
+        on = !on;
+      }
+    }
+    class Choosing extends Observed {
+      void flip(String s) {
+        on = !on;
+        taken.add(s);
+      }
+    }
+    try (var series = spec.series()) {
+      assertEquals(2, spec.test(Plain::new, 500, 1).requireComplete().edges());
+      assertEquals(1, spec.graph.starts().getFirst().cachedEdges().size());
+      series.draw(1, 50).replayOn(new Choosing());
+      assertEquals(Set.of("M", "a", "b"), taken);
+      assertEquals(6, spec.cover(Choosing::new, 1).requireComplete().edges());
+      assertEquals(2, spec.cover(Plain::new, 1).requireComplete().edges());
+    }
+  }
+
+  @Test
   void aMethodWithMoreParametersThanChoicesIsRefused() {
     class Greedy extends Replica {
       void deliver(int message, int more) {}

@@ -88,7 +88,7 @@ final class CoverageCountTest {
     var at = spec.graph.starts().getFirst();
     count.countState(at);
     for (int i = 0; i < STATES; i++) {
-      var edge = at.edges().getFirst();
+      var edge = at.edges(/* choices= */ false).getFirst();
       count.countEdge(driver, edge);
       at = edge.to;
     }

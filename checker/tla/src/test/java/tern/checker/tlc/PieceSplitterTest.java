@@ -67,8 +67,10 @@ final class PieceSplitterTest {
     try (var spec = open(RandomRelation.definitions(seed))) {
       var states = states(IntStream.range(0, RandomRelation.STATES).toArray());
       for (boolean choices : List.of(false, true)) {
-        var whole = spec.namedSteps(states, new StepDetail(/* helpers= */ true, choices));
-        var pieces = spec.namedSteps(states, new StepDetail(/* helpers= */ false, choices));
+        boolean enclosed = choices;
+        var whole = spec.namedSteps(states, new StepDetail(/* helpers= */ true, choices, enclosed));
+        var pieces =
+            spec.namedSteps(states, new StepDetail(/* helpers= */ false, choices, enclosed));
         for (int i = 0; i < states.size(); i++) {
           assertEquals(
               withoutHelpers(whole.get(i), spec.helpers()),

@@ -49,7 +49,7 @@ record Chain(
     String name = choice.name().getName().toString();
     out.writeString(name);
     List<IValue> value = Branches.ifStorable(() -> (IValue) choice.binding().lookup(choice.name()));
-    encoder.write(value.isEmpty() ? new StringValue(name) : value.getFirst());
+    encoder.writeChoice(value.isEmpty() ? new StringValue(name) : value.getFirst());
     List<String> owners = choice.owners().stream().flatMap(Call::names).distinct().toList();
     out.writeCount(owners.size());
     owners.forEach(out::writeString);

@@ -53,6 +53,8 @@ final class TlcEncoder {
   /// The index of the domain of the variables in this message, or `ABSENT` before the first state.
   private int stateDomain = ABSENT;
 
+  private boolean isInChoice;
+
   /// The cached data for encoding the domain of a TLA+ function.
   private static final class Keys {
     /// Whether the domain is 1..n, so that the function is written as a tuple.
@@ -110,6 +112,17 @@ final class TlcEncoder {
 
   void write(IValue value) {
     write(value, Place.OTHER);
+  }
+
+  /// Writes a value that a step has chosen. The parent never sends it back, so its model values may
+  /// have the names of strings.
+  void writeChoice(IValue value) {
+    isInChoice = true;
+    try {
+      write(value);
+    } finally {
+      isInChoice = false;
+    }
   }
 
   private void write(IValue value, Place place) {
@@ -174,7 +187,9 @@ final class TlcEncoder {
   }
 
   private void writeName(UniqueString name, Kind kind, Place place) {
-    ModelValues.send(name, kind, place);
+    if (!isInChoice) {
+      ModelValues.send(name, kind, place);
+    }
     writeString(name);
   }
 

@@ -7,17 +7,20 @@ import tern.checker.value.ByteWriter;
 ///
 /// @param helpers whether a chain of calls must go on below the action that names the step
 /// @param choices whether a chain has the values that its actions bind with `\E`
-public record StepDetail(boolean helpers, boolean choices) {
-  public static final StepDetail NAMES = new StepDetail(/* helpers= */ false, /* choices= */ false);
+/// @param enclosed whether a chain goes on inside `=>`, `\A`, `[A]_v` and `<<A>>_v`
+public record StepDetail(boolean helpers, boolean choices, boolean enclosed) {
+  public static final StepDetail NAMES =
+      new StepDetail(/* helpers= */ false, /* choices= */ false, /* enclosed= */ false);
   public static final StepDetail HELPERS =
-      new StepDetail(/* helpers= */ true, /* choices= */ false);
+      new StepDetail(/* helpers= */ true, /* choices= */ false, /* enclosed= */ false);
 
   public void write(ByteWriter out) {
     out.writeBoolean(helpers);
     out.writeBoolean(choices);
+    out.writeBoolean(enclosed);
   }
 
   public static StepDetail read(ByteReader in) {
-    return new StepDetail(in.readBoolean(), in.readBoolean());
+    return new StepDetail(in.readBoolean(), in.readBoolean(), in.readBoolean());
   }
 }
