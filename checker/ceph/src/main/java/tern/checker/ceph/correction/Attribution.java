@@ -14,11 +14,14 @@ public record Attribution(Vector<Correction> corrections, String text) {
         subject + " by a later correction of the model, " + cause + ": " + cause.sentence());
   }
 
-  /// Lists the corrections that a trace predates, without saying which of them causes its failure.
-  static Attribution toAny(Vector<Correction> later, String failure) {
-    return new Attribution(
-        later,
-        failure + "; the trace predates these corrections of the model: " + later.mkString(", "));
+  /// Lists the corrections that may cause a trace's failure, without saying that one of them does.
+  static Attribution toAny(Vector<Correction> candidates, String failure) {
+    var listed =
+        candidates.size() == 1
+            ? "a correction of the model, %s: %s"
+                .formatted(candidates.head(), candidates.head().sentence())
+            : "these corrections of the model: " + candidates.mkString(", ");
+    return new Attribution(candidates, failure + "; the trace predates " + listed);
   }
 
   /// Returns the value of the field `correction` in JSON reports, which names all the corrections.

@@ -158,18 +158,17 @@ public final class Corrections {
     return events.filter(it -> paths.exists(path -> path.startsWith(changedPath(it))));
   }
 
-  /// Lists all corrections that the trace predates, if one that cannot recognise its own steps
-  /// changes either this model's steps or a property that `failure` names.
+  /// Lists the candidates for a failure, if one of them cannot recognise its own steps.
   private Optional<Attribution> listCandidates(String failure) {
     return listed(LAST_RECOGNISING_REVISION, failure);
   }
 
-  /// Lists all corrections that the trace predates, if one is newer than `revision` and changes
-  /// either this model's steps or a property that `failure` names.
+  /// Lists the corrections that the trace predates and that change either this model's steps or a
+  /// property that `failure` names, if one of them is newer than `revision`.
   Optional<Attribution> listed(int revision, String failure) {
-    return later.exists(
-            it -> it.revision() > revision && (it.concerns(model) || it.touches(failure)))
-        ? Optional.of(Attribution.toAny(later, failure))
+    var candidates = later.filter(it -> it.concerns(model) || it.touches(failure));
+    return candidates.exists(it -> it.revision() > revision)
+        ? Optional.of(Attribution.toAny(candidates, failure))
         : Optional.empty();
   }
 

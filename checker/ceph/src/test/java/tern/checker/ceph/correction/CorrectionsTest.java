@@ -8,6 +8,9 @@ import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tern.checker.binding.Installation;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.model.ModelFile;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Budget;
@@ -28,10 +31,20 @@ final class CorrectionsTest {
           TreeSet.empty());
 
   @Test
-  void correctionsThatRecogniseNoStepAreAllListed() {
+  void onlyTheCorrectionsThatConcernTheModelAreListed() {
     var listed = new Corrections(MODEL, 0).listed(0, "Halt(r0) is not enabled").orElseThrow();
-    assertEquals(Vector.of(Correction.values()).mkString(", "), listed.correction());
+    var first = Vector.of(Correction.values()).filter(it -> it.revision() == 1);
+    assertEquals(first.mkString(", "), listed.correction());
     assertTrue(listed.text().startsWith("Halt(r0) is not enabled; the trace predates"));
+  }
+
+  @Test
+  void theOnlyCandidateIsDescribed() {
+    var sound = ModelFile.find(Installation.models(), "client-round").model(Protocol.SOUND);
+    assertEquals(
+        "ExportFrozen(r0) is not enabled; the trace predates a correction of the model, delayed-prep: "
+            + Correction.DELAYED_PREP.sentence(),
+        new Corrections(sound, 3).explain("ExportFrozen(r0)").orElseThrow().text());
   }
 
   @Test
