@@ -17,6 +17,8 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.conform.SameGraph;
 import tern.checker.engine.Step;
 import tern.checker.value.Value;
@@ -89,6 +91,17 @@ final class LibraryTest {
     module("spec", "Base", "EXTENDS TLC\nAXIOM FALSE\nASSUME TLCSet(1, 0)\nASSUME 1 = 2");
     var failure = assertThrows(TlcException.class, () -> open("EXTENDS Base\n" + STILL).close());
     assertEquals("Base.tla:5:8: this assumption is false", failure.getMessage());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Taken == 1 Use == Taken", "Taken(b) == 1", "Taken[b \\in {}] == 1"})
+  @Tag("exhaustive")
+  void aSecondDefinitionGetsOneLineThatSaysWhichToRename(String definition) throws IOException {
+    module("spec", "Base", "Taken(a) == a");
+    var body = "EXTENDS Base\n" + definition + "\n" + STILL;
+    assertEquals(
+        "Own.tla:3:1: Taken is already defined in this module or in one that it imports; rename it here",
+        assertThrows(TlcException.class, () -> open(body).close()).getMessage());
   }
 
   @Test

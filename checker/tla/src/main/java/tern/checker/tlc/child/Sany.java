@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.wire.Fault;
@@ -27,6 +28,11 @@ import util.ToolIO;
 /// Runs SANY, the TLA+ parser, to find the error in a spec's modules. TLC reports only that parsing
 /// failed.
 final class Sany {
+  /// Matches SANY's messages about a second definition of a name.
+  private static final Pattern CLASH =
+      Pattern.compile(
+          "(?:Operator |Function name `|Multiply-defined symbol ')(\\S+?)(?:'? already defined|':)");
+
   private final ModuleFinder resolver;
   private final SpecObj spec;
   private final ByteArrayOutputStream log = new ByteArrayOutputStream();
@@ -128,6 +134,11 @@ final class Sany {
       return new Fault(Kind.PARSE, "cannot find the module " + module, List.of());
     }
     Fault first = fault(messages.getFirst());
+    var clash = CLASH.matcher(first.message());
+    if (clash.lookingAt()) { // the other errors may only follow from this one
+      var advice = " is already defined in this module or in one that it imports; rename it here";
+      return new Fault(Kind.PARSE, clash.group(1) + advice, first.spots());
+    }
     List<String> lines = new ArrayList<>();
     lines.add(first.message());
     messages.stream().skip(1).map(message -> fault(message).toString()).forEach(lines::add);
