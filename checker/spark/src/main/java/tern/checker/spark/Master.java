@@ -68,10 +68,12 @@ final class Master {
     if (!conf.contains("spark.executor.defaultJavaOptions")) {
       conf.setIfMissing("spark.executor.extraJavaOptions", TUNING);
     }
+    if (!conf.contains("spark.locality.wait")) {
+      conf.setIfMissing("spark.locality.wait.process", "1h"); // a moved task rereads its states
+    }
     return conf.setMaster(master)
         .set("spark.serializer", JavaSerializer.class.getName()) // Kryo cannot send Tern's values
         .setIfMissing("spark.app.name", "tern")
-        .setIfMissing("spark.locality.wait.process", "1h") // a moved task rereads its visited set
         .setIfMissing("spark.ui.enabled", "false")
         .setIfMissing(PATIENCE, master.startsWith("spark://") ? "30s" : "5min");
   }

@@ -5,7 +5,7 @@
 /// | setting | default |
 /// |---|---|
 /// | `spark.executor.extraJavaOptions` | the launcher's options (see [Master]); add them to any of your own |
-/// | `spark.locality.wait.process` | `1h`, since a task that moves must read its visited set again; Tern does not wait for a lost executor |
+/// | `spark.locality.wait.process` | `1h` unless you set `spark.locality.wait`, since a task that moves must read its visited set again; Tern does not wait for a lost executor |
 /// | `spark.scheduler.maxRegisteredResourcesWaitingTime` | `30s` on a standalone cluster, otherwise `5min`; Tern gives up if no executor has run a task by then |
 /// | `spark.ui.enabled` | `false` |
 ///

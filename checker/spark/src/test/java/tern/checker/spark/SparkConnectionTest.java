@@ -42,6 +42,13 @@ final class SparkConnectionTest {
   }
 
   @Test
+  void theLongWaitForAnExecutorGivesWayToTheUsersWait() {
+    assertEquals("1h", Master.settings("local[1]").get("spark.locality.wait.process"));
+    var own = settings("local[1]", Map.of("spark.locality.wait", "3s"));
+    assertFalse(own.contains("spark.locality.wait.process"));
+  }
+
+  @Test
   void aMalformedMasterIsRefused() {
     for (var master : List.of("", "local[0]", "local[2", "local-cluster[2]", "spark://", "yarn")) {
       assertRefused("--spark " + master + ": expected", "fuzz", "cancel", "--spark", master);
