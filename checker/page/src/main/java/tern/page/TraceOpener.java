@@ -8,6 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.codec.ConstantLines;
+import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.correction.StoredTrace;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.explain.HeaderValidation;
@@ -107,7 +108,13 @@ final class TraceOpener {
   private @Nullable Attempt bestAttempt(Trace trace) {
     var head = trace.head();
     var reef = "reef".equals(head.protocol()) ? "\nReef=TRUE" : "";
-    var overrides = reef + head.set().entrySet().stream().map(it -> "\n" + it).collect(joining());
+    // A model's file may also set constants of its own module, which the kernel lacks.
+    boolean isFile = head.model() != null && head.model().endsWith(".cfg");
+    var overrides =
+        head.set().entrySet().stream()
+            .filter(it -> !isFile || ModelCodec.isConstant(it.getKey()))
+            .map(it -> "\n" + it)
+            .collect(joining("", reef, ""));
     var namedRepairs = "sound".equals(head.protocol()) ? "all" : String.join(" ", head.repairs());
     Attempt best = null;
     for (var model : models.entrySet()) {

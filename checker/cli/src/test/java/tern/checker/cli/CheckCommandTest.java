@@ -238,7 +238,7 @@ class CheckCommandTest {
     var refused = MainTest.tern("check", "tiny");
     assertEquals(2, refused.status());
     assertTrue(
-        refused.err().contains("tiny.cfg:11: the spec does not define TypeOK_; valid names "),
+        refused.err().matches("(?s).*tiny.cfg:11: .* does not define TypeOK_; valid names .*"),
         refused.err());
     home.replace("spec/models/tiny.cfg", " TypeOK_", "");
     var outcome = MainTest.tern("check", "tiny", "--protocol", "seed");

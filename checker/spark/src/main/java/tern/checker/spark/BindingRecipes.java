@@ -49,6 +49,7 @@ final class BindingRecipes {
     var name = ceph.name();
     var texts = new LinkedHashMap<String, String>();
     ceph.config().constants().forEach((key, value) -> texts.put(key, value.toString()));
+    texts.keySet().removeAll(ceph.file().properties().constants()); // the kernel lacks them
     var model = ceph.head().model();
     var protocol = ceph.head().protocol();
     var repairs = ceph.head().repairs();

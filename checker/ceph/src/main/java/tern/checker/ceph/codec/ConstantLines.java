@@ -14,9 +14,10 @@ import tern.tla.trace.ValueReader;
 public final class ConstantLines {
   private ConstantLines() {}
 
-  /// Returns one line for each constant that differs from its value in `base`.
+  /// Returns one line for each constant of the spec that differs from its value in `base`.
   public static String write(Map<String, Value> constants, Map<String, Value> base) {
     return constants.entrySet().stream()
+        .filter(it -> ModelCodec.isConstant(it.getKey()))
         .filter(it -> !it.getValue().equals(base.get(it.getKey())))
         .map(it -> it.getKey() + "=" + it.getValue())
         .collect(joining("\n"));

@@ -52,6 +52,11 @@ public final class ModelCodec {
 
   private ModelCodec() {}
 
+  /// Whether the spec has a constant of this name.
+  public static boolean isConstant(String name) {
+    return CONSTANTS.contains(name);
+  }
+
   private static SequencedMap<String, Value> defaults() {
     var defaults = new LinkedHashMap<String, Value>();
     defaults.put(KILL_EXPORT_AT, Value.of(0));

@@ -1,5 +1,7 @@
 package tern.checker.ceph.model;
 
+import static java.util.stream.Collectors.joining;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -13,6 +15,8 @@ import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.checker.value.Value;
 import tern.tla.UserError;
+import tern.tla.config.ConfigFile.Assignment;
+import tern.tla.config.ConfigToken;
 import tern.tla.support.Cleanup;
 import tern.tla.support.Excerpt;
 
@@ -23,8 +27,8 @@ final class CompanionModule {
   private static final int MAX_ERROR_LENGTH = 250;
 
   /// The key under which an operator's value is cached: the names of the module and the operator,
-  /// and the texts of all modules that the operator may use.
-  private record CacheKey(String module, List<String> texts, String operator) {}
+  /// the texts of all modules that the operator may use, and TLC's configuration.
+  private record CacheKey(String module, List<String> texts, String operator, String config) {}
 
   /// Caches evaluated operators, because TLC takes a second to start and a command may read its
   /// model more than once.
@@ -67,24 +71,32 @@ final class CompanionModule {
   }
 
   /// Evaluates an operator with TLC; throws a [UserError] if that fails.
-  Value value(String operator) {
+  ///
+  /// @param ownConstants the assignments to the module's own constants
+  Value value(String operator, List<Assignment> ownConstants) {
+    // TLC needs a value for Shape; any topology will do.
+    var config = new StringBuilder("SPECIFICATION Spec\nCONSTANT Shape = \"one\"\n");
+    for (var it : ownConstants) {
+      var value = it.value().stream().map(ConfigToken::text).collect(joining());
+      config.append("%s %s %s\n".formatted(it.name().text(), it.sign().text(), value));
+    }
+    var texts = modules().parsed().texts();
     return VALUES.computeIfAbsent(
-        new CacheKey(SpecModules.name(file), modules().parsed().texts(), operator),
-        _ -> evaluate(operator));
+        new CacheKey(SpecModules.name(file), texts, operator, config.toString()),
+        key -> evaluate(operator, key.config()));
   }
 
   /// Returns the constants that an operator uses, with the values that they have in [#value].
-  Map<String, Value> assumedBy(String operator) {
+  Map<String, Value> assumedBy(String operator, Map<String, Value> ownConstants) {
     var assumed = new LinkedHashMap<>(ModelCodec.DEFAULTS);
+    assumed.putAll(ownConstants);
     assumed.put("Shape", Value.of("one"));
     assumed.keySet().retainAll(modules().parsed().usedBy(operator));
     return assumed;
   }
 
-  private Value evaluate(String operator) {
+  private Value evaluate(String operator, String config) {
     RootModule root = RootModule.of(spec, file, "");
-    // TLC needs a value for Shape; any topology will do.
-    String config = "SPECIFICATION Spec\nCONSTANT Shape = \"one\"\n";
     try (SpecService service = SpecService.open(TlcJar.bundled(), root.with(config), 1)) {
       return service.constant(operator);
     } catch (TlcException e) {

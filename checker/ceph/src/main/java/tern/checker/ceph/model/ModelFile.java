@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -78,7 +79,7 @@ public record ModelFile(
     IntFunction<String> place = line -> path + (line == WHOLE_FILE ? "" : ":" + line);
     ModelNames names = new ModelNames(spec, path.resolveSibling(name + ".tla"), place);
     ConfigFile entries = new ConfigFile(place, text);
-    Config config = ConfigSubset.of(entries, names::value);
+    Config config = ConfigSubset.of(entries, operator -> names.value(operator, entries));
     SpecProperties properties = names.properties(entries);
     Config constantsOnly =
         config
@@ -89,8 +90,8 @@ public record ModelFile(
         entries.assignments().stream()
             .collect(toMap(it -> it.name().text(), it -> it.name().line()));
     String purpose = ModelComment.of(text);
-    return new ModelFile(
-        name, path, constantsOnly, properties, lines, purpose, names.dependencies(entries));
+    List<Dependency> dependencies = names.dependencies(entries, config);
+    return new ModelFile(name, path, constantsOnly, properties, lines, purpose, dependencies);
   }
 
   /// Returns the configuration with constants overridden, each as `NAME=VALUE`, and with `repairs`
@@ -143,8 +144,10 @@ public record ModelFile(
                 .formatted(placeInFile(it.constant()), it.constant(), it.used(), it.assumed()));
       }
     }
+    Map<String, Value> ofSpec = new LinkedHashMap<>(changed.constants());
+    properties.constants().forEach(ofSpec::remove);
     try {
-      return ModelCodec.decode(changed.constants());
+      return ModelCodec.decode(ofSpec);
     } catch (CodecException e) {
       throw new UserError(
           changed.constants().containsKey(e.rootOfPath())

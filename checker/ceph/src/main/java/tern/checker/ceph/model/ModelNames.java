@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -11,13 +13,16 @@ import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.model.SpecProperties.Named;
 import tern.checker.value.Value;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.tla.UserError;
+import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours;
 import tern.tla.config.ConfigFile;
+import tern.tla.config.ConfigFile.Assignment;
 import tern.tla.config.ConfigSubset;
 import tern.tla.config.ConfigToken;
 import tern.tla.support.Suggestions;
@@ -58,7 +63,7 @@ final class ModelNames {
 
   /// Returns the value of an operator that is defined in the module next to the model file. A
   /// simple literal is read directly; any other definition is evaluated with TLC.
-  Value value(ConfigToken name) {
+  Value value(ConfigToken name, ConfigFile file) {
     if (!companion.exists()) {
       throw error(
           name,
@@ -78,17 +83,19 @@ final class ModelNames {
     try {
       return ConfigSubset.literal("", definition.body());
     } catch (UserError _) { // not a literal
-      return evaluate(name);
+      return evaluate(name, ownConstants(file));
     }
   }
 
   /// Returns what the values of a file's substitutions assume about other constants.
-  List<ModelFile.Dependency> dependencies(ConfigFile file) {
+  List<ModelFile.Dependency> dependencies(ConfigFile file, Config config) {
+    var own = new LinkedHashMap<String, Value>();
+    ownConstants(file).forEach(it -> own.put(it.name().text(), config.constant(it.name().text())));
     var all = new ArrayList<ModelFile.Dependency>();
     for (var it : file.assignments()) {
       if (it.isSubstitution()) {
         companion
-            .assumedBy(it.value().getLast().text())
+            .assumedBy(it.value().getLast().text(), own)
             .forEach(
                 (used, value) -> all.add(new ModelFile.Dependency(it.name().text(), used, value)));
       }
@@ -96,9 +103,21 @@ final class ModelNames {
     return all;
   }
 
-  private Value evaluate(ConfigToken name) {
+  /// Returns a file's assignments to names that only the module beside it has.
+  private List<Assignment> ownConstants(ConfigFile file) {
+    return file.assignments().stream().filter(it -> isOwn(it.name().text())).toList();
+  }
+
+  private boolean isOwn(String constant) {
+    return !ModelCodec.isConstant(constant)
+        && companion.exists()
+        && companion.modules().parsed().find(constant).isPresent()
+        && specModules().parsed().find(constant).isEmpty();
+  }
+
+  private Value evaluate(ConfigToken name, List<Assignment> ownConstants) {
     try {
-      return companion.value(name.text());
+      return companion.value(name.text(), ownConstants);
     } catch (UserError e) {
       throw new UserError(place.apply(name.line()) + ": " + e.getMessage(), e);
     }
@@ -110,16 +129,25 @@ final class ModelNames {
   SpecProperties properties(ConfigFile file) {
     var behaviours = behaviours(file);
     var all = new ArrayList<Named>();
+    var aliases = new HashMap<String, String>();
     for (var token : file.after("INVARIANT", "INVARIANTS")) {
-      addIfNew(all, property(token, /* invariant= */ true));
+      var invariant = property(token, /* invariant= */ true);
+      addIfNew(all, invariant);
+      if (!token.is(invariant.name())) {
+        aliases.put(token.text(), invariant.name());
+      }
     }
     for (var token : file.after("PROPERTY", "PROPERTIES")) {
       addIfNew(all, property(token, /* invariant= */ false));
     }
     var ofKernel = all.stream().map(Named::name).filter(KERNEL_PROPERTIES::contains).toList();
     all.removeIf(it -> ofKernel.contains(it.name()));
-    boolean needsCompanion = all.stream().anyMatch(it -> specModules().operator(it.name()) == null);
-    return new SpecProperties(behaviours, all, ofKernel, needsCompanion ? companion.file() : null);
+    var constants = ownConstants(file).stream().map(it -> it.name().text()).toList();
+    boolean needsCompanion =
+        !constants.isEmpty()
+            || all.stream().anyMatch(it -> specModules().operator(it.name()) == null);
+    return new SpecProperties(
+        behaviours, all, ofKernel, aliases, constants, needsCompanion ? companion.file() : null);
   }
 
   private Named property(ConfigToken token, boolean invariant) {
@@ -174,7 +202,7 @@ final class ModelNames {
   }
 
   /// Returns the error for an undefined name. It suggests a similar name if there is one, and
-  /// otherwise the kernel's properties.
+  /// otherwise the kernel's properties, and says if the module beside the model file is missing.
   private UserError undefined(ConfigToken token) {
     var defined = new TreeSet<>(specModules().names());
     if (companion.exists()) {
@@ -186,7 +214,8 @@ final class ModelNames {
             token.text(),
             hasSimilar ? defined : KERNEL_PROPERTIES,
             "the modules " + spec.resolve("PropertiesOf") + "*.tla define");
-    return error(token, "the spec does not define " + token.shown() + hint);
+    var missing = companion.exists() ? "" : companion.file() + " does not exist, and ";
+    return error(token, missing + "the spec does not define " + token.shown() + hint);
   }
 
   /// Whether a name denotes an operator of the spec, wherever the model's own modules use it.

@@ -19,13 +19,23 @@ import tern.tla.support.Excerpt;
 ///   liveness property is checked
 /// @param all the properties in the order of the file, invariants first
 /// @param ofKernel the names of the kernel's own properties that the file names
-/// @param module the module beside the `.cfg` file, or null if it defines none of the properties
+/// @param aliases for each name in the file that only stands for a property of the spec, the name
+///   of that property
+/// @param constants the names of the constants that the file sets for `module`
+/// @param module the module beside the `.cfg` file, or null if it has none of the properties and
+///   constants
 public record SpecProperties(
-    Behaviours behaviours, List<Named> all, List<String> ofKernel, @Nullable Path module) {
+    Behaviours behaviours,
+    List<Named> all,
+    List<String> ofKernel,
+    Map<String, String> aliases,
+    List<String> constants,
+    @Nullable Path module) {
   /// The value for a model file that names no additional properties and uses the specification
   /// `Spec`.
   public static final SpecProperties NONE =
-      new SpecProperties(new Behaviours.Specification("Spec"), List.of(), List.of(), null);
+      new SpecProperties(
+          new Behaviours.Specification("Spec"), List.of(), List.of(), Map.of(), List.of(), null);
 
   /// A property that a `.cfg` file names.
   ///
@@ -44,6 +54,8 @@ public record SpecProperties(
   public SpecProperties {
     all = List.copyOf(all);
     ofKernel = List.copyOf(ofKernel);
+    aliases = Map.copyOf(aliases);
+    constants = List.copyOf(constants);
   }
 
   public boolean has(String name) {

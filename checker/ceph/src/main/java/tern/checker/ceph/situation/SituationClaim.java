@@ -98,7 +98,8 @@ final class SituationClaim {
 
   /// Parses `holds` or `fails` after the name of a property.
   private Predicate<PredicateInput> property(String name) {
-    Predicate<PredicateInput> holds = input -> input.holds().test(name);
+    String meant = vocabulary.aliases().getOrDefault(name, name);
+    Predicate<PredicateInput> holds = input -> input.holds().test(meant);
     return lexer.oneOf(List.of("fails", "holds"), name + " to be followed by").equals("fails")
         ? holds.negate()
         : holds;

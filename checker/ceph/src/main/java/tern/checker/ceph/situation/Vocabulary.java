@@ -5,8 +5,10 @@ import static java.util.stream.Collectors.toSet;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import tern.checker.ceph.codec.ModelIdentifiers;
 import tern.checker.ceph.phases.PhaseMachine;
@@ -22,7 +24,12 @@ import tern.kernel.invariant.Property;
 /// @param names the ranks, clients and directories of the model
 /// @param assertions the names of the assertions that can fail
 /// @param properties the names of the properties of single states
-public record Vocabulary(ModelIdentifiers names, Set<String> assertions, Set<String> properties) {
+/// @param aliases for each of `properties` that only stands for another one, the name of that one
+public record Vocabulary(
+    ModelIdentifiers names,
+    Set<String> assertions,
+    Set<String> properties,
+    Map<String, String> aliases) {
   /// The phases of an export in their normal order, followed by the phase of a cancelled export.
   static final List<String> EXPORT_PHASES = phases(Role.EXPORTER);
 
@@ -49,6 +56,11 @@ public record Vocabulary(ModelIdentifiers names, Set<String> assertions, Set<Str
   public Vocabulary {
     assertions = Set.copyOf(assertions);
     properties = Set.copyOf(properties);
+    aliases = Map.copyOf(aliases);
+  }
+
+  Vocabulary(ModelIdentifiers names, Set<String> assertions, Set<String> properties) {
+    this(names, assertions, properties, /* aliases= */ Map.of());
   }
 
   /// Returns the vocabulary of a model of the kernel.
@@ -63,7 +75,14 @@ public record Vocabulary(ModelIdentifiers names, Set<String> assertions, Set<Str
   public Vocabulary with(List<String> own) {
     var all = new HashSet<>(properties);
     all.addAll(own);
-    return new Vocabulary(names, assertions, all);
+    return new Vocabulary(names, assertions, all, aliases);
+  }
+
+  /// Returns a vocabulary with other names for its properties. Ignores an alias of anything else.
+  public Vocabulary withAliases(Map<String, String> others) {
+    var known = new HashMap<>(others);
+    known.values().retainAll(properties);
+    return new Vocabulary(names, assertions, properties, known).with(List.copyOf(known.keySet()));
   }
 
   static Property property(String name) {

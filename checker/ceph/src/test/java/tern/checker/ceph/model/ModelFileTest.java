@@ -13,10 +13,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tern.checker.ceph.codec.ConstantLines;
 import tern.checker.ceph.codec.ModelCodec;
+import tern.checker.ceph.model.Manifest.Protocol;
 import tern.tla.UserError;
 import tern.tla.config.Config;
 
@@ -123,7 +126,7 @@ final class ModelFileTest {
   @Test
   void otherBehavioursAreRefusedWithTheirLine() {
     assertEquals(
-        "own.cfg:2: the spec does not define Sped, did you mean Spec?",
+        "own.cfg:2: own.tla does not exist, and the spec does not define Sped, did you mean Spec?",
         refused("\n  SPECIFICATION Sped\n"));
     assertEquals(
         "own.cfg:1: SPECIFICATION Other differs from the behaviour that the kernel implements; use SPECIFICATION Spec",
@@ -149,9 +152,10 @@ final class ModelFileTest {
   void anUndefinedPropertyIsRefusedWithItsLine() {
     var spec = "SPECIFICATION Spec\nINVARIANTS\n  ";
     assertEquals(
-        "own.cfg:3: the spec does not define Smal, did you mean Small?", refused(spec + "Smal"));
+        "own.cfg:3: own.tla does not exist, and the spec does not define Smal, did you mean Small?",
+        refused(spec + "Smal"));
     for (var name : List.of("Hidden", "Gone", "Step")) {
-      assertTrue(refused(spec + name).startsWith("own.cfg:3: the spec does not define " + name));
+      assertTrue(refused(spec + name).contains("the spec does not define " + name));
     }
     assertEquals(
         "own.cfg:3: Below has parameters: name an operator without parameters",
@@ -174,6 +178,7 @@ final class ModelFileTest {
     var text = "SPECIFICATION Spec\nCONSTANT\nRepairs <- const_1\nINVARIANT inv_2";
     assertEquals("{\"A\"}", model(text).config().constant("Repairs").toString());
     assertEquals("Small", model(text).properties().names());
+    assertEquals(Map.of("inv_2", "Small"), model(text).properties().aliases());
     assertNull(model(text).properties().module());
     var own = model(text + "\ninv_3").properties();
     assertEquals("Small, inv_3", own.names());
@@ -189,6 +194,22 @@ final class ModelFileTest {
   private void module(String name, String body) throws IOException {
     Files.writeString(
         directory.resolve(name + ".tla"), "---- MODULE %s ----\n%s\n====\n".formatted(name, body));
+  }
+
+  @Test
+  void onlyTheConstantsOfTheModuleBesideTheFileAreKeptFromTheKernel() throws IOException {
+    module("own", "EXTENDS Liveness\nCONSTANT Limit\nDepth == 1");
+    var text = "SPECIFICATION Spec\nCONSTANTS Shape = \"one\"\n";
+    var own = model(text + "Limit = 1 Depth = 2");
+    assertEquals(model(text).model(Protocol.SEED), own.model(own.config().set("Limit=3")));
+    assertEquals(directory.resolve("own.tla"), own.properties().module());
+    assertEquals(
+        "Shape=\"one\"", ConstantLines.write(own.config().constants(), ModelCodec.DEFAULTS));
+    for (var name : List.of("Limt", "Small")) {
+      var other = model(text + name + " = 1");
+      var error = assertThrows(UserError.class, () -> other.model(Protocol.SEED));
+      assertTrue(error.toString().contains(":3: " + name + ": no such constant"), error::toString);
+    }
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -144,6 +145,14 @@ final class SituationTest {
     var situation =
         Situation.parse("SAFE fails and Safe holds", VOCABULARY.with(List.of("Safe", "SAFE")));
     assertTrue(situation.test().test(new PredicateInput(START, "Safe"::equals)));
+  }
+
+  @Test
+  void anAliasStandsForItsProperty() {
+    var names = VOCABULARY.withAliases(Map.of("Safe", "SingleWriterInv", "Step", "OwnerProp"));
+    assertTrue(Situation.parse("Safe holds", names).test().test(VIEW));
+    assertFalse(Situation.parse("Safe fails", names).test().test(VIEW));
+    assertThrows(Situation.BadSituation.class, () -> Situation.parse("Step fails", names));
   }
 
   @Test
