@@ -209,7 +209,10 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
   private Value evaluate(Value state) {
     countEvaluation();
     try {
-      return tlc.get().valueInPartial(named.name(), state);
+      var service = tlc.get();
+      var value = service.valueInPartial(named.name(), state);
+      service.doubts().others().forEach(it -> notes.accept("warning: " + it.text()));
+      return value;
     } catch (TlcException e) {
       var fault = e.fault();
       if (fault.kind() == Fault.Kind.SYSTEM) {

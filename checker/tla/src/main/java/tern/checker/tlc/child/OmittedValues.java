@@ -1,8 +1,15 @@
 package tern.checker.tlc.child;
 
+import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.wire.Placeholder;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDefNode;
+import tlc2.tool.ITool;
 import tlc2.value.IValue;
 import tlc2.value.impl.StringValue;
 import tlc2.value.impl.UserObj;
@@ -13,20 +20,65 @@ import tlc2.value.impl.Value;
 ///
 /// TLC may copy an omitted value. Any other use calls one of the methods here, if only to convert
 /// the value or to describe it in an error. The use is recorded, so it does not matter how TLC
-/// wraps or catches the exception.
+/// wraps or catches the exception. A Java override may instead test the value's class, as `IsABag`
+/// does. An operator that uses such an override therefore needs every omitted value.
 final class OmittedValues {
+  /// The modules whose overrides only copy an omitted value, or else fail on it.
+  private static final Set<String> SAFE_MODULES =
+      Set.of("Naturals", "Integers", "Sequences", "FiniteSets");
+
+  /// The overrides of the module `TLC` that do so.
+  private static final Set<String> SAFE_IN_TLC = Set.of(":>", "@@", "ToString");
+
+  private final boolean needsAll;
+
   /// The placeholder of the first omitted value that TLC has used.
   private @Nullable String used;
 
+  /// Begins a request.
+  ///
+  /// @param needsAll whether every omitted value counts as used
+  OmittedValues(boolean needsAll) {
+    this.needsAll = needsAll;
+  }
+
+  /// Whether an operator uses a Java override that may read an omitted value unnoticed.
+  static boolean needsAll(ITool tool, OpDefNode operator) {
+    var tree = new SpecTree(tool, List.of(operator.getBody()));
+    return tree.nodes()
+        .flatMap(node ->
+            switch (node) {
+              case OpApplNode call -> Stream.of(call.getOperator());
+              case OpArgNode argument -> Stream.of(argument.getOp());
+              default -> Stream.empty();
+            })
+        .anyMatch(it -> tree.isNative(it) && !(it instanceof OpDefNode used && isSafe(used)));
+  }
+
+  private static boolean isSafe(OpDefNode override) {
+    OpDefNode source = override.getSource();
+    String module = source.getLocation().source();
+    return SAFE_MODULES.contains(module)
+        || (module.equals("TLC") && SAFE_IN_TLC.contains(source.getName().toString()));
+  }
+
   /// Returns TLC's value for a string from the parent.
   Value receive(String text) {
-    return Placeholder.isPlaceholder(text)
-        ? new OmittedValue(new Use(text))
-        : ModelValues.receive(text);
+    if (!Placeholder.isPlaceholder(text)) {
+      return ModelValues.receive(text);
+    }
+    var use = new Use(text);
+    if (needsAll) {
+      use.record();
+    }
+    return new OmittedValue(use);
   }
 
   /// Returns the result of an evaluation, or the placeholder of an omitted value that it needs.
   IValue evaluate(Supplier<IValue> evaluation) {
+    if (used != null) {
+      return new StringValue(used);
+    }
     try {
       IValue result = evaluation.get();
       if (result instanceof OmittedValue omitted) {
