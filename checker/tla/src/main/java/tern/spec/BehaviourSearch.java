@@ -33,8 +33,7 @@ final class BehaviourSearch {
       var recorded = new ArrayList<WantedStep>();
       var layers = new ArrayList<Map<Node, Edge>>();
       for (var step : steps.subList(1, steps.size())) {
-        var edges =
-            reached.stream().flatMap(it -> it.edges(/* choices= */ true).stream()).toList();
+        var edges = reached.stream().flatMap(it -> it.edges(/* choices= */ true).stream()).toList();
         var layer = matchingEdges(step, edges);
         boolean stutters = step.call() == null && reached.stream().allMatch(step::reaches);
         if (!layer.isEmpty()) {

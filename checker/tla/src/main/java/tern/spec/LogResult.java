@@ -130,7 +130,8 @@ public final class LogResult {
                 spec.tlc().version());
     var notes = new ArrayList<String>();
     if (verdict == Verdict.ACCEPTED && !spec.invariants().isEmpty()) {
-      notes.add("invariants that hold: " + String.join(", ", spec.invariants()));
+      notes.add(
+          "invariants that hold in a matching behaviour: " + String.join(", ", spec.invariants()));
     }
     var properties = spec.properties();
     properties.forEach(it -> notes.add("not checked: PROPERTY " + it));

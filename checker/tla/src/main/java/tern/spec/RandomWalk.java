@@ -90,8 +90,7 @@ final class RandomWalk {
   }
 
   private boolean isRepeatable(ActionCall made, List<Edge> next) {
-    return enabledAtStart.contains(made)
-        && next.stream().anyMatch(it -> callOf(it).equals(made));
+    return enabledAtStart.contains(made) && next.stream().anyMatch(it -> callOf(it).equals(made));
   }
 
   /// Chooses an edge by its weight. The edges of an action share the action's weight.

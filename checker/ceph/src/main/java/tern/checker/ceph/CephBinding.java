@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
@@ -140,7 +141,8 @@ public record CephBinding(
   @Override
   public Predicate<Cluster> situation(String text) {
     try {
-      var vocabulary = Vocabulary.of(model).with(own.names());
+      var vocabulary =
+          Vocabulary.of(model).with(own.names()).withAliases(file.properties().aliases());
       return new CephGoal(this, Situation.parse(text, vocabulary), vocabulary.properties());
     } catch (Situation.BadSituation e) {
       throw new UserError(e.getMessage() + " (see tern find --help)", e);
@@ -150,7 +152,9 @@ public record CephBinding(
   @Override
   public CommandResult evaluate(StateGraph<Cluster, Event> graph, Limits limits, double seconds) {
     requireEvaluable(graph);
-    return new ExploreReport(this, graph, established(), own.names(), seconds);
+    own.watchIn(IntStream.range(0, graph.resumed()).mapToObj(graph::state));
+    var start = established().withVacuities(own.vacuities());
+    return new ExploreReport(this, graph, start, own.names(), seconds);
   }
 
   /// Throws a [UserError] if a search has found a state in which TLC cannot evaluate an invariant.
@@ -200,7 +204,7 @@ public record CephBinding(
     for (var name : goal.alwaysTrue()) {
       result = result.deciding(name, /* holds= */ true);
     }
-    return result;
+    return result.withVacuities(own.vacuities());
   }
 
   /// Returns the verdict of the safety properties on a behaviour that the kernel allows.

@@ -24,6 +24,7 @@ import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.Verdict;
 import tern.testing.Sharded;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Runs the commands on a model whose file adds invariants. The module has the name of one of the
 /// spec's modules, which it replaces.
@@ -38,6 +39,9 @@ final class OwnInvariantTest {
       FaultyInv == DOMAIN mds[1].imports = {} \\/ mds[1].imports["/a"].phase = "x"
       EndsProp == <>[](DOMAIN mds[0].exports = {})
       NoAckInv == \\A d \\in DOMAIN mds[1].imports : mds[1].imports[d].state # "ACKING"
+      TypoInv == \\A d \\in DOMAIN mds[0].exports : mds[0].exports[d].state = "WARN" => FALSE
+      FirstInv == mds[0].lastTid = 0 => DOMAIN mds[1].imports = {}
+      FieldInv == [mds[0] EXCEPT !.lastTd = 0].lastTid = mds[0].lastTid
       ====
       """;
 
@@ -227,6 +231,48 @@ final class OwnInvariantTest {
     assertContains(outcome.out(), result);
     assertContains(outcome.err(), "not checking PairedInv, OneExportInv: ", "AnnouncedToBystander");
     assertEquals(1, outcome.err().lines().count(), outcome.err());
+  }
+
+  @Test
+  void aTraceIsShownIfItsModuleHasASyntaxError() throws IOException {
+    Files.writeString(
+        directory.resolve("Guarantees.tla"), MODULE.replace("Limit == 1", "(* Limit"));
+    var outcome = tern(0, "replay TMP/t.ndjson");
+    assertContains(outcome.out(), "6 steps, all allowed", "Not checked: PairedInv, OneExportInv");
+    assertContains(
+        outcome.err(), "warning: not checking the file's properties: ", "Guarantees.tla");
+    assertEquals(1, outcome.err().lines().count(), outcome.err());
+    tern(2, "explore " + MODEL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "check, never arose",
+    "explore --max-states 20, was not seen",
+    "fuzz --events 2000 --random-seed 1, was not seen"
+  })
+  @Tag("exhaustive")
+  @Sharded(3)
+  void aConditionThatDoesNotAriseIsNamed(String command, String words) throws IOException {
+    checking("INVARIANTS TypoInv FirstInv FieldInv");
+    var outcome = tern(0, command + " " + MODEL);
+    assertContains(
+        outcome.out(),
+        "Warning: Guarantees.tla:9:45: TypoInv checks nothing here: the condition"
+            + " mds[0].exports[d].state = \"WARN\" %s.".formatted(words));
+    assertEquals(2, outcome.out().split("checks nothing here", -1).length, outcome.out());
+    assertContains(outcome.out() + outcome.err(), "EXCEPT");
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aResumedSearchKnowsTheConditionsThatAroseBeforeItsCheckpoint() throws IOException {
+    checking("INVARIANTS TypoInv FirstInv");
+    tern(0, "explore " + MODEL + " --max-states 10 --checkpoint TMP/c.ckpt");
+    var json = JsonMapper.shared().readTree(tern(0, "explore --resume TMP/c.ckpt --json").out());
+    var vacuous = json.required("established").required("vacuous");
+    assertEquals(List.of("TypoInv"), vacuous.findValuesAsString("invariant"));
+    assertTrue(vacuous.required(0).required("decided").asBoolean());
   }
 
   @Test

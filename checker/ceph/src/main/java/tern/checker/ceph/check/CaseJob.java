@@ -1,10 +1,16 @@
 package tern.checker.ceph.check;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import tern.checker.binding.report.Deadline;
+import tern.checker.binding.report.PropertyReport;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.own.InvariantEvaluator;
+import tern.checker.ceph.own.OwnInvariants;
+import tern.checker.ceph.verdict.Vacuity;
 import tern.checker.conform.Certificate;
 import tern.checker.conform.ConformProgress;
 import tern.checker.conform.Conformance;
@@ -36,7 +42,11 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
   private static final Outcome NOT_STARTED = new Outcome.Unfinished(0);
 
   /// The results of the spec and of the kernel for one case.
-  record Found(SpecResults spec, KernelResults kernel) {}
+  record Found(SpecResults spec, KernelResults kernel, List<Vacuity> vacuities) {
+    Found with(TlcResult other) {
+      return new Found(spec.with(other), kernel, vacuities);
+    }
+  }
 
   private record Compared(TlcResult tlc, Outcome outcome, GraphDigest digest) {}
 
@@ -50,15 +60,41 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
                 new Limits(Integer.MAX_VALUE, deadline.left()),
                 new ExplorationProgress());
     var counts = new Counts(graph.size(), graph.transitions(), graph.depth(), secondsSince(begin));
-    return new Found(
+    var ofSpec =
         use instanceof TlcUse.Never
             ? withoutComparison(graph, TlcOnlyResults.skipped(work))
-            : withTlc(graph, use, inputs),
+            : withTlc(graph, use, inputs);
+    return new Found(
+        ofSpec,
         new KernelResults(
             counts,
             graph.actionCounts(),
             PropertyResults.properties(graph),
-            PropertyResults.violations(graph)));
+            PropertyResults.violations(graph)),
+        vacuities(graph, ofSpec.tlcOnly()));
+  }
+
+  /// Finds the conditions that never arise in the file's invariants that TLC has found true.
+  private List<Vacuity> vacuities(StateGraph<Cluster, Event> graph, TlcOnlyResults results) {
+    var holding =
+        results.properties().stream()
+            .filter(PropertyReport::holds)
+            .map(PropertyReport::name)
+            .toList();
+    if (holding.isEmpty() || !graph.complete()) {
+      return List.of();
+    }
+    try (var tlc = new InvariantEvaluator(_ -> {})) {
+      var own = OwnInvariants.of(work.properties(), work.config(), tlc).only(holding);
+      own.watchIn(
+          IntStream.range(0, graph.size())
+              .takeWhile(_ -> !deadline.isOver())
+              .mapToObj(graph::state));
+      return deadline.isOver() ? List.of() : own.vacuities();
+    } catch (UserError e) { // the module needs the TLC of --tlc
+      spec.remarks().add("Tern cannot look for conditions that never arise: " + e.getMessage());
+      return List.of();
+    }
   }
 
   /// Finds out which properties an edit of the spec has broken. If TLC has rejected several
@@ -67,9 +103,7 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
   Found withViolationOfSpec(Found found) {
     var first = found.spec().tlc();
     if (first != null && first.verdict() instanceof Verdict.TemporalViolated(var names, _)) {
-      return names.size() == 1
-          ? found
-          : new Found(found.spec().with(spec.separate(names, first)), found.kernel());
+      return names.size() == 1 ? found : found.with(spec.separate(names, first));
     }
     if (!(found.spec().outcome() instanceof Outcome.Different)
         || (first != null && isSafetyViolation(first))) {
@@ -77,7 +111,7 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
     }
     progressLine.show(work, () -> "TLC is searching the spec for a violation");
     var second = spec.searchAlone(found.kernel());
-    return isSafetyViolation(second) ? new Found(found.spec().with(second), found.kernel()) : found;
+    return isSafetyViolation(second) ? found.with(second) : found;
   }
 
   private static boolean isSafetyViolation(TlcResult result) {
@@ -145,7 +179,7 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
         && compared.tlc().verdict() instanceof Verdict.Holds
         && tlcOnly.complete()
         && tlcOnly.violations().isEmpty()
-        && spec.warnings().isEmpty()) {
+        && spec.warningTexts().isEmpty()) {
       cache.accept(TlcCache.Entry.of(compared.tlc(), certificate.repeated(), compared.digest()));
     }
     return SpecResults.of(compared.tlc(), outcome, tlcOnly);

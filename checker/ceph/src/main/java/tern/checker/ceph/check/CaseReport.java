@@ -12,7 +12,6 @@ import tern.checker.ceph.fuzz.RepairCauses;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.verdict.Established;
 import tern.checker.conform.Mismatch;
-import tern.checker.tlc.TlcWarning;
 
 /// The result of checking one case.
 ///
@@ -28,7 +27,7 @@ import tern.checker.tlc.TlcWarning;
 /// @param mismatch the first difference between spec and kernel; null if they are equal or were not
 ///   compared
 /// @param tlcVersion the version of the TLC that produced the results; null if TLC was not used
-/// @param tlcWarnings the constructs of the spec on which that TLC has known bugs
+/// @param tlcWarnings the constructs of the spec on which that TLC has known bugs, and its warnings
 /// @param established the claims that this check supports
 public record CaseReport(
     Case work,
@@ -45,7 +44,7 @@ public record CaseReport(
     @Nullable Mismatch mismatch,
     CaseVerdict verdict,
     @Nullable String tlcVersion,
-    List<TlcWarning> tlcWarnings,
+    List<String> tlcWarnings,
     Established established) {
   public CaseReport {
     actions = Collections.unmodifiableSortedMap(new TreeMap<>(actions));

@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import tern.checker.binding.report.Deadline;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;
-import tern.checker.tlc.TlcWarning;
 import tern.tla.support.StatusLine;
 
 /// Checks several `Case`s in parallel. Each processor core runs one case at a time.
@@ -21,7 +20,7 @@ public record Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, Stat
   /// The results of a finished case.
   ///
   /// @param number the index of the case, from 0
-  private record Done(int number, CaseJob.Found found, List<TlcWarning> warnings) {}
+  private record Done(int number, CaseJob.Found found, List<String> warnings) {}
 
   /// Checks all cases and returns their reports in the same order.
   ///
@@ -73,7 +72,7 @@ public record Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, Stat
         try {
           var job = new CaseJob(work, spec, threads(left.get()), deadline, progressLine);
           var found = job.withViolationOfSpec(job.run(use, inputs));
-          return new Done(number, found, spec.warnings());
+          return new Done(number, found, spec.warningTexts());
         } finally {
           left.decrementAndGet();
         }

@@ -75,6 +75,7 @@ public final class ConformReport implements CommandResult {
     var assertions = kernel.properties().stream().filter(it -> it.name().equals(NO_ASSERTION));
     this.established =
         work.established()
+            .withVacuities(found.vacuities())
             .on(found.spec().sides(work))
             .deciding(assertions.toList())
             .deciding(named);

@@ -16,11 +16,11 @@ import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.verdict.Established;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.ceph.verdict.Sides;
+import tern.checker.ceph.verdict.Vacuity;
 import tern.checker.conform.Outcome;
 import tern.checker.engine.Text;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TlcResult;
-import tern.checker.tlc.TlcWarning;
 import tern.checker.tlc.Verdict;
 
 /// Builds the [CaseReport] of a case: combines the results of the spec and the kernel, and compares
@@ -31,6 +31,7 @@ final class ManifestCheck {
   private final @Nullable TlcResult tlc;
   private final KernelResults kernel;
   private final TlcOnlyResults tlcOnly;
+  private final List<Vacuity> vacuities;
 
   /// The violations that the kernel or TLC has found.
   private final List<Counterexample> violations;
@@ -46,12 +47,13 @@ final class ManifestCheck {
     this.spec = found.spec();
     this.tlc = spec.tlc();
     this.kernel = found.kernel();
+    this.vacuities = found.vacuities();
     this.tlcOnly = spec.tlcOnly();
     this.violations = new ArrayList<>(kernel.violations());
   }
 
   static CaseReport check(
-      Case work, CaseJob.Found found, String tlcVersion, List<TlcWarning> warnings) {
+      Case work, CaseJob.Found found, String tlcVersion, List<String> warnings) {
     var check = new ManifestCheck(work, found);
     check.compareResults();
     return check.report(tlcVersion, warnings);
@@ -72,7 +74,7 @@ final class ManifestCheck {
     }
   }
 
-  private CaseReport report(String tlcVersion, List<TlcWarning> warnings) {
+  private CaseReport report(String tlcVersion, List<String> warnings) {
     var specCounts = tlc == null ? null : specCounts(tlc);
     boolean equal = spec.outcome() instanceof Outcome.Equal;
     var mismatch = spec.outcome() instanceof Outcome.Different(var first, _) ? first : null;
@@ -100,7 +102,7 @@ final class ManifestCheck {
 
   private Established established() {
     var sides = specDissents ? Sides.DIFFERENT : spec.sides(work);
-    var established = work.established().on(sides).searched(properties());
+    var established = work.established().on(sides).searched(properties()).withVacuities(vacuities);
     for (var property : kernel.properties()) {
       var name = property.name();
       if (property.kind().equals(PropertyReport.STEP)

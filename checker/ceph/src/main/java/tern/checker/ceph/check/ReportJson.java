@@ -34,7 +34,7 @@ public final class ReportJson {
     if (report.tlcVersion() != null) {
       json.put("tlcVersion", report.tlcVersion());
       var warnings = json.putArray("tlcWarnings");
-      report.tlcWarnings().forEach(warning -> warnings.add(warning.toString()));
+      report.tlcWarnings().forEach(warnings::add);
     }
     return report.established().addTo(json).toString();
   }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.ceph.model.Manifest;
@@ -23,6 +24,7 @@ import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.TlcWarning;
 import tern.checker.tlc.Verdict;
+import tern.checker.tlc.wire.Doubt;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.invariant.Property.Kind;
@@ -31,13 +33,16 @@ import tern.tla.config.Config.Behaviours.Specification;
 
 /// Runs TLC on the spec for one case. TLC counts the states, streams its graph to a listener, and
 /// checks the properties that are expected to hold.
+///
+/// @param remarks the warnings so far that do not concern a known bug of TLC
 record SpecJob(
     Case work,
     TlcPool tlc,
     Deadline deadline,
     RootModule root,
     Config config,
-    Set<TlcWarning> warned) {
+    Set<TlcWarning> warned,
+    Set<String> remarks) {
   /// The specification with fairness, against which temporal properties are checked.
   static final Specification FAIR = new Specification("FairSpec");
 
@@ -53,13 +58,14 @@ record SpecJob(
   /// Creates a job that checks the properties that are expected to hold.
   static SpecJob checking(Case work, TlcPool tlc, Deadline deadline) {
     var root = RootModule.of(work.spec(), work.properties().module(), work.config().definitions());
-    return new SpecJob(work, tlc, deadline, root, checked(work), new LinkedHashSet<>());
+    return new SpecJob(
+        work, tlc, deadline, root, checked(work), new LinkedHashSet<>(), new LinkedHashSet<>());
   }
 
   /// Returns a copy of this job that checks no properties.
   SpecJob withoutProperties() {
     return new SpecJob(
-        work, tlc, deadline, root, work.config().checking(List.of(), List.of()), warned);
+        work, tlc, deadline, root, work.config().checking(List.of(), List.of()), warned, remarks);
   }
 
   /// Returns the inputs of the TLC runs that this case needs, assuming that no property is
@@ -135,12 +141,20 @@ record SpecJob(
     return List.copyOf(warned);
   }
 
+  /// Returns the [#warnings] and the `remarks`, as text.
+  List<String> warningTexts() {
+    return Stream.concat(warned.stream().map(TlcWarning::toString), remarks.stream()).toList();
+  }
+
   private TlcResult await(TlcRun started) {
     try (var run = started) {
       var watch = deadline.watch(run::cancel);
       var result = run.await();
       watch.interrupt();
       warned.addAll(result.warnings());
+      run.doubts().others().stream()
+          .filter(it -> it.kind() == Doubt.Kind.TLC_WARNING)
+          .forEach(it -> remarks.add(it.text()));
       return result;
     }
   }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import tern.checker.binding.userclass.Examples;
@@ -73,6 +74,11 @@ public record ModelFile(
   ///
   /// @param spec the directory of the spec
   public static ModelFile read(Path path, Path spec) {
+    return read(path, spec, ModelNames::properties);
+  }
+
+  private static ModelFile read(
+      Path path, Path spec, BiFunction<ModelNames, ConfigFile, SpecProperties> resolver) {
     String text = ModelText.read(path);
     String file = String.valueOf(path.getFileName());
     String name = isConfig(file) ? file.substring(0, file.length() - SUFFIX.length()) : file;
@@ -80,7 +86,7 @@ public record ModelFile(
     ModelNames names = new ModelNames(spec, path.resolveSibling(name + ".tla"), place);
     ConfigFile entries = new ConfigFile(place, text);
     Config config = ConfigSubset.of(entries, operator -> names.value(operator, entries));
-    SpecProperties properties = names.properties(entries);
+    SpecProperties properties = resolver.apply(names, entries);
     Config constantsOnly =
         config
             .over(SpecProperties.NONE.behaviours())
@@ -217,13 +223,24 @@ public record ModelFile(
 
   /// Reads the model that `name` denotes: a model in `directory`, or a file path.
   public static ModelFile find(Path directory, String name) {
+    return find(directory, name, ModelNames::properties);
+  }
+
+  /// Like [#find(Path, String)], but does not look for the definitions of the file's properties.
+  public static ModelFile findUnresolved(Path directory, String name) {
+    return find(directory, name, ModelNames::unresolved);
+  }
+
+  private static ModelFile find(
+      Path directory, String name, BiFunction<ModelNames, ConfigFile, SpecProperties> resolver) {
     if (name.endsWith(".tla")) {
       throw new UserError(
           name + " is a TLA+ spec, which this command does not accept; use tern explore");
     }
     return read(
         locate(directory, name).orElseThrow(() -> noSuchModel(directory, name)),
-        specDirectory(directory));
+        specDirectory(directory),
+        resolver);
   }
 
   /// Finds the file for `name`, which is a file path or the name of a model in `directory`. If it

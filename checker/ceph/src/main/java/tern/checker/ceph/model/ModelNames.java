@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.model.SpecProperties.Named;
@@ -148,6 +150,25 @@ final class ModelNames {
             || all.stream().anyMatch(it -> specModules().operator(it.name()) == null);
     return new SpecProperties(
         behaviours, all, ofKernel, aliases, constants, needsCompanion ? companion.file() : null);
+  }
+
+  /// Returns the properties that a file names and the kernel lacks, without their definitions.
+  SpecProperties unresolved(ConfigFile file) {
+    var invariants = file.after("INVARIANT", "INVARIANTS");
+    var all =
+        Stream.concat(invariants.stream(), file.after("PROPERTY", "PROPERTIES").stream())
+            .filter(it -> !KERNEL_PROPERTIES.contains(it.text()))
+            .map(it ->
+                new Named(
+                    it.text(), invariants.contains(it), place.apply(it.line()), /* formula= */ ""));
+    var constants = ownConstants(file).stream().map(it -> it.name().text()).toList();
+    return new SpecProperties(
+        SpecProperties.NONE.behaviours(),
+        all.toList(),
+        List.of(),
+        Map.of(),
+        constants,
+        /* module= */ null);
   }
 
   private Named property(ConfigToken token, boolean invariant) {

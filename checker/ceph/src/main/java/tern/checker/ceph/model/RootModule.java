@@ -66,7 +66,7 @@ public record RootModule(Path file, List<Path> library) {
 
   /// Returns the names of the modules that every model loads. The set ignores case, as some file
   /// systems do.
-  private static Set<String> loaded(Path spec) {
+  static Set<String> loaded(Path spec) {
     var names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     names.add(SpecModules.ROOT);
     names.addAll(SpecModules.in(spec).parsed().importedModules());

@@ -1,10 +1,13 @@
 package tern.checker.ceph.model;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tern.tla.config.Config;
@@ -66,6 +69,20 @@ public record SpecProperties(
   public Map<String, String> invariantModules() {
     var name = module == null ? SpecModules.ROOT : SpecModules.name(module);
     return invariants().stream().collect(Collectors.toMap(Named::name, _ -> name));
+  }
+
+  /// Returns the names of `module`, and of the user's other modules that it imports.
+  ///
+  /// @param spec the directory of the spec
+  public Set<String> ownModules(Path spec) {
+    if (module == null) {
+      return Set.of();
+    }
+    var names = new TreeSet<>(SpecModules.of(module, List.of(spec)).parsed().importedModules());
+    names.add(SpecModules.name(module));
+    names.removeIf(it -> !Files.exists(module.resolveSibling(it + ".tla")));
+    names.removeAll(RootModule.loaded(spec));
+    return names;
   }
 
   public List<Named> invariants() {

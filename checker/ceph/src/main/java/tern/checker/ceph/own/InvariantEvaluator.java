@@ -77,7 +77,8 @@ public final class InvariantEvaluator implements AutoCloseable {
     }
   }
 
-  synchronized void noteOnce(String line) {
+  /// Prints a line, unless it has been printed before.
+  public synchronized void noteOnce(String line) {
     if (printed.add(line)) {
       notes.accept(line);
     }

@@ -1,6 +1,7 @@
 package tern.checker.ceph.own;
 
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -51,6 +52,7 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
       " line \\d+, col \\d+ to line .* of module \\w+ ?$";
 
   private final Named named;
+  private final ConditionWatch conditions;
   private final Supplier<SpecService> tlc;
   private final Consumer<String> notes;
   private final Tuning tuning;
@@ -81,8 +83,17 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
     static final Tuning DEFAULT = new Tuning(128L << 20, 5_000);
   }
 
-  OwnInvariant(Named named, Supplier<SpecService> tlc, Consumer<String> notes, Tuning tuning) {
+  /// Creates an invariant that TLC has not evaluated.
+  ///
+  /// @param modules the user's modules, whose conditions are watched
+  OwnInvariant(
+      Named named,
+      Set<String> modules,
+      Supplier<SpecService> tlc,
+      Consumer<String> notes,
+      Tuning tuning) {
     this.named = named;
+    this.conditions = new ConditionWatch(named.name(), modules);
     this.tlc = tlc;
     this.notes = notes;
     this.tuning = tuning;
@@ -90,6 +101,10 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
 
   Named named() {
     return named;
+  }
+
+  ConditionWatch conditions() {
+    return conditions;
   }
 
   @Override
@@ -210,7 +225,7 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
     countEvaluation();
     try {
       var service = tlc.get();
-      var value = service.valueInPartial(named.name(), state);
+      var value = conditions.evaluate(service, state);
       service.doubts().others().forEach(it -> notes.accept("warning: " + it.text()));
       return value;
     } catch (TlcException e) {

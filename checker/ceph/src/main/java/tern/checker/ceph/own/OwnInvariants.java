@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tern.checker.binding.Installation;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.model.SpecProperties;
 import tern.checker.ceph.model.SpecProperties.Named;
+import tern.checker.ceph.verdict.Vacuity;
 import tern.checker.engine.Question;
 import tern.checker.engine.Text;
 import tern.checker.explore.Member;
@@ -38,12 +41,14 @@ public final class OwnInvariants {
 
   /// Returns the invariants among a model's properties, without starting TLC.
   public static OwnInvariants of(SpecProperties properties, Config config, InvariantEvaluator tlc) {
+    var modules = properties.ownModules(Installation.spec());
     Function<Config, List<OwnInvariant>> factory =
         constants ->
             properties.invariants().stream()
                 .map(it ->
                     new OwnInvariant(
                         it,
+                        modules,
                         () -> tlc.service(properties, constants),
                         tlc::noteOnce,
                         OwnInvariant.Tuning.DEFAULT))
@@ -56,6 +61,12 @@ public final class OwnInvariants {
     return new OwnInvariants(factory, factory.apply(changed));
   }
 
+  /// Returns those of the invariants that have one of these names.
+  public OwnInvariants only(List<String> names) {
+    return new OwnInvariants(
+        factory, all.stream().filter(it -> names.contains(it.named().name())).toList());
+  }
+
   public List<String> names() {
     return all.stream().map(it -> it.named().name()).toList();
   }
@@ -65,6 +76,28 @@ public final class OwnInvariants {
     return all.stream()
         .map(
             it -> Question.<Cluster, Member>ofState(it.named().name(), Question.Kind.INVARIANT, it))
+        .toList();
+  }
+
+  /// Evaluates each invariant in these states, but only until all its conditions have arisen.
+  public void watchIn(Stream<Cluster> states) {
+    Predicate<OwnInvariant> isOpen = it -> it.conditions().isOpen();
+    var remaining = states.iterator();
+    while (all.stream().anyMatch(isOpen) && remaining.hasNext()) {
+      var state = remaining.next();
+      all.stream()
+          .filter(isOpen)
+          .forEach(it -> {
+            var _ = it.test(state);
+          });
+    }
+  }
+
+  /// Returns the conditions that have not arisen in any state that has been tested.
+  public List<Vacuity> vacuities() {
+    return all.stream()
+        .flatMap(
+            it -> it.conditions().missing().stream().map(c -> new Vacuity(it.named().name(), c)))
         .toList();
   }
 
@@ -96,8 +129,8 @@ public final class OwnInvariants {
     };
   }
 
-  /// Throws a [UserError] if TLC cannot evaluate an invariant in some state of a
-  /// behaviour. The message has the steps to the first such state.
+  /// Throws a [UserError] if TLC cannot evaluate an invariant in some state of a behaviour. The
+  /// message has the steps to the first such state.
   public void requireEvaluable(ValuePath behaviour) {
     if (all.isEmpty()) {
       return;

@@ -34,6 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param byName every property that the model has
 /// @param listed the properties that the model's file names, apart from the kernel's safety
 ///   properties
+/// @param vacuities the conditions of the file's invariants that did not arise
 public record Established(
     TraceHeader head,
     EnabledRepairs protocol,
@@ -41,7 +42,8 @@ public record Established(
     boolean isSelectable,
     Sides sides,
     LinkedHashMap<String, PropertyStatus> byName,
-    List<String> listed) {
+    List<String> listed,
+    List<Vacuity> vacuities) {
   /// The invariant that no assertion fails.
   public static final String NO_ASSERTION = "NoAssertionInv";
 
@@ -81,23 +83,39 @@ public record Established(
         /* isSelectable= */ true,
         Sides.KERNEL,
         byName,
-        own.all().stream().map(SpecProperties.Named::name).toList());
+        own.all().stream().map(SpecProperties.Named::name).toList(),
+        List.of());
   }
 
   public Established on(Sides examined) {
-    return new Established(head, protocol, bounds, isSelectable, examined, byName, listed);
+    return new Established(
+        head, protocol, bounds, isSelectable, examined, byName, listed, vacuities);
+  }
+
+  public Established withVacuities(List<Vacuity> found) {
+    return new Established(head, protocol, bounds, isSelectable, sides, byName, listed, found);
+  }
+
+  /// Returns the vacuities of the invariants that were true wherever the run has looked.
+  Stream<Vacuity> vacuitiesOfTrueInvariants() {
+    return vacuities.stream()
+        .filter(it -> isDecided(it) || status(it.invariant()) == Status.SAMPLED);
+  }
+
+  boolean isDecided(Vacuity vacuity) {
+    return status(vacuity.invariant()).isTrue();
   }
 
   /// Returns a copy with other bounds, which are null if the run has drawn many models.
   public Established within(@Nullable Bounds other) {
     boolean isSame = isSelectable && Objects.equals(bounds, other);
-    return new Established(head, protocol, other, isSame, sides, byName, listed);
+    return new Established(head, protocol, other, isSame, sides, byName, listed, vacuities);
   }
 
   /// Returns a copy in which the property `name`, if the model has it, has another status.
   public Established with(String name, Status status, String note) {
     var changed = byName.computeIfPresent(name, (_, it) -> it.with(status, note))._2;
-    return new Established(head, protocol, bounds, isSelectable, sides, changed, listed);
+    return new Established(head, protocol, bounds, isSelectable, sides, changed, listed, vacuities);
   }
 
   /// Returns a copy in which a property is decided. A true one is exempted if the bounds allow a
@@ -248,6 +266,8 @@ public record Established(
         notes.put(it.name(), it.note());
       }
     }
+    var vacuous = json.putArray("vacuous");
+    vacuitiesOfTrueInvariants().forEach(it -> it.addTo(vacuous.addObject(), isDecided(it)));
     return result;
   }
 }

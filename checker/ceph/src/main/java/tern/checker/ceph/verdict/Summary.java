@@ -16,6 +16,7 @@ import tern.checker.binding.Installation;
 import tern.checker.ceph.verdict.PropertyStatus.Origin;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.kernel.invariant.Guarantee;
@@ -43,6 +44,7 @@ public final class Summary {
   /// Returns the lines that end the report of a command that checks properties in the kernel.
   public static List<String> of(List<Established> runs, int width) {
     var summary = new Summary(runs, width);
+    summary.addVacuities();
     summary.addBounds();
     summary.addSampled();
     summary.addAborts();
@@ -58,6 +60,7 @@ public final class Summary {
         .properties(Status.HOLDS)
         .filter(PropertyStatus::isOwn)
         .forEach(it -> summary.add(it.name() + " holds in every state."));
+    summary.addVacuities();
     summary.addBounds();
     summary.addAborts();
     if (summary.skipsSpec()) {
@@ -92,6 +95,7 @@ public final class Summary {
     GuaranteeText.comparison(runs).forEach(summary::add);
     summary.addBounds();
     summary.byProtocol().forEach(group -> GuaranteeText.of(group).forEach(summary::add));
+    summary.addVacuities();
     if (detail == Detail.FULL) {
       summary.addExemptions(it -> it.status(Guarantee.NO_HANG).isTrue());
     }
@@ -111,6 +115,22 @@ public final class Summary {
     var groups =
         runs.stream().collect(groupingBy(Established::protocol, LinkedHashMap::new, toList()));
     return List.copyOf(groups.values());
+  }
+
+  /// Warns of each condition that did not arise, and names the runs unless it concerns them all.
+  private void addVacuities() {
+    var runsByText = new LinkedHashMap<String, List<String>>();
+    for (var run : runs) {
+      run.vacuitiesOfTrueInvariants()
+          .forEach(it ->
+              runsByText
+                  .computeIfAbsent(it.sentence(run.isDecided(it)), _ -> new ArrayList<>())
+                  .add(run.head().model() + " " + run.protocol().word()));
+    }
+    runsByText.forEach((text, names) -> {
+      var where = names.size() < runs.size() ? " (" + String.join(", ", names) + ")" : "";
+      add(Warning.of(text + where).sentence());
+    });
   }
 
   private void addBounds() {

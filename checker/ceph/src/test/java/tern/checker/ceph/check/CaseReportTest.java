@@ -121,7 +121,7 @@ class CaseReportTest {
         new Mismatch.Truth(List.of(EXPORT), Value.tuple(), "AuditInv", true, false),
         CaseVerdict.DIFFERENT,
         "2.18",
-        List.of(new TlcWarning("Own", 9, "EXCEPT", 1145)),
+        List.of(new TlcWarning("Own", 9, "EXCEPT", 1145).toString()),
         established("sound", Sides.DIFFERENT).deciding("NoAssertionInv", true));
   }
 

@@ -78,7 +78,8 @@ class ManifestCheckTest {
 
   private static CaseReport check(Case work, @Nullable TlcResult tlc, Kernel kernel) {
     var spec = SpecResults.of(tlc, kernel.outcome(), TlcOnlyResults.NONE);
-    return ManifestCheck.check(work, new CaseJob.Found(spec, kernel.findings()), "2.18", List.of());
+    return ManifestCheck.check(
+        work, new CaseJob.Found(spec, kernel.findings(), List.of()), "2.18", List.of());
   }
 
   private static Kernel kernel(List<Counterexample> violations, Outcome outcome) {

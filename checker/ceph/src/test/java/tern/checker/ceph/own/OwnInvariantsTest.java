@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -23,6 +24,7 @@ import tern.checker.binding.Installation;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
+import tern.checker.ceph.verdict.Vacuity;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.tlc.SpecService;
@@ -40,6 +42,22 @@ import tern.testing.TestSeed;
 @Tag("exhaustive")
 final class OwnInvariantsTest {
   private static final int GENERATED_PER_MODEL = 50;
+
+  /// The ways in which a condition `$P` can guard a formula `$Q`.
+  private static final List<String> GUARDS =
+      List.of(
+          "$P => $Q",
+          "~$P \\/ $Q",
+          "~($P /\\ ~$Q)",
+          "IF $P THEN $Q ELSE TRUE",
+          "IF ~$P THEN TRUE ELSE $Q",
+          "CASE $P -> $Q [] OTHER -> TRUE",
+          "\\A r \\in Ranks, x \\in {y \\in {1} : $P} : $Q",
+          "~\\E x \\in {y \\in {1} : $P} : ~$Q",
+          "{y \\in {0} : $P} \\subseteq DOMAIN mds",
+          "$Q /\\ \\E r \\in Ranks : $Q => ($P => $Q)",
+          "LET If(a, b) == a => b IN If($Q, If($P, $Q))",
+          "LET All(F(_)) == \\A r \\in Ranks : F(r) IN All(LAMBDA r : $P => $Q)");
 
   @TempDir private Path directory = Path.of("");
 
@@ -101,6 +119,42 @@ final class OwnInvariantsTest {
     }
   }
 
+  /// The reference is TLC's value of the condition alone, in each whole state.
+  @ParameterizedTest
+  @ValueSource(strings = {"client-back", "restarts-twice"})
+  @Sharded(2)
+  void aGeneratedConditionIsReportedIfAndOnlyIfItIsNeverTrue(String name) throws IOException {
+    var model = ModelFile.find(Installation.models(), name).model(Protocol.SEED);
+    var codec = ClusterCodec.remembering();
+    var whole = states(OwnModel.explore(model, List.of())).stream().map(codec::encode).toList();
+    var random = new SplittableRandom(TestSeed.VALUE + name.hashCode());
+    var generator = new RandomInvariants(random, whole);
+    var formulas = new LinkedHashMap<String, String>();
+    for (int i = 0; i < GENERATED_PER_MODEL; i++) {
+      formulas.put("P" + i, (i % 2 == 0 ? "" : "~") + generator.next());
+      var form = GUARDS.get(random.nextInt(GUARDS.size()));
+      formulas.put("Inv" + i, form.replace("$P", "P" + i).replace("$Q", "(0 \\in DOMAIN mds)"));
+    }
+    try (var own = new OwnModel(name, formulas, directory)) {
+      var guarded = formulas.keySet().stream().filter(it -> it.startsWith("Inv")).toList();
+      var invariants = own.invariants().only(guarded);
+      var verdicts = own.explore(invariants.questions()).verdicts();
+      var reported = invariants.vacuities().stream().map(Vacuity::invariant).toList();
+      var answers = new HashSet<Boolean>();
+      for (int i = 0; i < guarded.size(); i++) {
+        if (verdicts.get(i).holds()) { // otherwise TLC cannot evaluate the condition
+          boolean arises = uncached(own.tlc(), "P" + i, whole).contains(true);
+          assertEquals(
+              arises ? 0 : 1,
+              Collections.frequency(reported, "Inv" + i),
+              formulas.get("Inv" + i) + " with " + formulas.get("P" + i));
+          answers.add(arises);
+        }
+      }
+      assertEquals(Set.of(false, true), answers);
+    }
+  }
+
   /// Returns TLC's verdict on each state, which is false where TLC cannot evaluate the invariant.
   private static List<Boolean> uncached(SpecService tlc, String invariant, List<Value> states) {
     try {
@@ -123,7 +177,7 @@ final class OwnInvariantsTest {
       var named = own.file.properties().invariants();
       var limits = new OwnInvariant.Tuning(/* maxBytes= */ 100_000, /* window= */ 100);
       var slow = new ArrayList<String>();
-      var whole = new OwnInvariant(named.getFirst(), own::tlc, slow::add, limits);
+      var whole = new OwnInvariant(named.getFirst(), Set.of(), own::tlc, slow::add, limits);
       var graph = own.explore(List.of(Question.ofState("Whole", Question.Kind.INVARIANT, whole)));
       var codec = ClusterCodec.remembering();
       var states = states(graph);
@@ -139,6 +193,7 @@ final class OwnInvariantsTest {
       var narrow =
           new OwnInvariant(
               named.getLast(),
+              Set.of(),
               () -> {
                 evaluations.incrementAndGet();
                 return own.tlc();

@@ -44,7 +44,8 @@ final class Novelty {
 
   /// Notes a state at rest, and returns whether it is the first to have one of its facts.
   boolean addRest(Model model, Facts state) {
-    return addAll(seenAtRest.computeIfAbsent(new Protocol(model), _ -> new BitSet()), state.numbers());
+    return addAll(
+        seenAtRest.computeIfAbsent(new Protocol(model), _ -> new BitSet()), state.numbers());
   }
 
   /// Returns the facts about those parts of a state's variables that another state does not share.

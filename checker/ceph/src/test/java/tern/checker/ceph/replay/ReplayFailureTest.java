@@ -108,7 +108,10 @@ final class ReplayFailureTest {
     var walk = new LazyWalk(model, Cluster.initial(model), new SplittableRandom(0));
     earlier.forEach(walk::take);
     return new NewStep(
-        path.with(earlier, Kind.STRICT), walk.state(), path.steps().get(index), /* inspected= */ false);
+        path.with(earlier, Kind.STRICT),
+        walk.state(),
+        path.steps().get(index),
+        /* inspected= */ false);
   }
 
   @Test

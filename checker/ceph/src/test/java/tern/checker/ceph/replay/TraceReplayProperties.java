@@ -23,7 +23,8 @@ import tern.testing.TestSeed;
 
 /// Replays TLC's traces on the kernel. TLC computes every state from the spec, and the kernel must
 /// reach the same one. At the end of a path, both must also have the same successors, and agree on
-/// every property. [Replay] shrinks a path that fails. Run these tests alone with `mvn -Preplay -Dquick test`.
+/// every property. [Replay] shrinks a path that fails. Run these tests alone with `mvn -Preplay
+/// -Dquick test`.
 @Tag("larger-when-exhaustive")
 @AddLifecycleHook(value = Replay.class, propagateTo = ALL_DESCENDANTS)
 class TraceReplayProperties {

@@ -27,7 +27,8 @@ final class Walker {
   Walks next(Random seeds) {
     while (true) {
       var random = new SplittableRandom(seeds.nextLong());
-      var start = random.nextInt(3) == 0 ? ReplayPath.ofRandomModel(random.nextLong()) : cut(random);
+      var start =
+          random.nextInt(3) == 0 ? ReplayPath.ofRandomModel(random.nextLong()) : cut(random);
       var walks = new Try(start, random);
       if (walks.takeAll()) {
         return new Walks(walks.newSteps);
@@ -75,7 +76,8 @@ final class Walker {
           walk(new LazyWalk(model, prefix.state(), random.split()), facts);
         } while (left > 0 && left < Walks.STEPS);
       } catch (RuntimeException e) {
-        SideBySide.replay(start.with(events.asJava(), Kind.LENIENT)); // meets it again, as a mismatch
+        SideBySide.replay(
+            start.with(events.asJava(), Kind.LENIENT)); // meets it again, as a mismatch
         throw e;
       }
       if (!newSteps.isEmpty()) {

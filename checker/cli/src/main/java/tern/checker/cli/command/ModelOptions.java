@@ -68,6 +68,7 @@ public final class ModelOptions {
 
   private final InvariantEvaluator evaluator = new InvariantEvaluator(it -> note(Plain.of(it)));
   private boolean skipsOwnInvariants;
+  private boolean toleratesFaultyModule;
 
   /// Returns the model with the given name or file path, with only `set` applied.
   public static CephBinding with(String name, SortedMap<String, String> set) {
@@ -110,6 +111,25 @@ public final class ModelOptions {
     skipsOwnInvariants = true;
   }
 
+  /// Makes an error in the properties of a model's file a warning, after which they are left out.
+  public void tolerateFaultyModule() {
+    toleratesFaultyModule = true;
+  }
+
+  private ModelFile readModel(String name) {
+    try {
+      return ModelFile.find(Installation.models(), name);
+    } catch (UserError e) {
+      if (!toleratesFaultyModule) {
+        throw e;
+      }
+      var file = ModelFile.findUnresolved(Installation.models(), name);
+      evaluator.noteOnce(OwnInvariants.notChecking(List.of("the file's properties"), e));
+      skipOwnInvariants();
+      return file;
+    }
+  }
+
   /// Ends TLC, if a model's invariants have started it.
   void close() {
     evaluator.close();
@@ -120,7 +140,7 @@ public final class ModelOptions {
     refuseClassOrExample(name);
     FilesInUse.reading(
         Installation.models().resolve("manifest.json")); // read later for the expected results
-    var file = ModelFile.find(Installation.models(), name);
+    var file = readModel(name);
     var variant = protocol == null ? recordedProtocol(header) : protocol;
     var changes = set.over(header.set());
     var allRepairs = new TreeSet<>(header.repairs());

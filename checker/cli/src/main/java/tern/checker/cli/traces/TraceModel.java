@@ -31,6 +31,7 @@ record TraceModel(ModelOptions options) {
   /// Returns the model `name`, configured for replaying `trace`. The settings come from the trace's
   /// header, and the command-line options override them.
   CephBinding asRecorded(String name, Trace trace) {
+    options.tolerateFaultyModule();
     boolean fromHeader = name.equals(trace.head().model()) && !options.isGiven("--model");
     var model = fromHeader ? options.resolve(name, Path.of(trace.file())) : name;
     boolean missing = fromHeader && !ModelFile.isThere(Installation.models(), model);
@@ -57,7 +58,7 @@ record TraceModel(ModelOptions options) {
   CephBinding bestFitting(String name, Trace trace) {
     var chosen = asRecorded(name, trace);
     var violable = new HashSet<>(TraceEnding.properties());
-    violable.addAll(chosen.own().names());
+    violable.addAll(chosen.file().properties().invariantNames());
     HeaderValidation.requireNames(trace, chosen.model(), violable);
     if (options.isGiven("--protocol")
         || ModelOptions.recordedProtocol(trace.head()) != Protocol.SOUND) {

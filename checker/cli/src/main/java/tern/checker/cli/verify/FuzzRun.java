@@ -241,7 +241,8 @@ final class FuzzRun {
                   new Bounds(
                       ceph.model(), task.faults(), task.faults().isEmpty() ? 0 : task.maxFaults()))
               .sampled(_ -> task.seeksViolations(), where)
-              .sampledOwn(task.seeksViolations() ? ceph.own().names() : List.of(), where));
+              .sampledOwn(task.seeksViolations() ? ceph.own().names() : List.of(), where)
+              .withVacuities(ceph.own().vacuities()));
     }
     var fields = FuzzReport.fields();
     task.faults().stream().map(Fault::toString).forEach(fields.putArray("network")::add);

@@ -16,6 +16,7 @@ import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.Subst;
 import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
+import tla2sany.st.Location;
 import tla2sany.st.TreeNode;
 import tlc2.tool.ITool;
 import tlc2.tool.ToolGlobals;
@@ -116,13 +117,29 @@ final class Formulas {
 
   /// Returns an expression as it is written, with a space between any two tokens.
   static String text(SemanticNode expression) {
-    return tokens(expression.getTreeNode()).collect(joining(" "));
+    return tokens(expression.getTreeNode()).map(TreeNode::getImage).collect(joining(" "));
   }
 
-  private static Stream<String> tokens(TreeNode node) {
+  /// Returns an expression as it is written, on one line and without comments.
+  static String source(SemanticNode expression) {
+    var text = new StringBuilder();
+    Location previous = null;
+    for (TreeNode token : tokens(expression.getTreeNode()).toList()) {
+      Location at = token.getLocation();
+      boolean isApart =
+          previous != null
+              && (at.beginLine() > previous.endLine()
+                  || at.beginColumn() > previous.endColumn() + 1);
+      text.append(isApart ? " " : "").append(token.getImage());
+      previous = at;
+    }
+    return text.toString();
+  }
+
+  private static Stream<TreeNode> tokens(TreeNode node) {
     return node.heirs().length > 0
         ? Stream.of(node.heirs()).flatMap(Formulas::tokens)
-        : Stream.of(node.getImage()).filter(it -> !it.startsWith("N_")); // an empty production
+        : Stream.of(node).filter(it -> !it.getImage().startsWith("N_")); // an empty production
   }
 
   /// Whether a formula is an action, given the arguments for its parameters in `bound`.

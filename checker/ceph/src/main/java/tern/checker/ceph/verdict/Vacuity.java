@@ -1,0 +1,39 @@
+package tern.checker.ceph.verdict;
+
+import tern.checker.tlc.wire.Condition;
+import tern.tla.support.Excerpt;
+import tools.jackson.databind.node.ObjectNode;
+
+/// A condition in a user's invariant that did not arise in a run. The invariant is true, but the
+/// part that the condition guards was never evaluated.
+public record Vacuity(String invariant, Condition condition) {
+  private static final int MAX_TEXT_LENGTH = 120;
+
+  /// Returns the warning, without a prefix.
+  ///
+  /// @param decided whether the run has visited every state
+  String sentence(boolean decided) {
+    var text = Excerpt.of(condition.text(), MAX_TEXT_LENGTH);
+    var finding =
+        switch (condition.kind()) {
+          case ELEMENT ->
+              "the set "
+                  + text
+                  + (decided ? " was always empty" : " was not seen to have an element");
+          case FALSE -> text + (decided ? " was never false" : " was not seen to be false");
+          case TRUE, UNREMARKABLE ->
+              "the condition " + text + (decided ? " never arose" : " was not seen");
+        };
+    var calls = Excerpt.of(String.join(" and ", condition.calls()), MAX_TEXT_LENGTH);
+    return "%s: %s checks nothing here%s: %s"
+        .formatted(condition.spot(), invariant, calls.isEmpty() ? "" : ", in " + calls, finding);
+  }
+
+  void addTo(ObjectNode json, boolean decided) {
+    json.put("invariant", invariant)
+        .put("place", condition.spot().toString())
+        .put("condition", condition.text())
+        .put("decided", decided)
+        .put("text", sentence(decided));
+  }
+}

@@ -1,0 +1,74 @@
+package tern.checker.ceph.own;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tern.checker.binding.Installation;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.model.ModelFile;
+import tern.checker.ceph.verdict.Vacuity;
+
+/// Tests which conditions of a user's invariants are reported, in a model with one migration.
+final class VacuityTest {
+  private static final String HELPERS =
+      """
+      ---- MODULE Helpers ----
+      CONSTANT All
+      Check(phase, Q(_)) == \\A e \\in All : e.state = phase => Q(e)
+      ====
+      """;
+
+  private static final String MODULE =
+      """
+      ---- MODULE Own ----
+      EXTENDS Liveness
+      Exports(r) == {mds[r].exports[d] : d \\in DOMAIN mds[r].exports}
+      H == INSTANCE Helpers WITH All <- Exports(0)
+      ToOne(e) == e.peer = 1
+      RECURSIVE FewTids(_)
+      FewTids(r) == r >= 0 => mds[r].lastTid <= 1 /\\ FewTids(r - 1)
+      Sound == H!Check("FREEZING", ToOne) /\\ FewTids(1) /\\ RestInv /\\ (FewTids(0) \\/ mds[0].halted)
+      Typo == H!Check("FREEZING", ToOne) /\\ H!Check("FREEZNG", ToOne)
+      Outermost == \\A e \\in Exports(1) : e.state = "FREEZNG" => FALSE
+      Negated == mds[0].lastTid = 0 \\/ mds[0].lastTid # 2 \\/ mds[0].halted
+      ====
+      """;
+
+  @Test
+  void theOutermostConditionsThatNeverAriseAreFoundInTheUsersModules(@TempDir Path directory)
+      throws IOException {
+    Files.writeString(directory.resolve("Helpers.tla"), HELPERS);
+    Files.writeString(directory.resolve("Own.tla"), MODULE);
+    var config =
+        """
+        SPECIFICATION Spec
+        CONSTANTS Shape = "one" MaxExports = 1
+        INVARIANTS Sound Typo Outermost Negated
+        """;
+    var path = Files.writeString(directory.resolve("Own.cfg"), config);
+    var file = ModelFile.read(path, Installation.spec());
+    try (var tlc = new InvariantEvaluator(_ -> {})) {
+      var own = OwnInvariants.of(file.properties(), file.config(), tlc);
+
+      var _ = OwnModel.explore(file.model(Protocol.SOUND), own.questions());
+
+      assertEquals(
+          List.of(
+              "Typo TRUE Helpers.tla:3:38 e.state = phase [H!Check(\"FREEZNG\", ToOne)]",
+              "Outermost ELEMENT Own.tla:10:23 Exports(1) []",
+              "Negated FALSE Own.tla:11:34 mds[0].lastTid # 2 []"),
+          own.vacuities().stream().map(VacuityTest::describe).toList());
+    }
+  }
+
+  private static String describe(Vacuity vacuity) {
+    var it = vacuity.condition();
+    return "%s %s %s %s %s"
+        .formatted(vacuity.invariant(), it.kind(), it.spot(), it.text(), it.calls());
+  }
+}
