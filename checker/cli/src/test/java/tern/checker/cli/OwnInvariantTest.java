@@ -39,7 +39,7 @@ final class OwnInvariantTest {
       FaultyInv == DOMAIN mds[1].imports = {} \\/ mds[1].imports["/a"].phase = "x"
       EndsProp == <>[](DOMAIN mds[0].exports = {})
       NoAckInv == \\A d \\in DOMAIN mds[1].imports : mds[1].imports[d].state # "ACKING"
-      TypoInv == \\A d \\in DOMAIN mds[0].exports : mds[0].exports[d].state = "WARN" => FALSE
+      TypoInv == \\A d \\in DOMAIN mds[0].exports : mds[0].exports[d].state = "WARN" => d = "/"
       FirstInv == mds[0].lastTid = 0 => DOMAIN mds[1].imports = {}
       FieldInv == [mds[0] EXCEPT !.lastTd = 0].lastTid = mds[0].lastTid
       ====
@@ -235,6 +235,7 @@ final class OwnInvariantTest {
 
   @Test
   void aTraceIsShownIfItsModuleHasASyntaxError() throws IOException {
+    checking("CONSTANT Limit = 1 INVARIANTS PairedInv OneExportInv");
     Files.writeString(
         directory.resolve("Guarantees.tla"), MODULE.replace("Limit == 1", "(* Limit"));
     var outcome = tern(0, "replay TMP/t.ndjson");
@@ -258,9 +259,10 @@ final class OwnInvariantTest {
     var outcome = tern(0, command + " " + MODEL);
     assertContains(
         outcome.out(),
-        "Warning: Guarantees.tla:9:45: TypoInv checks nothing here: the condition"
+        "Warning: Guarantees.tla:9:45: a part of TypoInv ",
+ "vacuous: at this place, the condition"
             + " mds[0].exports[d].state = \"WARN\" %s.".formatted(words));
-    assertEquals(2, outcome.out().split("checks nothing here", -1).length, outcome.out());
+    assertEquals(2, outcome.out().split("Warning: ", -1).length, outcome.out());
     assertContains(outcome.out() + outcome.err(), "EXCEPT");
   }
 

@@ -91,6 +91,9 @@ final class ModelNames {
 
   /// Returns what the values of a file's substitutions assume about other constants.
   List<ModelFile.Dependency> dependencies(ConfigFile file, Config config) {
+    if (file.assignments().stream().noneMatch(Assignment::isSubstitution)) {
+      return List.of(); // without reading the module, which may have an error
+    }
     var own = new LinkedHashMap<String, Value>();
     ownConstants(file).forEach(it -> own.put(it.name().text(), config.constant(it.name().text())));
     var all = new ArrayList<ModelFile.Dependency>();
@@ -161,7 +164,8 @@ final class ModelNames {
             .map(it ->
                 new Named(
                     it.text(), invariants.contains(it), place.apply(it.line()), /* formula= */ ""));
-    var constants = ownConstants(file).stream().map(it -> it.name().text()).toList();
+    var assigned = file.assignments().stream().map(it -> it.name().text());
+    var constants = assigned.filter(it -> companion.exists() && !ModelCodec.isConstant(it)).toList();
     return new SpecProperties(
         SpecProperties.NONE.behaviours(),
         all.toList(),

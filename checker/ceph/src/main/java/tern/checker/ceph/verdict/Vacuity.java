@@ -25,8 +25,9 @@ public record Vacuity(String invariant, Condition condition) {
               "the condition " + text + (decided ? " never arose" : " was not seen");
         };
     var calls = Excerpt.of(String.join(" and ", condition.calls()), MAX_TEXT_LENGTH);
-    return "%s: %s checks nothing here%s: %s"
-        .formatted(condition.spot(), invariant, calls.isEmpty() ? "" : ", in " + calls, finding);
+    var claim = invariant + (decided ? " is vacuous" : " may be vacuous");
+    var where = calls.isEmpty() ? "at this place" : "at this place in " + calls;
+    return "%s: a part of %s: %s, %s".formatted(condition.spot(), claim, where, finding);
   }
 
   void addTo(ObjectNode json, boolean decided) {

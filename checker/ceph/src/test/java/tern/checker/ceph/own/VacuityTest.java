@@ -20,6 +20,7 @@ final class VacuityTest {
       ---- MODULE Helpers ----
       CONSTANT All
       Check(phase, Q(_)) == \\A e \\in All : e.state = phase => Q(e)
+      Numbered == \\A e \\in All : e.tid # 0
       ====
       """;
 
@@ -34,8 +35,11 @@ final class VacuityTest {
       FewTids(r) == r >= 0 => mds[r].lastTid <= 1 /\\ FewTids(r - 1)
       Sound == H!Check("FREEZING", ToOne) /\\ FewTids(1) /\\ RestInv /\\ (FewTids(0) \\/ mds[0].halted)
       Typo == H!Check("FREEZING", ToOne) /\\ H!Check("FREEZNG", ToOne)
-      Outermost == \\A e \\in Exports(1) : e.state = "FREEZNG" => FALSE
+      Outermost == \\A e \\in Exports(1) : e.state = "FREEZNG" => ToOne(e)
       Negated == mds[0].lastTid = 0 \\/ mds[0].lastTid # 2 \\/ mds[0].halted
+      G == INSTANCE Helpers WITH All <- Exports(1)
+      Instances == H!Numbered /\\ G!Numbered
+      Never == (mds[0].halted => FALSE) /\\ ~\\E e \\in Exports(1) : TRUE
       ====
       """;
 
@@ -48,7 +52,7 @@ final class VacuityTest {
         """
         SPECIFICATION Spec
         CONSTANTS Shape = "one" MaxExports = 1
-        INVARIANTS Sound Typo Outermost Negated
+        INVARIANTS Sound Typo Outermost Negated Instances Never
         """;
     var path = Files.writeString(directory.resolve("Own.cfg"), config);
     var file = ModelFile.read(path, Installation.spec());
@@ -61,7 +65,8 @@ final class VacuityTest {
           List.of(
               "Typo TRUE Helpers.tla:3:38 e.state = phase [H!Check(\"FREEZNG\", ToOne)]",
               "Outermost ELEMENT Own.tla:10:23 Exports(1) []",
-              "Negated FALSE Own.tla:11:34 mds[0].lastTid # 2 []"),
+              "Negated FALSE Own.tla:11:34 mds[0].lastTid # 2 []",
+"Instances ELEMENT Helpers.tla:4:22 All [G!Numbered]"),
           own.vacuities().stream().map(VacuityTest::describe).toList());
     }
   }

@@ -130,8 +130,7 @@ final class ConditionProbe {
       case OPCODE_dl, OPCODE_lor -> followJunction(call, /* decisive= */ true, scope);
       case OPCODE_bf -> followQuantifier(call, /* decisive= */ false, scope);
       case OPCODE_be -> followQuantifier(call, /* decisive= */ true, scope);
-      case OPCODE_implies ->
-          !note(Kind.TRUE, args[0], scope, isTrue(args[0], scope)) || follow(args[1], scope);
+      case OPCODE_implies -> !passes(args[0], args[1], scope) || follow(args[1], scope);
       case OPCODE_ite -> followIf(args[0], args[1], args[2], scope);
       case OPCODE_case -> followCase(call, scope);
       case OPCODE_subseteq ->
@@ -147,7 +146,8 @@ final class ConditionProbe {
       case LazyValue argument -> follow(argument.expr, scope.with(argument.con));
       case OpDefNode operator when operator.getBody() != null && !operator.getInRecursive() -> {
         var inside = scope.with(Formulas.inCall(tool, operator, call, scope.bound()));
-        yield follow(operator.getBody(), operator.getArity() == 0 ? inside : inside.inside(call));
+        boolean hasArguments = operator.getArity() > 0 || operator.getBody() instanceof SubstInNode;
+        yield follow(operator.getBody(), hasArguments ? inside.inside(call) : inside);
       }
       default -> isTrue(call, scope);
     };
@@ -181,13 +181,14 @@ final class ConditionProbe {
 
   /// Follows the body until it has the `decisive` value. An empty set satisfies `\A` and `~\E`.
   private boolean followQuantifier(OpApplNode quantifier, boolean decisive, Scope scope) {
-    var kind = decisive == scope.wanted() ? Kind.UNREMARKABLE : Kind.ELEMENT;
+    var body = quantifier.getArgs()[0];
+    var kind = decisive == scope.wanted() ? Kind.UNREMARKABLE : guarding(body, Kind.ELEMENT);
     if (!Stream.of(quantifier.getBdedQuantBounds()).allMatch(it -> hasElement(kind, it, scope))) {
       return !decisive;
     }
     var all = tool.contexts(quantifier, scope.bound(), state, TLCState.Empty, EvalControl.Clear);
     for (var bound = all.nextElement(); bound != null; bound = all.nextElement()) {
-      if (follow(quantifier.getArgs()[0], scope.with(bound)) == decisive) {
+      if (follow(body, scope.with(bound)) == decisive) {
         return decisive;
       }
     }
@@ -202,9 +203,8 @@ final class ConditionProbe {
   }
 
   private boolean followIf(SemanticNode test, SemanticNode then, SemanticNode other, Scope scope) {
-    boolean value = isTrue(test, scope);
-    note(ofBranch(Kind.TRUE, then), test, scope, value);
-    note(ofBranch(Kind.FALSE, other), test, scope, !value);
+    boolean value = passes(test, then, scope);
+    note(guarding(other, Kind.FALSE), test, scope, !value);
     return follow(value ? then : other, scope);
   }
 
@@ -212,18 +212,23 @@ final class ConditionProbe {
     for (var arm : choice.getArgs()) {
       var test = ((OpApplNode) arm).getArgs()[0]; // null for OTHER
       var branch = ((OpApplNode) arm).getArgs()[1];
-      if (test == null || note(ofBranch(Kind.TRUE, branch), test, scope, isTrue(test, scope))) {
+      if (test == null || passes(test, branch, scope)) {
         return follow(branch, scope);
       }
     }
     return isTrue(choice, scope);
   }
 
-  /// Returns the kind of a branch's condition. A branch that is just `TRUE` or `FALSE` has nothing
-  /// to check, so it need not be taken.
-  private static Kind ofBranch(Kind kind, SemanticNode branch) {
+  /// Notes whether the test before a formula is true, and returns that.
+  private boolean passes(SemanticNode test, SemanticNode guarded, Scope scope) {
+    return note(guarding(guarded, Kind.TRUE), test, scope, isTrue(test, scope));
+  }
+
+  /// Returns the kind of the condition before a formula. If that is just `TRUE` or `FALSE`, it has
+  /// nothing to check, and the invariant may well say that the condition never arises.
+  private static Kind guarding(SemanticNode formula, Kind kind) {
     boolean isConstant =
-        branch instanceof OpApplNode call
+        formula instanceof OpApplNode call
             && Set.of("TRUE", "FALSE").contains(call.getOperator().getName().toString());
     return isConstant ? Kind.UNREMARKABLE : kind;
   }

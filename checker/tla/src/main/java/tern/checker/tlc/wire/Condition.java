@@ -10,7 +10,8 @@ import tern.checker.value.ByteWriter;
 /// of `P => Q`. The condition *arises* in a state in which TLC goes on to that other part.
 ///
 /// @param text the formula or the set, as it is written
-/// @param calls the calls with arguments that lead from the invariant to it, outermost first
+/// @param calls the calls that lead from the invariant to it, outermost first, as far as they have
+///   arguments or enter an instance
 public record Condition(Kind kind, Fault.Spot spot, String text, List<String> calls) {
   /// The way in which a condition arises.
   public enum Kind {
