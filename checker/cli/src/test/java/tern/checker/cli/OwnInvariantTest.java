@@ -260,7 +260,7 @@ final class OwnInvariantTest {
     assertContains(
         outcome.out(),
         "Warning: Guarantees.tla:9:45: a part of TypoInv ",
- "vacuous: at this place, the condition"
+        "vacuous: at this place, the condition"
             + " mds[0].exports[d].state = \"WARN\" %s.".formatted(words));
     assertEquals(2, outcome.out().split("Warning: ", -1).length, outcome.out());
     assertContains(outcome.out() + outcome.err(), "EXCEPT");

@@ -165,7 +165,8 @@ final class ModelNames {
                 new Named(
                     it.text(), invariants.contains(it), place.apply(it.line()), /* formula= */ ""));
     var assigned = file.assignments().stream().map(it -> it.name().text());
-    var constants = assigned.filter(it -> companion.exists() && !ModelCodec.isConstant(it)).toList();
+    var constants =
+        assigned.filter(it -> companion.exists() && !ModelCodec.isConstant(it)).toList();
     return new SpecProperties(
         SpecProperties.NONE.behaviours(),
         all.toList(),

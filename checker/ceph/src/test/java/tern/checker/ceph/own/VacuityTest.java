@@ -66,7 +66,7 @@ final class VacuityTest {
               "Typo TRUE Helpers.tla:3:38 e.state = phase [H!Check(\"FREEZNG\", ToOne)]",
               "Outermost ELEMENT Own.tla:10:23 Exports(1) []",
               "Negated FALSE Own.tla:11:34 mds[0].lastTid # 2 []",
-"Instances ELEMENT Helpers.tla:4:22 All [G!Numbered]"),
+              "Instances ELEMENT Helpers.tla:4:22 All [G!Numbered]"),
           own.vacuities().stream().map(VacuityTest::describe).toList());
     }
   }

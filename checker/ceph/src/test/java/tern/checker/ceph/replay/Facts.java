@@ -52,6 +52,7 @@ record Facts(@Nullable Object value, Fact fact, List<Facts> parts, BitSet number
     return of(next, fact, parts);
   }
 
+  @SuppressWarnings("ReferenceEquality") // a step shares the objects that it does not replace
   private static Facts of(@Nullable Object value, Fact fact, List<Facts> formerParts) {
     var parts = new ArrayList<Facts>();
     var numbers = new BitSet();

@@ -49,6 +49,7 @@ final class Novelty {
   }
 
   /// Returns the facts about those parts of a state's variables that another state does not share.
+  @SuppressWarnings("ReferenceEquality")
   private static BitSet inChangedNodes(Facts state, Facts other) {
     var numbers = new BitSet();
     for (int variable = 0; variable < state.parts().size(); variable++) {
