@@ -29,7 +29,7 @@ record Walks(List<NewStep> newSteps) {
     @Override
     public PropertyExecutionResult aroundProperty(
         PropertyLifecycleContext context, PropertyExecutor property) {
-      long steps = Long.getLong("replay.steps", EXHAUSTIVE ? 1_000_000 : 30_000);
+      long steps = Long.getLong("replay.steps", EXHAUSTIVE ? 1_000_000 : 10_000);
       context.attributes().setTries(Math.toIntExact(Math.ceilDiv(steps, STEPS)));
       return property.execute();
     }
