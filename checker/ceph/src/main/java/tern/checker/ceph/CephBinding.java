@@ -207,7 +207,8 @@ public record CephBinding(
     return result.withVacuities(own.vacuities());
   }
 
-  /// Returns the verdict of the safety properties on a behaviour that the kernel allows.
+  /// Returns the verdict on a behaviour that the kernel allows. It has every violated safety
+  /// property, but claims that one holds only if the model's file names it.
   public Established replayed(ValuePath behaviour) {
     var steps = behaviour.withoutStuttering();
     var path = KernelMachine.path(steps);
@@ -217,7 +218,8 @@ public record CephBinding(
       places.put(NO_ASSERTION, place(path.length()) + ", by the assertion " + assertion);
     }
     var where = "in every state of this trace";
-    var result = established().sampled(_ -> true, where).sampledOwn(own.names(), where);
+    var named = file.properties().ofKernel();
+    var result = established().sampled(named::contains, where).sampledOwn(own.names(), where);
     for (var violation : places.entrySet()) {
       result = result.with(violation.getKey(), Status.VIOLATED, violation.getValue());
     }

@@ -147,7 +147,7 @@ class VerdictsTest {
         text(0, "replay TMP/cancel.ndjson"));
     var statuses = established(0, "replay TMP/stopped.ndjson").get("properties");
     assertEquals("violated", statuses.get("StoppedReplicasInv").asString());
-    assertEquals("sampled", statuses.get("SingleOwnerInv").asString());
+    assertEquals("left out", statuses.get("SingleOwnerInv").asString());
   }
 
   @Test
