@@ -234,6 +234,18 @@ final class OwnInvariantTest {
   }
 
   @Test
+  void replayTestsABuiltInInvariantThatTheFileNames() throws IOException {
+    var cancel = Files.readString(Installation.models().resolve("cancel.cfg"));
+    Files.writeString(directory.resolve("C.cfg"), cancel + "INVARIANT StoppedReplicasInv");
+    Files.copy(
+        Installation.spec().resolve("findings/stopped-replica.ndjson"),
+        directory.resolve("s.ndjson"));
+    assertContains(
+        tern(0, "replay TMP/s.ndjson --model TMP/C.cfg").out(),
+        "✗ StoppedReplicasInv is violated after step ");
+  }
+
+  @Test
   void aTraceIsShownIfItsModuleHasASyntaxError() throws IOException {
     checking("CONSTANT Limit = 1 INVARIANTS PairedInv OneExportInv");
     Files.writeString(

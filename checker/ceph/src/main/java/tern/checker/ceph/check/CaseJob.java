@@ -81,7 +81,8 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
             .filter(PropertyReport::holds)
             .map(PropertyReport::name)
             .toList();
-    if (holding.isEmpty() || !graph.complete()) {
+    if (!graph.complete()
+        || work.properties().invariantNames().stream().noneMatch(holding::contains)) {
       return List.of();
     }
     try (var tlc = new InvariantEvaluator(_ -> {})) {
@@ -90,11 +91,14 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
           IntStream.range(0, graph.size())
               .takeWhile(_ -> !deadline.isOver())
               .mapToObj(graph::state));
-      return deadline.isOver() ? List.of() : own.vacuities();
+      if (!deadline.isOver()) {
+        return own.vacuities();
+      }
+      spec.remarks().add("time ran out while Tern looked for conditions that never arise");
     } catch (UserError e) { // the module needs the TLC of --tlc
       spec.remarks().add("Tern cannot look for conditions that never arise: " + e.getMessage());
-      return List.of();
     }
+    return List.of();
   }
 
   /// Finds out which properties an edit of the spec has broken. If TLC has rejected several

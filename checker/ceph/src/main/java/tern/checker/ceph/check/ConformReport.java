@@ -26,8 +26,8 @@ import tern.checker.conform.ComparisonScope;
 import tern.checker.conform.MismatchStory;
 import tern.checker.conform.Outcome;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcWarning;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.tla.UserError;
@@ -53,13 +53,12 @@ public final class ConformReport implements CommandResult {
   private final Established established;
   private final double seconds;
 
-  private ConformReport(
-      Case work, CaseJob.Found found, TlcJar tlc, List<TlcWarning> warnings, double seconds) {
+  private ConformReport(Case work, CaseJob.Found found, TlcJar tlc, SpecJob job, double seconds) {
     this.work = work;
     this.kernel = found.kernel();
     this.outcome = found.spec().outcome();
     this.tlcOnly = found.spec().tlcOnly();
-    this.scope = scopeOf(work, found, tlc, warnings);
+    this.scope = scopeOf(work, found, tlc, job);
     var ofKernel = work.properties().ofKernel();
     this.named =
         Stream.concat(
@@ -82,8 +81,7 @@ public final class ConformReport implements CommandResult {
     this.seconds = seconds;
   }
 
-  private static ComparisonScope scopeOf(
-      Case work, CaseJob.Found found, TlcJar tlc, List<TlcWarning> warnings) {
+  private static ComparisonScope scopeOf(Case work, CaseJob.Found found, TlcJar tlc, SpecJob job) {
     var ofKernel = found.kernel().properties();
     var compared = names(ofKernel, it -> !it.kind().equals(PropertyReport.STEP));
     var temporal = names(ofKernel, it -> it.kind().equals(PropertyReport.STEP));
@@ -92,9 +90,10 @@ public final class ConformReport implements CommandResult {
     var checkedByTlc = names(found.spec().tlcOnly().properties(), PropertyReport::holds);
     boolean skipsDeadlock =
         found.spec().outcome() instanceof Outcome.Equal && work.config().deadlocks();
-    List<String> notes = skipsDeadlock ? List.of(DEADLOCK) : List.of();
+    var notes = new ArrayList<String>(skipsDeadlock ? List.of(DEADLOCK) : List.of());
+    job.remarks().forEach(it -> notes.add(Warning.of(it).line()));
     return new ComparisonScope(
-        tlc.version(), compared, javaOnly, specOnly, temporal, checkedByTlc, notes, warnings);
+        tlc.version(), compared, javaOnly, specOnly, temporal, checkedByTlc, notes, job.warnings());
   }
 
   private static List<String> names(List<PropertyReport> all, Predicate<PropertyReport> wanted) {
@@ -111,8 +110,7 @@ public final class ConformReport implements CommandResult {
       var line = new ProgressLine(progress, /* cases= */ 1, /* totalCost= */ 1);
       var job = new CaseJob(work, spec, threads, deadline, line);
       var found = job.run(new TlcUse.Uncached(), TlcInputs.of(tlc));
-      return new ConformReport(
-          work, found, tlc, spec.warnings(), (System.nanoTime() - begin) / 1e9);
+      return new ConformReport(work, found, tlc, spec, (System.nanoTime() - begin) / 1e9);
     }
   }
 
