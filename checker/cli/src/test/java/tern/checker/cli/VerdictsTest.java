@@ -187,7 +187,7 @@ class VerdictsTest {
   @Test
   @Tag("exhaustive")
   void aViolationOutranksTheEndOfTheTime() {
-    var large = "--set MaxExports=9 --set MaxPins=2 --time 8s";
+    var large = "--set MaxExports=99 --set MaxPins=40 --set MaxLocks=20 --time 4s";
     assertContains("out of time", text(1, "check cancel --kernel-only --protocol seed " + large));
     assertContains("VIOLATED", text(1, "liveness session-race attempts-large --time 5s"));
   }
