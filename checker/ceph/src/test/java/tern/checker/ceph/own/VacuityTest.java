@@ -40,6 +40,9 @@ final class VacuityTest {
       G == INSTANCE Helpers WITH All <- Exports(1)
       Instances == H!Numbered /\\ G!Numbered
       Never == (mds[0].halted => FALSE) /\\ ~\\E e \\in Exports(1) : TRUE
+      Exclusive == ~(Exports(0) # {} /\\ mds[0].lastTid = 0 /\\ mds[0].halted)
+      Guarded == ~\\E d \\in Dirs : LET all == mds[0].exports IN
+        d \\in DOMAIN all /\\ all[d].peer = 1 /\\ all[d].state = "FREEZNG" /\\ all[d].tid = 0
       ====
       """;
 
@@ -52,7 +55,7 @@ final class VacuityTest {
         """
         SPECIFICATION Spec
         CONSTANTS Shape = "one" MaxExports = 1
-        INVARIANTS Sound Typo Outermost Negated Instances Never
+        INVARIANTS Sound Typo Outermost Negated Instances Never Exclusive Guarded
         """;
     var path = Files.writeString(directory.resolve("Own.cfg"), config);
     var file = ModelFile.read(path, Installation.spec());
@@ -66,7 +69,8 @@ final class VacuityTest {
               "Typo TRUE Helpers.tla:3:38 e.state = phase [H!Check(\"FREEZNG\", ToOne)]",
               "Outermost ELEMENT Own.tla:10:23 Exports(1) []",
               "Negated FALSE Own.tla:11:34 mds[0].lastTid # 2 []",
-              "Instances ELEMENT Helpers.tla:4:22 All [G!Numbered]"),
+              "Instances ELEMENT Helpers.tla:4:22 All [G!Numbered]",
+              "Guarded TRUE Own.tla:17:42 all[d].state = \"FREEZNG\" []"),
           own.vacuities().stream().map(VacuityTest::describe).toList());
     }
   }

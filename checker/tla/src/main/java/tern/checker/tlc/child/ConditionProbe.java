@@ -37,8 +37,8 @@ import tlc2.value.impl.LazyValue;
 
 /// Finds out which [Condition]s of an invariant arise in one state.
 ///
-/// It follows the connectives in TLC's order, and has TLC evaluate all else. It therefore reads no
-/// part of the state that the invariant itself does not.
+/// It follows the connectives in TLC's order, and has TLC evaluate all else. Apart from
+/// [#noteOnItsOwn], it therefore reads no part of the state that the invariant itself does not.
 final class ConditionProbe {
   private final ITool tool;
   private final Set<String> modules;
@@ -157,15 +157,34 @@ final class ConditionProbe {
   /// in `~(P /\ Q)`, which both mean an implication.
   private boolean followJunction(OpApplNode junction, boolean decisive, Scope scope) {
     var operands = operands(junction, SpecTree.opcode(junction)).toList();
-    for (var operand : operands.subList(0, operands.size() - 1)) {
+    int last = operands.size() - 1;
+    for (int i = 0; i < last; i++) {
+      var operand = operands.get(i);
       boolean isPremise = decisive == scope.wanted() && (!decisive || isNegation(operand));
       boolean value = isPremise ? isTrue(operand, scope) : follow(operand, scope);
-      var kind = isPremise ? (decisive ? Kind.FALSE : Kind.TRUE) : Kind.UNREMARKABLE;
-      if (!note(kind, operand, scope, value != decisive)) {
+      if (isPremise) {
+        note(decisive ? Kind.FALSE : Kind.TRUE, operand, scope, value != decisive);
+      }
+      if (!note(Kind.UNREMARKABLE, operand, scope, value != decisive)) {
+        if (isPremise && !decisive) {
+          operands.subList(i + 1, last).forEach(it -> noteOnItsOwn(it, scope));
+        }
         return decisive;
       }
     }
     return follow(operands.getLast(), scope);
+  }
+
+  /// Notes if a part of a forbidden conjunction is true, although an earlier part is false. The
+  /// invariant may well mean that the two never arise together.
+  private void noteOnItsOwn(SemanticNode part, Scope scope) {
+    try {
+      if (isTrue(part, scope)) {
+        note(Kind.TRUE, part, scope, /* arises= */ true);
+      }
+    } catch (RuntimeException | StackOverflowError ignored) {
+      // The earlier part guards this one, which has no value here.
+    }
   }
 
   private static Stream<SemanticNode> operands(SemanticNode node, int opcode) {
