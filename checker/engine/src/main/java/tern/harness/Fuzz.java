@@ -339,8 +339,8 @@ public final class Fuzz<S, E> {
     return plainReplayer().replay(steps);
   }
 
-  /// Returns a sampler that generates random schedules of the protocol one at a time, and checks
-  /// this fuzzer's `always` properties on each.
+  /// Returns a sampler that generates random schedules of the protocol one at a time, by this
+  /// fuzzer's strategy, and checks its `always` properties on each.
   public Sampler<S, E> sampler() {
     var reached = new HashSet<Predicate<S>>();
     // Each goal becomes an invariant that always holds, and that notes when the goal is true.
@@ -355,6 +355,7 @@ public final class Fuzz<S, E> {
     var ofDeclarations = Warning.all(declarationWarnings());
     return new Sampler<>(
         noting,
+        strategy,
         () -> Stream.concat(ofDeclarations.stream(), system.threadWarning().stream()).toList(),
         this::warnings,
         () ->

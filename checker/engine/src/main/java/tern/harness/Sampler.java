@@ -1,21 +1,22 @@
 package tern.harness;
 
 import java.util.ArrayList;
-import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Cut;
-import tern.checker.engine.fuzz.Scheduler;
+import tern.checker.engine.fuzz.Samples;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.WalkSummary;
 
@@ -27,6 +28,7 @@ import tern.checker.engine.fuzz.WalkSummary;
 public final class Sampler<S, E> {
   private final Replayer<S, E> replayer;
   private final Subject subject;
+  private final Strategy strategy;
 
   /// The source of the warnings that hold however many walks follow.
   private final Supplier<List<Warning>> earlyWarnings;
@@ -45,11 +47,13 @@ public final class Sampler<S, E> {
 
   Sampler(
       Replayer<S, E> replayer,
+      Strategy strategy,
       Supplier<List<Warning>> earlyWarnings,
       BiFunction<WalkSummary, Boolean, List<Warning>> allWarnings,
       Supplier<List<String>> unreached) {
     this.replayer = replayer;
     this.subject = replayer.subject;
+    this.strategy = strategy;
     this.earlyWarnings = earlyWarnings;
     this.allWarnings = allWarnings;
     this.unreached = unreached;
@@ -57,7 +61,77 @@ public final class Sampler<S, E> {
 
   /// Returns a random schedule of at most `steps` steps. The same seed gives the same schedule.
   public Schedule<S, E> draw(long seed, int steps) {
-    var schedule = replayer.observe(() -> walk(seed, steps));
+    var samples = new Samples(subject, strategy, seed, Math.max(1, steps));
+    return observe(
+        steps,
+        () -> {
+          var taken = steps < 1 ? Shrinker.follow(subject, List.of(), () -> true) : next(samples);
+          // A schedule depends only on its seed, so only its own first walk can show that walks are
+          // short.
+          return !isViolated() && samples.isShort() ? next(samples) : taken;
+        });
+  }
+
+  /// Returns a source of schedules that, unlike [#draw], continue from the novel states of earlier
+  /// ones.
+  @Internal
+  public Series series(int steps) {
+    return new Series(steps);
+  }
+
+  /// A series of schedules, each of which depends on the seeds of all before it.
+  @Internal
+  public final class Series {
+    /// The number of recent seeds that give the same schedule again.
+    private static final int RECENT = 64;
+
+    private final int steps;
+    private final SequencedMap<Long, List<String>> recent = new LinkedHashMap<>();
+    private @Nullable Samples samples;
+    private long firstSeed;
+
+    private Series(int steps) {
+      this.steps = steps;
+    }
+
+    /// Returns the next schedule. A library may repeat a recent seed to regenerate a value, or
+    /// start over with the first seed, as jqwik does after it has tried its last failure.
+    public Schedule<S, E> next(long seed) {
+      var known = recent.get(seed);
+      if (known != null) {
+        return observe(steps, () -> Shrinker.follow(subject, known, () -> false))
+            .withDiagramAsCause();
+      }
+      if (samples == null || seed == firstSeed) {
+        samples = new Samples(subject, strategy, seed, steps);
+        firstSeed = seed;
+        recent.clear();
+      }
+      var current = samples;
+      var schedule = observe(steps, () -> Sampler.this.next(current));
+      recent.put(seed, schedule.steps());
+      if (recent.size() > RECENT) {
+        recent.pollFirstEntry();
+      }
+      return schedule.withDiagramAsCause();
+    }
+
+    /// Returns the number of steps that the walks have taken, without those of replays.
+    public long events() {
+      return samples == null ? 0 : samples.events();
+    }
+  }
+
+  private List<String> next(Samples samples) {
+    var taken = samples.next();
+    hasEnded |= samples.hasEnded();
+    var ofSamples = samples.longest();
+    longest = ofSamples.size() > longest.size() ? ofSamples : longest;
+    return taken;
+  }
+
+  private Schedule<S, E> observe(int steps, Supplier<List<String>> walk) {
+    var schedule = replayer.observe(walk);
     maxSteps = Math.max(maxSteps, steps);
     hasDrawnViolation |= !schedule.holds();
     return schedule.whenItHolds(() -> print(earlyWarnings.get()));
@@ -81,68 +155,6 @@ public final class Sampler<S, E> {
     warnings.stream().filter(printed::add).forEach(FuzzResult::print);
   }
 
-  /// Takes random steps from the start, and returns the names of those that changed the state.
-  private List<String> walk(long seed, int steps) {
-    var random = new SplittableRandom(seed);
-    var scheduler = new Scheduler(random, subject, Strategy.GUIDED, steps);
-    var taken = walkUntilCalm(random, scheduler, steps);
-    // A schedule depends only on its seed, so only its own first walk can show that walks are
-    // short.
-    if (!isViolated() && scheduler.end(subject)) {
-      taken = walkUntilCalm(random, scheduler, steps);
-    }
-    if (!isViolated()) {
-      takeUnlisted(subject.calm()).ifPresent(taken::add);
-    }
-    return taken;
-  }
-
-  private List<String> walkUntilCalm(SplittableRandom random, Scheduler scheduler, int steps) {
-    scheduler.begin();
-    subject.tidy();
-    subject.reset();
-    var taken = new ArrayList<String>();
-    takeUnlisted(subject.seeding(random)).ifPresent(taken::add);
-    boolean endsCalm = isStep(subject.calm());
-    int limit = endsCalm ? scheduler.calmAfter(taken.size(), steps) : steps;
-    var stuttering = new BitSet(); // the steps that are known to leave the current state unchanged
-    while (taken.size() < limit && !isViolated()) {
-      int wait = subject.waiting(random, scheduler.isShort());
-      if (!isStep(wait) && stuttering.cardinality() >= subject.steps()) {
-        hasEnded = true;
-        break;
-      }
-      int step = isStep(wait) ? wait : scheduler.pick(subject, stuttering);
-      var name = subject.choice(step).name();
-      var before = subject.save();
-      subject.take(step);
-      if (before != null && before.equals(subject.save())) {
-        stuttering.set(step);
-      } else {
-        stuttering.clear();
-        taken.add(name);
-      }
-    }
-    hasEnded = hasEnded || subject.steps() == 0 || WalkSummary.hasPeriodicTimer(subject, taken);
-    longest = taken.size() > longest.size() ? List.copyOf(taken) : longest;
-    return taken;
-  }
-
-  /// Takes the step that chooses a seed or runs the calm phase, if any, and returns its name.
-  private Optional<String> takeUnlisted(int step) {
-    if (!isStep(step)) {
-      return Optional.empty();
-    }
-    var name = subject.choice(step).name();
-    subject.take(step);
-    return Optional.of(name);
-  }
-
-  /// Whether an index from the subject stands for a step, rather than for none.
-  private static boolean isStep(int index) {
-    return index >= 0;
-  }
-
   private boolean isViolated() {
     return !subject.violated().isEmpty();
   }
@@ -152,16 +164,36 @@ public final class Sampler<S, E> {
   /// finds. Each other candidate omits some consecutive steps, and any later steps that this
   /// omission disables. A candidate that has a violation also has the schedule's own.
   public Stream<Schedule<S, E>> shorter(Schedule<S, E> schedule) {
+    return candidates(schedule, List.of(it -> it.shrink(Shrinker.DEFAULT_STATES)));
+  }
+
+  /// Like [#shorter], but offers the result of each phase of the shrinker, so that a limit on the
+  /// time for shrinking loses only the last.
+  @Internal
+  public Stream<Schedule<S, E>> shorterCheapestFirst(Schedule<S, E> schedule) {
+    return candidates(
+        schedule,
+        List.of(
+            Shrinker::drop,
+            Shrinker::reorder,
+            it -> it.searchForShortest(Shrinker.DEFAULT_STATES)));
+  }
+
+  /// Returns the shrinker's schedule after each phase, which runs on demand, and then the cuts.
+  private Stream<Schedule<S, E>> candidates(
+      Schedule<S, E> schedule, List<Consumer<Shrinker>> phases) {
     var steps = subject.replay(schedule.steps());
     subject.end();
-    var shortest =
-        schedule.violations.stream()
-            .limit(1)
-            .map(name -> {
-              var shrinker = new Shrinker(subject, name, steps, unused -> true);
-              shrinker.shrink(Shrinker.DEFAULT_STATES);
-              return shrinker.schedule();
-            });
+    Stream<List<String>> shortest = Stream.empty();
+    if (!schedule.holds()) {
+      var shrinker = new Shrinker(subject, schedule.violations.getFirst(), steps, unused -> true);
+      shortest =
+          phases.stream()
+              .map(phase -> {
+                phase.accept(shrinker);
+                return shrinker.schedule();
+              });
+    }
     var cuts = new ArrayList<Cut>();
     Cut.offer(steps.size(), steps::size, cuts::add);
     var withoutSome =

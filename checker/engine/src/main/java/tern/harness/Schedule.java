@@ -28,6 +28,8 @@ public final class Schedule<S, E> {
   private Runnable onSuccess = () -> {};
   private Runnable onFailure = () -> {};
 
+  private boolean hasDiagramAsCause;
+
   /// Whether an error has shown the diagram.
   private volatile boolean hasFailed;
 
@@ -57,10 +59,18 @@ public final class Schedule<S, E> {
     return this;
   }
 
+  /// Moves the diagram from the message of [#requireHolds] to its cause. jqwik and Maven print the
+  /// message three times, but the cause only once.
+  Schedule<S, E> withDiagramAsCause() {
+    hasDiagramAsCause = true;
+    return this;
+  }
+
   /// Marks this schedule as a shorter variant of another, whose failure its own then replaces.
   Schedule<S, E> shortening(Schedule<S, E> longer) {
     var longerIsShrunk = longer.isShrunk; // keeps no chain of schedules in memory
     onFailure = () -> longerIsShrunk.set(true);
+    hasDiagramAsCause = longer.hasDiagramAsCause;
     return this;
   }
 
@@ -96,7 +106,7 @@ public final class Schedule<S, E> {
   /// Checks that nothing is [violated][#violated]. Intended for tests.
   ///
   /// @throws AssertionError with the violations, the diagram, the call that replays the schedule,
-  ///   and the command that opens it in a browser
+  ///   and the command that opens it in a browser. In a jqwik property, the diagram is its cause.
   public void requireHolds() {
     if (holds()) {
       onSuccess.run();
@@ -104,7 +114,24 @@ public final class Schedule<S, E> {
     }
     hasFailed = true;
     onFailure.run();
-    throw new ShrinkingFailure(verdict() + "\n" + this + save(), /* cause= */ null, isShrunk);
+    if (!hasDiagramAsCause) {
+      throw new ShrinkingFailure(verdict() + "\n" + this + save(), /* cause= */ null, isShrunk);
+    }
+    var diagram = new Diagram(run.diagram().get());
+    throw new ShrinkingFailure(verdict() + "\n" + ending() + save(), diagram, isShrunk);
+  }
+
+  /// The diagram of a failure, as its cause.
+  private static final class Diagram extends Exception {
+    private static final long serialVersionUID = 1;
+
+    Diagram(String text) {
+      super(
+          "\n" + text,
+          /* cause= */ null,
+          /* enableSuppression= */ false,
+          /* writableStackTrace= */ false);
+    }
   }
 
   private String verdict() {

@@ -39,7 +39,7 @@ class FuzzOrderTest {
     for (int threads : new int[] {1, 3}) {
       var results = new LinkedHashSet<Object>();
       for (int salt = 0; salt < 4; salt++) {
-        var salted = fuzz.apply(salt).seed(1).events(300).threads(threads);
+        var salted = fuzz.apply(salt).seed(1).events(300).steps(12).threads(threads);
         var found = salted.run().violations().firstEntry().getValue();
         var elsewhere = fuzz.apply(salt + 1).replay(found.steps());
         assertEquals(found.violated(), elsewhere.violated());

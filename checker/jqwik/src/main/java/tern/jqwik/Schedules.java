@@ -36,7 +36,11 @@ public final class Schedules {
 
   /// Returns a generator of schedules of up to `steps` steps, for the protocol and the invariants
   /// of `fuzz`. A schedule ends early if it violates an invariant. When the property ends, a
-  /// warning names each `sometimes` property that no schedule has reached.
+  /// warning names each `sometimes` property that no walk has reached.
+  ///
+  /// Each try is one walk of the fuzzer's [strategy][Fuzz#strategy]. By default, it may therefore
+  /// continue from a novel state of an earlier try of the same property. Every schedule still has
+  /// all steps from the initial state.
   ///
   /// @throws IllegalArgumentException if `steps` is less than 1
   public static <S, E> Arbitrary<Schedule<S, E>> of(Fuzz<S, E> fuzz, int steps) {
@@ -44,21 +48,25 @@ public final class Schedules {
       throw new IllegalArgumentException("steps must be at least 1: " + steps);
     }
     var sampler = fuzz.sampler();
-    return Arbitraries.fromGenerator(random -> {
-      warnAfterProperty(sampler);
-      return new Sample<>(sampler, sampler.draw(random.nextLong(), steps));
-    });
+    return Arbitraries.fromGenerator(
+        random -> new Sample<>(sampler, draw(sampler, random.nextLong(), steps)));
   }
 
-  private static void warnAfterProperty(Sampler<?, ?> sampler) {
+  private static <S, E> Schedule<S, E> draw(Sampler<S, E> sampler, long seed, int steps) {
+    Store<Search<S, E>> store;
     try {
-      Store.getOrCreate(sampler, Lifespan.PROPERTY, () -> new Warnings(sampler)).get();
+      store =
+          Store.getOrCreate(
+              sampler, Lifespan.PROPERTY, () -> new Search<>(sampler, sampler.series(steps)));
     } catch (JqwikException outsideOfAProperty) {
-      // A generator that is used without jqwik's engine has no end at which to warn.
+      return sampler.draw(seed, steps);
     }
+    return store.get().series().next(seed);
   }
 
-  private record Warnings(Sampler<?, ?> sampler) implements Store.CloseOnReset {
+  /// The search of one property, which prints its warnings at the end.
+  private record Search<S, E>(Sampler<S, E> sampler, Sampler<S, E>.Series series)
+      implements Store.CloseOnReset {
     @Override
     public void close() {
       sampler.printWarnings();
@@ -69,7 +77,7 @@ public final class Schedules {
       implements Shrinkable<Schedule<S, E>> {
     @Override
     public Stream<Shrinkable<Schedule<S, E>>> shrink() {
-      return sampler.shorter(value).map(shorter -> new Sample<>(sampler, shorter));
+      return sampler.shorterCheapestFirst(value).map(shorter -> new Sample<>(sampler, shorter));
     }
 
     @Override

@@ -59,9 +59,11 @@ class FailureReportProperties {
       var shrunk = String.valueOf(result.throwable().orElseThrow().getMessage());
       assertTrue(
           shrunk.matches(
-              "(?s)Violation after 3 steps: PaidOnce\n.*Final state:.*a: 2 payments.*"
+              "(?s)Violation after 3 steps: PaidOnce\n✗ PaidOnce, after 3 steps"
                   + "\nAgain: .replay\\(\"Lock at a\", \"Pay at a\", \"Pay at a\"\\).*"),
           shrunk);
+      var diagram = String.valueOf(result.throwable().orElseThrow().getCause());
+      assertTrue(diagram.matches("(?s).*Final state:.*a: 2 payments.*"), diagram);
       var first = FAILURES.getFirst();
       int steps = first.schedule().steps().size();
       assertEquals(

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
+import tern.checker.engine.FairMoves;
+import tern.checker.engine.Internal;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
@@ -120,11 +122,10 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   public List<Move<Member, Input, Event>> moves(int node, Member value) {
     return switch (value) {
       case Member.AtRank at ->
-          Enabled.protocol(at.mds())
-              .appendAll(Enabled.blacklistings(at.mds(), at.blacklisted()))
+          protocolEvents(at)
               .appendAll(Enabled.environment(model.rules(), at.mds(), bounds))
               .flatMap(event -> rankMoves(at, event, inputOf(at, event)))
-              .appendAll(haltMoves(at))
+              .appendAll(haltMoves(at, bounds))
               .asJava();
       case Member.AtMonitor at ->
           Enabled.monitor(at.monitor(), at.instances(), bounds)
@@ -133,6 +134,27 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
       case Member.AtClient at -> ownMoves(at, /* silent= */ TreeSet.empty()).asJava();
       case Member.AtWatchingClient at -> watched(at, ownMoves(at.node(), at.silent())).asJava();
     };
+  }
+
+  @Internal
+  @Override
+  public FairMoves<Member, Input, Event> fairMoves() {
+    return this::fairMovesOf;
+  }
+
+  private List<Move<Member, Input, Event>> fairMovesOf(int node, Member value) {
+    var moves =
+        value instanceof Member.AtRank at
+            ? protocolEvents(at)
+                .flatMap(event -> rankMoves(at, event, inputOf(at, event)))
+                .appendAll(haltMoves(at, Budget.NONE))
+                .asJava()
+            : moves(node, value);
+    return moves.stream().filter(Move::owed).toList();
+  }
+
+  private static Vector<Event.AtRank> protocolEvents(Member.AtRank at) {
+    return Enabled.protocol(at.mds()).appendAll(Enabled.blacklistings(at.mds(), at.blacklisted()));
   }
 
   /// Returns the moves of a client that receive no message.
@@ -162,8 +184,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     };
   }
 
-  private Vector<Move<Member, Input, Event>> haltMoves(Member.AtRank at) {
-    return Enabled.halt(at.mds(), at.standing(), bounds)
+  private Vector<Move<Member, Input, Event>> haltMoves(Member.AtRank at, Budget budget) {
+    return Enabled.halt(at.mds(), at.standing(), budget)
         .flatMap(event -> rankMoves(at, event, new Input.Standing(at.standing())));
   }
 

@@ -132,8 +132,9 @@ class VerdictsTest {
   void aViolationThatIsNotShrunkStillCounts() {
     var command = "fuzz restarts-twice --until first --random-seed 2 --events 20000";
     assertContains(
-        "Also met, but not shrunk: HandleMdsMapStopping, ReplicaMapInv", text(1, command));
-    assertEquals("violated", established(1, command).at("/properties/ReplicaMapInv").asString());
+        "Also met, but not shrunk: HandleMdsMapStopping, StoppedReplicasInv", text(1, command));
+    assertEquals(
+        "violated", established(1, command).at("/properties/StoppedReplicasInv").asString());
   }
 
   @Test

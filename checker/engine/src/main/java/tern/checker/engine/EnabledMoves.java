@@ -1,45 +1,91 @@
 package tern.checker.engine;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.WalkCache.Source;
 
-/// Lists the steps that are enabled in a [Walker]'s current state, and notes why there may be none.
-/// A walker reuses one instance for all its states. Not thread-safe.
+/// The steps that are enabled in one state of a [Walker], and why there may be none. They are
+/// listed on demand. Not thread-safe.
 final class EnabledMoves {
-  private final List<EnabledMove> steps = new ArrayList<>();
+  private final WalkCache<?, ?, ?, ?> walkCache;
+  private final TransitionCache<?, ?, ?, ?> cache;
+  private final int[] cells;
 
-  /// The walker's violations, which receive the fatal failure and the exceptions of the protocol.
-  private final CurrentViolations violations;
+  /// The violations of the state, which receive its fatal failure and the protocol's exceptions.
+  final CurrentViolations violations = new CurrentViolations();
 
-  /// While the steps of a state are listed, the number of steps so far with each name.
-  private int[] stepsByName = new int[0];
-
-  private boolean hasFairStep;
-  private boolean failed;
-  private boolean outside;
+  private final boolean outside;
   private @Nullable String failure;
 
-  /// A copy of the steps of a state within the bound in which nothing fails or throws.
-  record Snapshot(List<EnabledMove> steps, boolean hasFairStep) {}
+  /// The steps, or null until they are listed.
+  private @Nullable List<EnabledMove> steps;
 
-  EnabledMoves(CurrentViolations violations) {
-    this.violations = violations;
+  /// While the steps are listed: the number of moves so far, whether enabled or not.
+  private int listed;
+
+  /// While the steps are listed: a bit for each name so far, by the lowest bits of its id.
+  private long names;
+
+  private boolean failed;
+
+  EnabledMoves(WalkCache<?, ?, ?, ?> walkCache, int[] cells) {
+    this.walkCache = walkCache;
+    this.cache = walkCache.cache;
+    this.cells = cells;
+    this.outside = isOutside();
+    try {
+      failure = walkCache.failure(cells);
+      if (failure != null) {
+        violations.add(failure);
+      }
+    } catch (Throwable e) {
+      failure = violations.addOfProtocol(e);
+    }
+    if (outside || failure != null) {
+      steps = List.of();
+      failed = !violations.names().isEmpty();
+    }
+  }
+
+  /// Whether the state is outside the bound, as it is taken to be if the bound throws.
+  private boolean isOutside() {
+    try {
+      return cache.isOutside(cells);
+    } catch (Throwable e) {
+      violations.addOfProtocol(e);
+      return true;
+    }
   }
 
   List<EnabledMove> steps() {
+    if (steps == null) {
+      int violationsBefore = violations.names().size();
+      var all = new ArrayList<EnabledMove>();
+      try {
+        listInto(all);
+      } catch (Throwable e) {
+        failure = violations.addOfProtocol(e);
+        all.clear();
+      }
+      failed = all.isEmpty() && violations.names().size() > violationsBefore;
+      steps = all;
+    }
     return steps;
   }
 
   /// Whether a weakly fair step is enabled. Also true outside the bound, as such a state is not
   /// known to be stuck.
-  boolean hasFairStep() {
-    return hasFairStep;
+  ///
+  /// @param preferred the sources to ask first, because a search will need their moves anyway
+  boolean hasFairStep(LongPredicate preferred) {
+    return outside
+        || findFair(preferred, step -> true) != null
+        || findFair(source -> true, step -> true) != null;
   }
 
-  /// Whether a fatal failure or an exception has left no step.
+  /// Whether a fatal failure or an exception is known to have left no step.
   boolean hasFailed() {
     return failed;
   }
@@ -51,158 +97,136 @@ final class EnabledMoves {
 
   /// Whether there is no step, although the state is within the bound and nothing has failed.
   boolean isDeadEnd() {
-    return steps.isEmpty() && !failed && !outside;
+    return steps().isEmpty() && !failed && !outside;
   }
 
-  /// Returns a copy of the steps, or null if the state is outside the bound or has a violation.
-  @Nullable Snapshot snapshot() {
-    boolean plain = !outside && violations.names().isEmpty();
-    return plain ? new Snapshot(List.copyOf(steps), hasFairStep) : null;
-  }
-
-  void restore(Snapshot snapshot) {
-    clear();
-    steps.addAll(snapshot.steps);
-    hasFairStep = snapshot.hasFairStep;
-  }
-
-  /// Removes all steps and violations.
-  void clear() {
-    steps.clear();
-    violations.clear();
-    hasFairStep = false;
-    failed = false;
-    outside = false;
-    failure = null;
-  }
-
-  /// Replaces the steps and the violations with those of the state `cells`.
-  void list(WalkCache<?, ?, ?, ?> walkCache, int[] cells) {
-    clear();
-    try {
-      outside = isOutside(walkCache.cache, cells);
-      if (outside) {
-        hasFairStep = true;
-        failure = walkCache.cache.failure(cells);
-      } else {
-        listMoves(walkCache, cells);
+  /// Returns the first weakly fair step that passes two tests, or null. Deliveries come first.
+  ///
+  /// @param bySource tests the step's [source][CachedMove#source]
+  @Nullable EnabledMove findFair(LongPredicate bySource, Predicate<EnabledMove> byStep) {
+    if (steps == null && walkCache.moves.isLazy()) {
+      try {
+        return findUnlisted(bySource, byStep);
+      } catch (Throwable e) {
+        CurrentViolations.requireViolation(e); // otherwise, listing the steps records it
       }
-      if (failure != null) {
-        violations.add(failure);
+    }
+    for (boolean receives : new boolean[] {true, false}) {
+      for (var step : steps()) {
+        if (receives == (step.move().link() != Trigger.NO_LINK)
+            && step.choice().owed()
+            && bySource.test(step.move().source())
+            && byStep.test(step)) {
+          return step;
+        }
       }
-    } catch (Throwable e) {
-      failure = violations.addOfProtocol(e);
     }
-    // The counts must be zero again for the next state.
-    steps.forEach(step -> stepsByName[step.name()] = 0);
-    if (failure != null) {
-      Arrays.fill(stepsByName, 0);
-      steps.clear();
-    }
-    failed = steps.isEmpty() && !violations.names().isEmpty();
+    return null;
   }
 
-  /// Whether a state is outside the bound, as it is taken to be if the bound throws.
-  private boolean isOutside(TransitionCache<?, ?, ?, ?> cache, int[] cells) {
-    try {
-      return cache.isOutside(cells);
-    } catch (Throwable e) {
-      violations.addOfProtocol(e);
-      return true;
+  /// Like [#findFair], but asks the system only for the moves that come before the result.
+  private @Nullable EnabledMove findUnlisted(
+      LongPredicate bySource, Predicate<EnabledMove> byStep) {
+    EnabledMove found = null;
+    for (int link = 0; link < cache.links().size() && found == null; link++) {
+      if (cache.isEmpty(cells[cache.linkPlace(link)])) {
+        continue;
+      }
+      var inbox = cache.inbox(link, cells[cache.linkPlace(link)]);
+      int value = cells[cache.links().get(link).to()];
+      for (int i = 0; i < inbox.deliverables().length && found == null; i++) {
+        int deliverable = inbox.deliverables()[i];
+        if (bySource.test(walkCache.moves.source(link, deliverable))) {
+          var moves = walkCache.moves.receive(link, value, deliverable);
+          found = firstFair(moves, inbox.rests()[i], bySource, byStep);
+        }
+      }
     }
+    for (int node = 0; node < cache.nodeCount() && found == null; node++) {
+      found = firstFair(walkCache.moves.fair(node, cells[node]), /* rest= */ 0, bySource, byStep);
+    }
+    return found;
+  }
+
+  private @Nullable EnabledMove firstFair(
+      MoveCache.Moves moves, int rest, LongPredicate bySource, Predicate<EnabledMove> byStep) {
+    for (int i = 0; i < moves.all().size(); i++) {
+      var move = moves.all().get(i);
+      if (move.choice.owed() && isAffordable(move) && bySource.test(move.source())) {
+        var step = new EnabledMove(move.choice, move, /* listed= */ 0, rest);
+        if (byStep.test(step)) {
+          return step;
+        }
+      }
+    }
+    return null;
+  }
+
+  private boolean isAffordable(CachedMove move) {
+    int cost = move.choice.cost();
+    return cost == Move.FREE
+        || BudgetTable.canPay(cost, cache.affordable(cells[cache.budgetPlace()]));
   }
 
   /// Lists the nodes' own moves, and then the deliveries from each channel.
-  private void listMoves(WalkCache<?, ?, ?, ?> walkCache, int[] cells) {
-    var cache = walkCache.cache;
-    long affordable = cache.affordable(cells[cache.budgetPlace()]);
+  private void listInto(List<EnabledMove> all) {
     for (int node = 0; node < cache.nodeCount(); node++) {
-      var own = cache.moves(node, cells[node]);
-      failure = own.failure();
-      addAll(walkCache, own, Source.ofOwnMoves(node), affordable, cells);
-      if (failure != null) {
-        violations.clear(); // a step that cannot be taken throws nothing
-        return;
-      }
+      add(walkCache.moves.own(node, cells[node]), /* rest= */ 0, all);
     }
     for (int link = 0; link < cache.links().size(); link++) {
       if (!cache.isEmpty(cells[cache.linkPlace(link)])) {
-        int node = cache.links().get(link).to();
+        int value = cells[cache.links().get(link).to()];
         var inbox = cache.inbox(link, cells[cache.linkPlace(link)]);
         for (int i = 0; i < inbox.deliverables().length; i++) {
-          int deliverable = inbox.deliverables()[i];
-          var source = new Source(node, link, cache.sender(link, deliverable), inbox.rests()[i]);
-          addAll(
-              walkCache, cache.receive(link, cells[node], deliverable), source, affordable, cells);
+          add(walkCache.moves.receive(link, value, inbox.deliverables()[i]), inbox.rests()[i], all);
         }
       }
     }
   }
 
-  /// Adds the moves from one call of the system. For a user's system, also sorts them.
-  private void addAll(
-      WalkCache<?, ?, ?, ?> walkCache,
-      PackedMoves moves,
-      Source source,
-      long affordable,
-      int[] cells) {
+  /// Adds the enabled moves from one call of the system.
+  private void add(MoveCache.Moves moves, int rest, List<EnabledMove> all) {
     if (moves.thrown() != null) {
       violations.add(moves.thrown());
     }
-    int first = steps.size();
-    addAffordable(walkCache, moves.fair(), /* fair= */ true, source, affordable);
-    addAffordable(walkCache, moves.optional(), /* fair= */ false, source, affordable);
-    if (walkCache.order != null) {
-      removeIfToldThrows(walkCache.cache, first, cells);
-      if (steps.size() > first + 1) {
-        walkCache.order.sort(steps, first, cells);
+    int first = all.size();
+    for (int i = 0; i < moves.all().size(); i++) {
+      var move = moves.all().get(i);
+      if (isAffordable(move)) {
+        var step = new EnabledMove(uniqueChoice(move, all), move, listed + move.position, rest);
+        if (walkCache.order == null || !toldThrows(step)) {
+          all.add(step);
+        }
       }
+    }
+    listed += moves.all().size();
+    if (walkCache.order != null && all.size() > first + 1) {
+      walkCache.order.sortOutcomes(all, first, cells);
     }
   }
 
-  private void addAffordable(
-      WalkCache<?, ?, ?, ?> walkCache, int[] packed, boolean fair, Source source, long affordable) {
-    for (int offset = 0; offset < packed.length; offset = PackedMoves.end(packed, offset)) {
-      int cost = packed[offset + PackedMoves.COST];
-      if (BudgetTable.canPay(cost, affordable)) {
-        int event = packed[offset + PackedMoves.EVENT];
-        int name = walkCache.name(event);
-        if (name >= stepsByName.length) {
-          stepsByName = Arrays.copyOf(stepsByName, 2 * name + 1);
-        }
-        int namesakes = stepsByName[name]++;
-        var choice = walkCache.choice(source, event, namesakes, cost, fair);
-        steps.add(
-            new EnabledMove(
-                choice,
-                name,
-                steps.size(),
-                packed,
-                offset,
-                source.link(),
-                source.sender(),
-                source.rest()));
-        hasFairStep |= fair;
-      }
+  /// Returns the description of a move, with a name that none of the `earlier` steps has.
+  private Subject.Choice uniqueChoice(CachedMove move, List<EnabledMove> earlier) {
+    long bit = 1L << move.name; // the shift wraps at 64 bits
+    int namesakes = 0;
+    for (int i = 0; (names & bit) != 0 && i < earlier.size(); i++) {
+      namesakes += earlier.get(i).name() == move.name ? 1 : 0;
     }
+    names |= bit;
+    return namesakes == 0 ? move.choice : walkCache.variant(move, namesakes);
   }
 
-  /// Removes the steps, from the index `first` on, for which [NodeSystem#told] throws. The
-  /// violation then belongs to the state before the step, as it does if [NodeSystem#moves] throws.
-  private void removeIfToldThrows(TransitionCache<?, ?, ?, ?> cache, int first, int[] cells) {
-    int index = first;
-    while (index < steps.size()) {
-      var step = steps.get(index);
-      try {
-        if (step.tellsAnyOf(cache.nodeCount())) {
-          var unused = step.next(cache, cells); // calls NodeSystem.told
-        }
-        index++;
-      } catch (Throwable e) {
-        violations.addOfProtocol(e);
-        stepsByName[step.name()]--;
-        steps.remove(index);
+  /// Whether [NodeSystem#told] throws in a step. The violation then belongs to the state before the
+  /// step, as it does if [NodeSystem#moves] throws.
+  private boolean toldThrows(EnabledMove step) {
+    try {
+      if (step.tellsAnyOf(cache.nodeCount())) {
+        var unused = step.next(cache, cells);
       }
+      return false;
+    } catch (Throwable e) {
+      violations.addOfProtocol(e);
+      return true;
     }
   }
 }

@@ -37,7 +37,7 @@ final class IdTables<N, M, E> {
       notes = new Interner<>();
       events = new Interner<>();
       for (int node = 0; node < nodes; node++) {
-        values.add(new Interner<>());
+        values.add(merged == null ? Interner.hashingOnce() : new Interner<>());
       }
     }
     contents = new LinkContents(links, messages::value);

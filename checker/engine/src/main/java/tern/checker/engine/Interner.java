@@ -44,6 +44,8 @@ public final class Interner<T> {
 
   private enum Hashing {
     HASH_CODE,
+    /// By the hash code, which is computed only once for a new value.
+    STORED_HASH_CODE,
     /// By [StructuralHash#hash], which does not rely on the hash codes of sets and maps.
     STRUCTURAL
   }
@@ -82,6 +84,11 @@ public final class Interner<T> {
     this.watchedName = watchedName;
     this.hashing = hashing;
     this.distinction = distinction;
+  }
+
+  /// Returns an interner for large values of Tern's own, most of which are new.
+  static <T> Interner<T> hashingOnce() {
+    return new Interner<>(/* watchedName= */ null, Hashing.STORED_HASH_CODE, new Ignoring());
   }
 
   /// Returns an interner that refuses to return a value that has changed since it got its id. This
@@ -134,9 +141,11 @@ public final class Interner<T> {
 
   private Object key(Object value) {
     var key =
-        hashing == Hashing.STRUCTURAL
-            ? new Key(value, Long.hashCode(StructuralHash.hash(value)))
-            : value;
+        switch (hashing) {
+          case HASH_CODE -> value;
+          case STORED_HASH_CODE -> new Key(value, value.hashCode());
+          case STRUCTURAL -> new Key(value, Long.hashCode(StructuralHash.hash(value)));
+        };
     var ownDetails = distinction instanceof Separating ? Details.of(value) : Set.of();
     return ownDetails.isEmpty() ? key : List.of(key, ownDetails);
   }
@@ -187,7 +196,7 @@ public final class Interner<T> {
   public synchronized long bytes() {
     long entry =
         ENTRY_BYTES
-            + (hashing == Hashing.STRUCTURAL
+            + (hashing != Hashing.HASH_CODE
                 ? ObjectSizes.object(Integer.BYTES + ObjectSizes.REFERENCE)
                 : 0);
     return size * entry + values.bytes() + (watchedName == null ? 0 : fingerprints.bytes());

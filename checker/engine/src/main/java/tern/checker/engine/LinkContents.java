@@ -121,6 +121,12 @@ final class LinkContents {
     return edits.intern(new Edit(firstOfKind[link], change, argument));
   }
 
+  /// Returns the id of the message that a change from [#effect] sends, or [Interner#ABSENT].
+  int sent(int effect) {
+    var edit = edits.value(effect);
+    return edit.change == Change.SEND ? edit.argument : Interner.ABSENT;
+  }
+
   /// Applies a change from [#effect] to the sequence with the id `id`, and returns the new
   /// sequence's id.
   int after(int id, int effect) {

@@ -31,7 +31,7 @@ record MovePacker<N, M, E>(
     return new PackedMoves(failure, /* thrown= */ null, fair, optional);
   }
 
-  private int[] packAll(Cause cause, List<Move<N, M, E>> moves, Predicate<Move<N, M, E>> wanted) {
+  int[] packAll(Cause cause, List<Move<N, M, E>> moves, Predicate<Move<N, M, E>> wanted) {
     var packed = IntStream.builder();
     for (var move : moves) {
       if (wanted.test(move)) {

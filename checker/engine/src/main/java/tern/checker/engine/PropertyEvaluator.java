@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -15,6 +16,9 @@ import tern.checker.engine.store.PagedArray;
 /// questions that are false to a bit set, `falses`. Results are cached for each node value, and for
 /// each combination of views (projections of node values). Thread-safe.
 final class PropertyEvaluator<S, N> {
+  /// The element of [NodeFacts#views] for a deferred projection.
+  private static final int NOT_COMPUTED = -1;
+
   private final List<Question<S, N>> questions;
   private final TransitionCache<S, N, ?, ?> cache;
   private final int nodeCount;
@@ -25,12 +29,21 @@ final class PropertyEvaluator<S, N> {
   /// The cached results of each question that reads views.
   private final List<ProjectionCache<N>> projections = new ArrayList<>();
 
+  /// The indices of the projections that are computed only in a quiescent state. A user's are not
+  /// among them, so that an exception shows at once.
+  private final BitSet deferred = new BitSet();
+
   /// A cache that shows quickly whether a step is invisible to all properties of kind `STEP`. For
   /// each node, it maps the id of a local state to an id in `distinctStepViews`. Two local states
   /// get the same id if none of those properties can tell them apart.
   private final List<IntArray> stepViews = new ArrayList<>();
 
   private final Interner<List<Integer>> distinctStepViews = new Interner<>();
+
+  /// Like `stepViews`, for the questions about nodes that apply in every state.
+  private final List<IntArray> stateViews = new ArrayList<>();
+
+  private final Interner<List<Object>> distinctStateViews = new Interner<>();
 
   /// The distinct sets of false questions, and the id of that set for each [StateView#nodesId].
   private final Interner<BitSet> falseSets = new Interner<>();
@@ -85,6 +98,7 @@ final class PropertyEvaluator<S, N> {
     for (int node = 0; node < nodeCount; node++) {
       factsByNode.add(new PagedArray<>());
       stepViews.add(new IntArray());
+      stateViews.add(new IntArray());
     }
     for (int index = 0; index < questions.size(); index++) {
       addToGroup(questions.get(index), index);
@@ -99,8 +113,10 @@ final class PropertyEvaluator<S, N> {
       case Question.OfNode<S, N> unused -> goalsOfNode.set(index, question.kind() == Kind.REACH);
       case Question.OfNodes<S, N>(var view) ->
           ofNodes.add(addViewQuestion(index, view, /* allows= */ null));
-      case Question.WhenQuiet<S, N>(var view) ->
-          whenQuiet.add(addViewQuestion(index, view, /* allows= */ null));
+      case Question.WhenQuiet<S, N>(var view) -> {
+        deferred.set(projections.size(), !cache.runsUserCode);
+        whenQuiet.add(addViewQuestion(index, view, /* allows= */ null));
+      }
       case Question.OfSteps<S, N>(var start, var allows) ->
           ofSteps.add(addViewQuestion(index, start, allows));
       case Question.AtRest<S, N> unused -> atRest.set(index);
@@ -123,6 +139,11 @@ final class PropertyEvaluator<S, N> {
   /// Returns the number of questions.
   int size() {
     return questions.size();
+  }
+
+  /// Whether any question depends on whether a weakly fair step is enabled.
+  boolean asksAtRest() {
+    return !atRest.isEmpty() || !ofNodeAtRest.isEmpty();
   }
 
   /// Whether [#checkStep] reads more of the state after a step than the values of its nodes.
@@ -171,6 +192,19 @@ final class PropertyEvaluator<S, N> {
     int stepView = distinctStepViews.intern(ofAllQuestions);
     stepViews.get(node).setId(valueId, stepView);
     return stepView;
+  }
+
+  /// Returns an id that two values of a node share if no question about nodes can tell them apart,
+  /// other than those about steps and quiescent states.
+  int stateView(int node, int valueId) {
+    int known = stateViews.get(node).getId(valueId);
+    if (known == IntArray.NO_ID) {
+      var facts = facts(node, valueId);
+      var views = ofNodes.stream().map(it -> facts.views()[it.projection]).toList();
+      known = distinctStateViews.intern(List.of(facts.falses(), views));
+      stateViews.get(node).setId(valueId, known);
+    }
+    return known;
   }
 
   /// Checks an initial state against the [Question]s of kind `STEP`, each of which also has a
@@ -226,8 +260,7 @@ final class PropertyEvaluator<S, N> {
 
   /// Evaluates the questions that apply only if a state is quiescent, or has no weakly fair step.
   private void checkAtRest(StateView<S> at, boolean hasFairStep, BitSet falses) {
-    boolean asksAtRest = !atRest.isEmpty() || !ofNodeAtRest.isEmpty();
-    boolean mayStop = asksAtRest && !hasFairStep && at.failure() == null;
+    boolean mayStop = asksAtRest() && !hasFairStep && at.failure() == null;
     boolean needsQuiet = mayStop || !whenQuiet.isEmpty();
     boolean quiet = needsQuiet && isQuiet(at);
     if (quiet) {
@@ -299,7 +332,7 @@ final class PropertyEvaluator<S, N> {
 
   /// Evaluates the questions that read only node values, and returns those that are false.
   ///
-  /// @param nodesId the cache key: an id for the combination of all node values in `cells`
+  /// @param nodesId the cache key: the [StateView#nodesId] of `cells`
   private BitSet falsesOfNodes(int[] cells, int nodesId) {
     if (nodesId == StateView.NO_ID) {
       return computeFalsesOfNodes(cells);
@@ -340,7 +373,12 @@ final class PropertyEvaluator<S, N> {
   private int[] views(ViewQuestion viewQuestion, int[] cells) {
     var views = new int[nodeCount];
     for (int node = 0; node < nodeCount; node++) {
-      views[node] = facts(node, cells[node]).views()[viewQuestion.projection];
+      int[] known = facts(node, cells[node]).views();
+      if (known[viewQuestion.projection] == NOT_COMPUTED) { // all threads compute the same id
+        known[viewQuestion.projection] =
+            projections.get(viewQuestion.projection).viewId(shown(cache.value(node, cells[node])));
+      }
+      views[node] = known[viewQuestion.projection];
     }
     return views;
   }
@@ -357,10 +395,14 @@ final class PropertyEvaluator<S, N> {
         : factsByNode.get(node).get(valueId, () -> computeFacts(node, valueId));
   }
 
+  @SuppressWarnings("unchecked") // as `forQuestions` promises
+  private N shown(N value) {
+    return cache.system instanceof Trusted it ? (N) it.forQuestions(value) : value;
+  }
+
   private NodeFacts computeFacts(int node, int valueId) {
     var value = cache.value(node, valueId);
-    @SuppressWarnings("unchecked") // as the method promises
-    var shown = cache.system instanceof Trusted it ? (N) it.forQuestions(value) : value;
+    var shown = shown(value);
     var falses = new BitSet();
     var thrown = new ArrayList<Thrown>();
     for (int index = 0; index < questions.size(); index++) {
@@ -376,7 +418,8 @@ final class PropertyEvaluator<S, N> {
         falses.set(index, question.kind() == Kind.REACH); // the value is no witness
       }
     }
-    int[] views = projections.stream().mapToInt(each -> each.viewId(shown)).toArray();
+    int[] views = new int[projections.size()];
+    Arrays.setAll(views, i -> deferred.get(i) ? NOT_COMPUTED : projections.get(i).viewId(shown));
     return new NodeFacts(
         falseSets.value(falseSets.intern(falses)), // shares one instance among equal sets
         cache.system.isQuiet(value),

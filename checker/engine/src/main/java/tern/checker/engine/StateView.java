@@ -10,7 +10,8 @@ interface StateView<S> {
   /// Returns the state vector, which begins with the ids of the node values.
   int[] cells();
 
-  /// Returns an id for the combination of all node values, or [#NO_ID].
+  /// Returns an id that states share only if the questions about nodes have the same answers, or
+  /// [#NO_ID].
   int nodesId();
 
   /// Whether no channel holds a message, apart from channels that their receiver ignores.

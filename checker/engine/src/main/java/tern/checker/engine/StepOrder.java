@@ -22,7 +22,6 @@ final class StepOrder<E> {
   final StepTexts<E> texts;
   private final WalkCache<?, ?, ?, E> walkCache;
   private final TransitionCache<?, ?, ?, E> cache;
-  private final Comparator<EnabledMove> byName;
 
   /// The text of each value that has been compared, by its index in the state vector and its id.
   private final List<PagedArray<String>> contents = new ArrayList<>();
@@ -31,7 +30,6 @@ final class StepOrder<E> {
     this.texts = texts;
     this.walkCache = walkCache;
     this.cache = walkCache.cache;
-    this.byName = Comparator.comparing(it -> walkCache.text(it.name()));
     for (int place = 0; place < cache.tree.places; place++) {
       contents.add(new PagedArray<>());
     }
@@ -75,21 +73,21 @@ final class StepOrder<E> {
         .toArray();
   }
 
-  /// Sorts the steps from the index `first` on, which one call of the system has listed.
-  void sort(List<EnabledMove> enabled, int first, int[] cells) {
-    enabled.subList(first, enabled.size()).sort(byName);
+  /// Sorts the outcomes of each event among the steps from the index `first` on, which one call of
+  /// the system has listed, and which are sorted by name.
+  void sortOutcomes(List<EnabledMove> enabled, int first, int[] cells) {
     int from = first;
     for (int to = first + 1; to <= enabled.size(); to++) {
       if (to == enabled.size() || enabled.get(to).name() != enabled.get(from).name()) {
         if (to - from > 1) {
-          sortOutcomes(enabled.subList(from, to), enabled.subList(0, first), cells);
+          sortEvent(enabled.subList(from, to), enabled.subList(0, first), cells);
         }
         from = to;
       }
     }
   }
 
-  private void sortOutcomes(List<EnabledMove> outcomes, List<EnabledMove> earlier, int[] cells) {
+  private void sortEvent(List<EnabledMove> outcomes, List<EnabledMove> earlier, int[] cells) {
     int name = outcomes.getFirst().name();
     int index = (int) earlier.stream().filter(it -> it.name() == name).count();
     var sorted = new ArrayList<Map.Entry<EnabledMove, int[]>>();
@@ -99,7 +97,7 @@ final class StepOrder<E> {
             .thenComparing(it -> texts.contents(cache.event(it.getKey().event()))));
     for (int i = 0; i < sorted.size(); i++) {
       var step = sorted.get(i).getKey();
-      outcomes.set(i, step.with(walkCache.outcome(step, index + i)));
+      outcomes.set(i, step.with(walkCache.outcome(step.move(), index + i)));
     }
   }
 

@@ -4,10 +4,10 @@ import java.util.Locale;
 
 /// The strategy by which the fuzzer chooses its random walks.
 public enum Strategy {
-  /// The strategy that starts most walks from a saved state that gave new coverage. It schedules
-  /// steps by random priorities. If a step causes a fatal failure, the fuzzer undoes it and tries
-  /// another. In a system of several nodes that comes to rest, half of a long run instead keeps
-  /// chosen steps pending through several faults.
+  /// The strategy that shares its work among several kinds of walk: by random priorities, from the
+  /// initial state or from a saved state that gave new coverage; those of [#UNIFORM], [#PARTITIONS]
+  /// and [#SLOW_NODES]; and a search that holds back messages for which nobody waits. If a step
+  /// causes a fatal failure, the fuzzer undoes it and tries another.
   GUIDED,
   /// The strategy that starts a walk by replaying the steps to a state that gave new coverage. It
   /// therefore need not copy states. It schedules steps by random priorities. In half of the

@@ -103,9 +103,9 @@ public interface Subject {
     return 0;
   }
 
-  /// Returns the current value of each node, or an empty list if the values cannot be read.
-  default List<?> nodes() {
-    return List.of();
+  /// Returns a view of the current state by nodes and channels, or null if there is none.
+  default @Nullable WalkerView view() {
+    return null;
   }
 
   /// Returns a snapshot of the current state, or null if states cannot be copied. Snapshots of

@@ -428,13 +428,22 @@ final class TransitionCache<S, N, M, E> {
   }
 
   private PackedMoves computeReceipt(int link, int valueId, int deliverable) {
-    int node = links.get(link).to();
-    var message = ids.messages.value(contents.message(deliverable));
-    int position = contents.position(deliverable);
     return packAll(
-        new Cause(node, link, deliverable),
+        new Cause(links.get(link).to(), link, deliverable),
         /* failure= */ null,
-        () -> system.receive(link, value(node, valueId), message, position));
+        () -> callReceive(link, valueId, deliverable));
+  }
+
+  /// Calls [NodeSystem#receive], without using the cache.
+  List<Move<N, M, E>> callReceive(int link, int valueId, int deliverable) {
+    var message = ids.messages.value(contents.message(deliverable));
+    var value = value(links.get(link).to(), valueId);
+    return system.receive(link, value, message, contents.position(deliverable));
+  }
+
+  /// Returns one move in the layout of [PackedMoves].
+  int[] pack(Cause cause, Move<N, M, E> move) {
+    return packer.packAll(cause, List.of(move), unused -> true);
   }
 
   /// Packs the moves that `call` returns, or its exception if that counts as a violation.

@@ -1,5 +1,7 @@
 package tern.checker.engine;
 
+import org.jspecify.annotations.Nullable;
+
 /// A [NodeSystem] of Tern's own, which needs no `Guard` around it.
 @Internal
 public interface Trusted {
@@ -12,6 +14,11 @@ public interface Trusted {
   /// Returns the form in which a [Question] receives a node's value, which has the same type.
   default Object forQuestions(Object value) {
     return ExtendedNode.plain(value);
+  }
+
+  /// Returns a cheaper source of the fair moves, with the system's own types, or null.
+  default @Nullable FairMoves<?, ?, ?> fairMoves() {
+    return null;
   }
 
   /// Whether an exception from the system is a violation, although it runs no user's Java code.

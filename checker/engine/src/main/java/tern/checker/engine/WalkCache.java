@@ -2,8 +2,10 @@ package tern.checker.engine;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.MovePacker.Cause;
 import tern.checker.engine.Subject.Choice;
 import tern.checker.engine.store.IntArray;
 import tern.checker.engine.store.PagedArray;
@@ -21,6 +23,8 @@ final class WalkCache<S, N, M, E> {
 
   final TransitionCache<S, N, M, E> cache;
   final PropertyEvaluator<S, N> evaluator;
+  final MoveCache<N, M, E> moves;
+  final ShapeCache shapes;
 
   /// A token that identifies this cache. A saved state holds the token rather than the cache, so
   /// that a replaced cache can be garbage-collected.
@@ -43,6 +47,9 @@ final class WalkCache<S, N, M, E> {
 
   private final PagedArray<Integer> budgetDetails = new PagedArray<>();
 
+  /// For each node, the result of [NodeSystem#failure] by the id of its value.
+  private final List<PagedArray<Optional<String>>> failures = new ArrayList<>();
+
   private final Interner<String> names = new Interner<>();
   private final IntArray nameOfEvent = new IntArray();
 
@@ -52,18 +59,6 @@ final class WalkCache<S, N, M, E> {
   private final PairTable keys = new PairTable();
 
   private final PagedArray<Choice> choices = new PagedArray<>();
-
-  /// The node that takes some steps, and the message that they receive.
-  ///
-  /// @param link the message's channel, or [Trigger#NO_LINK]
-  /// @param sender the message's sender, or [Choice#NO_SENDER]
-  /// @param rest the id of the messages that remain in the channel
-  record Source(int node, int link, int sender, int rest) {
-    /// Returns the source of the steps that `node` takes without receiving a message.
-    static Source ofOwnMoves(int node) {
-      return new Source(node, Trigger.NO_LINK, Choice.NO_SENDER, /* rest= */ 0);
-    }
-  }
 
   /// Creates empty caches.
   ///
@@ -79,6 +74,7 @@ final class WalkCache<S, N, M, E> {
     this.summaries = summaries;
     for (int node = 0; node < cache.nodeCount(); node++) {
       nodeDetails.add(new PagedArray<>());
+      failures.add(new PagedArray<>());
       outlines.add(new PagedArray<>());
     }
     // Contents have the same id in every channel, so channels of one kind share their results.
@@ -87,13 +83,30 @@ final class WalkCache<S, N, M, E> {
     cache.links().forEach(it -> outlines.add(it.kind() == Link.Kind.FIFO ? ordered : unordered));
     this.order = texts == null ? null : new StepOrder<>(texts, this);
     this.starts = order == null ? IntStream.range(0, cache.starts()).toArray() : order.starts();
+    this.moves = new MoveCache<>(this);
+    this.shapes = new ShapeCache(cache.ids);
   }
 
-  /// Returns an id for the combination of all node values in a state vector.
+  /// Returns the name of a state's fatal failure, or null.
+  @Nullable String failure(int[] cells) {
+    for (int node = 0; node < cache.nodeCount(); node++) {
+      var failure = failures.get(node).get(cells[node]);
+      if (failure == null) {
+        failure = cache.system.failure(cache.value(node, cells[node]));
+        failures.get(node).set(cells[node], failure);
+      }
+      if (failure.isPresent()) {
+        return failure.get();
+      }
+    }
+    return null;
+  }
+
+  /// Returns an id for the combination of all node values, as far as the questions read them.
   int nodesId(int[] cells) {
     int id = 0;
     for (int node = 0; node < cache.nodeCount(); node++) {
-      id = nodeCombinations.intern(id, cells[node]);
+      id = nodeCombinations.intern(id, evaluator.stateView(node, cells[node]));
     }
     return id;
   }
@@ -147,27 +160,34 @@ final class WalkCache<S, N, M, E> {
   }
 
   /// Returns the `Choice` for a step as the outcome with the given index; see [StepOrder].
-  Choice outcome(EnabledMove step, int index) {
-    var it = step.choice();
-    var source = new Source(it.node(), step.link(), step.sender(), step.rest());
-    return choice(source, step.event(), FIRST_OUTCOME + index, it.cost(), it.owed());
+  Choice outcome(CachedMove move, int index) {
+    return variant(move, FIRST_OUTCOME + index);
+  }
+
+  /// Returns the `Choice` for a move whose name other steps share; see [#FIRST_OUTCOME].
+  Choice variant(CachedMove move, int variant) {
+    return choice(move.cause, move.event, variant, move.choice.cost(), move.choice.owed());
   }
 
   /// Returns the `Choice` that describes an enabled step to the fuzzer's scheduler.
   ///
   /// @param variant tells the step from others with the same name; see [#FIRST_OUTCOME]. Unless it
   ///   is 0, the step's name gets a suffix to make it unique.
-  Choice choice(Source source, int event, int variant, int cost, boolean fair) {
+  Choice choice(Cause cause, int event, int variant, int cost, boolean fair) {
+    int link = cause.link();
+    int sender =
+        link == Trigger.NO_LINK ? Choice.NO_SENDER : cache.sender(link, cause.deliverable());
     // The lowest keys belong to the choices of an initial state.
-    int key = starts.length + keys.intern(variantId(event, variant), signature(source, cost, fair));
+    int signature = signature(cause, sender, cost, fair);
+    int key = starts.length + keys.intern(variantId(event, variant), signature);
     var known = choices.get(key);
     if (known == null) {
       var name = stepName(event, variant);
       var action = order == null ? cache.action(event) : order.texts.action(cache.event(event));
-      int strand = strand(source.link, source.sender, key);
+      int strand = strand(link, sender, key);
       known =
           new Choice(
-              name, action, key, strand, source.node, cost, fair, source.sender, Choice.Kind.PLAIN);
+              name, action, key, strand, cause.node(), cost, fair, sender, Choice.Kind.PLAIN);
       choices.set(key, known);
     }
     return known;
@@ -180,12 +200,12 @@ final class WalkCache<S, N, M, E> {
   }
 
   /// Packs all else that distinguishes two choices into a number that is not negative.
-  private int signature(Source source, int cost, boolean fair) {
+  private int signature(Cause cause, int sender, int cost, boolean fair) {
     // The ids form one row for the nodes' own moves, and then one row of senders for each channel.
     int sourceId =
-        source.link == Trigger.NO_LINK
-            ? source.node
-            : cache.nodeCount() * (source.link + 1) + source.sender;
+        cause.link() == Trigger.NO_LINK
+            ? cause.node()
+            : cache.nodeCount() * (cause.link() + 1) + sender;
     int costId = cost - Move.FREE;
     return (sourceId << SOURCE_SHIFT) | (costId << 1) | (fair ? 1 : 0);
   }

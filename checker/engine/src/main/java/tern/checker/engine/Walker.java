@@ -3,9 +3,14 @@ package tern.checker.engine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,6 +21,9 @@ import tern.checker.engine.store.HeapMonitor;
 /// Adapts a [NodeSystem] to the fuzzer's [Subject] interface. Like the explorer, it memoises each
 /// node's moves, and it evaluates every question after every step. If there are several initial
 /// states, the first step chooses one.
+///
+/// Of the steps of Tern's own systems, it hashes only the result of the one that is taken. With
+/// [FairMoves], a [WalkerView] also finds a step without listing the others.
 @Internal
 public final class Walker<S, N, M, E> implements Subject {
   /// The heap usage at which the caches are discarded, unless half of the heap is less.
@@ -24,10 +32,23 @@ public final class Walker<S, N, M, E> implements Subject {
   /// The state vector of a walker that has yet to choose an initial state.
   private static final int[] NOT_BEGUN = {};
 
+  /// The index of the step that [#findFair] has returned last.
+  private static final int FOUND = Integer.MAX_VALUE;
+
   private final Shared<S, N, M, E> shared;
   private final BitSet falses = new BitSet();
-  private final CurrentViolations violations = new CurrentViolations();
-  private final EnabledMoves enabled = new EnabledMoves(violations);
+
+  /// The steps of the current state, or null until they are needed.
+  private @Nullable EnabledMoves enabled;
+
+  /// The step with the index [#FOUND].
+  private @Nullable EnabledMove found;
+
+  /// The state vector after that step.
+  private int[] afterFound = NOT_BEGUN;
+
+  /// The sources that [#findFair] has accepted last.
+  private LongPredicate lastWanted = source -> true;
 
   /// The state that was last restored. A search returns to it before each of its steps.
   private @Nullable Restored lastRestored;
@@ -42,6 +63,10 @@ public final class Walker<S, N, M, E> implements Subject {
     private final HeapMonitor heap =
         new HeapMonitor(Math.min(Runtime.getRuntime().maxMemory() / 2, MAX_CACHE_BYTES));
     private WalkCache<S, N, M, E> walkCache;
+
+    /// The walkers that are still in use.
+    private final Set<Walker<S, N, M, E>> walkers =
+        Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     /// Returns walkers at the given nodes that use the former names, if the system is [Renamed].
     private final Function<List<N>, Stream<Walker<S, N, M, E>>> formerWalkers;
@@ -77,7 +102,7 @@ public final class Walker<S, N, M, E> implements Subject {
   }
 
   /// A state with its steps.
-  private record Restored(Saved state, EnabledMoves.Snapshot steps) {}
+  private record Restored(Saved state, EnabledMoves steps) {}
 
   /// Creates a walker in the initial state, for a system that lists its steps in the same order in
   /// every JVM.
@@ -120,6 +145,7 @@ public final class Walker<S, N, M, E> implements Subject {
   private Walker(Shared<S, N, M, E> shared) {
     this.shared = shared;
     this.current = notBegun();
+    shared.walkers.add(this);
     reset();
   }
 
@@ -139,9 +165,19 @@ public final class Walker<S, N, M, E> implements Subject {
   void forget() {
     requireUnchanged();
     shared.walkCache = shared.newWalkCache.get();
+    shared.walkers.forEach(Walker::dropState);
     if (shared.census != null) {
       shared.census.close();
     }
+  }
+
+  /// Drops all that refers to a former cache, and would keep it in memory.
+  private void dropState() {
+    current = notBegun();
+    enabled = null;
+    found = null;
+    lastRestored = null;
+    lastWanted = source -> true;
   }
 
   @Override
@@ -167,7 +203,7 @@ public final class Walker<S, N, M, E> implements Subject {
     var cache = transitions();
     var cells = new int[cache.tree.places];
     cache.initial(start, cells);
-    arrive(/* before= */ null, cells);
+    arrive(/* before= */ null, cells, /* lists= */ true);
   }
 
   private TransitionCache<S, N, M, E> transitions() {
@@ -175,19 +211,55 @@ public final class Walker<S, N, M, E> implements Subject {
   }
 
   /// Whether an initial state has been chosen.
-  private boolean hasBegun() {
+  boolean hasBegun() {
     return current.cells.length > 0;
   }
 
   @Override
   public int steps() {
-    return hasBegun() ? enabled.steps().size() : transitions().starts();
+    return hasBegun() ? enabled().steps().size() : transitions().starts();
+  }
+
+  private EnabledMoves enabled() {
+    if (enabled == null) {
+      enabled = new EnabledMoves(shared.walkCache, current.cells);
+    }
+    return enabled;
+  }
+
+  EnabledMove step(int index) {
+    return index == FOUND ? Objects.requireNonNull(found) : enabled().steps().get(index);
+  }
+
+  /// See [WalkerView#findFair].
+  int findFair(LongPredicate bySource) {
+    lastWanted = bySource;
+    found = enabled().findFair(bySource, this::changes);
+    return found == null ? NO_STEP : FOUND;
+  }
+
+  private boolean changes(EnabledMove step) {
+    afterFound = step.next(transitions(), current.cells);
+    return !Arrays.equals(afterFound, current.cells);
+  }
+
+  int[] cells() {
+    return current.cells;
+  }
+
+  WalkCache<S, N, M, E> walkCache() {
+    return shared.walkCache;
+  }
+
+  @Override
+  public @Nullable WalkerView view() {
+    return new WalkerView(this);
   }
 
   @Override
   public Choice choice(int step) {
     if (hasBegun()) {
-      return enabled.steps().get(step).choice();
+      return step(step).choice();
     }
     var name = shared.walkCache.order == null ? listedStart(step) : StepOrder.sortedStart(step);
     return StepOrder.startChoice(name, step);
@@ -208,7 +280,7 @@ public final class Walker<S, N, M, E> implements Subject {
     if (!hasBegun()) {
       return IntStream.range(0, steps()).mapToObj(this::listedStart).toList().indexOf(stored);
     }
-    var formerNames = order.formerNames(enabled.steps());
+    var formerNames = order.formerNames(enabled().steps());
     return formerNames.contains(stored) ? formerNames.indexOf(stored) : resolveByEffect(stored);
   }
 
@@ -227,14 +299,14 @@ public final class Walker<S, N, M, E> implements Subject {
     }
     former.take(former.resolve(stored));
     var cache = transitions();
-    var successors = enabled.steps().stream().map(it -> cache.nodes(it.next(cache, current.cells)));
+    var successors =
+        enabled().steps().stream().map(it -> cache.nodes(it.next(cache, current.cells)));
     return successors.toList().indexOf(former.nodes());
   }
 
   @Override
   public boolean stutters(int step) {
-    return hasBegun()
-        && enabled.steps().get(step).stutters(transitions().nodeCount(), current.cells);
+    return hasBegun() && step(step).stutters(transitions().nodeCount(), current.cells);
   }
 
   @Override
@@ -243,23 +315,30 @@ public final class Walker<S, N, M, E> implements Subject {
       begin(shared.walkCache.starts[step]);
       return;
     }
-    int[] next = enabled.steps().get(step).next(transitions(), current.cells);
+    var taken = step(step);
+    int[] next = step == FOUND ? afterFound : taken.next(transitions(), current.cells);
     if (shared.census != null) {
-      shared.census.add(current.cells, step, next);
+      shared.census.add(current.cells, taken.choice().key(), next);
     }
-    arrive(current.cells, next);
+    arrive(current.cells, next, /* lists= */ step != FOUND || !shared.walkCache.moves.isLazy());
   }
 
   /// Makes `cells` the current state, and evaluates the questions on it and on the step to it.
   ///
   /// @param before the previous state, or null if `cells` is an initial state
-  private void arrive(int @Nullable [] before, int[] cells) {
-    enabled.list(shared.walkCache, cells);
+  /// @param lists whether to list the steps at once, in case the protocol throws
+  private void arrive(int @Nullable [] before, int[] cells, boolean lists) {
+    enabled = new EnabledMoves(shared.walkCache, cells);
+    if (lists) {
+      var unused = enabled.steps();
+    }
+    var violations = enabled.violations;
     var evaluator = shared.walkCache.evaluator;
     falses.clear();
     try {
-      var position = new Position(cells);
-      evaluator.checkState(position, enabled.hasFairStep(), falses);
+      boolean hasFairStep = !evaluator.asksAtRest() || enabled.hasFairStep(lastWanted);
+      var position = new Position(cells, enabled);
+      evaluator.checkState(position, hasFairStep, falses);
       if (before == null) {
         evaluator.checkStart(cells, falses);
       } else {
@@ -286,17 +365,22 @@ public final class Walker<S, N, M, E> implements Subject {
 
   @Override
   public List<String> violated() {
-    return current.violated;
+    if (enabled == null || !enabled.hasFailed()) {
+      return current.violated;
+    }
+    // If the steps were listed after the arrival, the protocol may have thrown only then.
+    var all = Stream.concat(current.violated.stream(), enabled.violations.names().stream());
+    return all.distinct().toList();
   }
 
   @Override
   public @Nullable Throwable exception(String violation) {
-    return violations.exception(violation);
+    return hasBegun() ? enabled().violations.exception(violation) : null;
   }
 
   @Override
   public boolean hasFailed() {
-    return enabled.hasFailed();
+    return !violated().isEmpty() && steps() == 0 && enabled().hasFailed();
   }
 
   @Override
@@ -317,8 +401,7 @@ public final class Walker<S, N, M, E> implements Subject {
         shared.walkCache.detail(budgetPlace, current.cells[budgetPlace]));
   }
 
-  @Override
-  public List<N> nodes() {
+  private List<N> nodes() {
     var cache = transitions();
     return IntStream.range(0, hasBegun() ? cache.nodeCount() : 0)
         .mapToObj(node -> cache.value(node, current.cells[node]))
@@ -336,18 +419,11 @@ public final class Walker<S, N, M, E> implements Subject {
       return false;
     }
     current = state;
-    if (lastRestored != null
-        && lastRestored.state.stamp.equals(state.stamp)
-        && lastRestored.state.equals(state)) {
-      enabled.restore(lastRestored.steps);
-    } else {
-      if (hasBegun()) {
-        enabled.list(shared.walkCache, state.cells);
-      } else {
-        enabled.clear();
-      }
-      var steps = enabled.snapshot();
-      lastRestored = steps == null ? null : new Restored(state, steps);
+    enabled = null;
+    if (lastRestored != null && lastRestored.state.equals(state)) {
+      enabled = lastRestored.steps;
+    } else if (hasBegun()) {
+      lastRestored = new Restored(state, enabled());
     }
     return true;
   }
@@ -368,7 +444,7 @@ public final class Walker<S, N, M, E> implements Subject {
     boolean isUnbroken = true;
     for (int i = firstMove; i < schedule.size(); i++) {
       int step = require(schedule, i);
-      var event = cache.event(enabled.steps().get(step).event());
+      var event = cache.event(step(step).event());
       take(step);
       if (isUnbroken) {
         var state = stateOf(current.cells);
@@ -382,9 +458,11 @@ public final class Walker<S, N, M, E> implements Subject {
   /// The state at which the walker is arriving, as the [PropertyEvaluator] reads it.
   private final class Position implements StateView<S> {
     private final int[] cells;
+    private final EnabledMoves moves;
 
-    Position(int[] cells) {
+    Position(int[] cells, EnabledMoves moves) {
       this.cells = cells;
+      this.moves = moves;
     }
 
     @Override
@@ -404,17 +482,17 @@ public final class Walker<S, N, M, E> implements Subject {
 
     @Override
     public @Nullable String failure() {
-      return enabled.failure();
+      return moves.failure();
     }
 
     @Override
     public boolean isDeadEnd() {
-      return enabled.isDeadEnd();
+      return moves.isDeadEnd();
     }
 
     @Override
     public boolean recover(String property, Throwable e) {
-      violations.add(property, e);
+      moves.violations.add(property, e);
       return true;
     }
 

@@ -81,8 +81,9 @@ final class FuzzOptions {
       names = "--scheduler",
       paramLabel = "NAME",
       description =
-          "Choose steps with the scheduler NAME. 'guided' saves each state that shows new "
-              + "behaviour, and starts most random walks from a saved state. 'replay' also returns "
+          "Choose steps with the scheduler NAME. 'guided' shares its work among several kinds "
+              + "of random walk, some from saved states that showed new behaviour, and a search "
+              + "that holds back messages. 'replay' also returns "
               + "to states that showed new behaviour, but by repeating the steps that led there, so"
               + " it need not copy states. 'uniform' starts every walk in the initial state, and "
               + "picks each enabled step with equal probability. 'partitions' and 'slow-nodes' "

@@ -28,7 +28,7 @@ final class Fuzzer {
 
   private static final int MIN_STEPS = 20;
 
-  /// One in this many guided walks starts in the initial state, rather than from the corpus.
+  /// One in this many walks of [Strategy#REPLAY] starts afresh, rather than from the corpus.
   private static final int FRESH_ODDS = 4;
 
   private static final int FRESH_ODDS_WITH_TIMERS = 2;
@@ -39,15 +39,19 @@ final class Fuzzer {
   /// The coverage hash for a violation that no step has caused.
   private static final long NO_FEATURE = 0;
 
-  /// The number of events after which a [StallSearch] gets half of the work. Ordinary walks find
-  /// shallow bugs sooner.
-  private static final int SHALLOW_EVENTS = 20_000;
+  /// The work of a step that is found without listing the others; any other step counts as 1. Such
+  /// a step is several times cheaper. This is less still, so that most of the time goes to the
+  /// [HoldSearch] where its steps are cheap.
+  private static final double LAZY_STEP_WORK = 1 / 48.0;
+
+  private static final List<WalkKind> KINDS = List.of(WalkKind.values());
 
   private final Subject subject;
   private final CampaignSettings settings;
   private final Strategy strategy;
 
-  private final boolean measuresCoverage;
+  /// The work of each [WalkKind], if the strategy is [Strategy#GUIDED].
+  private final Shares shares;
 
   private final SplittableRandom random;
   private final Scheduler scheduler;
@@ -82,14 +86,20 @@ final class Fuzzer {
   /// The part of `events` that calm phases have taken.
   private long calmEvents;
 
-  /// The search for deep bugs. Null until a guided walk has shown a system of several nodes.
-  private @Nullable StallSearch stallSearch;
+  /// Null unless the walks are guided, and the system has several nodes.
+  private @Nullable HoldSearch holdSearch;
 
-  /// The part of `events` that `stallSearch` has taken.
-  private long stallEvents;
+  /// Whether the current walk adds its novel states to the corpus.
+  private boolean measuresCoverage;
 
-  /// The cost of `stallSearch`: its events, and half an event for each step that it has reused.
-  private long stallWork;
+  /// The violations of the current state that have been recorded.
+  private List<String> recorded = List.of();
+
+  /// Whether walks are taken by [#sample].
+  private boolean isSampling;
+
+  /// Whether a sample has reached a violation, so that the subject must stay where it is.
+  private boolean isStopped;
 
   /// The maximum length of the current walk.
   private int maxLength;
@@ -104,8 +114,13 @@ final class Fuzzer {
             ? Strategy.REPLAY
             : settings.strategy();
     this.random = random;
-    this.scheduler = new Scheduler(random, subject, strategy, settings.steps());
-    this.measuresCoverage = strategy == Strategy.GUIDED || strategy == Strategy.REPLAY;
+    this.scheduler = new Scheduler(random, subject, settings.steps());
+    boolean isGuided = strategy == Strategy.GUIDED;
+    this.shares = isGuided ? WalkKind.shares(random) : new Shares();
+    var view = isGuided ? subject.view() : null;
+    if (view != null && view.nodes() > 1) {
+      holdSearch = new HoldSearch(this, subject, view, settings.threads(), random);
+    }
     this.corpus = new Corpus(random);
   }
 
@@ -116,50 +131,88 @@ final class Fuzzer {
     while (events < until && !isTimeUp.getAsBoolean()) {
       try {
         walk();
-      } catch (InvalidProtocolException e) {
-        throw e.after(Subject.written(prefix.toString()));
       } finally {
-        var before = subject.violated();
         subject.end();
-        recordViolations(before, NO_FEATURE);
+        recordViolations(NO_FEATURE);
       }
     }
+  }
+
+  /// Takes one walk for [Samples], and returns the steps to the subject's state.
+  SchedulePrefix sample() {
+    isSampling = true;
+    isStopped = false;
+    recorded = subject.violated(); // of the last sample, or of a replay since then
+    walk();
+    novel.clear();
+    return prefix;
+  }
+
+  /// See [Scheduler#isShort].
+  boolean isShort() {
+    return scheduler.isShort();
   }
 
   private void walk() {
     walks++;
     maxLength = settings.steps();
-    if (stallSearch != null && stallSearch.applies() && isStallSearchDue()) {
-      stallWalk(stallSearch);
-    } else {
-      scheduledWalk();
+    try {
+      if (strategy == Strategy.GUIDED) {
+        guidedWalk();
+      } else {
+        measuresCoverage = strategy == Strategy.REPLAY;
+        scheduledWalk(strategy, /* fromCorpus= */ measuresCoverage);
+      }
+    } catch (InvalidProtocolException e) {
+      throw e.after(Subject.written(prefix.toString()));
     }
   }
 
-  /// Whether the stall search has done less work than the other walks beyond the shallow ones.
-  private boolean isStallSearchDue() {
-    long scheduledEvents = events - stallEvents;
-    return stallWork < scheduledEvents - SHALLOW_EVENTS;
+  /// Takes a walk of the kind that is furthest behind its share of the work.
+  private void guidedWalk() {
+    var search = holdSearch;
+    var kind = KINDS.get(shares.next(it -> applies(KINDS.get(it))));
+    long before = events;
+    double stepWork = 1;
+    measuresCoverage = kind == WalkKind.PRIORITIES || kind == WalkKind.NOVEL;
+    if (kind == WalkKind.HOLDS && search != null) {
+      stepWork = search.isLazy() ? LAZY_STEP_WORK : 1;
+      search.walk();
+      if (isSampling) { // a user's property may expect a schedule to go on while it can
+        scheduler.begin(kind.scheduling(random));
+        finishWalk();
+      }
+    } else {
+      scheduledWalk(kind.scheduling(random), /* fromCorpus= */ kind == WalkKind.NOVEL);
+    }
+    shares.charge(kind.ordinal(), Math.max(1, events - before) * stepWork);
   }
 
-  private void stallWalk(StallSearch search) {
-    long before = events;
-    int reused = search.walk();
-    stallWork += Math.max(1, events - before + reused / 2);
-    stallEvents += events - before;
+  /// Whether a kind of walk may come next. The first is a plain walk, as it may be the only one.
+  private boolean applies(WalkKind kind) {
+    return switch (kind) {
+      case PRIORITIES, UNIFORM, NOVEL -> true;
+      case PARTITIONS, SLOW_NODES -> holdSearch != null;
+      case HOLDS -> holdSearch != null && holdSearch.applies() && walks > 1;
+    };
   }
 
   /// Takes a walk whose steps the scheduler picks.
-  private void scheduledWalk() {
-    scheduler.begin();
-    if (measuresCoverage && subject.hasTimers()) {
+  private void scheduledWalk(Strategy scheduling, boolean fromCorpus) {
+    scheduler.begin(scheduling);
+    if (measuresCoverage && subject.hasTimers() && !isSampling) {
       long grown = maxLength * Math.min(walks, GROWTH_WALKS) / GROWTH_WALKS;
       maxLength = (int) Math.min(maxLength, Math.max(MIN_STEPS, grown));
     }
-    goToStart();
+    goToStart(fromCorpus);
     if (subject.calm() != Subject.NO_STEP && isCalmDue()) {
       maxLength = scheduler.calmAfter(prefix.length, maxLength);
     }
+    finishWalk();
+  }
+
+  /// Takes the scheduler's steps from the current state until the walk ends.
+  private void finishWalk() {
     while (tryWaiting() || (canContinue() && tryNextStep())) {
       if (prefix.length > longest.length) {
         longest = prefix;
@@ -169,19 +222,16 @@ final class Fuzzer {
       boolean ranOutOfSteps = subject.steps() == 0 || canContinue(); // any steps left are barred
       hasEnded = ranOutOfSteps || WalkSummary.hasPeriodicTimer(subject, prefix.schedule());
     }
-    var unused = scheduler.end(subject);
+    scheduler.end(subject);
     endInCalm();
-    if (stallSearch == null && strategy == Strategy.GUIDED && subject.nodes().size() > 1) {
-      stallSearch = new StallSearch(this, subject, settings.threads(), random);
-    }
   }
 
   /// Goes to the state from which a walk sets out: the initial state, or one from the corpus.
-  private void goToStart() {
-    if (!measuresCoverage || corpus.size() == 0 || drawsFreshStart()) {
+  private void goToStart(boolean fromCorpus) {
+    if (!fromCorpus || corpus.size() == 0 || (strategy == Strategy.REPLAY && drawsFreshStart())) {
       reset();
       int seeding = subject.seeding(random);
-      if (seeding != Subject.NO_STEP && events < quota) {
+      if (seeding != Subject.NO_STEP && events < quota && !isStopped) {
         take(seeding);
       }
     } else if (strategy == Strategy.GUIDED) {
@@ -206,7 +256,7 @@ final class Fuzzer {
   /// Frees the saved states.
   void clear() {
     corpus.clear();
-    stallSearch = null;
+    holdSearch = null;
   }
 
   /// Returns the current state, for [#resume].
@@ -216,7 +266,7 @@ final class Fuzzer {
 
   /// Lets time pass if the subject chooses to, which may enable a step, and returns whether it did.
   private boolean tryWaiting() {
-    if (events >= quota || prefix.length >= maxLength) {
+    if (events >= quota || isAtMaxLength() || isStopped) {
       return false;
     }
     int step = subject.waiting(random, scheduler.isShort());
@@ -232,29 +282,36 @@ final class Fuzzer {
     int calm = subject.calm();
     // The phase after a finished walk is not counted, or short walks would use up the whole share.
     boolean isFree = subject.steps() == 0;
-    if (calm != Subject.NO_STEP && (isCalmDue() || isFree)) {
+    if (calm != Subject.NO_STEP && (isCalmDue() || isFree) && !isStopped) {
       take(calm);
       calmEvents += isFree ? 0 : subject.work();
     }
   }
 
   private boolean isCalmDue() {
-    return calmEvents * CALM_SHARE <= events;
+    return isSampling || calmEvents * CALM_SHARE <= events;
   }
 
   /// Whether a step is enabled, and the limits allow it.
-  boolean canContinue() {
-    return events < quota
-        && prefix.length < maxLength
-        && subject.steps() > 0
-        && !Watchdog.isOverdue();
+  private boolean canContinue() {
+    return canTake() && subject.steps() > 0;
+  }
+
+  /// Whether the limits allow another step.
+  boolean canTake() {
+    return events < quota && !isAtMaxLength() && !isStopped && !Watchdog.isOverdue();
+  }
+
+  boolean isAtMaxLength() {
+    return prefix.length >= maxLength;
   }
 
   private void reset() {
     prefix = SchedulePrefix.START;
     Watchdog.at(prefix);
     subject.reset();
-    recordViolations(List.of(), NO_FEATURE);
+    recorded = List.of();
+    recordViolations(NO_FEATURE);
     if (subject.steps() == 0) {
       events++; // a simulation that no longer starts must not keep the campaign from ending
     }
@@ -264,6 +321,15 @@ final class Fuzzer {
   /// it is still valid, and otherwise replays the entry's steps. Replayed steps do not count
   /// towards the step limit, so that a run does not depend on which snapshots fit in the heap.
   void resume(Corpus.Entry entry) {
+    recordViolations(NO_FEATURE); // listing the steps may have shown an exception
+    if (!isStopped) {
+      restore(entry);
+      recorded = subject.violated();
+      isStopped = isSampling && !recorded.isEmpty();
+    }
+  }
+
+  private void restore(Corpus.Entry entry) {
     prefix = entry.prefix;
     Watchdog.at(prefix);
     if (entry.state != null && subject.restore(entry.state)) {
@@ -302,35 +368,28 @@ final class Fuzzer {
 
   /// Takes one step, and returns false if no usable step is left.
   ///
-  /// With the `GUIDED` strategy, two kinds of step are undone and replaced by another. One is a
+  /// In guided walks and samples, two kinds of step are undone and replaced by another. One is a
   /// step that fails fatally, because early failures would hide later ones. The other is a step
   /// that changes nothing, because the scheduler would pick it forever.
   private boolean tryNextStep() {
-    var before = strategy == Strategy.GUIDED ? subject.save() : null;
+    var before = strategy == Strategy.GUIDED || isSampling ? subject.save() : null;
     barred.clear();
-    for (int step = 0; step < subject.steps() && prefix.length > 0; step++) {
-      if (subject.stutters(step)) {
-        barred.set(step);
-      }
+    boolean avoidsStutters = prefix.length > 0 && strategy != Strategy.UNIFORM;
+    for (int step = 0; step < subject.steps() && avoidsStutters; step++) {
+      barred.set(step, subject.stutters(step));
     }
     while (events < quota) {
-      int step =
-          strategy == Strategy.UNIFORM
-              ? random.nextInt(subject.steps())
-              : scheduler.pick(subject, barred);
+      int step = scheduler.pick(subject, barred);
       if (step == Subject.NO_STEP) {
         break;
       }
-      take(step);
-      if (before == null) { // only a guided walk undoes steps
-        return true;
-      }
-      boolean isUsable = !subject.hasFailed() && !before.equals(subject.save());
-      if (isUsable) {
+      boolean changes = takeFrom(before, step);
+      if (before == null || isStopped || (changes && !subject.hasFailed())) {
         return true;
       }
       subject.restore(before);
       prefix = prefix.before;
+      recorded = subject.violated();
       barred.set(step);
     }
     return false;
@@ -338,28 +397,39 @@ final class Fuzzer {
 
   /// Takes a step, and records its violations and its coverage.
   void take(int step) {
+    var unused = takeFrom(/* before= */ null, step);
+  }
+
+  /// Like [#take], but returns false, and records no coverage, if the step leads back to `before`.
+  private boolean takeFrom(@Nullable Object before, int step) {
     var choice = subject.choice(step);
-    var before = subject.violated();
     prefix = new SchedulePrefix(prefix, choice.name());
     Watchdog.at(prefix);
     subject.take(step);
     events += subject.work();
     actions.add(choice.action());
-    if (!measuresCoverage && subject.violated().isEmpty()) {
-      return;
-    }
-    long feature = Corpus.feature(subject, choice, Corpus.Measure.OUTLINE);
-    recordViolations(before, feature);
-    if (measuresCoverage && subject.steps() > 0) {
+    boolean needsFeature = measuresCoverage || !subject.violated().isEmpty();
+    long feature =
+        needsFeature ? Corpus.feature(subject, choice, Corpus.Measure.OUTLINE) : NO_FEATURE;
+    recordViolations(feature);
+    boolean changes = before == null || !before.equals(subject.save());
+    if (measuresCoverage && changes && !isStopped && subject.steps() > 0) {
       remember(feature);
       remember(Corpus.feature(subject, choice, Corpus.Measure.DETAIL));
     }
+    return changes;
   }
 
-  /// Records the current violations that are not among those `before`.
-  private void recordViolations(List<String> before, long feature) {
-    for (var name : subject.violated()) {
-      if (!before.contains(name) && countOccurrence(name, feature)) {
+  /// Records the current violations that are new.
+  private void recordViolations(long feature) {
+    var before = recorded;
+    recorded = subject.violated();
+    for (var name : recorded) {
+      if (before.contains(name)) {
+        continue;
+      }
+      isStopped = isSampling;
+      if (!isSampling && countOccurrence(name, feature)) {
         // An estimate of the events of all threads, which advance at about the same pace.
         long total = Math.min(settings.events(), events * settings.threads());
         violations.add(new RawViolation(name, prefix.schedule(), total, subject.exception(name)));

@@ -46,6 +46,8 @@ final class PhasedScheduler {
           Condition.DEAF,
           Condition.MUTE,
           Condition.SPLIT);
+  private static final List<Condition> MIXED =
+      Stream.of(PARTITIONS, PAUSES, PAUSES, PAUSES).flatMap(List::stream).toList();
 
   /// The least length of a phase, in steps.
   private static final int MIN_PHASE_STEPS = 4;
@@ -71,7 +73,7 @@ final class PhasedScheduler {
   private static final long SENDER_STRIDE = 1000;
 
   private final SplittableRandom random;
-  private final List<Condition> conditions;
+  private List<Condition> conditions = List.of();
   private final int steps;
   private Condition condition = Condition.NORMAL;
 
@@ -97,19 +99,19 @@ final class PhasedScheduler {
   private @Nullable HeldMessages held;
 
   /// Creates a scheduler for walks of up to `steps` steps.
-  PhasedScheduler(SplittableRandom random, Strategy strategy, int steps) {
+  PhasedScheduler(SplittableRandom random, int steps) {
     this.random = random;
     this.steps = steps;
-    this.conditions =
-        switch (strategy) {
-          case PARTITIONS -> PARTITIONS;
-          case SLOW_NODES -> PAUSES;
-          default -> Stream.of(PARTITIONS, PAUSES, PAUSES, PAUSES).flatMap(List::stream).toList();
-        };
   }
 
   /// Starts a new walk.
-  void begin() {
+  void begin(Strategy strategy) {
+    conditions =
+        switch (strategy) {
+          case PARTITIONS -> PARTITIONS;
+          case SLOW_NODES -> PAUSES;
+          default -> MIXED;
+        };
     hasBegun = false;
     stepsLeft = 0;
     maxPhaseSteps =

@@ -1,120 +1,244 @@
 package tern.checker.engine.fuzz;
 
-import static tern.checker.engine.reflect.HashMixer.mix;
+import static tern.checker.engine.reflect.Shape.mix;
 
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import tern.checker.engine.Variables;
-import tern.checker.engine.fuzz.StallSearch.Point;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tern.checker.engine.WalkerView;
+import tern.checker.engine.fuzz.HoldSearch.Point;
+import tern.checker.engine.reflect.Shape;
+import tern.checker.engine.store.PairTable;
 
-/// The states from which a [StallSearch] resumes. For each value of each of the [Variables], it
-/// offers only the states that reach the value with the fewest optional steps and stalled actions,
-/// because those have the most budget left.
+/// The states from which a [HoldSearch] resumes.
+///
+/// States that are equal [without counters][Shape#fine] form a *cell*. A state is kept if no other
+/// of its cell has as much budget left. When no such state is left to expand, those that differ
+/// only in counters are kept too, since terms and sequence numbers may be all that matters.
+///
+/// Work is shared among *strata*, by the number of holds and the debt, and within a stratum among
+/// the sets of held actions.
 final class RestingStates {
-  /// The number of an additional variable: the stalled actions, with the budget spent.
-  private static final int STALLED = -1;
+  /// The weight of each stratum: no hold; one hold at low, medium and high debt; more holds.
+  private static final double[] WEIGHTS = {3, 4, 2, 1, 2, 1, 0.5};
 
-  // The numbers of random candidates of which a draw takes the least drawn.
-  private static final int VALUE_CONTESTANTS = 3;
-  private static final int STATE_CONTESTANTS = 16;
+  private static final int LOW_DEBT_PER_HOLD = 2;
+  private static final int MEDIUM_DEBT = 8;
 
-  /// A candidate for a draw, with the number of times that it has been drawn.
-  private static final class Counted<T> {
-    T value;
-    long draws;
+  // The two ways to use a state, and their weights.
+  private static final int EXPAND = 0;
+  private static final int SAMPLE = 1;
+  private static final double[] USE_WEIGHTS = {2, 3};
 
-    Counted(T value) {
-      this.value = value;
+  /// The work of a visit apart from its steps.
+  private static final int VISIT_COST = 3;
+
+  // The numbers of random candidates of which a draw takes the least used.
+  private static final int GROUP_CONTESTANTS = 6;
+  private static final int STATE_CONTESTANTS = 4;
+
+  /// A resting state.
+  static final class Rest {
+    final Point point;
+    final int debt;
+
+    /// The sum of the remaining budget.
+    private final long budgetLeft;
+
+    private int draws;
+
+    private Rest(Point point, int debt, long budgetLeft) {
+      this.point = point;
+      this.debt = debt;
+      this.budgetLeft = budgetLeft;
     }
   }
 
-  /// The states that give a variable one value at the lowest cost.
-  private record Cheapest(int cost, List<Counted<Point>> states) {}
+  /// A cell, with the debt of its first state and the budgets of those that were kept for them.
+  private record Cell(int debt, List<List<Integer>> budgets) {}
 
+  /// The states of one stratum that hold the same actions.
+  private static final class Group {
+    final List<Rest> states = new ArrayList<>();
+    final Queue<Rest> unexpanded =
+        new PriorityQueue<>(Comparator.comparingLong(it -> -it.budgetLeft));
+
+    /// The work so far, by the way of use.
+    final long[] work = new long[USE_WEIGHTS.length];
+  }
+
+  /// The groups of a stratum, and those among them that have a state to expand.
+  private record Stratum(List<Group> all, List<Group> open) {
+    List<Group> groups(int use) {
+      return use == EXPAND ? open : all;
+    }
+  }
+
+  private final WalkerView view;
   private final SplittableRandom random;
-  private final Variables variables = new Variables();
-  private final Map<Long, Counted<Point>> states = new HashMap<>();
-  private final Map<Long, Counted<Cheapest>> values = new HashMap<>();
-  private final Map<Integer, List<Counted<Cheapest>>> valuesOfVariable = new HashMap<>();
+  private final Map<Long, Cell> cells = new HashMap<>();
+  private final Map<Long, Group> groups = new HashMap<>();
 
-  /// The values of each variable that has had more than one.
-  private final List<List<Counted<Cheapest>>> varying = new ArrayList<>();
+  /// The exact hashes of the states that were kept.
+  private final PairTable kept = new PairTable();
 
-  RestingStates(SplittableRandom random) {
+  private final List<Stratum> strata =
+      Stream.generate(() -> new Stratum(new ArrayList<>(), new ArrayList<>()))
+          .limit(WEIGHTS.length)
+          .toList();
+  private final Shares uses = new Shares(USE_WEIGHTS);
+  private final List<Shares> strataByUse = List.of(new Shares(WEIGHTS), new Shares(WEIGHTS));
+  private int states;
+
+  RestingStates(WalkerView view, SplittableRandom random) {
+    this.view = view;
     this.random = random;
   }
 
+  /// Whether a debt shows that nobody waits for what is held.
+  static boolean isLow(int debt, int holds) {
+    return debt <= LOW_DEBT_PER_HOLD * holds;
+  }
+
   boolean isEmpty() {
-    return varying.isEmpty();
+    return groups.isEmpty();
   }
 
-  /// Returns the number of states and values that this object keeps in memory.
+  /// Returns the number of states and cells in memory.
   int size() {
-    return states.size() + values.size() + variables.size();
+    return states + cells.size();
   }
 
-  /// Adds a state, whose nodes have the given values.
-  void add(Point point, List<?> nodes) {
-    var actions = point.stalledActions();
-    long stalled = mix(point.spentHash(), actions.hashCode());
-    long[] hashes = variables.hashes(nodes);
-    var state = new Counted<>(point);
-    var known = states.putIfAbsent(mix(stalled, Arrays.stream(hashes).sum()), state);
-    if (known == null) {
-      int cost = actions.size() + point.optionalSteps();
-      index(STALLED, stalled, cost, state);
-      for (int variable = 0; variable < hashes.length; variable++) {
-        index(variable, hashes[variable], cost, state);
+  /// Adds the walker's current state, if it is worth keeping, and returns its debt.
+  ///
+  /// @param heldActions a hash of the actions that the state holds
+  /// @param debt measures the debt, and returns to the state
+  int add(Point point, long heldActions, IntSupplier debt) {
+    int holds = point.holds().size();
+    long key = hash(point, Shape::fine);
+    var cell = cells.get(key);
+    if (cell == null) {
+      cell = new Cell(holds == 0 ? 0 : debt.getAsInt(), new ArrayList<>(1));
+      cells.put(key, cell);
+    }
+    int index = stratum(holds, cell.debt);
+    var stratum = strata.get(index);
+    var budget = view.budget();
+    boolean isCovered = cell.budgets.stream().anyMatch(it -> covers(it, budget));
+    if (isCovered && !stratum.open.isEmpty()) {
+      return cell.debt;
+    }
+    int keptBefore = kept.size();
+    var unused = kept.intern(hash(point, Shape::exact));
+    if (!isCovered) {
+      cell.budgets.add(budget);
+    }
+    if (!isCovered || kept.size() > keptBefore) {
+      var group = groups.computeIfAbsent(mix(heldActions, index), absent -> new Group());
+      long budgetLeft = budget.stream().mapToLong(it -> it).sum();
+      addTo(group, stratum, new Rest(point, cell.debt, budgetLeft));
+    }
+    return cell.debt;
+  }
+
+  private void addTo(Group group, Stratum stratum, Rest rest) {
+    states++;
+    if (group.states.isEmpty()) {
+      stratum.all.add(group);
+    }
+    if (group.unexpanded.isEmpty()) {
+      stratum.open.add(group);
+    }
+    group.states.add(rest);
+    group.unexpanded.add(rest);
+  }
+
+  /// Returns a hash of the nodes, the messages and the holds of the walker's current state.
+  private long hash(Point point, ToLongFunction<Shape> ofShape) {
+    long hash = view.hash(ofShape);
+    for (var hold : point.holds()) { // the source of a single message depends on its counters
+      hash += mix(0, hold.link() < 0 ? hold.source() : hold.link());
+    }
+    return hash;
+  }
+
+  private static int stratum(int holds, int debt) {
+    if (holds == 0) {
+      return 0;
+    }
+    int byDebt = isLow(debt, holds) ? 0 : debt <= MEDIUM_DEBT ? 1 : 2;
+    return (holds == 1 ? 1 : 4) + byDebt;
+  }
+
+  private static boolean covers(List<Integer> budget, List<Integer> other) {
+    return IntStream.range(0, budget.size()).allMatch(i -> budget.get(i) >= other.get(i));
+  }
+
+  /// Passes a state to one of two functions, and counts its work.
+  ///
+  /// @param expand receives each state once, first those with the most budget left
+  /// @param sample receives a random state, preferably one with much budget and few draws
+  /// @param events returns the number of steps so far
+  void visit(Consumer<Rest> expand, Consumer<Rest> sample, LongSupplier events) {
+    int due = uses.next(unused -> true);
+    int use = strata.stream().allMatch(it -> it.groups(due).isEmpty()) ? SAMPLE : due;
+    int index = strataByUse.get(use).next(it -> !strata.get(it).groups(use).isEmpty());
+    var stratum = strata.get(index);
+    var group =
+        least(
+            GROUP_CONTESTANTS,
+            () -> any(stratum.groups(use)),
+            it -> it.work[use] / (use == EXPAND ? 1 : Math.sqrt(it.states.size())));
+    long before = events.getAsLong();
+    if (use == EXPAND) {
+      var rest = group.unexpanded.remove();
+      if (group.unexpanded.isEmpty()) {
+        stratum.open.remove(group);
       }
-    } else if (point.stalls().size() <= known.value.stalls().size()) {
-      known.value = point;
+      expand.accept(rest);
+    } else {
+      sample.accept(draw(group));
     }
+    long cost = events.getAsLong() - before + VISIT_COST;
+    uses.charge(due, cost);
+    strataByUse.get(use).charge(index, cost);
+    group.work[use] += cost;
   }
 
-  /// Offers a state for one value of a variable, unless a cheaper state has that value.
-  private void index(int variable, long hash, int cost, Counted<Point> state) {
-    var group = values.get(mix(hash, variable));
-    if (group == null) {
-      group = new Counted<>(new Cheapest(cost, new ArrayList<>()));
-      values.put(mix(hash, variable), group);
-      var all = valuesOfVariable.computeIfAbsent(variable, unused -> new ArrayList<>());
-      all.add(group);
-      // The additional variable counts as varying from the start, so that there is one to draw.
-      int valuesToVary = variable == STALLED ? 1 : 2;
-      if (all.size() == valuesToVary) {
-        varying.add(all);
-      }
-    } else if (cost < group.value.cost) {
-      group.value = new Cheapest(cost, new ArrayList<>());
-      group.draws = 0;
-    }
-    if (cost == group.value.cost) {
-      group.value.states.add(state);
-    }
+  /// Draws a state. Each unit of budget that it has spent counts like twice as many draws.
+  private Rest draw(Group group) {
+    var rest =
+        least(
+            STATE_CONTESTANTS,
+            () -> any(group.states),
+            it -> StrictMath.log(it.draws + 1.0) / StrictMath.log(2) - it.budgetLeft);
+    rest.draws++;
+    return rest;
   }
 
-  /// Draws a variable, a value and a state, with a preference for those that were rarely drawn.
-  Point draw() {
-    var cheapest = leastDrawn(VALUE_CONTESTANTS, () -> any(any(varying)));
-    return leastDrawn(STATE_CONTESTANTS, () -> any(cheapest.states));
-  }
-
-  private static <T> T leastDrawn(int contestants, Supplier<Counted<T>> source) {
+  private static <T> T least(int contestants, Supplier<T> source, ToDoubleFunction<T> score) {
     var best = source.get();
     for (int i = 1; i < contestants; i++) {
       var other = source.get();
-      best = other.draws < best.draws ? other : best;
+      best = score.applyAsDouble(other) < score.applyAsDouble(best) ? other : best;
     }
-    best.draws++;
-    return best.value;
+    return best;
   }
 
-  private <T> T any(List<T> list) {
-    return list.get(random.nextInt(list.size()));
+  private <T> T any(List<T> all) {
+    return all.get(random.nextInt(all.size()));
   }
 }

@@ -23,8 +23,9 @@ import tern.checker.engine.reflect.HashMixer;
 /// each abort, nearly every walk would contain an abort.
 ///
 /// The strategies for partitions and slow nodes use [PhasedScheduler] instead, and so do most walks
-/// of a system with timers, unless they [run out of steps][#end].
-public final class Scheduler {
+/// of a system with timers, unless they [run out of steps][#end]. The uniform strategy uses
+/// neither.
+final class Scheduler {
   /// The value of `changePoints` in a walk that uses POS rather than PCT.
   private static final int POS = -1;
 
@@ -34,7 +35,7 @@ public final class Scheduler {
   /// The bound below which each walk draws `rarity`.
   private static final int RARITIES = 6;
 
-  /// The denominator of `phasedWalks`.
+  /// The denominator of [#phasedWalks].
   private static final int WALKS = 16;
 
   /// The `RARITIES` of a walk that follows one that has run out of steps.
@@ -86,31 +87,26 @@ public final class Scheduler {
 
   private final PhasedScheduler phases;
 
-  /// The number of walks out of [#WALKS] that use `phases`.
-  private final int phasedWalks;
+  private final boolean hasTimers;
+
+  /// The strategy of the current walk.
+  private Strategy strategy = Strategy.GUIDED;
 
   private boolean inPhases;
 
   /// Whether the next walk uses POS, because the last one has run out of steps.
   private boolean isShort;
 
-  /// Creates a scheduler for a subject, and for any strategy but the uniform one.
-  ///
-  /// @param steps the maximum length of a walk
-  public Scheduler(SplittableRandom random, Subject subject, Strategy strategy, int steps) {
+  /// Creates a scheduler for walks of up to `steps` steps.
+  Scheduler(SplittableRandom random, Subject subject, int steps) {
     this.random = random;
-    this.phases = new PhasedScheduler(random, strategy, steps);
-    boolean always = strategy == Strategy.PARTITIONS || strategy == Strategy.SLOW_NODES;
-    if (always) {
-      this.phasedWalks = WALKS;
-    } else {
-      this.phasedWalks = subject.hasTimers() ? WALKS - 1 : 0;
-    }
+    this.phases = new PhasedScheduler(random, steps);
+    this.hasTimers = subject.hasTimers();
   }
 
   /// Draws the length at which a walk of `taken` steps so far enters its calm phase. It is `limit`
   /// for half of the walks, and mostly small for the others, as later steps may undo a defect.
-  public int calmAfter(int taken, int limit) {
+  int calmAfter(int taken, int limit) {
     if (taken >= limit || random.nextBoolean()) {
       return limit;
     }
@@ -119,24 +115,32 @@ public final class Scheduler {
     return taken + furtherSteps;
   }
 
-  /// Notes the end of a walk, and returns whether the next one will use POS for that reason. Phases
-  /// suit endless walks, so POS takes over most walks of a simulation that runs out of steps.
-  public boolean end(Subject subject) {
-    boolean mayChoose = phasedWalks > 0 && phasedWalks < WALKS;
+  /// Notes the end of a walk. Phases suit endless walks, so POS takes over most walks of a
+  /// simulation that runs out of steps.
+  void end(Subject subject) {
+    boolean mayChoose = phasedWalks() > 0 && phasedWalks() < WALKS;
     isShort = mayChoose && subject.steps() == 0 && random.nextInt(ORDINARY_ODDS_IF_SHORT) > 0;
-    return isShort;
+  }
+
+  /// Returns the number of walks out of [#WALKS] that use `phases`.
+  private int phasedWalks() {
+    if (strategy == Strategy.PARTITIONS || strategy == Strategy.SLOW_NODES) {
+      return WALKS;
+    }
+    return hasTimers ? WALKS - 1 : 0;
   }
 
   /// Whether the current walk is scheduled as one that will run out of steps.
-  public boolean isShort() {
+  boolean isShort() {
     return isShort;
   }
 
   /// Starts a new walk, and draws its scheduling parameters.
-  public void begin() {
-    inPhases = !isShort && phasedWalks > 0 && random.nextInt(WALKS) < phasedWalks;
+  void begin(Strategy ofWalk) {
+    strategy = ofWalk;
+    inPhases = !isShort && phasedWalks() > 0 && random.nextInt(WALKS) < phasedWalks();
     if (inPhases) {
-      phases.begin();
+      phases.begin(strategy);
       return;
     }
     meanLength += (stepsTaken - meanLength) / SMOOTHING;
@@ -149,8 +153,10 @@ public final class Scheduler {
 
   /// Returns the index of the next step to take, or [Subject#NO_STEP] if every enabled step is in
   /// `barred`.
-  public int pick(Subject subject, BitSet barred) {
-    if (inPhases) {
+  int pick(Subject subject, BitSet barred) {
+    if (strategy == Strategy.UNIFORM) {
+      return pickUniformly(subject, barred);
+    } else if (inPhases) {
       return phases.pick(subject, barred);
     }
     stepsTaken++;
@@ -165,6 +171,18 @@ public final class Scheduler {
       best = highest(subject, barred);
     }
     return best;
+  }
+
+  private int pickUniformly(Subject subject, BitSet barred) {
+    int allowed = subject.steps() - barred.cardinality();
+    if (allowed == 0) {
+      return Subject.NO_STEP;
+    }
+    int step = barred.nextClearBit(0);
+    for (int skipped = random.nextInt(allowed); skipped > 0; skipped--) {
+      step = barred.nextClearBit(step + 1);
+    }
+    return step;
   }
 
   private void redrawStepsOf(int node, Subject subject, BitSet barred) {

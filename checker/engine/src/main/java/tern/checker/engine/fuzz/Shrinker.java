@@ -161,6 +161,11 @@ public final class Shrinker {
   public boolean shrink(int maxStates) {
     drop();
     reorder();
+    return searchForShortest(maxStates);
+  }
+
+  /// Runs the last phase of [#shrink], and returns the same answer.
+  public boolean searchForShortest(int maxStates) {
     if (subject.save() == null) { // a search needs snapshots
       return false;
     }
@@ -172,7 +177,7 @@ public final class Shrinker {
 
   /// Mutates the schedule at random, keeping variants that still violate the property, until many
   /// mutations in a row have found no shorter one.
-  private void reorder() {
+  public void reorder() {
     var random = new SplittableRandom(0);
     var current = best;
     int wasted = 0; // the effort since the last improvement, in mutations

@@ -88,6 +88,10 @@ public final class Triage {
     if (!avoidsKnownCauses.test(violation.schedule())) {
       return Optional.empty();
     }
+    var earlier = overlookedException(violation);
+    if (earlier.isPresent()) {
+      return examine(earlier.get());
+    }
     spent.merge(name, (long) SHRINKING_COST, Long::sum);
     // First shorten the schedule without regard to the violation's cause. Otherwise, steps might be
     // kept only because they avoid a known cause, and a duplicate would look like a new violation.
@@ -105,6 +109,20 @@ public final class Triage {
     return knownCauses.contains(cause)
         ? Optional.empty()
         : keep(violation, cause, shrinker.schedule(), shortest);
+  }
+
+  /// Returns an exception that ends the replay of a violation early. A lazy walk passes a state in
+  /// which only a step that it has not listed throws.
+  private Optional<RawViolation> overlookedException(RawViolation violation) {
+    var view = subject.view();
+    if (view == null || !view.isLazy()) {
+      return Optional.empty();
+    }
+    var taken = Shrinker.follow(subject, violation.schedule(), subject::hasFailed);
+    return subject.violated().stream()
+        .filter(it -> taken.size() < violation.schedule().size() && subject.exception(it) != null)
+        .map(it -> new RawViolation(it, taken, violation.events(), subject.exception(it)))
+        .findFirst();
   }
 
   private Optional<ShrunkViolation> keep(

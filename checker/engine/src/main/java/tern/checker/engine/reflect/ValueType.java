@@ -66,6 +66,7 @@ public final class ValueType {
   private final boolean byIdentity;
   private final boolean plainRecord;
   private final boolean ignoresOrder;
+  private final boolean sorted;
   private final List<Field> fields;
 
   private ValueType(Class<?> type) {
@@ -77,6 +78,7 @@ public final class ValueType {
         kind == Kind.SET
             || kind == Kind.MAP
             || type.getName().matches("io\\.vavr\\..*(Set|[mM]ap)");
+    sorted = type.getName().matches("io\\.vavr\\.collection\\.Tree(Set|Map)");
     fields = kind == Kind.RECORD || kind == Kind.OBJECT ? InstanceFields.content(type) : List.of();
   }
 
@@ -139,6 +141,11 @@ public final class ValueType {
   /// Whether the class is a set or a map, of the JDK or of vavr.
   public boolean ignoresOrder() {
     return ignoresOrder;
+  }
+
+  /// Whether the class is vavr's `TreeSet` or `TreeMap`.
+  boolean isSorted() {
+    return sorted;
   }
 
   /// Returns the fields that hold an instance's content; see [InstanceFields#content].

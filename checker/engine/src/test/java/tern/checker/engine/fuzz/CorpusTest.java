@@ -79,7 +79,9 @@ class CorpusTest {
       Files.writeString(
           file, Files.readString(file).replaceAll(" [0-9a-f]{2}(?=[0-9a-f]{14} )", " 00"));
     }
-    var result = lock("Key(%d)", 0).check(always("Shut", it -> !it.equals("l"))).events(150).run();
+    var fuzz = lock("Key(%d)", 0).check(always("Shut", it -> !it.equals("l"))).events(400);
+    var result = fuzz.run();
+    fuzz.corpus(directory.resolve("empty")).run().requireHolds();
     assertFalse(result.holds());
     assertEquals(List.of(), result.notes());
   }

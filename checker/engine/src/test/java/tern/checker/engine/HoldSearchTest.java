@@ -1,12 +1,12 @@
 package tern.checker.engine;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
@@ -16,8 +16,8 @@ import tern.harness.Actors;
 import tern.harness.Address;
 import tern.harness.Fuzz;
 
-/// Tests the part of guided fuzzing that keeps steps pending, which begins after 20,000 events.
-final class StallSearchTest {
+/// Tests the part of guided fuzzing that holds back messages.
+final class HoldSearchTest {
   /// A source that sends the numbers of its rounds to a judge, over an unordered network.
   record Rounds(int rounds) implements ActorSystem<Integer> {
     @Override
@@ -90,16 +90,17 @@ final class StallSearchTest {
     assertEquals(found, first(true));
   }
 
-  record Server(int term, List<String> log) {}
-
   @Test
-  void aVariableIsOneComponentAcrossAllNodesInAnyOrder() {
-    var variables = new Variables();
-    var a = new Server(1, List.of("x"));
-    var b = new Server(2, List.of());
-    long[] hashes = variables.hashes(List.of(a, b));
-    assertArrayEquals(hashes, variables.hashes(List.of(b, a)));
-    long[] later = variables.hashes(List.of(a, new Server(3, List.of())));
-    assertEquals(1, IntStream.range(0, hashes.length).filter(i -> hashes[i] != later[i]).count());
+  void noWalkerKeepsAFreedCacheInMemory() {
+    var walker = (Walker<?, ?, ?, ?>) Fuzz.of(new Rounds(5)).subject();
+    var campaign = new Campaign(walker, CampaignSettings.of(1, 1_000, Strategy.GUIDED), null);
+    campaign.run(hits -> false);
+    var cache = new WeakReference<>(walker.walkCache().cache);
+
+    walker.forget();
+    System.gc();
+
+    assertNull(cache.get());
+    assertEquals(1_000, campaign.events()); // its walkers are still in use
   }
 }
