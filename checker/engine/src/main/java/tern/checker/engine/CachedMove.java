@@ -55,7 +55,7 @@ public final class CachedMove {
 
   /// Returns a hash that is shared by the moves that can only be delayed together: the deliveries
   /// of one sender on a FIFO channel, those of one message on any other channel, or a node's own
-  /// moves of one action. It is the same in every JVM.
+  /// moves of one name. It is the same in every JVM.
   public long source() {
     return source;
   }

@@ -138,7 +138,7 @@ final class MoveCache<N, M, E> {
     var choice = walkCache.choice(cause, event, /* variant= */ 0, move.cost(), move.owed());
     long source =
         cause.link() == Trigger.NO_LINK
-            ? mix(~cause.node(), choice.action().hashCode())
+            ? mix(~cause.node(), choice.name().hashCode())
             : source(cause.link(), cause.deliverable());
     int name = walkCache.name(event);
     return new CachedMove(
