@@ -185,7 +185,7 @@ final class Fuzzer {
     } else {
       scheduledWalk(kind.scheduling(random), /* fromCorpus= */ kind == WalkKind.NOVEL);
     }
-    shares.charge(kind.ordinal(), Math.max(1, events - before) * stepWork);
+    shares.charge(KINDS.indexOf(kind), Math.max(1, events - before) * stepWork);
   }
 
   /// Whether a kind of walk may come next. The first is a plain walk, as it may be the only one.
