@@ -182,11 +182,10 @@ final class HoldSearch {
 
   private void episode(Point from) {
     resume(from);
-    var optional = optionalSteps(unused -> true);
-    if (!holds.isEmpty() && (optional.isEmpty() || happens(BEGIN_BY_RELEASE))) {
-      end(any(holds));
+    if ((holds.isEmpty() || !happens(BEGIN_BY_RELEASE)) && inject()) {
       deviate(settle());
-    } else if (!optional.isEmpty() && take(drawByAction(optional))) {
+    } else if (!holds.isEmpty()) {
+      end(any(holds));
       deviate(settle());
     }
   }

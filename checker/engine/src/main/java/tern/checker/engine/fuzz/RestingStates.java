@@ -213,8 +213,8 @@ final class RestingStates {
       sample.accept(draw(group));
     }
     long cost = events.getAsLong() - before + VISIT_COST;
-    uses.charge(due, cost);
-    strataByUse.get(use).charge(index, cost);
+    uses.charge(due, (double) cost);
+    strataByUse.get(use).charge(index, (double) cost);
     group.work[use] += cost;
   }
 

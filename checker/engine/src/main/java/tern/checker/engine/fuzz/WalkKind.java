@@ -43,8 +43,8 @@ enum WalkKind {
   /// share.
   static Shares shares(SplittableRandom random) {
     var shares = new Shares(Stream.of(values()).mapToDouble(it -> it.percent).toArray());
-    for (var kind : values()) {
-      shares.charge(kind.ordinal(), -StrictMath.log(1 - random.nextDouble()));
+    for (int kind = 0; kind < values().length; kind++) {
+      shares.charge(kind, -StrictMath.log(1 - random.nextDouble()));
     }
     return shares;
   }
