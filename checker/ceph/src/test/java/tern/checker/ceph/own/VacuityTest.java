@@ -43,6 +43,8 @@ final class VacuityTest {
       Exclusive == ~(Exports(0) # {} /\\ mds[0].lastTid = 0 /\\ mds[0].halted)
       Guarded == ~\\E d \\in Dirs : LET all == mds[0].exports IN
         d \\in DOMAIN all /\\ all[d].peer = 1 /\\ all[d].state = "FREEZNG" /\\ all[d].tid = 0
+      Unused == mds[0].lastTid = 0 /\\ mds[0].halted
+      InOperator == ~(Exports(0) # {} /\\ Unused)
       ====
       """;
 
@@ -55,7 +57,7 @@ final class VacuityTest {
         """
         SPECIFICATION Spec
         CONSTANTS Shape = "one" MaxExports = 1
-        INVARIANTS Sound Typo Outermost Negated Instances Never Exclusive Guarded
+        INVARIANTS Sound Typo Outermost Negated Instances Never Exclusive Guarded InOperator
         """;
     var path = Files.writeString(directory.resolve("Own.cfg"), config);
     var file = ModelFile.read(path, Installation.spec());

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tern.checker.tlc.wire.Condition;
 import tern.checker.tlc.wire.Condition.Kind;
@@ -167,7 +168,10 @@ final class ConditionProbe {
       }
       if (!note(Kind.UNREMARKABLE, operand, scope, value != decisive)) {
         if (isPremise && !decisive) {
-          operands.subList(i + 1, last).forEach(it -> noteOnItsOwn(it, scope));
+          for (var part : operands.subList(i + 1, last)) {
+            noteOnItsOwn(probe -> probe.note(Kind.TRUE, part, scope, isTrue(part, scope)));
+          }
+          noteOnItsOwn(probe -> probe.follow(operands.getLast(), scope));
         }
         return decisive;
       }
@@ -175,16 +179,17 @@ final class ConditionProbe {
     return follow(operands.getLast(), scope);
   }
 
-  /// Notes if a part of a forbidden conjunction is true, although an earlier part is false. The
-  /// invariant may well mean that the two never arise together.
-  private void noteOnItsOwn(SemanticNode part, Scope scope) {
+  /// Notes the conditions that arise in a part of a forbidden conjunction, although an earlier part
+  /// is false. The invariant may well mean that the two never arise together.
+  private void noteOnItsOwn(Consumer<ConditionProbe> part) {
+    var probe = new ConditionProbe(tool, modules, state);
     try {
-      if (isTrue(part, scope)) {
-        note(Kind.TRUE, part, scope, /* arises= */ true);
-      }
+      part.accept(probe);
     } catch (RuntimeException | StackOverflowError ignored) {
       // The earlier part guards this one, which has no value here.
     }
+    probe.met.entrySet().removeIf(it -> !it.getValue() || it.getKey().kind() == Kind.UNREMARKABLE);
+    met.putAll(probe.met);
   }
 
   private static Stream<SemanticNode> operands(SemanticNode node, int opcode) {
