@@ -164,24 +164,28 @@ public final class Sampler<S, E> {
   /// finds. Each other candidate omits some consecutive steps, and any later steps that this
   /// omission disables. A candidate that has a violation also has the schedule's own.
   public Stream<Schedule<S, E>> shorter(Schedule<S, E> schedule) {
-    return candidates(schedule, List.of(it -> it.shrink(Shrinker.DEFAULT_STATES)));
+    return candidates(schedule, Stream.empty(), List.of(it -> it.shrink(Shrinker.DEFAULT_STATES)));
   }
 
   /// Like [#shorter], but offers the result of each phase of the shrinker, so that a limit on the
-  /// time for shrinking loses only the last.
+  /// time for shrinking loses only the last. jqwik keeps a failure as its best only once it has
+  /// received a candidate for that, so the first one merely omits the last step.
   @Internal
   public Stream<Schedule<S, E>> shorterCheapestFirst(Schedule<S, E> schedule) {
+    var steps = schedule.steps();
+    boolean isSlow = !schedule.holds() && !steps.isEmpty();
     return candidates(
         schedule,
+        isSlow ? Stream.of(steps.subList(0, steps.size() - 1)) : Stream.empty(),
         List.of(
             Shrinker::drop,
             Shrinker::reorder,
             it -> it.searchForShortest(Shrinker.DEFAULT_STATES)));
   }
 
-  /// Returns the shrinker's schedule after each phase, which runs on demand, and then the cuts.
+  /// Returns `first`, the shrinker's schedule after each phase, which runs on demand, and the cuts.
   private Stream<Schedule<S, E>> candidates(
-      Schedule<S, E> schedule, List<Consumer<Shrinker>> phases) {
+      Schedule<S, E> schedule, Stream<List<String>> first, List<Consumer<Shrinker>> phases) {
     var steps = subject.replay(schedule.steps());
     subject.end();
     Stream<List<String>> shortest = Stream.empty();
@@ -198,7 +202,7 @@ public final class Sampler<S, E> {
     Cut.offer(steps.size(), steps::size, cuts::add);
     var withoutSome =
         cuts.stream().map(cut -> Shrinker.follow(subject, cut.apply(steps), this::isViolated));
-    return Stream.concat(shortest, withoutSome)
+    return Stream.concat(Stream.concat(first, shortest), withoutSome)
         .peek(unused -> subject.end())
         .filter(it -> it.size() < steps.size())
         .distinct()

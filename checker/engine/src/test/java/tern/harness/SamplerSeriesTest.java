@@ -123,8 +123,8 @@ final class SamplerSeriesTest {
     var sampler = fuzz.sampler();
 
     assertEquals(
-        List.of(6, 1),
-        sampler.shorterCheapestFirst(found).limit(2).map(it -> it.steps().size()).toList());
+        List.of(7, 6, 1),
+        sampler.shorterCheapestFirst(found).limit(3).map(it -> it.steps().size()).toList());
     assertEquals(List.of("Vault"), sampler.shorter(found).findFirst().orElseThrow().steps());
   }
 }

@@ -89,7 +89,7 @@ final class FuzzOnSparkTest {
   @Test
   void aLocalRunContinuesFromTheCorpus() {
     var words = "cancel --protocol sound --random-seed 1 --corpus";
-    var remote = fuzz("--events 9000" + SPARK + " " + words, "" + directory);
+    var remote = fuzz("--events 60000" + SPARK + " " + words, "" + directory);
     var local = fuzz("--events 1 " + words, "" + directory);
     assertEquals("[]", local.get("corpusNotes").toString());
     assertTrue(remote.get("corpus").asInt() > 500, remote.toString());

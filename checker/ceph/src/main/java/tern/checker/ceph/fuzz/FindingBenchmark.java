@@ -30,7 +30,7 @@ import tern.kernel.cluster.Model;
 /// @param runs the successful runs, sorted by their number of events
 public record FindingBenchmark(String finding, int pinned, List<Run> runs) {
   public static final List<Long> SEEDS = List.of(1L, 2L, 3L);
-  public static final long EVENTS = 10_000_000;
+  public static final long EVENTS = 20_000_000;
 
   /// A run of the fuzzer that rediscovered a known bug.
   ///
