@@ -22,8 +22,8 @@ import tern.tla.trace.TraceHeader;
 /// another at length, and a *wide* half, which takes a few cheap walks on each of many models.
 /// Every third of those is a small model whose crashes a [CrashAim] chooses.
 final class SwarmRun {
-  /// The number of wide steps that cost about as much as one deep step. The work is divided by this
-  /// ratio and not by the clock, so that a seed repeats a run.
+  /// The number of wide steps for each deep step. The work is divided by this ratio and not by the
+  /// clock, so that a seed repeats a run.
   private static final int WIDE_PER_DEEP = 3;
 
   private static final long STEPS_OF_DEEP_MODEL = 100_000;
