@@ -115,11 +115,6 @@ public final class Sampler<S, E> {
       }
       return schedule.withDiagramAsCause();
     }
-
-    /// Returns the number of steps that the walks have taken, without those of replays.
-    public long events() {
-      return samples == null ? 0 : samples.events();
-    }
   }
 
   private List<String> next(Samples samples) {

@@ -41,9 +41,4 @@ public final class Samples {
   public List<String> longest() {
     return fuzzer.longest.schedule();
   }
-
-  /// Returns the number of steps that the walks have taken.
-  public long events() {
-    return fuzzer.events;
-  }
 }
