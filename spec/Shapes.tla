@@ -309,6 +309,10 @@ Shapes ==
                            !.holds[1] = {"/a/b"},
                            !.clients = [c \in {"c1"} |->
                                Holding({"/a", "/a/b"}, {}, [r \in {2} |-> {"/a", "/a/b"}])]],
+      clientApart  |-> [AnyExport(3, Pair) EXCEPT
+                           !.owner = [d \in {"/", "/b"} |-> IF d = "/" THEN 0 ELSE 2],
+                           !.holds = Replicas(3, {2}),
+                           !.clients = [c \in {"c1"} |-> Holding({"/b"}, {0}, From({2}))]],
       clientAside  |-> [Plain(3, OneDir, RootAt0, Replicas(3, {1, 2}), {<<0, "/a", 1>>, <<1, "/a", 0>>}) EXCEPT
                            !.clients = [c \in {"c1"} |-> Holding({"/a"}, {}, From({2}))]] ]
 =============================================================================

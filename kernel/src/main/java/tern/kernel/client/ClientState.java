@@ -181,6 +181,13 @@ public record ClientState(
     return authCap.get(d).contains(r);
   }
 
+  /// Returns the lowest of the ranks whose cap on the file in `d` has migrated most often. The
+  /// client must have a cap on that file.
+  Rank issuerOfMostMigrated(Dir d) {
+    var issuers = caps.get(d).get().keySet();
+    return issuers.reduceLeft((r, p) -> cap(d, p).mseq() > cap(d, r).mseq() ? p : r);
+  }
+
   /// Returns a copy with a cap added or replaced. TLA+: `AddCap`.
   ClientState put(Dir d, Rank r, Held cap) {
     var from = caps.getOrElse(d, TreeMap.empty()).put(r, cap);

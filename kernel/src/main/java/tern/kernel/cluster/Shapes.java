@@ -130,6 +130,7 @@ public final class Shapes {
 
   /// Returns the shapes of stored traces whose models are too large to explore.
   private static TreeMap<String, Shape> longTraces() {
+    var a = TreeSet.of(dir("/a"));
     var both = TreeSet.of(dir("/a"), dir("/a/b"));
     var idle = new Holding(TreeSet.empty(), TreeSet.empty(), TreeMap.empty());
     var nested = anyExport(3, CHAIN);
@@ -151,6 +152,13 @@ public final class Shapes {
                 .withClients(holding(1, "/a").put(new Client("c2"), idle))
                 .withSettings(Settings.NONE.withInjectSessionRace(true)))
         .put("clientAny", anyExport(3, ONE_DIR).withClients(holding(1, "/a")))
+        .put(
+            "clientApart",
+            Shape.plain(
+                    3, PAIR, owned("/b", R2), nobody(3).put(R2, a), anyExport(3, PAIR).exports())
+                .withClients(
+                    TreeMap.of(
+                        C1, new Holding(TreeSet.of(dir("/b")), TreeSet.of(R0), TreeMap.of(R2, a)))))
         .put(
             "clientNested",
             nested

@@ -85,8 +85,8 @@ public record Session(
     }
   }
 
-  /// An export's wait for this session to be flushed. The wait ends when the client confirms that
-  /// it has received `seq` cap messages.
+  /// An export's wait for this session to be flushed. The wait ends when the client acknowledges
+  /// the flush message `seq`.
   public record Waiting(int seq, Dir dir, int tid) implements Comparable<Waiting> {
     @Override
     public int compareTo(Waiting other) {

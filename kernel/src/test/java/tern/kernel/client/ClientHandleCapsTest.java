@@ -186,6 +186,21 @@ final class ClientHandleCapsTest {
         Clients.step(repaired, two, new Event.ClientHandleCaps(C1, R0), EXPORT));
   }
 
+  @Test
+  void withTheRepairTheMostMigratedCapReplacesALostAuthCap() {
+    var three = BOTH.put(A, R1, new Held(5, 1, 0)).put(A, Fixture.R2, new Held(6, 1, 1));
+    var repaired = Fixture.of("client", Repair.PromoteRemainingCap).model().rules();
+    var revoked = new Call.CapExport(A, 1, 0, new Cap.Peer(0, 0, 0, Rank.NONE, 1));
+    assertEquals(three.remove(A, R0), after(three, R0, revoked));
+    assertEquals(
+        taken(three.remove(A, R0).withAuthCap(A, Fixture.R2)),
+        Clients.step(repaired, three, new Event.ClientHandleCaps(C1, R0), revoked));
+    assertEquals(
+        taken(three.closed(R0).withAuthCap(A, Fixture.R2)),
+        Clients.step(
+            repaired, three, new Event.ClientHandleSession(C1, R0), new Call.SessionClose()));
+  }
+
   /// An import message for that cap that asks the client to release its cap from rank 0.
   private static final Call.CapImport RELEASE =
       new Call.CapImport(A, 5, 1, 1, new Cap.Peer(1, 1, 0, R0, 1), /* release= */ true);

@@ -17,8 +17,10 @@ import tern.kernel.Event;
 import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.Rank;
+import tern.kernel.Repair;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
+import tern.kernel.exporting.Export;
 import tern.kernel.journal.Entry;
 
 /// Tests the release of a cap by its client.
@@ -69,6 +71,20 @@ final class CapReleasesTest {
     var pin = new Entry.ESessions(A, new Rank(0), TreeMap.empty(), TreeMap.empty());
     var pinned = freezing.with(R1, m -> m.withJournal(Vector.of(pin)));
     assertEquals(taken(without(pinned.at(R1))), pinned.step(RELEASE));
+  }
+
+  @Test
+  void withTheRepairAReleaseWaitsOnlyOnceTheDataAreSent() {
+    var frozen =
+        Fixture.of("clientGather", Repair.ReleaseBeforeExport)
+            .says(C1, R1, MESSAGE)
+            .with(R1, m -> m.withDirfrag(A, f -> f.withFreeze(A, true)));
+    var warning = new Export.Warning(R0, 1, TreeSet.empty(), TreeSet.empty(), TreeSet.empty());
+    var unsent = frozen.with(R1, m -> m.withExport(A, warning));
+    assertEquals(taken(without(unsent.at(R1))), unsent.step(RELEASE));
+    var exporting = new Export.Exporting(R0, 1, TreeSet.empty(), TreeSet.empty());
+    var sent = frozen.with(R1, m -> m.withExport(A, exporting));
+    assertEquals(taken(waiting(sent.at(R1))), sent.step(RELEASE));
   }
 
   @Test

@@ -11,6 +11,7 @@ import static tern.kernel.session.SessionFixtures.flushing;
 import static tern.kernel.session.SessionFixtures.unconnected;
 import static tern.kernel.session.SessionFixtures.withSession;
 
+import io.vavr.collection.TreeSet;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
 import tern.kernel.Fixture;
@@ -41,6 +42,23 @@ final class HandleAcceptTest {
     assertEquals(taken(lost.at(R1)), lost.step(ACCEPTED));
     var resent = connected(flushing(State.OPEN), Repair.ResendFlush);
     assertEquals(taken(resent.at(R1), say(C1, new Call.FlushMsg(1))), resent.step(ACCEPTED));
+  }
+
+  @Test
+  void withMatchFlushAckEachFlushIsResentAndAcknowledgedSeparately() {
+    var first = new Session.Waiting(1, Fixture.A, 1);
+    var session =
+        flushing(State.OPEN).withFlushes(TreeSet.of(first, new Session.Waiting(2, Fixture.A, 2)));
+    var scene = connected(session, Repair.ResendFlush, Repair.MatchFlushAck);
+    assertEquals(
+        taken(scene.at(R1), say(C1, new Call.FlushMsg(1)), say(C1, new Call.FlushMsg(2))),
+        scene.step(ACCEPTED));
+    var answered =
+        scene
+            .then(ACCEPTED)
+            .says(C1, R1, new Call.FlushMsgAck(2))
+            .then(new Event.HandleClientSession(R1, C1));
+    assertEquals(TreeSet.of(first), answered.at(R1).sessionMap().session(C1).flushes());
   }
 
   @Test

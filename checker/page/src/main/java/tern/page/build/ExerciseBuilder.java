@@ -3,6 +3,7 @@ package tern.page.build;
 import static java.util.Comparator.comparingDouble;
 import static java.util.Comparator.comparingInt;
 import static java.util.stream.Collectors.averagingInt;
+import static java.util.stream.Collectors.joining;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -85,7 +86,8 @@ record ExerciseBuilder(Path spec, Findings findings) {
             .map(move -> String.valueOf(move.call()))
             .toList();
     var set = String.join("\n", finding.changes());
-    var repairs = finding.protocol() == Protocol.SEED ? "" : "all -" + finding.repair();
+    var alsoOff = finding.without().stream().map(it -> " -" + it).collect(joining());
+    var repairs = finding.protocol() == Protocol.SEED ? "" : "all -" + finding.repair() + alsoOff;
     var constants = Course.constants(ModelFile.find(spec.resolve("models"), finding.model()));
     var rules = PlayRules.of(constants + "\n" + set, repairs, "");
 

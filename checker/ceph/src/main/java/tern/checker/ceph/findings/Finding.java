@@ -2,6 +2,7 @@ package tern.checker.ceph.findings;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import tern.tla.trace.TraceHeader;
 /// @param model the model that contains the bug's trace
 /// @param protocol `seed` (the unrepaired protocol); or `sound` if the bug appears only when all
 ///   other repairs are switched on
+/// @param without under `sound`, the later repairs that also prevent the trace, and so are off
 /// @param changes overrides of the model's bounds, as `NAME=VALUE`; no check explores a model with
 ///   overrides, so the trace was made by hand
 /// @param shortest whether the trace is the model's shortest violation of the property. If not, it
@@ -40,6 +42,7 @@ public record Finding(
     List<Repair> together,
     String model,
     Protocol protocol,
+    List<Repair> without,
     List<String> changes,
     boolean shortest,
     String seedLines,
@@ -110,7 +113,8 @@ public record Finding(
 
   /// Returns the header of this finding's trace.
   public TraceHeader head() {
-    var repairs = protocol == Protocol.SEED ? List.<String>of() : allBut(repair);
+    var repairs = new ArrayList<>(protocol == Protocol.SEED ? List.of() : allBut(repair));
+    without.forEach(it -> repairs.remove(it.toString()));
     var set = new TreeMap<String, String>();
     changes.forEach(change -> TraceHeader.addChange(set, change));
     return new TraceHeader(model, "seed", repairs, set, property);

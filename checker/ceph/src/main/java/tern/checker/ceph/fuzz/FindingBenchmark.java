@@ -46,7 +46,7 @@ public record FindingBenchmark(String finding, int pinned, List<Run> runs) {
     var own = ReplayedFinding.model(spec, finding);
     var stored = ReplayedFinding.read(spec.resolve("findings"), finding, own);
     var events = stored.steps().stream().map(Step::event).toList();
-    var model = asLastBug(spec, finding, events).orElse(own);
+    var model = finding.without().isEmpty() ? asLastBug(spec, finding, events).orElse(own) : own;
     var runs =
         SEEDS.stream()
             .flatMap(seed ->

@@ -4,6 +4,7 @@ import io.vavr.collection.Vector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import tern.checker.ceph.describe.Participant;
 import tern.kernel.Event;
@@ -14,6 +15,7 @@ import tern.kernel.cluster.Calls;
 import tern.kernel.cluster.Enabled;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
+import tern.kernel.session.Flushing;
 
 /// Describes the acks and other messages that rank `r` is waiting for from its clients.
 record ClientAcks(ClusterView view, Rank r) {
@@ -40,12 +42,15 @@ record ClientAcks(ClusterView view, Rank r) {
   /// Returns an export's wait for one client to ack a session flush. The wait is not tied to one
   /// phase of the export, because it begins in `PREPPING` and can continue in `WARNING`.
   private Wait ack(Activity export, Client c, int seq) {
+    IntPredicate answers = ack -> Flushing.answers(view.model().rules(), ack, seq);
     return new Wait(
         export.inAnyPhase(),
         c + " to ack the flush of its session",
         () ->
-            fromClient(c, call -> call instanceof Call.FlushMsgAck(var acked) && acked >= seq)
-                .or(() -> toClient(c, it -> it instanceof Call.FlushMsg(var sent) && sent >= seq))
+            fromClient(
+                    c, call -> call instanceof Call.FlushMsgAck(var acked) && answers.test(acked))
+                .or(() ->
+                    toClient(c, it -> it instanceof Call.FlushMsg(var sent) && answers.test(sent)))
                 .or(() ->
                     view.explainedStep(silence(c), List.of(new Event.FindIdleSessions(r, c)))),
         c + " never acks the flush request, and the rank does not resend it");

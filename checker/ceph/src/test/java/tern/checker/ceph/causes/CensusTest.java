@@ -25,7 +25,8 @@ import tern.kernel.invariant.RestInvariants;
 import tern.testing.TestSeed;
 
 /// Tests the two tables of what may outlive a migration or a recovery under `sound`: `fields.tsv`
-/// and `messages.tsv`. `-Dcensus.steps=COUNT` sets the number of random steps.
+/// and `messages.tsv`. Also tests the [WaitReasons]. `-Dcensus.steps=COUNT` sets the number of
+/// random steps.
 class CensusTest {
   private static final boolean EXHAUSTIVE = System.getProperty("excludedGroups", "").isEmpty();
   private static final long STEPS = Long.getLong("census.steps", EXHAUSTIVE ? 60_000 : 3_000);
@@ -64,6 +65,13 @@ class CensusTest {
     "late-prep, loose MExportDirPrep",
     "late-cancel, loose MExportDirCancel",
     "nested-expire-abort, loose MCacheExpire",
+    "released-export, nothing would end the wait of FlushUnconnected",
+    "old-flush-ack, nothing would end the wait of FlushUnconnected",
+    "kept-cap, nothing would end the wait of AwaitImportedSessions",
+    "kept-cap, nothing would end the wait of AwaitCapExports",
+    "stopped-exporter, nothing would end the wait of AwaitMigrations",
+    "unanswered-rejoin, nothing would end the wait of AwaitRejoinAck",
+    "warned-stopped, nothing would end the wait of WarnAllHolders",
   })
   @Tag("exhaustive")
   void theTraceOfAFindingShowsItsCause(String name, String fault) {
@@ -95,6 +103,7 @@ class CensusTest {
     for (int i = 0; i < walk.size() && walk.get(i).after().isAlive(); i++) {
       var state = walk.get(i).after();
       LooseMessages.of(state).forEach(it -> faults.add("loose " + it.getClass().getSimpleName()));
+      WaitReasons.missing(state).forEach(it -> faults.add("nothing would end the wait of " + it));
       Delays.ofLast(model.rules().tree(), walk.subList(0, i + 1)).stream()
           .filter(it -> !MESSAGES.allows(it))
           .forEach(it -> faults.add(it.row() + " takes effect after a " + it.value()));

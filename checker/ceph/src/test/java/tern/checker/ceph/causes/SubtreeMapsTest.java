@@ -3,10 +3,12 @@ package tern.checker.ceph.causes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vavr.Tuple;
 import io.vavr.collection.List;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -30,13 +32,14 @@ import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shape;
+import tern.kernel.importing.Import;
 import tern.kernel.recovery.Claims;
 import tern.kernel.recovery.Rejoins;
 import tern.testing.Sharded;
 
 /// Crosses every subtree map of every small tree with every region that a notification, a claim or
 /// a reported import can name. None of these may change a dirfrag whose authority names the rank,
-/// or add one.
+/// or add one, except that a claim settles an ambiguous import as in `ManyMigrations`.
 final class SubtreeMapsTest {
   private static final Rank SELF = new Rank(0);
   private static final Rank P = new Rank(1);
@@ -53,14 +56,51 @@ final class SubtreeMapsTest {
           new DirAuth(SELF, P),
           new DirAuth(P, SELF));
 
+  /// The pairs that a recovering rank can have, from its journal and from earlier claims.
+  private static final List<DirAuth> REPLAYED =
+      PAIRS.reject(DirAuth::isAmbiguous).append(DirAuth.INHERIT).append(new DirAuth(SELF, SELF));
+
   /// For each kind of hearsay, the first case in which it changes what the rank owns.
   private final Map<String, String> violations = new HashMap<>();
 
   /// The number of cases that did not abort.
   private int checked;
 
+  /// The outcomes of the ambiguous imports in those cases.
+  private final Set<String> outcomes = new HashSet<>();
+
+  /// The receivers that get each subtree map.
+  private Set<Receiver> receivers = Set.of(Receiver.values());
+
+  private enum Receiver {
+    /// An active rank without imports.
+    IDLE,
+    /// An active rank whose acknowledged imports from `P` are ambiguous.
+    IMPORTING,
+    /// A recovering rank with replayed imports, which awaits the claims of `P` and `Q`.
+    RECOVERING,
+    /// The same, when only the claim of `P` is missing.
+    LAST_CLAIM
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aClaimSettlesImportsOnlyAsTheDesignAllows() {
+    cross(trees(3), ALL);
+    assertEquals(Map.of(), violations);
+    assertEquals(
+        Set.of(
+            "IMPORTING loses",
+            "IMPORTING keeps",
+            "RECOVERING loses",
+            "LAST_CLAIM loses",
+            "LAST_CLAIM keeps"),
+        outcomes);
+  }
+
   @Test
   void noHearsayChangesOwnSubtreesAmongThreeDirfrags() {
+    receivers = Set.of(Receiver.IDLE);
     cross(trees(3), ALL);
     assertEquals(Map.of(), violations);
     assertTrue(checked > 10_000, () -> checked + " cases");
@@ -82,6 +122,7 @@ final class SubtreeMapsTest {
   @Test
   @Tag("exhaustive")
   void withoutTheGuardEachKindOfHearsayDoes() {
+    receivers = Set.of(Receiver.IDLE);
     cross(trees(3), ALL.remove(Repair.KeepOwnSubtrees));
     assertEquals(Set.of("notification", "claim", "reported import"), violations.keySet());
   }
@@ -122,7 +163,7 @@ final class SubtreeMapsTest {
   /// Gives each dirfrag in `rest` every authority, or leaves it out of the cache.
   private void crossMaps(Rules rules, Mds m, List<Dir> rest) {
     if (rest.isEmpty()) {
-      crossHearsay(Step.begin(rules, m));
+      receivers.forEach(it -> crossReceiver(it, Step.begin(rules, m)));
       return;
     }
     var d = rest.head();
@@ -137,7 +178,91 @@ final class SubtreeMapsTest {
     }
   }
 
-  private void crossHearsay(Step t) {
+  private void crossReceiver(Receiver receiver, Step idle) {
+    if (receiver == Receiver.IDLE) {
+      crossHearsay(idle, P);
+    } else if (receiver == Receiver.IMPORTING) {
+      var t = withAmbiguous(idle, new DirAuth(SELF, P));
+      if (!t.mds().ambiguousImports().isEmpty()) {
+        var importing = t.mds().ambiguousImports().keySet().foldLeft(t, SubtreeMapsTest::acking);
+        crossHearsay(awaiting(importing, P, Q), Q);
+        crossClaims(receiver, awaiting(importing, P, Q));
+      }
+    } else if (idle.mds().cache().values().forAll(f -> REPLAYED.contains(f.dirAuth()))) {
+      var t =
+          withAmbiguous(idle, new DirAuth(SELF, SELF))
+              .with(m -> m.withMap(m.map().withState(SELF, MdsMap.State.RESOLVE)));
+      crossClaims(receiver, receiver == Receiver.RECOVERING ? awaiting(t, P, Q) : awaiting(t, P));
+    }
+  }
+
+  /// Makes each subtree with this pair an ambiguous import. The root never migrates.
+  private static Step withAmbiguous(Step t, DirAuth pair) {
+    var roots = t.mds().cache().remove(Dir.ROOT).filterValues(f -> f.dirAuth().equals(pair));
+    return t.with(m ->
+        m.withAmbiguousImports(roots.map((d, _) -> Tuple.of(d, Authority.bounds(t.tree(), m, d)))));
+  }
+
+  private static Step acking(Step t, Dir d) {
+    var bounds = Authority.bounds(t.tree(), t.mds(), d);
+    var entry = new Import.Acking(P, 1, bounds, TreeSet.empty(), TreeMap.empty(), TreeMap.empty());
+    return t.with(m -> m.withImport(d, entry))
+        .foldDown(
+            bounds, (x, b) -> x.with(m -> m.withDirfrag(b, f -> f.flag(Dirfrag.Flag.IMPORTBOUND))))
+        .foldDown(
+            Authority.region(t.tree(), t.mds(), d),
+            (x, y) -> x.with(m -> m.withDirfrag(y, f -> f.withFreeze(d, true))));
+  }
+
+  private static Step awaiting(Step t, Rank... ranks) {
+    return t.with(m -> m.withRecovery(m.recovery().withResolveGather(TreeSet.of(ranks))));
+  }
+
+  /// Lets `P` claim each region, or report it as its own ambiguous import.
+  private void crossClaims(Receiver receiver, Step t) {
+    for (var d : t.mds().cache().keySet()) {
+      for (var bounds : allBounds(t.tree(), d)) {
+        var region = TreeMap.of(d, bounds);
+        checkClaim(
+            receiver,
+            t,
+            new Message.MMDSResolve(region, TreeMap.empty()),
+            RankStep.covered(t.tree(), d, bounds));
+        checkClaim(receiver, t, new Message.MMDSResolve(TreeMap.empty(), region), TreeSet.empty());
+      }
+    }
+  }
+
+  /// Checks the design's actions `Learn` and `EndResolve` for each dirfrag of an ambiguous import:
+  /// the rank loses it if it is claimed, and keeps it once nobody else can claim it.
+  private void checkClaim(
+      Receiver receiver, Step before, Message.MMDSResolve resolve, TreeSet<Dir> claimed) {
+    var after = Claims.handleResolve(before, P, resolve);
+    if (!after.goesOn()) {
+      return;
+    }
+    var expected = pairs(before);
+    for (var ambiguous : before.mds().ambiguousImports()) {
+      for (var d : RankStep.covered(before.tree(), ambiguous._1, ambiguous._2)) {
+        if (claimed.contains(d)) {
+          expected = expected.remove(d);
+          outcomes.add(receiver + " loses");
+        } else if (receiver != Receiver.RECOVERING) {
+          expected = expected.put(d, DirAuth.sole(SELF));
+          outcomes.add(receiver + " keeps");
+        }
+      }
+    }
+    if (!expected.equals(pairs(after))) {
+      report("claim at " + receiver, before, after);
+    }
+  }
+
+  private static TreeMap<Dir, DirAuth> pairs(Step t) {
+    return own(t).map((d, _) -> Tuple.of(d, Authority.authorityOf(t.tree(), t.mds(), d)));
+  }
+
+  private void crossHearsay(Step t, Rank claimant) {
     for (var d : t.mds().cache().keySet()) {
       var old = Authority.authorityOf(t.tree(), t.mds(), d);
       for (var bounds : allBounds(t.tree(), d)) {
@@ -147,7 +272,7 @@ final class SubtreeMapsTest {
         }
         var region = TreeMap.of(d, bounds);
         var resolve = new Message.MMDSResolve(region, TreeMap.empty());
-        check("claim", t, Claims.handleResolve(t, P, resolve));
+        check("claim", t, Claims.handleResolve(t, claimant, resolve));
         var reported = t.mds().recovery().withOtherAmbiguousImports(TreeMap.of(Q, region));
         check(
             "reported import", t, Rejoins.rejoinSendRejoins(t.with(m -> m.withRecovery(reported))));
@@ -168,10 +293,14 @@ final class SubtreeMapsTest {
     if (after.goesOn()) {
       checked++;
       if (!own(before).equals(own(after))) {
-        violations.computeIfAbsent(
-            kind, _ -> Reruns.describe(before.mds()) + " becomes " + Reruns.describe(after.mds()));
+        report(kind, before, after);
       }
     }
+  }
+
+  private void report(String kind, Step before, Step after) {
+    violations.computeIfAbsent(
+        kind, _ -> Reruns.describe(before.mds()) + " becomes " + Reruns.describe(after.mds()));
   }
 
   private static TreeMap<Dir, Dirfrag> own(Step t) {
