@@ -31,7 +31,9 @@ final class CalmPhase<S> {
     /// A goal was false, so that a calm phase had a recovery to check.
     FALSE_GOAL,
     /// A calm phase has reached a limit after a wait, which is no violation.
-    UNDECIDED
+    UNDECIDED,
+    /// A calm phase has reached its limit with missed runs of a periodic task alone.
+    CATCHING_UP
   }
 
   /// Returns the properties that must become true.
@@ -74,6 +76,9 @@ final class CalmPhase<S> {
     if (all.contains(Seen.UNDECIDED)) {
       return Optional.of(
           "a calm phase reached its limit after a wait, so its goals were not decided; call Simulator.waits to make that a violation");
+    } else if (all.contains(Seen.CATCHING_UP)) {
+      return Optional.of(
+          "a calm phase ended while a task at a fixed rate made up missed runs, so its goals were not decided; raise calmSteps");
     } else if (goals.isEmpty() || all.contains(Seen.FALSE_GOAL)) {
       return Optional.empty();
     }
@@ -133,8 +138,7 @@ final class CalmPhase<S> {
           fail("no fair step is enabled");
           return;
         }
-        if (taken == maxSteps || due(next.get()).minus(start).compareTo(maxTime) > 0) {
-          endAtLimit(taken == maxSteps ? "steps" : "time");
+        if (endsAtLimit(taken, due(next.get()))) {
           return;
         }
         beforeStep.run();
@@ -172,6 +176,25 @@ final class CalmPhase<S> {
         violated.add(goal.name(), e);
         return true;
       }
+    }
+
+    /// Ends the phase if its next step would pass a limit. The runs that periodic tasks make up
+    /// have a limit of their own, since they delay the node's other timers through no fault of the
+    /// code.
+    private boolean endsAtLimit(int taken, Duration nextDue) {
+      int madeUp = simulator.time.runsMadeUp();
+      var time = nextDue.minus(start).minus(SimulatedTime.LATENCY.multipliedBy(madeUp));
+      if (madeUp >= maxSteps) {
+        seen.add(Seen.CATCHING_UP);
+        recordEnd("a task at a fixed rate is still making up missed runs, which is no violation");
+      } else if (taken - madeUp >= maxSteps) {
+        endAtLimit("steps");
+      } else if (time.compareTo(maxTime) > 0) {
+        endAtLimit("time");
+      } else {
+        return false;
+      }
+      return true;
     }
 
     private void endAtLimit(String limit) {

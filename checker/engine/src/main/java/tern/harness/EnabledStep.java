@@ -9,7 +9,8 @@ import tern.harness.Simulator.Budget;
 ///
 /// @param from the sender of the message that the step concerns, or null
 /// @param label the kind of that message, or the name of the timer or event; may be empty
-/// @param earlier the number of earlier messages of the same kind in the same channel
+/// @param earlier the number of earlier messages of the same kind in the same channel, or of the
+///   node's earlier enabled timers with the same name
 /// @param budget the budget of which the step uses one unit, or null if it is free
 /// @param due the time at which the calm phase takes the step, or null if it never does
 record EnabledStep(
@@ -47,9 +48,11 @@ record EnabledStep(
         event, it.to(), it.from(), label, earlier, budget, Kind.FAULT, NEVER, effect);
   }
 
-  static EnabledStep timeout(SimulatedNode node, String timer, Duration due, Runnable effect) {
+  static EnabledStep timeout(
+      SimulatedNode node, String timer, int earlier, Duration due, Runnable effect) {
     var event = new SimulatedStep.Timeout(node.name(), timer);
-    return withoutMessage(event, node, timer, FREE, Kind.TIMER, due, effect);
+    return new EnabledStep(
+        event, node, /* from= */ null, timer, earlier, FREE, Kind.TIMER, due, effect);
   }
 
   static EnabledStep crash(SimulatedNode node, Budget budget, Runnable effect) {

@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.RunnableFuture;
@@ -21,9 +22,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Warning;
 
 /// A pool of one thread whose tasks run in the steps of a node; see [SimulatedNode#newExecutor].
 final class SimulatedExecutor extends AbstractExecutorService implements ScheduledExecutorService {
+  private final Simulator simulator;
   private final SimulatedTime time;
   private final SimulatedNode node;
 
@@ -31,19 +34,21 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
   private final Set<Task<?>> waiting = new LinkedHashSet<>();
 
   private boolean isShutdown;
+  private boolean isStopped;
   private boolean isRunning;
 
   /// The exception of the running task, if it counts as a violation.
   private @Nullable Throwable failure;
 
-  SimulatedExecutor(SimulatedTime time, SimulatedNode node) {
-    this.time = time;
+  SimulatedExecutor(Simulator simulator, SimulatedNode node) {
+    this.simulator = simulator;
+    this.time = simulator.time;
     this.node = node;
   }
 
   private final class Task<V extends @Nullable Object> extends FutureTask<V>
       implements ScheduledFuture<V> {
-    private final String name;
+    private final Object body;
 
     /// Whether the task returns a result, so that its caller is likely to see an exception.
     private final boolean hasResult;
@@ -59,13 +64,13 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
 
     Task(Callable<V> body) {
       super(body);
-      this.name = nameOf(body);
+      this.body = body;
       this.hasResult = true;
     }
 
     Task(Runnable body, V result) {
       super(Executors.callable(body, result));
-      this.name = nameOf(body);
+      this.body = body;
       this.hasResult = false;
     }
 
@@ -81,8 +86,9 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
         waiting.add(this);
         isBacklog = node.isBusy();
         if (isBacklog) {
-          alarm = node.setAlarm(name, due, this::fire);
+          alarm = node.setAlarm(executor(), nameOf(body), due, this::fire);
         } else {
+          noteUndelayedTask();
           node.execute(this::fire);
         }
       }
@@ -90,9 +96,34 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
     }
 
     private void setTimer() {
-      alarm = node.setTimer(name, due, this::fire);
+      alarm = node.setAlarm(executor(), nameOf(body), due, this::expire);
       if (node.isUp()) {
         waiting.add(this);
+        time.noteTimer();
+        simulator.warnings.noteScheduled(body.getClass(), () -> describe(body));
+      }
+    }
+
+    private void expire() {
+      simulator.warnings.noteExpired(body.getClass());
+      fire();
+    }
+
+    SimulatedExecutor executor() {
+      return SimulatedExecutor.this;
+    }
+
+    @Override
+    public void run() {
+      if (isStopped) {
+        cancel(false); // as in the JDK, a task that shutdownNow has returned can no longer run
+        return;
+      }
+      super.run();
+      if (body instanceof Future<?> own
+          && own.state() == State.FAILED
+          && isFatal(own.exceptionNow())) {
+        failure = own.exceptionNow();
       }
     }
 
@@ -109,6 +140,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
         run();
       } else if (runAndReset() && !isShutdown) {
         due = nextDue.apply(due);
+        time.noteNextRun(due);
         setTimer();
       } else {
         cancel(false);
@@ -120,7 +152,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
     @Override
     protected void setException(Throwable e) {
       super.setException(e);
-      if (!hasResult || e instanceof Error || e instanceof InvalidProtocolException) {
+      if (!hasResult || isFatal(e)) {
         failure = e; // a real pool would hide it in a future that is rarely read
       }
     }
@@ -167,9 +199,40 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
   private static String nameOf(Object task) {
     var type = task.getClass();
     var name = type.getName().substring(type.getName().lastIndexOf('.') + 1);
-    return type.isHidden() || type.isAnonymousClass()
-        ? name.split("\\$", 2)[0]
-        : type.getSimpleName();
+    return isUnnamed(type) ? name.split("\\$", 2)[0] : type.getSimpleName();
+  }
+
+  private static boolean isUnnamed(Class<?> type) {
+    return type.isHidden() || type.isAnonymousClass();
+  }
+
+  /// Describes a task that is being scheduled, so that a warning can tell two lambdas apart.
+  private static String describe(Object task) {
+    if (!isUnnamed(task.getClass())) {
+      return nameOf(task);
+    }
+    var host = task.getClass().getNestHost().getName();
+    return StackWalker.getInstance()
+        .walk(frames -> frames.filter(it -> it.getClassName().startsWith(host)).findFirst())
+        .map(it -> "the task scheduled at " + it.getFileName() + ":" + it.getLineNumber())
+        .orElse("a task of " + nameOf(task));
+  }
+
+  private void noteUndelayedTask() {
+    if (!simulator.hasTakenStep()) {
+      simulator.startedWithTasks.add(node.name());
+    } else if (node.couldNotBeBusy()) {
+      simulator.warnings.noteMistake(
+          Warning.of(
+              "the first executor of "
+                  + node
+                  + " got a task in the step that created it, so nothing could overtake that task; create an executor in the factory"));
+    }
+  }
+
+  /// Whether an exception ends the walk even if a future has caught it.
+  private static boolean isFatal(Throwable e) {
+    return e instanceof Error || e instanceof InvalidProtocolException;
   }
 
   private void throwFailure() {
@@ -183,9 +246,17 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
     }
   }
 
-  private static InvalidProtocolException wouldBlock() {
+  /// Returns the refusal of a wait, and notes a warning in case the code catches it.
+  private InvalidProtocolException wouldBlock() {
+    noteWait();
     return new InvalidProtocolException(
         "the code waits for a task that can only run later", "use a callback");
+  }
+
+  private void noteWait() {
+    simulator.warnings.noteMistake(
+        Warning.lasting(
+            "the code has waited for a task that could only run later, so a successful wait was never tried; use a callback"));
   }
 
   @Override
@@ -200,7 +271,10 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
 
   @Override
   public void execute(Runnable task) {
-    var own = task instanceof Task<?> submitted ? submitted : withoutResult(task);
+    var own =
+        task instanceof Task<?> submitted && equals(submitted.executor())
+            ? submitted
+            : withoutResult(task);
     var unused = own.startIn(0, NANOSECONDS);
   }
 
@@ -265,6 +339,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
   @Override
   public List<Runnable> shutdownNow() {
     isShutdown = true;
+    isStopped = true;
     return List.copyOf(withdrawAll());
   }
 
@@ -291,11 +366,15 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
 
   @Override
   public boolean awaitTermination(long timeout, TimeUnit unit) {
+    if (timeout > 0 && !waiting.isEmpty() && SimulationWarnings.isSimulating()) {
+      noteWait();
+    }
     return isTerminated(); // as if the time had run out
   }
 
   @Override
   public void close() {
-    shutdown(); // the inherited method would wait forever
+    shutdown();
+    var unused = awaitTermination(Long.MAX_VALUE, NANOSECONDS); // the inherited method would loop
   }
 }

@@ -2,7 +2,9 @@ package tern.harness;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -15,6 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Subject.Choice.Kind;
+import tern.checker.engine.reflect.HashMixer;
 import tern.harness.Simulator.Budget;
 
 /// A process in a [Simulator], with its timers and its own steps. Each step of a simulation belongs
@@ -25,6 +28,12 @@ public final class SimulatedNode implements Executor {
 
   /// The view of a node that has not called [#show].
   static final Object NO_VIEW = "";
+
+  /// The step after which a node is busy for the rest of the walk.
+  static final String STAY_BUSY = "StayBusy";
+
+  /// The number of alarms that the [#backlogHash] covers.
+  private static final int HASHED_ALARMS = 4;
 
   final int index;
   Supplier<?> view = () -> NO_VIEW;
@@ -38,6 +47,11 @@ public final class SimulatedNode implements Executor {
 
   /// Whether each task of the executors is a step of its own, even if it has no delay.
   private boolean isBusy;
+
+  private boolean staysBusy;
+
+  /// The step [#STAY_BUSY], once the node has an executor.
+  private @Nullable Action stayBusy;
 
   private long alarmsSet;
 
@@ -54,7 +68,11 @@ public final class SimulatedNode implements Executor {
     private final Duration due;
     private final Runnable task;
 
-    private Alarm(String label, Duration due, Runnable task) {
+    /// The node or the executor whose alarms keep their order even while the node is busy.
+    private final Executor queue;
+
+    private Alarm(Executor queue, String label, Duration due, Runnable task) {
+      this.queue = queue;
       this.label = Objects.requireNonNull(label, "timer");
       this.due = due;
       this.task = Objects.requireNonNull(task, "task");
@@ -69,6 +87,11 @@ public final class SimulatedNode implements Executor {
     @Override
     public int hashCode() {
       return Long.hashCode(number); // gives a hash table the same order in every walk
+    }
+
+    private EnabledStep asStep(int namesakes) {
+      var time = due.compareTo(earliest) > 0 ? due : earliest;
+      return EnabledStep.timeout(SimulatedNode.this, label, namesakes, time, this::fire);
     }
 
     private void fire() {
@@ -174,12 +197,8 @@ public final class SimulatedNode implements Executor {
   /// @param timer the timer's name in steps, such as `Heartbeat`; several timers may share it
   /// @param delay the time from now; a negative delay counts as zero
   public Alarm schedule(String timer, Duration delay, Runnable task) {
-    return setTimer(
-        timer, simulator.time.now().plus(delay.isNegative() ? Duration.ZERO : delay), task);
-  }
-
-  Alarm setTimer(String timer, Duration due, Runnable task) {
-    var alarm = setAlarm(timer, due, task);
+    var due = simulator.time.now().plus(delay.isNegative() ? Duration.ZERO : delay);
+    var alarm = setAlarm(this, timer, due, task);
     if (up) {
       simulator.time.noteTimer();
       simulator.warnings.noteOffered(timer);
@@ -188,9 +207,9 @@ public final class SimulatedNode implements Executor {
   }
 
   /// Makes a task a step, without counting it among the code's timers.
-  Alarm setAlarm(String label, Duration due, Runnable task) {
+  Alarm setAlarm(Executor queue, String label, Duration due, Runnable task) {
     simulator.checkThread();
-    var alarm = new Alarm(label, due, task);
+    var alarm = new Alarm(queue, label, due, task);
     if (up) {
       timers.add(alarm);
     }
@@ -208,8 +227,12 @@ public final class SimulatedNode implements Executor {
   ///
   /// A task with a delay is a [timer][#schedule] that is named after the task's class, or for a
   /// lambda after the class that contains it. So is each run of a periodic task. Any other task
-  /// runs at the end of the current step. But after the optional step `Busy`, each such task is a
-  /// step of its own, which messages can overtake, until none is left.
+  /// runs at the end of the current step.
+  ///
+  /// While the node is *busy*, each task is a step of its own, so a message, a crash, or a task or
+  /// timer of another executor can come first. One executor keeps its order. The optional step
+  /// `Busy` lasts until a crash, or until the last waiting task begins. `StayBusy` lasts until the
+  /// calm phase; at the beginning of a walk, it also holds back the tasks of the factory.
   ///
   /// A crash discards the tasks that have not run, and their futures never complete. A node that is
   /// down ignores new tasks. The executor can be used again after a restart.
@@ -217,23 +240,43 @@ public final class SimulatedNode implements Executor {
   /// It differs from the JDK's pool in these ways:
   ///
   /// - An `Error` in any task, or an exception in a `Runnable`, is a violation. An exception in a
-  ///   `Callable` goes to its future.
+  ///   `Callable` or a `FutureTask` goes to its future. Whatever a stage of a `CompletableFuture`
+  ///   throws stays there, as in the JDK, even if it is an `Error`.
   /// - Waiting for a task that is not done is refused, even with a timeout, and so are `invokeAll`
-  ///   and `invokeAny`. `awaitTermination` and `close` return at once.
+  ///   and `invokeAny`. If the code catches the refusal, Tern warns. `awaitTermination` and `close`
+  ///   return at once, with a warning if a step calls them while tasks are left.
+  /// - Any other wait for a task, such as `CompletableFuture.join`, blocks the walk. Tern prints a
+  ///   warning after five seconds, but only [Fuzz#time] ends such a run.
   /// - Nothing is interrupted.
-  /// - A task without a delay may overtake a timer that is overdue.
+  /// - Unless the node is busy, a task without a delay overtakes a timer that is overdue.
   /// - A cancelled task leaves the queue at once, so `shutdownNow` does not return it.
-  /// - Tasks take no time, and no two run at once, even if they belong to different executors.
+  /// - Tasks take no time, and none runs in the middle of a handler or of another task.
   ///
-  /// @param delays limits the steps `Busy`, of which 2 in a walk are usually enough. Only the first
-  ///   executor of a node sets this budget.
+  /// @param delays limits the steps `Busy` and `StayBusy`. One for each node that shares it allows
+  ///   every order, and 2 are usually enough. Only the first executor of a node sets this budget.
   public ScheduledExecutorService newExecutor(Budget delays) {
     Objects.requireNonNull(delays, "delays");
     if (executors.isEmpty()) {
       step("Busy", () -> isBusy = true).when(() -> !isBusy).costs(delays);
+      stayBusy = step(STAY_BUSY, this::stayBusy).when(() -> !staysBusy).costs(delays);
+      isBusy = simulator.busyFromStart.contains(name);
     }
-    executors.add(new SimulatedExecutor(simulator.time, this));
+    executors.add(new SimulatedExecutor(simulator, this));
     return executors.getLast();
+  }
+
+  private void stayBusy() {
+    isBusy = true;
+    staysBusy = true;
+  }
+
+  /// Whether the current step has created the node's first executor, so that the node could not
+  /// become busy before it.
+  boolean couldNotBeBusy() {
+    return simulator.hasTakenStep()
+        && stayBusy != null
+        && !stayBusy.isKnownToWarnings
+        && stayBusy.isWithinBudget();
   }
 
   boolean isBusy() {
@@ -241,7 +284,9 @@ public final class SimulatedNode implements Executor {
   }
 
   void endBusyIfIdle() {
-    isBusy = executors.stream().anyMatch(SimulatedExecutor::hasBacklog);
+    isBusy =
+        (staysBusy && !simulator.isCalm())
+            || executors.stream().anyMatch(SimulatedExecutor::hasBacklog);
   }
 
   /// Declares a step that the node can take any number of times.
@@ -280,10 +325,10 @@ public final class SimulatedNode implements Executor {
 
   /// Adds the enabled steps of this node that take no message to `steps`.
   void addSteps(List<EnabledStep> steps) {
-    if (!timers.isEmpty()) {
-      var next = timers.first();
-      var due = next.due.compareTo(next.earliest) > 0 ? next.due : next.earliest;
-      steps.add(EnabledStep.timeout(this, next.label, due, next::fire));
+    if (isBusy && !simulator.isCalm()) {
+      addFirstOfEachQueue(steps);
+    } else if (!timers.isEmpty()) {
+      steps.add(timers.first().asStep(/* namesakes= */ 0));
     }
     for (var action : actions) {
       // A budget of zero switches a step off on purpose, so no warning may name that step.
@@ -303,9 +348,35 @@ public final class SimulatedNode implements Executor {
     }
   }
 
+  private void addFirstOfEachQueue(List<EnabledStep> steps) {
+    var queues = new HashSet<Executor>();
+    var labels = new ArrayList<String>();
+    for (var alarm : timers) {
+      if (queues.add(alarm.queue)) {
+        steps.add(alarm.asStep(Collections.frequency(labels, alarm.label)));
+        labels.add(alarm.label);
+      }
+    }
+  }
+
+  /// Returns a hash of the order in which a busy node's next few tasks and timers wait, for
+  /// coverage. It is 0 for any other node.
+  long backlogHash() {
+    if (!isBusy) {
+      return 0;
+    }
+    var next = timers.stream().limit(HASHED_ALARMS).toList();
+    long hash = 0;
+    for (var alarm : next) {
+      long age = next.stream().filter(it -> it.number > alarm.number).count();
+      hash = HashMixer.mix(HashMixer.mix(hash, age), executors.indexOf(alarm.queue));
+    }
+    return hash;
+  }
+
   private void crash(Crashes handlers) {
     up = false;
-    isBusy = false;
+    isBusy = staysBusy;
     timers.clear();
     executors.forEach(SimulatedExecutor::withdrawAll);
     handlers.crash.run();

@@ -11,7 +11,7 @@ public sealed interface SimulatedStep {
   record NetworkFault(Fault fault, String from, String node, Object message)
       implements SimulatedStep {}
 
-  /// The earliest timer of a node fires.
+  /// The earliest timer of a node fires, or the next task of a busy node's executor runs.
   record Timeout(String node, String timer) implements SimulatedStep {}
 
   /// A node crashes.

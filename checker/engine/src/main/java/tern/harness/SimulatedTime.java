@@ -30,6 +30,12 @@ final class SimulatedTime {
   /// The limit that was given to [Simulator#waits], if any.
   private @Nullable Duration longestWait;
 
+  /// The time at which the calm phase began, or zero before that.
+  private Duration calmSince = Duration.ZERO;
+
+  /// The runs that tasks at a fixed rate had missed before the calm phase, and have made up in it.
+  private int runsMadeUp;
+
   /// Returns the time since the start.
   Duration now() {
     return now;
@@ -48,6 +54,21 @@ final class SimulatedTime {
   void waitFor(Duration time) {
     now = now.plus(time);
     hasWaited = true;
+  }
+
+  void beginCalm() {
+    calmSince = now;
+  }
+
+  /// Notes the time at which a periodic task's next run is due.
+  void noteNextRun(Duration due) {
+    if (due.compareTo(calmSince) < 0) {
+      runsMadeUp++;
+    }
+  }
+
+  int runsMadeUp() {
+    return runsMadeUp;
   }
 
   void noteObserved() {

@@ -6,8 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Warning;
 
@@ -30,6 +33,13 @@ final class SimulationWarnings {
   /// The number of stack frames in which the creator of a thread is sought.
   private static final int MAX_FRAMES = 30;
 
+  /// The time that steps have spent in waits with a timeout, as the [BlockingMonitor] has sampled
+  /// it.
+  final AtomicLong timedWaitMillis = new AtomicLong();
+
+  /// Whether that monitor has warned.
+  volatile boolean hasBlocked;
+
   /// The first place at which a step has created a platform thread.
   private volatile @Nullable String threadSite;
 
@@ -46,6 +56,12 @@ final class SimulationWarnings {
   /// word.
   private final Map<String, Boolean> taken = new ConcurrentHashMap<>();
 
+  /// The description of each class of task that an executor has got with a delay.
+  private final Map<Class<?>, String> scheduled = new ConcurrentHashMap<>();
+
+  /// Those of these classes whose delay has expired in some walk.
+  private final Set<Class<?>> expired = ConcurrentHashMap.newKeySet();
+
   /// Whether a walk has had a seed, a wait or a calm phase, which need not run any of the code.
   private volatile boolean hasUnlistedStep;
 
@@ -58,11 +74,13 @@ final class SimulationWarnings {
 
   /// Runs a step with its test of the invariants, and notes the histories that they check.
   void during(Runnable step) {
+    var monitor = BlockingMonitor.beginStep(this);
     CURRENT.set(this);
     try {
       step.run();
     } finally {
       CURRENT.set(null);
+      monitor.endStep();
     }
   }
 
@@ -113,6 +131,14 @@ final class SimulationWarnings {
     taken.putIfAbsent(firstWord(label), false);
   }
 
+  void noteScheduled(Class<?> task, Supplier<String> description) {
+    scheduled.computeIfAbsent(task, unused -> description.get());
+  }
+
+  void noteExpired(Class<?> task) {
+    expired.add(task);
+  }
+
   void noteTaken(EnabledStep step) {
     if (!hasListedStep) { // spares the threads a shared write in each step
       hasListedStep = true;
@@ -157,12 +183,10 @@ final class SimulationWarnings {
     if (hasHistory && !hasResult) {
       warnings.add(Warning.of(History.NO_RESULT));
     }
-    var missed =
-        taken.entrySet().stream()
-            .filter(it -> !it.getValue())
-            .map(Map.Entry::getKey)
-            .sorted()
-            .toList();
+    scheduled.keySet().removeAll(expired);
+    taken.values().removeIf(ran -> ran);
+    var missed = new TreeSet<>(taken.keySet());
+    missed.addAll(scheduled.values());
     if (hasUnlistedStep && !hasListedStep) {
       warnings.add(Warning.of("no walk took a step of the code, so only the start was checked"));
     } else if (hasListedStep && !missed.isEmpty()) {
@@ -175,6 +199,10 @@ final class SimulationWarnings {
   private void clear() {
     mistakes.clear();
     taken.clear();
+    scheduled.clear();
+    expired.clear();
+    timedWaitMillis.set(0);
+    hasBlocked = false;
     hasUnlistedStep = false;
     hasListedStep = false;
     foreignThread = null;

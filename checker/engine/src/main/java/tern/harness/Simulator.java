@@ -44,6 +44,12 @@ public final class Simulator {
   final Queue<Runnable> tasks = new ArrayDeque<>();
   final Timelines timelines = new Timelines();
 
+  /// The names of the nodes whose executors hold back even the tasks of the factory.
+  final List<String> busyFromStart = new ArrayList<>();
+
+  /// The names of the nodes whose executors have run a task of the factory.
+  final Set<String> startedWithTasks = new HashSet<>();
+
   /// The record from which a diagram is drawn, or null while the fuzzer searches.
   final @Nullable SimulatorRecorder recorder;
 
@@ -219,6 +225,11 @@ public final class Simulator {
 
   void beginCalm() {
     calm = true;
+    time.beginCalm();
+  }
+
+  boolean hasTakenStep() {
+    return hasTakenStep;
   }
 
   boolean isUnordered() {

@@ -2,6 +2,7 @@ package tern.harness;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,15 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   private boolean hasTakenStep;
 
+  /// The walk's `Seed` step, if it has one.
+  private SimulatedStep.@Nullable Seed seed;
+
+  /// The nodes that have taken `StayBusy` before any other listed step or wait.
+  private final List<String> busyFromStart = new ArrayList<>();
+
+  /// Whether the walk has had only such steps and a seed, so that it can still begin again.
+  private boolean isAtStart;
+
   /// Whether the code has asked for random numbers in any earlier walk.
   private boolean usedRandom;
 
@@ -98,15 +108,27 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   @Override
   public void reset() {
-    beginWithSeed(FIRST_SEED);
+    seed = null;
+    busyFromStart.clear();
+    isAtStart = true;
+    beginWalk();
     hasTakenStep = false;
     stepsPerWait = NOT_DRAWN;
   }
 
-  private void beginWithSeed(int seed) {
+  /// Runs the factory under the walk's seed and its first `StayBusy` steps, and discards the record
+  /// of any earlier start.
+  private void beginWalk() {
+    if (recorder != null) {
+      recorder = new SimulatorRecorder();
+      if (seed != null) {
+        recorder.beginAtAllNodes("Seed(" + seed.seed() + ")");
+      }
+    }
     usedRandom |= simulator.usesRandom();
     end();
-    var fresh = new Simulator(seed, recorder, warnings);
+    var fresh = new Simulator(seed == null ? FIRST_SEED : seed.seed(), recorder, warnings);
+    fresh.busyFromStart.addAll(busyFromStart);
     simulator = fresh;
     begin(
         () -> start.apply(fresh),
@@ -115,6 +137,11 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
           fresh.timelines.clear();
           if (recorder != null) {
             recorder.recordInitialViews(fresh.nodes);
+          }
+          for (var node : busyFromStart) {
+            fresh.enabled().stream()
+                .filter(it -> isStayBusy(it) && it.node().name().equals(node))
+                .forEach(fresh::take);
           }
         });
   }
@@ -125,28 +152,40 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
     work = 1;
     simulator.adoptThread();
     if (step < steps()) {
-      var it = enabled.get(step);
-      advance(() -> {
-        simulator.take(it);
-        testInvariants();
-      });
+      takeListed(enabled.get(step));
       return;
     }
     warnings.noteUnlistedStep();
+    isAtStart = requested.event() instanceof SimulatedStep.Seed;
     switch (requested.event()) {
-      case SimulatedStep.Seed(int seed) -> takeSeed(seed);
+      case SimulatedStep.Seed it -> {
+        seed = it;
+        beginWalk();
+      }
       case SimulatedStep.Wait(Duration time) -> advance(() -> takeWait(time));
       default -> advance(this::takeCalm);
     }
   }
 
-  /// Starts the walk again with another seed, and discards the record of the first start.
-  private void takeSeed(int seed) {
-    if (recorder != null) {
-      recorder = new SimulatorRecorder();
-      recorder.beginAtAllNodes(requested.name());
+  private void takeListed(EnabledStep step) {
+    var node = step.node().name();
+    isAtStart = isAtStart && isStayBusy(step);
+    if (isAtStart) {
+      busyFromStart.add(node);
     }
-    beginWithSeed(seed);
+    if (isAtStart && simulator.startedWithTasks.contains(node)) {
+      beginWalk();
+    } else {
+      advance(() -> {
+        simulator.take(step);
+        testInvariants();
+      });
+    }
+  }
+
+  private static boolean isStayBusy(EnabledStep step) {
+    return step.event() instanceof SimulatedStep.Local it
+        && it.event().equals(SimulatedNode.STAY_BUSY);
   }
 
   private void takeWait(Duration time) {
@@ -233,9 +272,9 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       return mayContinue() ? request(name, new SimulatedStep.Calm()) : NO_STEP;
     }
     if (!hasTakenStep) {
-      var seed = SEED.matcher(name);
-      if (seed.matches()) {
-        return request(name, new SimulatedStep.Seed(Integer.parseInt(seed.group(1))));
+      var number = SEED.matcher(name);
+      if (number.matches()) {
+        return request(name, new SimulatedStep.Seed(Integer.parseInt(number.group(1))));
       }
     }
     var wait = WAIT.matcher(name);
@@ -297,6 +336,20 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   public int seeding(RandomGenerator random) {
     boolean seedMatters = usedRandom || simulator.usesRandom();
     return seedMatters ? find("Seed(" + random.nextInt(SEEDS) + ")") : NO_STEP;
+  }
+
+  /// Lets as many nodes stay busy from the start as the budgets allow. That permits every order,
+  /// but takes more steps, so half of the long walks and an eighth of the short ones do without it.
+  @Override
+  public List<String> opening(RandomGenerator random, boolean isShort) {
+    var names = new ArrayList<String>();
+    for (int step = 0; step < steps(); step++) {
+      if (isStayBusy(enabled.get(step))) {
+        names.add(choice(step).name());
+      }
+    }
+    Collections.shuffle(names, random);
+    return names.isEmpty() || random.nextInt(isShort ? 8 : 2) == 0 ? List.of() : names;
   }
 
   @Override

@@ -15,7 +15,8 @@ final class Timelines {
   /// The kinds of message that the current step has sent, as a Bloom filter.
   private long sent;
 
-  /// A hash of the last reaction, and of the kinds of message that its node sent before.
+  /// A hash of the last reaction, and of the kinds of message that its node sent before. At a busy
+  /// node, it also covers the order of the waiting tasks.
   private long reaction;
 
   /// Returns the bit of a Bloom filter that the lowest six bits of a hash select.
@@ -41,7 +42,8 @@ final class Timelines {
     }
     if (!(step.event() instanceof SimulatedStep.NetworkFault)) {
       long cause = HashMixer.mix(step.verb().hashCode(), step.label().hashCode());
-      reaction = HashMixer.mix(HashMixer.mix(lastSent[node], cause), sent);
+      reaction =
+          HashMixer.mix(HashMixer.mix(lastSent[node], cause), sent) + step.node().backlogHash();
       if (sent != 0 || !step.node().isUp()) {
         lastSent[node] = sent;
       }

@@ -17,7 +17,23 @@ import java.util.function.Consumer;
 final class ReferenceSimulator implements RandomProgram.Effects {
   private static final int MAX_OUTCOMES = 400;
 
-  private record Timer(int node, String name, int left) {}
+  /// The `pool` of a timer that the node has set itself.
+  private static final int NO_POOL = -1;
+
+  /// A timer or a task. Each pool runs its own in the order of their times, as the JDK's does.
+  ///
+  /// @param isDelayed false for a task that was submitted without a delay
+  private record Timer(int node, int pool, String name, int left, boolean isDelayed) {}
+
+  /// What may happen apart from the steps of the nodes and the network.
+  enum Freedom {
+    NONE,
+    /// Time may pass between steps.
+    TIME,
+    /// A task without a delay may also overtake an overdue timer of its pool. The JDK does not
+    /// allow this, and Tern documents it as a difference.
+    OVERTAKING
+  }
 
   private final RandomProgram program;
   private final String[] logs;
@@ -54,16 +70,14 @@ final class ReferenceSimulator implements RandomProgram.Effects {
 
   /// Returns each reachable list of logs with the least number of steps to it, unless there are too
   /// many.
-  ///
-  /// @param timePasses whether time may pass between steps
-  static Optional<Map<List<String>, Integer>> outcomes(RandomProgram program, boolean timePasses) {
+  static Optional<Map<List<String>, Integer>> outcomes(RandomProgram program, Freedom freedom) {
     var found = new LinkedHashMap<List<String>, Integer>();
     var seen = new HashSet<>();
     var queue = new ArrayDeque<>(List.of(new ReferenceSimulator(program)));
     while (!queue.isEmpty() && found.size() <= MAX_OUTCOMES) {
       var state = queue.remove();
       found.putIfAbsent(List.of(state.logs), state.depth);
-      for (var step : state.steps(timePasses)) {
+      for (var step : state.steps(freedom)) {
         var next = new ReferenceSimulator(state);
         step.accept(next);
         if (seen.add(
@@ -75,9 +89,9 @@ final class ReferenceSimulator implements RandomProgram.Effects {
     return found.size() > MAX_OUTCOMES ? Optional.empty() : Optional.of(found);
   }
 
-  private List<Consumer<ReferenceSimulator>> steps(boolean timePasses) {
+  private List<Consumer<ReferenceSimulator>> steps(Freedom freedom) {
     var steps = new ArrayList<Consumer<ReferenceSimulator>>();
-    if (timePasses) {
+    if (freedom != Freedom.NONE) {
       steps.add(next -> next.pass(1));
     }
     for (int from = 0; from < program.nodes(); from++) {
@@ -87,6 +101,10 @@ final class ReferenceSimulator implements RandomProgram.Effects {
         }
       }
       addStepsOfNode(from, steps);
+    }
+    addFirstOfEachPool(timers, steps);
+    if (freedom == Freedom.OVERTAKING) {
+      addFirstOfEachPool(timers.stream().filter(it -> !it.isDelayed()).toList(), steps);
     }
     return steps;
   }
@@ -102,9 +120,17 @@ final class ReferenceSimulator implements RandomProgram.Effects {
     }
   }
 
+  private static void addFirstOfEachPool(
+      List<Timer> timers, List<Consumer<ReferenceSimulator>> steps) {
+    var pools = new HashSet<List<Integer>>();
+    for (var timer : timers) {
+      if (pools.add(List.of(timer.node(), timer.pool()))) {
+        steps.add(next -> next.fire(timer));
+      }
+    }
+  }
+
   private void addStepsOfNode(int node, List<Consumer<ReferenceSimulator>> steps) {
-    var first = timers.stream().filter(it -> it.node() == node).findFirst();
-    first.ifPresent(timer -> steps.add(next -> next.fire(timer)));
     if (node == 0 && !down.get(node) && requests < program.requests()) {
       steps.add(ReferenceSimulator::request);
     }
@@ -164,7 +190,8 @@ final class ReferenceSimulator implements RandomProgram.Effects {
   }
 
   private void pass(int time) {
-    timers.replaceAll(it -> new Timer(it.node(), it.name(), Math.max(0, it.left() - time)));
+    timers.replaceAll(it ->
+        new Timer(it.node(), it.pool(), it.name(), Math.max(0, it.left() - time), it.isDelayed()));
   }
 
   @Override
@@ -174,7 +201,12 @@ final class ReferenceSimulator implements RandomProgram.Effects {
 
   @Override
   public void set(int node, String timer, int seconds) {
-    timers.add(new Timer(node, timer, 2 * seconds));
+    submit(node, NO_POOL, timer, seconds);
+  }
+
+  @Override
+  public void submit(int node, int pool, String task, int seconds) {
+    timers.add(new Timer(node, pool, task, 2 * seconds, seconds > 0 || pool == NO_POOL));
     timers.sort(Comparator.comparingInt(Timer::node).thenComparingInt(Timer::left));
   }
 

@@ -16,14 +16,18 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import tern.checker.engine.InvalidProtocolException;
 
 @SuppressWarnings("FutureReturnValueIgnored") // most tasks are observed by their effects
@@ -246,6 +250,7 @@ final class SimulatedExecutorTest {
     List<Consumer<ScheduledExecutorService>> requests =
         List.of(
             pool -> pool.submit(failing),
+            pool -> pool.execute(new FutureTask<>(failing)),
             pool -> pool.schedule(failing, 1, MINUTES),
             pool -> new ExecutorCompletionService<String>(pool).submit(failing),
             pool -> pool.scheduleAtFixedRate(() -> Integer.parseInt("lost"), 1, 1, MINUTES));
@@ -253,6 +258,125 @@ final class SimulatedExecutorTest {
       assertTrue(violations(request).toString().matches(".*(AssertionError|NumberFormat).*"));
     }
     assertEquals(List.of(), violations(pool -> pool.submit(() -> Integer.parseInt("kept"))));
+  }
+
+  @Test
+  void aFollowUpTaskIsAStepAfterStayBusyButNotAfterBusy() {
+    var fuzz = simulate((pool, log) -> pool.execute(() -> pool.execute(new Work(log))));
+    var first = "Timeout(a, SimulatedExecutorTest)";
+    assertEquals(
+        List.of("work", "other"), after(fuzz, "Busy at a", "Request at a", first, "Other at a"));
+    assertEquals(
+        List.of("other", "work"),
+        after(fuzz, "StayBusy at a", "Request at a", first, "Other at a", "Timeout(a, Work)"));
+  }
+
+  @Test
+  void atTheStartStayBusyHoldsBackTheFactorysTasksAndPoolsOvertakeEachOther() {
+    Fuzz<List<String>, SimulatedStep> fuzz =
+        Fuzz.simulate(sim -> {
+          var log = new ArrayList<String>();
+          var node = sim.node("a");
+          var delays = sim.budget("delays", 1);
+          List.of("write", "reply")
+              .forEach(it -> node.newExecutor(delays).execute(() -> log.add(it)));
+          return log;
+        });
+    assertEquals(List.of("write", "reply"), after(fuzz, "Busy at a"));
+    assertEquals(
+        List.of("reply"),
+        after(fuzz, "Seed(3)", "StayBusy at a", "Timeout(a, SimulatedExecutorTest) #2"));
+  }
+
+  /// Gives the tasks of a stopped pool to another, and returns the future of one.
+  private static Future<?> handOver(ScheduledExecutorService old, ScheduledExecutorService fresh) {
+    var future = old.schedule(() -> {}, 1, MINUTES);
+    old.shutdownNow().forEach(fresh::execute);
+    fresh.close();
+    return future;
+  }
+
+  @Test
+  void anotherPoolTreatsTheTasksOfAStoppedOneAsOnTheJdk() {
+    var expected = handOver(new ScheduledThreadPoolExecutor(1), new ScheduledThreadPoolExecutor(1));
+    var fuzz =
+        Fuzz.simulate(sim -> {
+          var node = sim.node("a");
+          var delays = sim.budget("delays", 0);
+          return handOver(node.newExecutor(delays), node.newExecutor(delays));
+        });
+    assertEquals(expected.state(), fuzz.replay().states().getLast().state());
+  }
+
+  private static void assertWarns(String text, Fuzz<?, ?> fuzz) {
+    var result = fuzz.seed(1).run();
+    assertTrue(result.holds() && result.warnings().toString().contains(text), result::toString);
+  }
+
+  @Test
+  void aCaughtRefusalGivesAWarning() {
+    var fuzz =
+        simulate((pool, log) -> assertThrows(Exception.class, () -> pool.submit(() -> 1).get()));
+    assertWarns("a successful wait was never tried", fuzz.events(200));
+  }
+
+  @Test
+  void aLambdaWhoseDelayNeverExpiresGivesAWarningAlthoughAnotherRuns() {
+    var fuzz =
+        simulate((pool, log) -> {
+          pool.schedule(() -> {}, 1, SECONDS);
+          pool.schedule(() -> {}, 1, SECONDS).cancel(false);
+        });
+    assertWarns("the task scheduled at SimulatedExecutorTest.java:", fuzz.events(500));
+  }
+
+  @Test
+  void anExecutorThatIsCreatedTooLateGivesAWarning() {
+    var fuzz =
+        Fuzz.simulate(sim -> {
+          var node = sim.node("a");
+          var delays = sim.budget("delays", 1);
+          return node.step("Request", () -> node.newExecutor(delays).execute(() -> {}));
+        });
+    assertWarns("create an executor in the factory", fuzz.events(20));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  @Timeout(120)
+  void aStepThatBlocksGivesAWarning() {
+    var warnings = new SimulationWarnings();
+    warnings.during(() -> {
+      while (!warnings.hasBlocked && !Thread.currentThread().isInterrupted()) {
+        LockSupport.parkNanos(SECONDS.toNanos(1));
+      }
+    });
+    assertTrue(
+        warnings
+            .takeWarnings()
+            .toString()
+            .contains("a step blocks in tern.harness.SimulatedExecutorTest"));
+  }
+
+  @Test
+  void missedRunsAtAFixedRateDoNotUseUpTheCalmPhase() {
+    var fuzz =
+        Fuzz.simulate(
+                sim -> {
+                  var log = new ArrayList<String>();
+                  var node = sim.node("a");
+                  var pool = node.newExecutor(sim.budget("delays", 0));
+                  sim.waits(Duration.ofHours(1));
+                  pool.scheduleAtFixedRate(() -> {}, 1, 1, SECONDS);
+                  node.step("Request", () -> pool.schedule(new Work(log), 50, SECONDS));
+                  return log;
+                })
+            .afterCalm("Done", log -> !log.isEmpty())
+            .calmSteps(100);
+    assertEquals(
+        List.of("work"), fuzz.replay("Wait(90000 ms)", "Request at a", "Calm").states().getLast());
+    assertTrue(fuzz.replay("Wait(900000 ms)", "Request at a", "Calm").holds());
+    assertFalse(fuzz.replay("Wait(90000 ms)", "Calm").holds());
   }
 
   @Test

@@ -14,10 +14,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tern.harness.ReferenceSimulator.Freedom;
 
 /// Compares the outcomes that simulations of [RandomProgram]s reach with those that the
 /// [ReferenceSimulator] enumerates. An outcome is the log of each node. To use other programs, pass
@@ -30,25 +34,35 @@ final class SimulatorOracleTest {
   /// The factor on the shares of misses. They are means, and the default tier has three programs.
   private static final int MARGIN = EXHAUSTIVE ? 1 : 2;
 
-  private static final List<Case> CASES =
-      LongStream.iterate(Long.getLong("oracle.seed", 1), it -> it + 1)
-          .mapToObj(RandomProgram::of)
-          .<Case>mapMulti(SimulatorOracleTest::addIfSuitable)
-          .limit(Integer.getInteger("oracle.programs", EXHAUSTIVE ? 30 : 3))
-          .toList();
+  private static final List<Case> CASES = cases(RandomProgram::of, EXHAUSTIVE ? 30 : 3);
 
   /// A program with its outcomes.
   ///
+  /// @param allowed also has the outcomes that only a documented difference from the JDK allows
   /// @param withoutWaits the least number of steps to each outcome for which no time need pass
   private record Case(
-      RandomProgram program, Set<List<String>> all, Map<List<String>, Integer> withoutWaits) {}
+      RandomProgram program,
+      Set<List<String>> all,
+      Set<List<String>> allowed,
+      Map<List<String>, Integer> withoutWaits) {}
+
+  private static List<Case> cases(LongFunction<RandomProgram> programs, int count) {
+    return LongStream.iterate(Long.getLong("oracle.seed", 1), it -> it + 1)
+        .mapToObj(programs)
+        .<Case>mapMulti(SimulatorOracleTest::addIfSuitable)
+        .limit(Integer.getInteger("oracle.programs", count))
+        .toList();
+  }
 
   private static void addIfSuitable(RandomProgram program, Consumer<Case> cases) {
-    ReferenceSimulator.outcomes(program, /* timePasses= */ false)
-        .filter(it -> it.size() >= MIN_OUTCOMES)
-        .ifPresent(plain ->
-            ReferenceSimulator.outcomes(program, /* timePasses= */ true)
-                .ifPresent(all -> cases.accept(new Case(program, all.keySet(), plain))));
+    var plain = ReferenceSimulator.outcomes(program, Freedom.NONE).orElse(Map.of());
+    if (plain.size() >= MIN_OUTCOMES) {
+      ReferenceSimulator.outcomes(program, Freedom.OVERTAKING)
+          .ifPresent(allowed -> {
+            var all = ReferenceSimulator.outcomes(program, Freedom.TIME).orElseThrow();
+            cases.accept(new Case(program, all.keySet(), allowed.keySet(), plain));
+          });
+    }
   }
 
   /// Runs a program in Tern's simulator.
@@ -58,6 +72,7 @@ final class SimulatorOracleTest {
     private final SimulatedNetwork<String> network;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final Map<String, SimulatedNode.Alarm> alarms = new HashMap<>();
+    private final List<ScheduledExecutorService> pools = new ArrayList<>();
 
     Simulated(Simulator sim, RandomProgram program) {
       this.program = program;
@@ -77,6 +92,10 @@ final class SimulatorOracleTest {
       }
       var requests = sim.budget("requests", program.requests());
       nodes.getFirst().step("Request", () -> input(0, "request")).costs(requests);
+      var delays = sim.budget("delays", 2);
+      for (int i = 0; i < program.nodes() * program.pools(); i++) {
+        pools.add(nodes.get(i / program.pools()).newExecutor(delays));
+      }
       for (int i = 0; i < program.nodes(); i++) {
         input(i, "start");
       }
@@ -102,6 +121,12 @@ final class SimulatorOracleTest {
     }
 
     @Override
+    public void submit(int node, int pool, String task, int seconds) {
+      var executor = pools.get(node * program.pools() + pool);
+      var unused = executor.schedule(() -> input(node, task), seconds, TimeUnit.SECONDS);
+    }
+
+    @Override
     public void cancel(int node, String timer) {
       var alarm = alarms.get(node + timer);
       if (alarm != null) {
@@ -115,10 +140,11 @@ final class SimulatorOracleTest {
   }
 
   /// Requires that a search reaches only possible outcomes, and misses at most a share of them.
-  private static void compare(Consumer<Fuzz<?, ?>> search, double missedShare) {
+  private static void compare(List<Case> cases, Consumer<Fuzz<?, ?>> search, double missedShare) {
     int outcomes = 0;
     int missed = 0;
-    for (var it : CASES) {
+    int overtaking = 0;
+    for (var it : cases) {
       var seen = new HashSet<List<String>>();
       search.accept(
           fuzz(it.program())
@@ -131,11 +157,14 @@ final class SimulatorOracleTest {
       outcomes += it.all().size();
       missed += (int) it.all().stream().filter(outcome -> !seen.contains(outcome)).count();
       seen.removeAll(it.all());
+      overtaking += seen.size();
+      seen.removeAll(it.allowed());
       assertEquals(Set.of(), seen, "impossible outcomes of " + it.program());
     }
     var result = missed + " of " + outcomes + " outcomes were missed";
     if (System.getProperty("oracle.programs") != null) {
-      System.out.println(result);
+      System.out.println(
+          result + "; in " + overtaking + " others, a task overtook an overdue timer");
     }
     assertTrue(missed < MARGIN * missedShare * outcomes, result);
   }
@@ -143,12 +172,19 @@ final class SimulatorOracleTest {
   @Test
   @Tag("exhaustive")
   void fuzzReachesNearlyEveryOutcomeAndNoOther() {
-    compare(fuzz -> assertTrue(fuzz.run().holds()), 0.005);
+    compare(CASES, fuzz -> assertTrue(fuzz.run().holds()), 0.005);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void fuzzReachesNearlyEveryOutcomeOfExecutorsAndNoOther() {
+    compare(cases(RandomProgram::withPools, 15), fuzz -> assertTrue(fuzz.run().holds()), 0.01);
   }
 
   @Test
   void aThousandSchedulesReachMostOutcomesAndNoOther() {
     compare(
+        CASES,
         fuzz -> {
           var sampler = fuzz.sampler();
           new Random(1).longs(1_000).forEach(it -> assertTrue(sampler.draw(it, 200).holds()));

@@ -47,6 +47,14 @@ public interface Subject {
     return NO_STEP;
   }
 
+  /// Returns the names of listed steps with which some walks should begin, after any seeding,
+  /// because they have their full effect only there and together.
+  ///
+  /// @param isShort whether the walk is likely to run out of steps
+  default List<String> opening(RandomGenerator random, boolean isShort) {
+    return List.of();
+  }
+
   /// Returns the index of a step that ends the walk with a calm phase, in which only fair steps are
   /// taken, or [#NO_STEP] if there is none. The step is not among the listed [#steps], but [#find]
   /// knows its name.

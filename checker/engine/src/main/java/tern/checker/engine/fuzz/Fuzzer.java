@@ -83,6 +83,9 @@ final class Fuzzer {
   /// Whether a walk has run out of steps rather than into a limit, or no limit would let it end.
   boolean hasEnded;
 
+  /// Whether the last scheduled walk has run out of steps, so that the next one probably will.
+  private boolean lastWalkRanOut;
+
   /// The part of `events` that calm phases have taken.
   private long calmEvents;
 
@@ -222,6 +225,7 @@ final class Fuzzer {
       boolean ranOutOfSteps = subject.steps() == 0 || canContinue(); // any steps left are barred
       hasEnded = ranOutOfSteps || WalkSummary.hasPeriodicTimer(subject, prefix.schedule());
     }
+    lastWalkRanOut = subject.steps() == 0;
     scheduler.end(subject);
     endInCalm();
   }
@@ -230,14 +234,18 @@ final class Fuzzer {
   private void goToStart(boolean fromCorpus) {
     if (!fromCorpus || corpus.size() == 0 || (strategy == Strategy.REPLAY && drawsFreshStart())) {
       reset();
-      int seeding = subject.seeding(random);
-      if (seeding != Subject.NO_STEP && events < quota && !isStopped) {
-        take(seeding);
-      }
+      takeIfPossible(subject.seeding(random));
+      subject.opening(random, lastWalkRanOut).forEach(name -> takeIfPossible(subject.find(name)));
     } else if (strategy == Strategy.GUIDED) {
       resume(corpus.draw());
     } else {
       mutate(corpus.draw().prefix.schedule());
+    }
+  }
+
+  private void takeIfPossible(int step) {
+    if (step != Subject.NO_STEP && events < quota && !isAtMaxLength() && !isStopped) {
+      take(step);
     }
   }
 
@@ -269,7 +277,7 @@ final class Fuzzer {
     if (events >= quota || isAtMaxLength() || isStopped) {
       return false;
     }
-    int step = subject.waiting(random, scheduler.isShort());
+    int step = subject.waiting(random, lastWalkRanOut);
     if (step == Subject.NO_STEP) {
       return false;
     }

@@ -85,7 +85,7 @@ public final class ThrowSite {
   }
 
   /// Leaves out repeated frames and those of libraries.
-  static Stream<StackTraceElement> outsideLibraries(Stream<StackTraceElement> stack) {
+  public static Stream<StackTraceElement> outsideLibraries(Stream<StackTraceElement> stack) {
     return stack.distinct().filter(it -> !LIBRARY.matcher(it.getClassName()).matches());
   }
 

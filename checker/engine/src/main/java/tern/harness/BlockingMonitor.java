@@ -1,0 +1,91 @@
+package tern.harness;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Warning;
+import tern.checker.engine.usercode.ThrowSite;
+
+/// Warns if one thread blocks in the steps of a simulation, where no task or message can end its
+/// wait. It samples the thread's state from a daemon thread, which runs only while steps are taken.
+///
+/// A step may wait briefly, as it does for a coroutine. So a wait without a timeout counts only if
+/// it outlasts the property `tern.patience`. Waits with a timeout count once they add up to a fifth
+/// of that.
+final class BlockingMonitor {
+  private static final int POLL_MILLIS = 20;
+  private static final ThreadLocal<BlockingMonitor> OF_THREAD =
+      ThreadLocal.withInitial(BlockingMonitor::new);
+
+  private final Thread watched = Thread.currentThread();
+  private final AtomicBoolean isPolling = new AtomicBoolean();
+  private final AtomicLong steps = new AtomicLong();
+
+  /// The warnings of the simulation whose step is running, or null between steps.
+  private volatile @Nullable SimulationWarnings running;
+
+  /// Notes that the current thread begins a step, and returns its monitor.
+  static BlockingMonitor beginStep(SimulationWarnings warnings) {
+    var monitor = OF_THREAD.get();
+    monitor.steps.incrementAndGet();
+    monitor.running = warnings;
+    if (!monitor.isPolling.getAndSet(true)) {
+      Thread.ofPlatform()
+          .daemon()
+          .inheritInheritableThreadLocals(false)
+          .name("tern-monitor")
+          .start(monitor::run);
+    }
+    return monitor;
+  }
+
+  void endStep() {
+    running = null;
+  }
+
+  private void run() {
+    do {
+      pollUntilIdle();
+      isPolling.set(false);
+    } while (running != null && !isPolling.getAndSet(true)); // a step may have begun meanwhile
+  }
+
+  private void pollUntilIdle() {
+    long patience = Long.getLong("tern.patience", 5_000);
+    long waitingMillis = 0;
+    while (true) {
+      long before = steps.get();
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+      var warnings = running;
+      var state = watched.getState();
+      boolean isSameStep = steps.get() == before;
+      waitingMillis = isSameStep && state == Thread.State.WAITING ? waitingMillis + POLL_MILLIS : 0;
+      if (warnings == null) {
+        if (isSameStep) {
+          return;
+        }
+      } else if (waitingMillis > patience
+          || (state == Thread.State.TIMED_WAITING
+              && warnings.timedWaitMillis.addAndGet(POLL_MILLIS) > patience / 5)) {
+        warn(warnings);
+      }
+    }
+  }
+
+  /// Prints the warning at once, since the step may never return.
+  private void warn(SimulationWarnings warnings) {
+    if (!warnings.hasBlocked) {
+      var place = ThrowSite.outsideLibraries(Stream.of(watched.getStackTrace())).findFirst();
+      var warning =
+          Warning.lasting(
+              "a step blocks in %s, and no task runs and no message arrives meanwhile; if it waits for one, use a callback"
+                  .formatted(place.map(String::valueOf).orElse("the code")));
+      warnings.noteMistake(warning);
+      warnings.hasBlocked = true;
+      System.err.println(Plain.of(warning.sentence()));
+    }
+  }
+}
