@@ -13,6 +13,8 @@ import tern.checker.value.Bool;
 import tern.checker.value.Int;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
+import tern.spec.DriverClass.Command;
+import tern.spec.LazyGraph.Edge;
 
 /// The signature of a method that would take all inputs and choices of an action, for a warning.
 /// The types are guessed from the values in some steps.
@@ -20,6 +22,8 @@ final class AdvisedMethod {
   private final ActionCall call;
   private final List<String> parameterNames;
   private final boolean hasResult;
+
+  /// The method of another name that performs the action so far; null if none does.
   private final @Nullable Method replaced;
 
   /// A value of each choice, and the number of the `steps` that make it.
@@ -28,15 +32,27 @@ final class AdvisedMethod {
   private final Map<String, Long> stepsWithChoice = new HashMap<>();
   private long steps;
 
-  /// Begins a signature.
-  ///
-  /// @param replaced the method of another name that performs the action so far; null if none does
-  AdvisedMethod(
-      ActionCall call, List<String> parameterNames, boolean hasResult, @Nullable Method replaced) {
-    this.call = call;
+  /// Begins the signature for the action of an edge, which `command` performs so far.
+  AdvisedMethod(Edge edge, Command command, List<String> parameterNames) {
+    this.call = edge.call();
     this.parameterNames = parameterNames;
-    this.hasResult = hasResult;
-    this.replaced = replaced;
+    this.hasResult = endsWithResult(edge, command);
+    boolean hasOtherName = !command.isGeneral() && !command.call().name().equals(call.name());
+    this.replaced = hasOtherName ? command.method() : null;
+  }
+
+  /// Returns what such a method would be told of an edge: its call and choices, without the result.
+  static ActionCall input(Edge edge, Command command) {
+    var values = new ArrayList<>(edge.callWithChoices().parameters());
+    if (endsWithResult(edge, command)) {
+      values.remove(edge.call().parameters().size() - 1);
+    }
+    return new ActionCall(edge.call().name(), values);
+  }
+
+  private static boolean endsWithResult(Edge edge, Command command) {
+    var parameters = edge.call().parameters();
+    return !parameters.isEmpty() && parameters.getLast().equals(command.result());
   }
 
   /// Adds the choices of one step.
@@ -49,11 +65,6 @@ final class AdvisedMethod {
       samples.putIfAbsent(name, choice.value());
       stepsWithChoice.merge(name, 1L, Long::sum);
     }
-  }
-
-  /// Returns the number of steps that have been added.
-  long steps() {
-    return steps;
   }
 
   @Override

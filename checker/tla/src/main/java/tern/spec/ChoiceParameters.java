@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Choice;
 import tern.checker.tlc.wire.ActionSignature;
+import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
 import tern.spec.DriverClass.Command;
@@ -19,8 +20,7 @@ import tern.spec.DriverClass.Command;
 /// the action's inputs, and are matched by name if the action binds all their names, and otherwise
 /// in the order of binding.
 ///
-/// @param call the action with its own parameters, of which the last is the result unless the
-///   method is `void`
+/// @param call the action with its own parameters, of which the last may be the result
 /// @param chosen the choices of one step
 /// @param signature the names that the action has in any step
 record ChoiceParameters(
@@ -43,7 +43,29 @@ record ChoiceParameters(
   }
 
   private boolean hasResult() {
-    return method.getReturnType() != void.class;
+    return method.getReturnType() != void.class
+        || hasChoiceInPlaceOfResult(method, call, signature);
+  }
+
+  /// Whether a `void` method such as `release(name)` takes a choice of `Release(result)`. Its
+  /// parameter must have the name of that choice, and the argument must look like a result.
+  static boolean hasChoiceInPlaceOfResult(
+      Method method, ActionCall call, ActionSignature signature) {
+    return namesChoiceAtLastParameter(method, signature)
+        && !call.parameters().isEmpty()
+        && call.parameters().getLast() instanceof Str last
+        && (last.text().matches("ok|\\w*(Exception|Error)")
+            || signature.parameters().getLast().equals("result"));
+  }
+
+  /// Whether a method has the name of a choice at the position of the action's last parameter.
+  static boolean namesChoiceAtLastParameter(Method method, ActionSignature signature) {
+    int last = signature.parameters().size() - 1;
+    var name =
+        last >= 0 && last < method.getParameterCount()
+            ? method.getParameters()[last].getName()
+            : "";
+    return signature.choices().contains(name) && !signature.parameters().contains(name);
   }
 
   private int inputs() {

@@ -128,7 +128,10 @@ final class CommandMatcher {
     int missing = call.parameters().size() - method.getParameterCount();
     return source == Spec.Source.QUINT_TRACE
         || missing == 1
-        || (missing == 0 && method.getReturnType() == void.class);
+        || (missing == 0
+            && method.getReturnType() == void.class
+            && !ChoiceParameters.hasChoiceInPlaceOfResult(
+                method, call, graph.signature(call.name())));
   }
 
   private @Nullable Command bindIfTypesFit(ActionCall call) {
@@ -144,6 +147,7 @@ final class CommandMatcher {
     if (perform == null || !DriverMethods.takesAnyAction(perform)) {
       var wanted = DriverMethods.methodName(Fields.lastPart(step.action().name()));
       var near = Suggestions.misspelt(wanted, methods.names()).map(it -> ", or rename " + it);
+      methods.explainIfUnusable(wanted);
       throw methods.misfit(
           "has no method for the action %s: add %s, neither private nor static%s"
               .formatted(step.action(), wanted, near.orElse("")));

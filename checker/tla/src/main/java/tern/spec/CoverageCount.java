@@ -1,6 +1,7 @@
 package tern.spec;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -15,6 +16,7 @@ import tern.checker.value.Value;
 import tern.spec.DriverClass.Command;
 import tern.spec.LazyGraph.Edge;
 import tern.spec.LazyGraph.Node;
+import tern.spec.UncoveredOutcomes.Status;
 
 /// Counts the states, edges and outcomes that a series of traces has covered, and those that the
 /// spec offers in these states. It keeps the visited states, but not their successors, so the
@@ -25,11 +27,14 @@ final class CoverageCount {
   private static final int ENTRY_BYTES = 100;
 
   private final DriverUse use;
-  private final UntakenChoices untaken;
+  private final UncoveredOutcomes uncovered;
   private final long maxBytes;
   private final Set<Value> states = new HashSet<>();
   private final Set<Call> calls = new HashSet<>();
   private final Set<Outcome> outcomes = new HashSet<>();
+
+  /// The other outcomes that the code may have taken.
+  private final Set<Outcome> ambiguous = new HashSet<>();
 
   /// The number of further edges for which a call of `perform` stands. It receives an action as
   /// version 1.2 has named it, and so may take several edges to one state at once.
@@ -45,6 +50,9 @@ final class CoverageCount {
 
   /// The names of all actions that the steps have called.
   private final Set<String> called = new HashSet<>();
+
+  /// Those of them that a covered outcome has called, and the operators that need no method.
+  private final Set<String> surelyCalled = new HashSet<>();
 
   private long coveredEdges;
   private long offeredEdges;
@@ -64,9 +72,9 @@ final class CoverageCount {
     }
   }
 
-  CoverageCount(DriverUse use, UntakenChoices untaken, long maxBytes) {
+  CoverageCount(DriverUse use, LazyGraph graph, long maxBytes) {
     this.use = use;
-    this.untaken = untaken;
+    this.uncovered = new UncoveredOutcomes(graph, this::status);
     this.maxBytes = maxBytes;
   }
 
@@ -82,13 +90,32 @@ final class CoverageCount {
     }
   }
 
-  void countEdge(DriverClass driver, Edge edge) {
+  /// Counts a step of the code. An outcome is covered only if no other outcome of the same call in
+  /// the same state explains the step too.
+  ///
+  /// @param allowed the number of edges that the step could have taken
+  /// @param matching the edges that agree with the step's result and observation
+  void countStep(DriverClass driver, int allowed, List<Edge> matching) {
+    var successors = new HashMap<Node, Node>();
+    var withSeveral = new HashSet<Node>();
+    for (var edge : matching) {
+      if (!successors.computeIfAbsent(edge.from, unused -> edge.to).equals(edge.to)) {
+        withSeveral.add(edge.from);
+      }
+    }
+    boolean hadChoice = allowed > successors.size();
+    matching.forEach(it -> countEdge(driver, it, hadChoice, withSeveral.contains(it.from)));
+  }
+
+  private void countEdge(DriverClass driver, Edge edge, boolean hadChoice, boolean isAmbiguous) {
     ran.add(edge.call().name());
     edge.step.calls().forEach(it -> called.add(it.name()));
+    if (!isAmbiguous) {
+      noteCalls(edge);
+    }
     if (isExact() && unexpanded.remove(edge.from)) {
       countOffers(driver, edge.from);
     }
-    untaken.take(driver, edge);
     if (!isExact()) {
       return;
     }
@@ -101,12 +128,34 @@ final class CoverageCount {
       if (calls.add(call)) {
         bytes += ENTRY_BYTES;
         coveredEdges += 1 + extraEdges.getOrDefault(call, 0);
+        if (hadChoice) {
+          bytes += ENTRY_BYTES;
+          uncovered.add(driver, edge);
+        }
       }
     }
-    if (edge.withinConstraints && outcomes.add(new Outcome(edge, command))) {
+    if (edge.withinConstraints
+        && (isAmbiguous ? ambiguous : outcomes).add(new Outcome(edge, command))) {
       bytes += 2 * ENTRY_BYTES; // with the command
       countState(edge.to);
     }
+  }
+
+  private Status status(DriverClass driver, Edge edge) {
+    var outcome = new Outcome(edge, driver.command(edge));
+    if (outcomes.contains(outcome)) {
+      return Status.COVERED;
+    }
+    return ambiguous.contains(outcome) ? Status.AMBIGUOUS : Status.UNTAKEN;
+  }
+
+  long ambiguousOutcomes() {
+    return ambiguous.stream().filter(it -> !outcomes.contains(it)).count();
+  }
+
+  /// Returns a sentence for each action with an uncovered outcome of a call that has been made.
+  Stream<String> warnings() {
+    return uncovered.warnings();
   }
 
   private void countOffers(DriverClass driver, Node node) {
@@ -121,11 +170,14 @@ final class CoverageCount {
     }
     offeredEdges += distinctCalls.size();
     countExtraEdges(driver, edges);
-    if (distinctOutcomes.size() > distinctCalls.size()) {
-      bytes += ENTRY_BYTES * untaken.offer(driver, edges);
-    }
     offeredOutcomes += distinctOutcomes.size();
     use.countOffers(driver, edges);
+    driver.edges(node).stream().filter(it -> !driver.performs(it)).forEach(this::noteCalls);
+  }
+
+  private void noteCalls(Edge edge) {
+    surelyCalled.add(edge.call().name());
+    edge.step.calls().forEach(it -> surelyCalled.add(it.name()));
   }
 
   private void countExtraEdges(DriverClass driver, List<Edge> edges) {
@@ -167,6 +219,11 @@ final class CoverageCount {
 
   int actionsRun() {
     return ran.size();
+  }
+
+  /// Returns those of the spec's operators that no step is known to have called.
+  List<String> notCalled(Collection<String> operators) {
+    return operators.stream().filter(it -> !surelyCalled.contains(it)).sorted().toList();
   }
 
   /// Returns the actions that are listed, offered or have a method, but have not run.

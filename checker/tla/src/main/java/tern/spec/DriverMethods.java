@@ -16,7 +16,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.JavaValues;
+import tern.checker.engine.reflect.RecordType;
 import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.wire.ActionSignature;
 import tern.checker.value.Value;
 import tern.tla.UserError;
 
@@ -34,6 +36,9 @@ final class DriverMethods {
 
   /// The names that an action has if it is performed by one of the `methods`.
   private final Set<String> actionNames = new HashSet<>();
+
+  /// The class of each method that the driver's module hides from Tern.
+  private final Map<String, Class<?>> closed = new HashMap<>();
 
   DriverMethods(Class<?> type, JavaValues values) {
     this.type = type;
@@ -62,9 +67,34 @@ final class DriverMethods {
         .filter(it -> (it.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) == 0)
         .filter(it ->
             signatures.add(List.of(it.getName(), List.of(it.getParameterTypes())))
-                && it.trySetAccessible())
+                && isCallable(it))
         .forEach(it ->
             methods.computeIfAbsent(methodName(it.getName()), unused -> new ArrayList<>()).add(it));
+  }
+
+  /// Makes a method accessible. Returns false if its module does not allow that.
+  private boolean isCallable(Method method) {
+    boolean isAccessible = method.trySetAccessible();
+    var owner = method.getDeclaringClass();
+    if (!isAccessible && owner.getModule().equals(type.getModule())) {
+      closed.put(methodName(method.getName()), owner);
+    }
+    return isAccessible;
+  }
+
+  /// Throws with the reason if the driver has this method, but Tern cannot call it by that name.
+  void explainIfUnusable(String name) {
+    var owner = closed.get(name);
+    if (owner != null) {
+      throw RecordType.closedToTern(owner);
+    }
+    for (var other : names()) {
+      if (other.startsWith(name + "$") || other.startsWith(name + "-")) {
+        throw misfit(
+            "has %s only under the compiled name %s: in Kotlin, add @JvmName(\"%1$s\")"
+                .formatted(name, other));
+      }
+    }
   }
 
   String className() {
@@ -75,11 +105,14 @@ final class DriverMethods {
     return actionNames.contains(action);
   }
 
-  /// Whether a method for an action has more parameters and results than `parameters`.
-  boolean takesMoreThan(String action, int parameters) {
+  /// Whether a method for an action has more parameters and results than the action has, or a
+  /// parameter that is named after a choice in place of the last.
+  boolean mayTakeChoices(String action, ActionSignature signature) {
+    int parameters = signature.parameters().size();
     return methods.getOrDefault(methodName(action), List.of()).stream()
-        .anyMatch(
-            it -> it.getParameterCount() + (it.getReturnType() == void.class ? 0 : 1) > parameters);
+        .anyMatch(it ->
+            it.getParameterCount() + (it.getReturnType() == void.class ? 0 : 1) > parameters
+                || ChoiceParameters.namesChoiceAtLastParameter(it, signature));
   }
 
   /// Returns the method with this name, or null if there is none. Throws if it is overloaded.
@@ -89,6 +122,11 @@ final class DriverMethods {
       throw misfit(
           "has %s methods named %s: rename all but one, or make them private"
               .formatted(found.size(), name));
+    }
+    if (found.stream()
+        .flatMap(it -> Stream.of(it.getParameterTypes()))
+        .anyMatch(it -> it.getName().equals("kotlin.coroutines.Continuation"))) {
+      throw misfit("has %s as a suspend function: use runBlocking inside it".formatted(name));
     }
     return found.isEmpty() ? null : found.getFirst();
   }

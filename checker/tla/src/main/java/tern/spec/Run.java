@@ -99,6 +99,10 @@ final class Run {
       run.continueWith(run.observeAndMatch(run.paths, CallResult.OF_INIT));
       if (!run.states().contains(start)) {
         run.use.countOtherStart();
+      } else if (run.paths.size() > 1) {
+        run.use.note(
+            List.of(
+                "the driver cannot tell some initial states apart: let init() take the variables in which they differ."));
       }
       series.countTrace(run.driverClass, run.states());
       script.accept(run);
@@ -228,7 +232,9 @@ final class Run {
     var matching = observeAndMatch(allowed, callDriver(command));
     continueWith(matching);
     series.countStep(
-        driverClass, matching.stream().map(it -> Objects.requireNonNull(it.edge)).toList());
+        driverClass,
+        allowed.size(),
+        matching.stream().map(it -> Objects.requireNonNull(it.edge)).toList());
   }
 
   /// Has the driver perform a command. An exception is a result, named by its class, if the spec
@@ -305,6 +311,7 @@ final class Run {
     if (outcomes > 1) {
       lines.add(Text.format("(the spec allows %,d outcomes, and this is the nearest)", outcomes));
     }
+    lines.addAll(driverClass.values.textNotes());
     return failure(nearest, action(nearest), lines, result.thrown());
   }
 

@@ -23,16 +23,17 @@ public final class SpecCoverage {
 
   /// The parts of the spec and of the driver that a test has left unchecked.
   ///
-  /// @param listsActions whether the spec lists its actions; if not, only the enabled ones are
-  ///   known
+  /// @param limitOfActions why a branch may not have run although `neverRan` is empty; may be empty
   /// @param actionsRun the number of actions that have run
+  /// @param ambiguous the number of outcomes that the code may or may not have taken
   /// @param leftToPerform the actions that lack a method of their own, if others have one
   /// @param omissions a sentence for each method or action that has not been tested
   /// @param doubts a sentence for each other reason why the test may have missed a fault
   record Gaps(
       List<String> neverRan,
-      boolean listsActions,
+      String limitOfActions,
       int actionsRun,
+      long ambiguous,
       List<String> leftToPerform,
       List<String> omissions,
       List<String> doubts) {}
@@ -50,8 +51,8 @@ public final class SpecCoverage {
     this.gaps = gaps;
   }
 
-  /// Returns the number of distinct states that the code has reached. States, edges and outcomes
-  /// are counted only until they fill a quarter of the heap.
+  /// Returns the number of distinct states that the code may have reached. States, edges and
+  /// outcomes are counted only until they fill a quarter of the heap.
   public long states() {
     return covered.states();
   }
@@ -61,7 +62,8 @@ public final class SpecCoverage {
     return covered.edges();
   }
 
-  /// Returns the number of distinct outcomes that the code has taken.
+  /// Returns the number of distinct outcomes that the code is known to have taken. If a call has
+  /// several, its result or `observe` must tell the one taken from the others.
   public long outcomes() {
     return covered.outcomes();
   }
@@ -138,19 +140,26 @@ public final class SpecCoverage {
             spec,
             Text.count(traces, "trace"),
             Text.count(steps, "step"),
-            counts,
+            counts + ambiguity(),
             actions(),
             gaps.leftToPerform().isEmpty()
                 ? ""
                 : " Left to perform(): " + String.join(", ", gaps.leftToPerform()) + ".");
   }
 
+  private String ambiguity() {
+    return gaps.ambiguous() == 0
+        ? ""
+        : ". The driver could not tell whether the code took %s, or reached all these states"
+            .formatted(Text.count(gaps.ambiguous(), "further outcome"));
+  }
+
   private String actions() {
     if (!neverRan().isEmpty()) {
       return "Never ran: " + String.join(", ", neverRan());
     }
-    return gaps.listsActions()
+    return gaps.limitOfActions().isEmpty()
         ? "Every action ran"
-        : Text.count(gaps.actionsRun(), "action") + " ran, but the spec may have others";
+        : Text.count(gaps.actionsRun(), "action") + " ran, but " + gaps.limitOfActions();
   }
 }

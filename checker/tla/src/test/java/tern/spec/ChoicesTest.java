@@ -37,7 +37,7 @@ final class ChoicesTest {
       """;
 
   private static final String UNTAKEN =
-      "Warning: the code never took some steps of Deliver, because the driver is not told what the spec chose: write void deliver(int m).";
+      "Warning: the code never took some outcomes of Deliver; they differ in net, version. Unless the code may choose, write void deliver(int m).";
 
   private static Spec inbox;
   private static TraceSeries runningTlc;
@@ -139,8 +139,7 @@ final class ChoicesTest {
 
   @Test
   @Tag("exhaustive")
-  void onlyAnUntakenValueIsWarnedOfAndNotADisjunctWithoutOne(@TempDir Path directory)
-      throws IOException {
+  void anUntakenDisjunctIsWarnedOfLikeAnUntakenValue(@TempDir Path directory) throws IOException {
     var spec =
         SmallSpecs.of(
             directory,
@@ -164,11 +163,59 @@ final class ChoicesTest {
       @Override
       void next(int m) {}
     }
-    assertEquals(List.of(), warnings(() -> spec.cover(Answering::new, 1)));
-    assertEquals(
+    var expected =
         List.of(
-            UNTAKEN.replace("Deliver", "Next").replace("deliver(int m", "next(int m, Integer c")),
-        warnings(() -> spec.cover(Losing::new, 1)));
+            UNTAKEN
+                .replace("Deliver", "Next")
+                .replace("net, version", "n")
+                .replace("deliver(int m", "next(int m, Integer c"));
+    assertEquals(expected, warnings(() -> spec.cover(Answering::new, 1)));
+    assertEquals(expected, warnings(() -> spec.cover(Losing::new, 1)));
+  }
+
+  @Test
+  void outcomesThatTheDriverCannotTellApartAreNotCovered() {
+    class Blind extends Untold {
+      @Override
+      Map<String, ?> observe() {
+        return Map.of("sent", sent);
+      }
+    }
+    var text = inbox.cover(Blind::new, 1).requireComplete().toString();
+    assertTrue(text.contains("could not tell whether the code took 11 further outcomes"), text);
+    assertTrue(text.contains("in net, version. Return more from observe(), or write"), text);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aVoidMethodTakesAChoiceByNameAndTheSummaryNamesADeadBranch(@TempDir Path directory)
+      throws IOException {
+    var spec =
+        SmallSpecs.of(
+            directory,
+            """
+            VARIABLES open, alarm
+            Init == open = {"a"} /\\ alarm = FALSE
+            Release(r) == \\E name \\in {"a", "b"} :
+                r = (IF name \\in open THEN "ok" ELSE "IllegalStateException") /\\ open' = open \\ {name}
+            Ring == "c" \\in open /\\ alarm' = TRUE
+            Next == \\E r \\in {"ok", "IllegalStateException"} : Release(r) /\\ (Ring \\/ UNCHANGED alarm)
+            """);
+    class Releasing {
+      final Set<String> open = new TreeSet<>(Set.of("a"));
+
+      void release(String name) {
+        if (!open.remove(name)) {
+          throw new IllegalStateException();
+        }
+      }
+
+      Map<String, ?> observe() {
+        return Map.of("open", open);
+      }
+    }
+    var text = spec.cover(Releasing::new, 1).requireComplete().toString();
+    assertTrue(text.endsWith("4 of 4 outcomes. 1 action ran, but not Ring."), text);
   }
 
   @Test

@@ -84,7 +84,7 @@ final class CoverageCountTest {
   @Test
   void countingStopsWhenTheVisitedStatesFillTheirMemory() {
     var driver = spec.driverClass(new RingDriver());
-    var count = new CoverageCount(new DriverUse(), new UntakenChoices(spec.graph), 10_000);
+    var count = new CoverageCount(new DriverUse(), spec.graph, 10_000);
     var at = spec.graph.starts().getFirst();
     count.countState(at);
     for (int i = 0; i < STATES; i++) {

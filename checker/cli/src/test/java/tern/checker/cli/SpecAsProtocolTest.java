@@ -39,6 +39,8 @@ final class SpecAsProtocolTest {
       Stays == [](x < 7)
       Returns == []<>(x = 0)
       Obvious == <>TRUE
+      Unsupported == <><<x' > x>>_x
+      BadSet == \\A i \\in {1 + "a"} : <>(x = i)
       Unreadable == <>(<<1>>[x] = 2)
       Restart == IF x > 1 THEN Add(0 - x) ELSE Add(1)
       Cycle == Init /\\ [][Restart]_x /\\ WF_x(Restart)
@@ -107,13 +109,22 @@ final class SpecAsProtocolTest {
   @Test
   @Tag("exhaustive")
   void aPropertyThatTlcCannotDecideGivesAWarningAndHidesNoOther() throws IOException {
-    configure("SPECIFICATION Spec PROPERTIES Obvious Unreadable Ends CHECK_DEADLOCK FALSE");
+    configure("SPECIFICATION Spec PROPERTIES Obvious Unsupported Ends CHECK_DEADLOCK FALSE");
     assertPrints(
         0,
-        "Warning: PROPERTY Obvious is not decided.*Warning: PROPERTY Unreadable is not decided"
-            + ".*Ends holds; not checked: Obvious, Unreadable",
+        "Warning: PROPERTY Obvious is not decided.*Warning: PROPERTY Unsupported is not decided"
+            + ".*Ends holds; not checked: Obvious, Unsupported",
         "explore",
         spec);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aPropertyWithAMistakeIsAnError() throws IOException {
+    for (var name : List.of("Unreadable", "BadSet")) {
+      configure("SPECIFICATION Spec PROPERTY " + name + " CHECK_DEADLOCK FALSE");
+      assertPrints(2, "TLC cannot evaluate PROPERTY " + name + ": .*Attempted to", "explore", spec);
+    }
   }
 
   @Test

@@ -74,6 +74,9 @@ public final class ByName<S, E> implements Translation<S, E> {
   /// The kinds of part in which the translations so far have lost information; see [#merged].
   private final Set<String> merged = ConcurrentHashMap.newKeySet();
 
+  /// The names of the user's classes whose objects have been translated by their `toString`.
+  final Set<String> takenAsText = ConcurrentHashMap.newKeySet();
+
   private final Consumer<Object> observer;
 
   /// The variants of the translation. They differ in how they choose the [RecordLayout] of a class,
@@ -305,7 +308,12 @@ public final class ByName<S, E> implements Translation<S, E> {
       case Optional<?> optional -> Value.set(values(optional.stream().toList(), SpecSamples.NONE));
       case Option<?> option -> Value.set(values(option, SpecSamples.NONE));
       case Tuple tuple -> Value.tuple(values(tuple.toSeq(), SpecSamples.NONE));
-      default -> encodable(object.toString());
+      default -> {
+        if (!object.getClass().getName().startsWith("java.")) {
+          takenAsText.add(object.getClass().getSimpleName());
+        }
+        yield encodable(object.toString());
+      }
     };
   }
 

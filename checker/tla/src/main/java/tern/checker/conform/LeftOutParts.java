@@ -27,7 +27,7 @@ public record LeftOutParts(SpecEvaluator spec) {
 
   /// Returns the parts that even a complete search misses.
   public List<String> ofSearch() {
-    var parts = new ArrayList<>(entries(SpecEvaluator.UNCHECKED));
+    var parts = new ArrayList<>(entries(ConfigFile.IGNORED));
     spec.service().skippedAssumptions().forEach(it -> parts.add("the ASSUME at " + it));
     spec.doubts().others().stream()
         .filter(it -> it.kind() == Doubt.Kind.RANDOM)

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
@@ -31,11 +30,6 @@ import tern.tla.syntax.ParsedSpec;
 /// question, and again with the first one after [#close].
 @Internal
 public final class SpecEvaluator implements AutoCloseable {
-  /// The keywords whose entries have no effect on a search.
-  static final Set<String> UNCHECKED =
-      Stream.concat(ConfigFile.IGNORED.stream(), Stream.of("_POSSIBLE", "_PERIODIC", "_RL_REWARD"))
-          .collect(Collectors.toSet());
-
   private final Path module;
   private final ConfigFile config;
   private final List<Path> library;
@@ -137,7 +131,10 @@ public final class SpecEvaluator implements AutoCloseable {
   /// before [#close].
   synchronized TlcRun check(List<String> properties, Consumer<Progress> listener) {
     var others =
-        config.without(UNCHECKED).without(ConfigFile.CHECKS).without(ConfigFile.CHECK_DEADLOCK);
+        config
+            .without(ConfigFile.IGNORED)
+            .without(ConfigFile.CHECKS)
+            .without(ConfigFile.CHECK_DEADLOCK);
     var text = others.text() + "\nPROPERTIES " + String.join(" ", properties) + "\n";
     var files = running();
     var spec = new TlcSpec(files.apart().module(), text, files.modules().places());

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.tlc.Behaviour;
@@ -25,6 +26,17 @@ import tern.tla.support.Excerpt;
 public final class TemporalCheck implements AutoCloseable {
   /// The maximum length of a quoted error of TLC, which may contain whole states.
   private static final int MAX_ERROR = 250;
+
+  /// Matches TLC's messages about a limit or an unsupported form. TLC also says that it cannot
+  /// handle a formula if a quantifier's set has a mistake, which it then appends.
+  private static final Pattern UNSUPPORTED =
+      Pattern.compile(
+          "(?i)(cannot|can't) handle(?!.*Attempted to (?!enumerate))|must be of (the )?form|is a tautology"
+              + "|does not support|encountered actions|out of memory|no space left");
+
+  /// Matches the words that TLC puts before the cause of an exception.
+  private static final Pattern PREAMBLE =
+      Pattern.compile("TLC threw an unexpected exception.*?The exception was a \\S+ ?: ?");
 
   private final SpecEvaluator spec;
   private final List<String> properties;
@@ -43,7 +55,10 @@ public final class TemporalCheck implements AutoCloseable {
 
     record Violated(Behaviour behaviour) implements Answer {}
 
-    record Undecided(String reason) implements Answer {}
+    /// No verdict.
+    ///
+    /// @param isError whether TLC has failed, and not merely met a limit or an unsupported form
+    record Undecided(String reason, boolean isError) implements Answer {}
   }
 
   /// Starts the check, which gives up after `time`.
@@ -68,7 +83,7 @@ public final class TemporalCheck implements AutoCloseable {
     this.maxStates = maxStates;
     over.join();
     close();
-    var limit = new Answer.Undecided("a limit was reached");
+    var limit = new Answer.Undecided("a limit was reached", /* isError= */ false);
     properties.forEach(name -> answers.putIfAbsent(name, limit));
     return answers();
   }
@@ -83,7 +98,8 @@ public final class TemporalCheck implements AutoCloseable {
         }
       }
     } catch (RuntimeException e) {
-      properties.forEach(name -> answers.putIfAbsent(name, undecided(e.getMessage())));
+      properties.forEach(name ->
+          answers.putIfAbsent(name, undecided(e.getMessage(), /* isError= */ !over.isDone())));
     } finally {
       over.complete(true);
     }
@@ -142,8 +158,9 @@ public final class TemporalCheck implements AutoCloseable {
           case Verdict.InvariantViolated it -> new Answer.Violated(it.behaviour());
           case Verdict.StepPropertyViolated it -> new Answer.Violated(it.behaviour());
           case Verdict.TemporalViolated it -> new Answer.Violated(it.behaviour());
-          case Verdict.Failed it -> undecided(it.fault());
-          default -> undecided("TLC gave no verdict");
+          case Verdict.Failed it ->
+              undecided(it.fault(), !UNSUPPORTED.matcher(it.fault().toString()).find());
+          default -> undecided("TLC gave no verdict", /* isError= */ true);
         };
     if (result.warnings().isEmpty() || answer instanceof Answer.Undecided) {
       return answer;
@@ -151,12 +168,13 @@ public final class TemporalCheck implements AutoCloseable {
     var finding = answer instanceof Answer.Holds ? "no violation" : "a violation";
     return undecided(
         "TLC finds %s, but its issue %s applies"
-            .formatted(finding, result.warnings().getFirst().issue()));
+            .formatted(finding, result.warnings().getFirst().issue()),
+        /* isError= */ false);
   }
 
-  private static Answer undecided(@Nullable Object reason) {
-    return new Answer.Undecided(
-        Excerpt.of(String.valueOf(reason), MAX_ERROR).replaceFirst("\\.$", ""));
+  private static Answer undecided(@Nullable Object reason, boolean isError) {
+    var text = PREAMBLE.matcher(String.valueOf(reason)).replaceFirst("");
+    return new Answer.Undecided(Excerpt.of(text, MAX_ERROR).replaceFirst("\\.$", ""), isError);
   }
 
   /// Stops TLC. The properties without an answer stay undecided.

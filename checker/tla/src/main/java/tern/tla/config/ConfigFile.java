@@ -39,7 +39,10 @@ public final class ConfigFile {
           "POSTCONDITION",
           "POSTCONDITIONS",
           "TYPE",
-          "TYPE_CONSTRAINT");
+          "TYPE_CONSTRAINT",
+          "_POSSIBLE",
+          "_PERIODIC",
+          "_RL_REWARD");
 
   private final IntFunction<String> placeOfLine;
   private final String text;

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -194,15 +195,23 @@ record ClassTraceFile(ClassBinding binding) {
             .map(walk -> SpecNameCheck.variables(translation.apply(walk.state(), 0)))
             .toList();
     if (!expected.contains(given)) {
+      boolean hasAlias =
+          binding
+              .machine()
+              .filter(it -> !it.spec().config().names(Set.of("ALIAS")).isEmpty())
+              .isPresent();
       throw new TraceFormatException(
           file,
           line,
-          "not a state of %s: the trace has the variables %s, but the %s has %s"
+          "not a state of %s: the trace has the variables %s, but the %s has %s%s"
               .formatted(
                   binding.name(),
                   String.join(", ", given),
                   binding.isSpec() ? "spec" : "class",
-                  String.join(", ", expected.getFirst())));
+                  String.join(", ", expected.getFirst()),
+                  hasAlias
+                      ? "; if TLC has printed it through the ALIAS, record it again without one"
+                      : ""));
     }
   }
 }

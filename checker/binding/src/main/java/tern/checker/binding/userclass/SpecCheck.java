@@ -22,6 +22,7 @@ import tern.harness.Paper;
 import tern.harness.Property;
 import tern.harness.Result;
 import tern.harness.Violation;
+import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Implements `tern explore` for a TLA+ spec. The search checks the invariants and looks for a
@@ -77,6 +78,12 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     return new Verdicts(merge(searched, answers, deadlock.isPresent()), answers, deadlock);
   }
 
+  private static void requireNoError(String property, Answer answer) {
+    if (answer instanceof Answer.Undecided(var reason, var isError) && isError) {
+      throw new UserError("TLC cannot evaluate PROPERTY %s: %s".formatted(property, reason));
+    }
+  }
+
   private static String deadlockLine(int steps) {
     return "No step is enabled after %s.".formatted(Text.count(steps, "step"));
   }
@@ -93,7 +100,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     answers.forEach((name, answer) -> {
       var property = Property.<Object>eventually(name, _ -> true); // only its name is used
       declared.add(property);
-      if (answer instanceof Answer.Undecided(var reason)) {
+      if (answer instanceof Answer.Undecided(var reason, _)) {
         warnings.add("PROPERTY %s is not decided: %s".formatted(name, reason));
       } else {
         checked.add(property);
@@ -104,6 +111,9 @@ final class SpecCheck implements RunningCheck<Object, Object> {
         views.put(found.violation(), found.view());
       }
     });
+    if (violations.isEmpty()) {
+      answers.forEach(SpecCheck::requireNoError);
+    }
     binding.doubts().forEach(it -> warnings.add(it.text()));
     if (deadlocks) {
       warnings.add(

@@ -1,6 +1,7 @@
 package tern.checker.cli.oracle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -127,6 +128,7 @@ class DriverOracleProperties {
     assertEquals(edges.size(), coverage.edges(), files::toString);
     assertEquals(edges.size(), coverage.outcomes(), files::toString);
     assertTrue(coverage.isComplete(), files::toString);
+    assertFalse(coverage.toString().contains("they differ in"), files::toString);
     for (var action : Machine.Action.values()) {
       boolean isDefined = machine.actions().contains(action) || action == files.forgotten();
       boolean isEnabled = edges.stream().anyMatch(it -> it.action() == action);

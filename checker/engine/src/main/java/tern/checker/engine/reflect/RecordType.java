@@ -3,6 +3,7 @@ package tern.checker.engine.reflect;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.InvalidProtocolException;
 
 /// Takes the instances of a record class apart, and builds them again. The class need not be
 /// public. An exception from its code is the cause of an `IllegalStateException`.
@@ -74,9 +76,20 @@ public final class RecordType {
     }
   }
 
-  private static IllegalStateException failed(Object member, ReflectiveOperationException e) {
+  private static RuntimeException failed(Member member, ReflectiveOperationException e) {
+    if (e instanceof IllegalAccessException) {
+      return closedToTern(member.getDeclaringClass());
+    }
     return new IllegalStateException(
         member + " cannot be called", e instanceof InvocationTargetException ? e.getCause() : e);
+  }
+
+  /// Returns the error for a class whose module does not allow reflection.
+  public static InvalidProtocolException closedToTern(Class<?> type) {
+    return new InvalidProtocolException(
+        "Tern cannot read " + type.getName(),
+        "add \"opens %s;\" to the module-info.java of %s"
+            .formatted(type.getPackageName(), type.getModule().getName()));
   }
 
   public List<String> names() {

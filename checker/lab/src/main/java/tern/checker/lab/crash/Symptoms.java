@@ -40,6 +40,8 @@ public final class Symptoms {
         List.of(
             finding.summary(),
             finding.seen(),
+            // Only the numbers of tracker issues and pull requests, since the rest is no symptom.
+            finding.source().upstream().replaceAll("\\D+", " "),
             finding.production().signs(),
             finding.production().confirmation(),
             finding.evidence().results().stream()

@@ -23,7 +23,7 @@ final class RankLog {
       Map.of(
           "wouldblock|", "it overlaps a subtree that is freezing or frozen",
           "after three MDSMap epochs", "the monitor did not make the importer an export target",
-          "peer failed to discover", "the importer was not active",
+          "peer failed to discover", "the importer declined the discover",
           "peer couldn't acquire", "the importer could not take its locks, or was not active",
           "all needed locks, failing", "a lock was busy once the subtree was frozen",
           "not active, failing", "the importer was not active");
@@ -173,10 +173,7 @@ final class RankLog {
               .ifPresent(phase -> step(exports, line, phase, line.rankAfter("exporting to ")));
         }
       }
-      case "export_try_cancel" -> {
-        locking.ifPresent(it -> it.cancel(entry, "an auth pin on its path was refused"));
-        open.ifPresent(it -> it.cancel(entry, "its freeze was stale and blocked others"));
-      }
+      case "export_try_cancel" -> open.ifPresent(it -> it.cancel(entry, "cause unknown"));
       case String _ when open.isPresent() && words.startsWith("handle_export_notify_ack") -> {
         open.get().last = entry;
         open.get().acknowledge(entry, line.rankAfter("from mds."));

@@ -56,7 +56,7 @@ final class LogReportTest {
         report,
         "26 migrations: 4 cancelled, 21 moved, 1 split",
         "r2 -> r0  /a/d  cancelled (it overlaps a subtree that is freezing or frozen): locking 488 ms",
-        "r0 -> r1  /e/f  cancelled (an auth pin on its path was refused)");
+        "r0 -> r1  /e/f  cancelled (cause unknown)");
     var all =
         Stream.of(lines("load/mds.a"), lines("load/mds.b"), lines("load/mds.c"))
             .flatMap(List::stream)

@@ -54,6 +54,10 @@ final class TlcErrors {
       message +=
           "\nSome operators of the community modules work only with CommunityModules.jar and a current TLC";
     }
+    if (code(failure) == EC.TLC_MODULE_TLCGET_UNDEFINED
+        && message.matches("(?s).*TLCGet\\(\\d+\\).*")) {
+      message += "\nOutside a run of TLC itself, Tern skips each ASSUME that calls TLCSet";
+    }
     return new Fault(kind, message, places);
   }
 
