@@ -1,5 +1,6 @@
 package tern.harness;
 
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,7 +15,7 @@ import tern.checker.engine.usercode.ThrowSite;
 ///
 /// A step may wait briefly, as it does for a coroutine. So a wait without a timeout counts only if
 /// it outlasts the property `tern.patience`. Waits with a timeout count once they add up to a fifth
-/// of that.
+/// of that, or at once if they are for a future.
 final class BlockingMonitor {
   private static final int POLL_MILLIS = 20;
   private static final ThreadLocal<BlockingMonitor> OF_THREAD =
@@ -67,12 +68,19 @@ final class BlockingMonitor {
         if (isSameStep) {
           return;
         }
-      } else if (waitingMillis > patience
-          || (state == Thread.State.TIMED_WAITING
-              && warnings.timedWaitMillis.addAndGet(POLL_MILLIS) > patience / 5)) {
+      } else if (state == Thread.State.TIMED_WAITING) {
+        long total = warnings.timedWaitMillis.addAndGet(isSameStep ? POLL_MILLIS : 0);
+        if (awaitsFuture() || total > patience / 5) {
+          warn(warnings);
+        }
+      } else if (waitingMillis > patience) {
         warn(warnings);
       }
     }
+  }
+
+  private boolean awaitsFuture() {
+    return LockSupport.getBlocker(watched) instanceof Future;
   }
 
   /// Prints the warning at once, since the step may never return.

@@ -112,7 +112,8 @@ final class CalmPhase<S> {
     private final Simulator simulator;
     private final S state;
     private final CurrentViolations violated;
-    private final Duration start;
+    private Duration start;
+    private int stepsToCatchUp;
     private final List<Property<S>> unreachedGoals = new ArrayList<>(goals);
     private final List<Property<S>> unbrokenInvariants;
 
@@ -178,18 +179,19 @@ final class CalmPhase<S> {
       }
     }
 
-    /// Ends the phase if its next step would pass a limit. The runs that periodic tasks make up
-    /// have a limit of their own, since they delay the node's other timers through no fault of the
-    /// code.
+    /// Ends the phase if its next step would pass a limit. The limits count from the last missed
+    /// run that a periodic task has made up, since such runs delay the node's other timers.
     private boolean endsAtLimit(int taken, Duration nextDue) {
-      int madeUp = simulator.time.runsMadeUp();
-      var time = nextDue.minus(start).minus(SimulatedTime.LATENCY.multipliedBy(madeUp));
-      if (madeUp >= maxSteps) {
+      if (simulator.time.takeMissedRun()) {
+        stepsToCatchUp = taken;
+        start = simulator.time.now();
+      }
+      if (stepsToCatchUp >= maxSteps) {
         seen.add(Seen.CATCHING_UP);
         recordEnd("a task at a fixed rate is still making up missed runs, which is no violation");
-      } else if (taken - madeUp >= maxSteps) {
+      } else if (taken - stepsToCatchUp >= maxSteps) {
         endAtLimit("steps");
-      } else if (time.compareTo(maxTime) > 0) {
+      } else if (nextDue.minus(start).compareTo(maxTime) > 0) {
         endAtLimit("time");
       } else {
         return false;

@@ -106,12 +106,15 @@ abstract class MutableSubject<S> implements Subject {
     var last = instance;
     instance = null;
     enabled = List.of();
-    try {
-      if (last instanceof AutoCloseable closeable) {
+    if (last instanceof AutoCloseable closeable) {
+      var monitor = BlockingMonitor.beginStep(warnings);
+      try {
         closeable.close();
+      } catch (Throwable e) {
+        violated.add(CLOSE, e);
+      } finally {
+        monitor.endStep();
       }
-    } catch (Throwable e) {
-      violated.add(CLOSE, e);
     }
     if (last != null) {
       afterClose();

@@ -366,7 +366,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
 
   @Override
   public boolean awaitTermination(long timeout, TimeUnit unit) {
-    if (timeout > 0 && !waiting.isEmpty() && SimulationWarnings.isSimulating()) {
+    if (timeout > 0 && (isRunning || !waiting.isEmpty()) && SimulationWarnings.isSimulating()) {
       noteWait();
     }
     return isTerminated(); // as if the time had run out

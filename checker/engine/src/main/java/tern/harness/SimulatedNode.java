@@ -14,6 +14,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Subject.Choice.Kind;
@@ -216,11 +217,13 @@ public final class SimulatedNode implements Executor {
     return alarm;
   }
 
-  /// Returns the time until the node's last timer is due, which is not positive if all are due.
-  long millisToLastTimer() {
-    return timers.isEmpty()
-        ? 0
-        : TimeUnit.MILLISECONDS.convert(timers.last().due.minus(simulator.time.now()));
+  /// Returns the time until each timer that is not due yet, rounded up.
+  LongStream millisToTimers() {
+    var almostOne = Duration.ofMillis(1).minusNanos(1);
+    return timers.stream()
+        .mapToLong(
+            it -> TimeUnit.MILLISECONDS.convert(it.due.minus(simulator.time.now()).plus(almostOne)))
+        .filter(it -> it > 0);
   }
 
   /// Returns an executor for code that would use `Executors.newSingleThreadScheduledExecutor()`.
@@ -241,12 +244,14 @@ public final class SimulatedNode implements Executor {
   ///
   /// - An `Error` in any task, or an exception in a `Runnable`, is a violation. An exception in a
   ///   `Callable` or a `FutureTask` goes to its future. Whatever a stage of a `CompletableFuture`
-  ///   throws stays there, as in the JDK, even if it is an `Error`.
+  ///   throws stays there, as in the JDK, even if it is an `Error`. So it does in a `FutureTask`
+  ///   that another task runs.
   /// - Waiting for a task that is not done is refused, even with a timeout, and so are `invokeAll`
   ///   and `invokeAny`. If the code catches the refusal, Tern warns. `awaitTermination` and `close`
   ///   return at once, with a warning if a step calls them while tasks are left.
   /// - Any other wait for a task, such as `CompletableFuture.join`, blocks the walk. Tern prints a
-  ///   warning after five seconds, but only [Fuzz#time] ends such a run.
+  ///   warning after five seconds, but only [Fuzz#time] ends such a run. Waits with a timeout are
+  ///   noticed by sampling, which may miss those of a few milliseconds.
   /// - Nothing is interrupted.
   /// - Unless the node is busy, a task without a delay overtakes a timer that is overdue.
   /// - A cancelled task leaves the queue at once, so `shutdownNow` does not return it.

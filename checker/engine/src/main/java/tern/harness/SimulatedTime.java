@@ -33,8 +33,8 @@ final class SimulatedTime {
   /// The time at which the calm phase began, or zero before that.
   private Duration calmSince = Duration.ZERO;
 
-  /// The runs that tasks at a fixed rate had missed before the calm phase, and have made up in it.
-  private int runsMadeUp;
+  /// Whether a periodic task has yet to make up a run that it missed before the calm phase.
+  private boolean hasMissedRun;
 
   /// Returns the time since the start.
   Duration now() {
@@ -62,13 +62,14 @@ final class SimulatedTime {
 
   /// Notes the time at which a periodic task's next run is due.
   void noteNextRun(Duration due) {
-    if (due.compareTo(calmSince) < 0) {
-      runsMadeUp++;
-    }
+    hasMissedRun |= due.compareTo(calmSince) < 0;
   }
 
-  int runsMadeUp() {
-    return runsMadeUp;
+  /// Whether a run that was due before the calm phase has been noted since the last call.
+  boolean takeMissedRun() {
+    boolean result = hasMissedRun;
+    hasMissedRun = false;
+    return result;
   }
 
   void noteObserved() {

@@ -312,15 +312,15 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       return NO_STEP;
     }
     boolean followsTimers = isShort && (!simulator.time.isObserved() || random.nextBoolean());
-    long millis = followsTimers ? drawMillisUpToLastTimer(random) : drawMillis(random);
+    long millis = followsTimers ? drawMillisUpToATimer(random) : drawMillis(random);
     return find("Wait(" + millis + " ms)");
   }
 
-  /// Draws the time until every timer is due, or a part of it. Only such a wait changes the order
-  /// of the pending timers and later ones.
-  private long drawMillisUpToLastTimer(RandomGenerator random) {
-    long left =
-        simulator.nodes.stream().mapToLong(SimulatedNode::millisToLastTimer).max().orElse(0);
+  /// Draws the time until one of the timers is due, or a part of it. Only such a wait changes the
+  /// order of the pending timers and later ones.
+  private long drawMillisUpToATimer(RandomGenerator random) {
+    var all = simulator.nodes.stream().flatMapToLong(SimulatedNode::millisToTimers).toArray();
+    long left = all.length == 0 ? 0 : all[random.nextInt(all.length)];
     long limit = Math.min(left, simulator.time.longestWaitMillis());
     return limit <= 0 || random.nextBoolean() ? limit : random.nextLong(limit) + 1;
   }

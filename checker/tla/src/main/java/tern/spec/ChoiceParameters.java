@@ -58,6 +58,19 @@ record ChoiceParameters(
             || signature.parameters().getLast().equals("result"));
   }
 
+  /// Returns a warning if a command passes a string that may be a result to such a parameter.
+  static List<String> doubts(Command command, ActionSignature signature) {
+    if (command.takesChoices()
+        || command.isGeneral()
+        || !namesChoiceAtLastParameter(command.method(), signature)
+        || !(command.arguments().getLast() instanceof Str)) {
+      return List.of();
+    }
+    return List.of(
+        "%s receives %s, although its parameter is named after a choice: rename it, or call %2$s \"result\" in the spec if it is one."
+            .formatted(command.method().getName(), signature.parameters().getLast()));
+  }
+
   /// Whether a method has the name of a choice at the position of the action's last parameter.
   static boolean namesChoiceAtLastParameter(Method method, ActionSignature signature) {
     int last = signature.parameters().size() - 1;

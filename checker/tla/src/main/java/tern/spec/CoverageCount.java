@@ -27,6 +27,7 @@ final class CoverageCount {
   private static final int ENTRY_BYTES = 100;
 
   private final DriverUse use;
+  private final LazyGraph graph;
   private final UncoveredOutcomes uncovered;
   private final long maxBytes;
   private final Set<Value> states = new HashSet<>();
@@ -51,7 +52,8 @@ final class CoverageCount {
   /// The names of all actions that the steps have called.
   private final Set<String> called = new HashSet<>();
 
-  /// Those of them that a covered outcome has called, and the operators that need no method.
+  /// Those of them that every explanation of some step has called, and the operators that need no
+  /// method.
   private final Set<String> surelyCalled = new HashSet<>();
 
   private long coveredEdges;
@@ -74,6 +76,7 @@ final class CoverageCount {
 
   CoverageCount(DriverUse use, LazyGraph graph, long maxBytes) {
     this.use = use;
+    this.graph = graph;
     this.uncovered = new UncoveredOutcomes(graph, this::status);
     this.maxBytes = maxBytes;
   }
@@ -103,6 +106,14 @@ final class CoverageCount {
         withSeveral.add(edge.from);
       }
     }
+    for (var call : matching.getFirst().step.calls()) {
+      if (!surelyCalled.contains(call.name())
+          && matching.stream()
+              .allMatch(it ->
+                  it.step.calls().stream().anyMatch(other -> other.name().equals(call.name())))) {
+        surelyCalled.add(call.name());
+      }
+    }
     boolean hadChoice = allowed > successors.size();
     matching.forEach(it -> countEdge(driver, it, hadChoice, withSeveral.contains(it.from)));
   }
@@ -110,9 +121,6 @@ final class CoverageCount {
   private void countEdge(DriverClass driver, Edge edge, boolean hadChoice, boolean isAmbiguous) {
     ran.add(edge.call().name());
     edge.step.calls().forEach(it -> called.add(it.name()));
-    if (!isAmbiguous) {
-      noteCalls(edge);
-    }
     if (isExact() && unexpanded.remove(edge.from)) {
       countOffers(driver, edge.from);
     }
@@ -128,6 +136,7 @@ final class CoverageCount {
       if (calls.add(call)) {
         bytes += ENTRY_BYTES;
         coveredEdges += 1 + extraEdges.getOrDefault(call, 0);
+        use.note(ChoiceParameters.doubts(command, graph.signature(command.call().name())));
         if (hadChoice) {
           bytes += ENTRY_BYTES;
           uncovered.add(driver, edge);
@@ -176,7 +185,6 @@ final class CoverageCount {
   }
 
   private void noteCalls(Edge edge) {
-    surelyCalled.add(edge.call().name());
     edge.step.calls().forEach(it -> surelyCalled.add(it.name()));
   }
 
@@ -219,6 +227,10 @@ final class CoverageCount {
 
   int actionsRun() {
     return ran.size();
+  }
+
+  boolean mayHaveCalled(String operator) {
+    return called.contains(operator);
   }
 
   /// Returns those of the spec's operators that no step is known to have called.

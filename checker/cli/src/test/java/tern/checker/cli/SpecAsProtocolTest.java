@@ -40,6 +40,8 @@ final class SpecAsProtocolTest {
       Returns == []<>(x = 0)
       Obvious == <>TRUE
       Unsupported == <><<x' > x>>_x
+      NoSet == \\A i \\in Most : <>(x = i)
+      Zero == \\A i \\in 1..(Most \\div 0) : <>(x = i)
       BadSet == \\A i \\in {1 + "a"} : <>(x = i)
       Unreadable == <>(<<1>>[x] = 2)
       Restart == IF x > 1 THEN Add(0 - x) ELSE Add(1)
@@ -121,9 +123,9 @@ final class SpecAsProtocolTest {
   @Test
   @Tag("exhaustive")
   void aPropertyWithAMistakeIsAnError() throws IOException {
-    for (var name : List.of("Unreadable", "BadSet")) {
+    for (var name : List.of("Unreadable", "BadSet", "NoSet", "Zero")) {
       configure("SPECIFICATION Spec PROPERTY " + name + " CHECK_DEADLOCK FALSE");
-      assertPrints(2, "TLC cannot evaluate PROPERTY " + name + ": .*Attempted to", "explore", spec);
+      assertPrints(2, "TLC cannot evaluate PROPERTY " + name, "explore", spec);
     }
   }
 

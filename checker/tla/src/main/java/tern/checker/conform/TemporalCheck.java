@@ -1,5 +1,6 @@
 package tern.checker.conform;
 
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -16,7 +17,9 @@ import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.Verdict;
+import tern.checker.tlc.wire.Fault;
 import tern.tla.support.Excerpt;
+import tern.tla.support.TextFiles;
 
 /// Has TLC check each `PROPERTY` of a spec's configuration, in the background.
 ///
@@ -27,16 +30,24 @@ public final class TemporalCheck implements AutoCloseable {
   /// The maximum length of a quoted error of TLC, which may contain whole states.
   private static final int MAX_ERROR = 250;
 
-  /// Matches TLC's messages about a limit or an unsupported form. TLC also says that it cannot
-  /// handle a formula if a quantifier's set has a mistake, which it then appends.
+  /// Matches TLC's messages about a limit or an unsupported form.
   private static final Pattern UNSUPPORTED =
       Pattern.compile(
-          "(?i)(cannot|can't) handle(?!.*Attempted to (?!enumerate))|must be of (the )?form|is a tautology"
-              + "|does not support|encountered actions|out of memory|no space left");
+          "(?i)(cannot|can't) handle|must be of (the )?form|is a tautology|does not support"
+              + "|encountered actions|out of memory|no space left");
 
-  /// Matches the words that TLC puts before the cause of an exception.
+  /// Matches the cause that TLC appends to such a message if a quantifier's set has a mistake.
+  private static final Pattern BAD_SET =
+      Pattern.compile("(Attempted to|non-enumerable)(?!.*\\b(Nat|Int|Real|STRING|Seq)\\b)");
+
+  private static final Pattern REFUSED_FORMULA =
+      Pattern.compile(
+          "temporal formula line (?<line>\\d+), col (?<column>\\d+) [^:]* module (?<module>\\w+)\\.?$");
+
+  /// Matches the words that precede the cause of an error.
   private static final Pattern PREAMBLE =
-      Pattern.compile("TLC threw an unexpected exception.*?The exception was a \\S+ ?: ?");
+      Pattern.compile(
+          "TLC read the spec but did not start to check it: |TLC threw an unexpected exception.*?The exception was a \\S+ ?: ?");
 
   private final SpecEvaluator spec;
   private final List<String> properties;
@@ -151,15 +162,14 @@ public final class TemporalCheck implements AutoCloseable {
     return asked.stream().map(List::of).toList();
   }
 
-  private static Answer answer(TlcResult result) {
+  private Answer answer(TlcResult result) {
     var answer =
         switch (result.verdict()) {
           case Verdict.Holds unused -> new Answer.Holds();
           case Verdict.InvariantViolated it -> new Answer.Violated(it.behaviour());
           case Verdict.StepPropertyViolated it -> new Answer.Violated(it.behaviour());
           case Verdict.TemporalViolated it -> new Answer.Violated(it.behaviour());
-          case Verdict.Failed it ->
-              undecided(it.fault(), !UNSUPPORTED.matcher(it.fault().toString()).find());
+          case Verdict.Failed it -> undecided(it.fault(), isError(it.fault()));
           default -> undecided("TLC gave no verdict", /* isError= */ true);
         };
     if (result.warnings().isEmpty() || answer instanceof Answer.Undecided) {
@@ -170,6 +180,30 @@ public final class TemporalCheck implements AutoCloseable {
         "TLC finds %s, but its issue %s applies"
             .formatted(finding, result.warnings().getFirst().issue()),
         /* isError= */ false);
+  }
+
+  private boolean isError(Fault fault) {
+    var text = fault.toString();
+    return !UNSUPPORTED.matcher(text).find()
+        || BAD_SET.matcher(text).find()
+        || refusesQuantifier(text);
+  }
+
+  /// Whether TLC refuses an `\A` or `\E` without a cause. It supports both, but does so if an
+  /// operator of a standard module fails in the quantifier's set.
+  private boolean refusesQuantifier(String message) {
+    var place = REFUSED_FORMULA.matcher(message);
+    if (!place.find()) {
+      return false;
+    }
+    var file = spec.module().resolveSibling(place.group("module") + ".tla");
+    var quantifier = ".{%s}(?<=\\\\)[AE]\\b.*".formatted(place.group("column"));
+    return Files.isRegularFile(file)
+        && TextFiles.read(file)
+            .lines()
+            .skip(Long.parseLong(place.group("line")) - 1)
+            .limit(1)
+            .anyMatch(it -> it.matches(quantifier));
   }
 
   private static Answer undecided(@Nullable Object reason, boolean isError) {
