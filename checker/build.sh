@@ -37,17 +37,63 @@ build() {
 
 rebuild() {
   is_stale || return 0 # another process may have built it meanwhile
+  if [[ $target == tern ]] && is_whole && ! has_foreign_classes && recompile; then
+    stamp_tern
+    return
+  fi
   command -v mvn >/dev/null || fail "Maven is missing: install it (apt install maven, brew install maven) to build $title"
   printf 'building %s (%s) ...\n' "$title" "${note:-$(reason)}" >&2
   if [[ $target == tern ]]; then discard_tern; else rm -rf "${outputs[@]}"; fi
   run maven_with_time || fail "$subject failed, see $log: $(complaint)"
   case $target in
-    tern)
-      sum_of_build >"$stamp.sum"
-      mv "$stamp.now" "$stamp"
-      ;;
+    tern) stamp_tern ;;
     spark) touch "$stamp" ;;
   esac
+}
+
+# Notes the time and the sources with which a build begins, so that a source that changes meanwhile counts as newer.
+note_sources() {
+  touch "$stamp.now"
+  find_sources -exec cksum {} + >"$stamp.now.sources"
+}
+
+stamp_tern() {
+  sum_of_build >"$stamp.sum"
+  mv "$stamp.now.sources" "$stamp.sources"
+  mv "$stamp.now" "$stamp"
+}
+
+# Applies the arguments of `find` to Tern's poms and sources, by their paths in the clone, and not to an editor's backups.
+find_sources() {
+  local folders=("${parts[@]#"$home"/}")
+  (cd "$home" && find -L pom.xml "${folders[@]/%//pom.xml}" "${folders[@]/%//src/main}" -type f ! -name '.*' ! -name '*~' "$@")
+}
+
+# Lists the sources that are new, gone, edited or touched since the last build. A file that was moved keeps its time.
+changed_sources() {
+  { sort "$stamp.sources" "$stamp.now.sources" | uniq -u | cut -d' ' -f3- && find_sources -newer "$stamp"; } | sort -u
+}
+
+# Whether something else has compiled a class since the last build, such as Maven on one module.
+has_foreign_classes() {
+  [[ ! -f $stamp.sources || -n $(find "${parts[@]/%//target/classes}" -name '*.class' -newer "$stamp.sum" -print -quit 2>/dev/null) ]]
+}
+
+# Compiles only the changed Java files. Returns 1 if other classes may depend on the change, so that Maven must build.
+recompile() {
+  local changed status=0
+  { note_sources && changed=$(changed_sources); } || return 1
+  [[ -n $changed ]] || return 0
+  [[ -d $home/checker/target/processors ]] || return 1
+  run compile_alone "$changed" || status=$?
+  ((status != 2)) || fail "$subject failed, see $log: $(grep -m1 -F ': error: ' "$log")"
+  ((status == 0))
+}
+
+compile_alone() {
+  join_claim
+  cd "$home" && exec "$jdk/bin/java" -XX:TieredStopAtLevel=1 -Duser.language=en --sun-misc-unsafe-memory-access=allow \
+    -cp checker/tools/target/classes tern.checker.tools.Recompile "$stamp" "$1" "${parts[@]#"$home"/}" >"$log" 2>&1
 }
 
 # Whether a source is newer than the last build, or that build is not whole.
@@ -81,18 +127,30 @@ reason() {
 
 # Maven takes what is there for good: half a class or jar, and jars of another version, must not stay behind.
 discard_tern() {
-  is_whole || rm -rf "${parts[@]/%//target/classes}" "$home/checker/target/lib"
+  local file
+  note_sources
+  if is_whole && ! has_foreign_classes; then
+    changed_sources | while IFS= read -r file; do
+      [[ $file != */src/main/* ]] || rm -rf "$home/${file%%/src/main/*}/target/classes"
+    done
+  else
+    rm -rf "${parts[@]/%//target/classes}" "$home/checker/target/lib"
+  fi
   [[ $home/pom.xml -ot $stamp && $home/checker/cli/pom.xml -ot $stamp ]] || rm -rf "$home/checker/target/lib"
-  rm -f "$stamp"
-  touch "$stamp.now" # becomes the stamp, so that a source that changes during the build is newer
+  rm -rf "$stamp" "$home/checker/target/processors"
 }
 
-maven() {
+# Adds this subshell to the launcher's claim, since a compiler may outlive a killed launcher.
+join_claim() {
   if [[ -n $claim ]]; then
-    # Maven may outlive a killed launcher, so the claim names it, too. Bash 3.2 does not tell a subshell its own id.
+    # Bash 3.2 does not tell a subshell its own id.
     sh -c 'echo "$PPID"' >>"$claim"
     is_running $$ || exit 2 # another build may have found the claim without that id
   fi
+}
+
+maven() {
+  join_claim
   JAVA_HOME=$jdk exec mvn -B -q -Dstyle.color=never -Dquick -f "$home/pom.xml" "${goals[@]}" >"$log" 2>&1
 }
 

@@ -109,6 +109,16 @@
               <excludeGroupIds>${project.groupId}</excludeGroupIds>
             </configuration>
           </execution>
+          <!-- The launcher needs Lombok to compile a file of the kernel without Maven. -->
+          <execution>
+            <id>processors</id>
+            <phase>compile</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifact>org.projectlombok:lombok:${lombok.version}</artifact>
+              <outputDirectory>${project.basedir}/../target/processors</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <!-- `mvn clean` also deletes checker/target, which holds the launcher's libraries and the distribution. -->

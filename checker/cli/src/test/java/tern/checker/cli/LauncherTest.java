@@ -44,7 +44,7 @@ final class LauncherTest {
 
   /// The programs that the scripts and the stubs may use on a system without `flock`.
   private static final String PROGRAMS =
-      "bash cat cksum env find grep mkdir mv ps readlink rm sh sleep sort tail touch wc";
+      "bash cat cksum cut env find grep mkdir mv ps readlink rm sh sleep sort tail touch uniq wc";
 
   @TempDir private Path directory = Path.of("");
 
@@ -480,10 +480,15 @@ final class LauncherTest {
     "findings unknown-cancel --write, false",
     "ceph crash large, false",
     "ceph log checker, false",
-    "explore cancel, false",
+    "explore cancel, true",
+    "explore late, false",
+    "explore cancel --set MaxExports=9, false",
   })
   void onlyQuickCommandsRunWithoutTheOptimisingCompiler(String words, boolean quick)
       throws Exception {
+    script(
+        home().resolve("spec/models/manifest.json").toString(),
+        "\"name\": \"cancel\",\n\"set\": \"default\"");
     Files.write(home().resolve("large"), new byte[2 << 20]);
     script("jdk/bin/java", "[[ $* == *TieredStopAtLevel=1* ]] && echo true || echo false");
     assertEquals(quick + "\n", shell("checker/tern " + words).out());
