@@ -23,6 +23,8 @@ import tern.checker.conform.Mismatch;
 /// @param graphHash the hash of the graph, if spec and kernel are equal or only the kernel was
 ///   requested; otherwise empty
 /// @param differences the unexpected results, one sentence each
+/// @param onlyGraphChanged whether there are such results, and each is a count, the depth or the
+///   hash in `manifest.json`
 /// @param seconds the time taken by TLC and the kernel together
 /// @param mismatch the first difference between spec and kernel; null if they are equal or were not
 ///   compared
@@ -40,6 +42,7 @@ public record CaseReport(
     List<PropertyReport> properties,
     List<Counterexample> violations,
     List<String> differences,
+    boolean onlyGraphChanged,
     double seconds,
     @Nullable Mismatch mismatch,
     CaseVerdict verdict,

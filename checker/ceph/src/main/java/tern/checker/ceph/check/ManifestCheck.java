@@ -39,6 +39,9 @@ final class ManifestCheck {
   /// The unexpected results so far, one sentence each.
   private final List<String> differences = new ArrayList<>();
 
+  /// The number of `differences` that concern the manifest's counts, depth or hash.
+  private int graphChanges;
+
   /// Whether TLC has found a violation of a property that holds in the kernel.
   private boolean specDissents;
 
@@ -92,6 +95,7 @@ final class ManifestCheck {
         properties(),
         violations,
         differences,
+        graphChanges > 0 && graphChanges == differences.size(),
         seconds,
         mismatch,
         verdict(),
@@ -229,7 +233,9 @@ final class ManifestCheck {
   private void compareWithManifest() {
     var expected = work.expected();
     if (expected != null) {
+      int others = differences.size();
       compareGraph(expected);
+      graphChanges = differences.size() - others;
       compareViolations(expected);
     }
     work.reaches().stream()

@@ -21,8 +21,8 @@ import tern.tla.UserError;
 import tern.tla.support.Suggestions;
 import tern.tla.support.TextFiles;
 
-/// The expected results of each model, from `spec/models/manifest.json`. The file is maintained by
-/// hand and Tern never writes it: a changed number must be investigated, not overwritten.
+/// The expected results of each model, from `spec/models/manifest.json`. `tern check --accept`
+/// updates the counts and hashes; everything else is maintained by hand.
 public record Manifest(List<Entry> models) {
   /// The names that an entry's `reaches` may list: all actions and properties.
   private static final List<String> REACHABLE =

@@ -1,5 +1,6 @@
 package tern.checker.cli.verify;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import tern.checker.binding.report.CaseVerdict;
@@ -15,6 +16,7 @@ import tern.checker.ceph.check.TlcUse;
 import tern.checker.cli.command.Subcommand;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
+import tern.checker.engine.Text;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Paper;
 import tern.harness.Plain;
@@ -46,6 +48,30 @@ record CaseCheckRun(
         .findFirst()
         .ifPresent(this::suggestCounterexample);
     return reports;
+  }
+
+  /// Says what to do about the cases in which spec and kernel agree, but differ from the manifest.
+  void adviseOnChanges(List<CaseReport> reports, boolean accepts, Paper paper) {
+    var changed = reports.stream().filter(CaseReport::onlyGraphChanged).toList();
+    var sentences = new ArrayList<String>();
+    if (!changed.isEmpty() && !accepts) {
+      var sides =
+          changed.stream().allMatch(CaseReport::equal)
+              ? "spec and kernel agree"
+              : "not all were compared with TLC";
+      sentences.add(
+          "In %s, only counts or hashes differ from the manifest, and %s. If you meant to change the protocol, run this command again with --accept."
+              .formatted(Text.count(changed.size(), "case"), sides));
+    }
+    if (reports.stream()
+        .anyMatch(it ->
+            it.verdict() == CaseVerdict.DIFFERENT
+                && !it.onlyGraphChanged()
+                && (it.equal() || it.spec() == null))) {
+      sentences.add(
+          "--accept takes no case whose violations or goals have changed. If you meant that, edit its \"violations\" or \"reaches\" in spec/models/manifest.json first.");
+    }
+    sentences.forEach(it -> command.print(Paper.wrap(it, paper.width(), 2)));
   }
 
   /// Checks the cases, and passes on each report as [Checker#check] does.

@@ -10,11 +10,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.binding.Detail;
 import tern.checker.binding.Installation;
 import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.ClassCheck;
 import tern.checker.ceph.check.CaseList;
+import tern.checker.ceph.check.CaseReport;
 import tern.checker.ceph.check.CaseSuites;
+import tern.checker.ceph.check.ManifestUpdate;
 import tern.checker.ceph.check.Shard;
 import tern.checker.ceph.check.TlcCache;
 import tern.checker.ceph.check.TlcUse;
@@ -35,6 +38,7 @@ import tern.checker.cli.command.Topic.Heading;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
 import tern.checker.engine.StateGraph;
+import tern.harness.Paper;
 import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
@@ -77,6 +81,9 @@ public final class CheckCommand extends BindingCommand {
   /// The system property with Tern's cache directory. Only the launcher sets it, so tests and other
   /// programs never use the user's cache.
   private static final String CACHE_PROPERTY = "tern.cache";
+
+  /// The number of cases that `--accept` names in each list, without `--verbose`.
+  private static final int NAMED_CASES = 3;
 
   @Parameters(
       arity = "0..*",
@@ -166,6 +173,16 @@ public final class CheckCommand extends BindingCommand {
               + " (default: off).")
   private boolean kernelOnly;
 
+  @Topic(Heading.OUTPUT)
+  @AppliesTo(ProtocolKind.CEPH_MODEL)
+  @Option(
+      names = "--accept",
+      description =
+          "After a change of the protocol, write the new counts, depths and graph hashes into "
+              + "spec/models/manifest.json, and count those cases as expected. Never accepts a changed "
+              + "violation, a missed goal, or a difference between spec and kernel (default: off).")
+  private boolean accept;
+
   @Mixin private StopOptions stop = new StopOptions();
   @Mixin private TimeOption time = new TimeOption();
   @Mixin private TlcOption tlc = new TlcOption();
@@ -202,6 +219,10 @@ public final class CheckCommand extends BindingCommand {
     var wanted = new CaseList.Wanted(models, all, large, protocol, repairs, set.changes);
     var selected = CaseList.of(Installation.spec(), wanted);
     var cases = shard == null ? selected : Shard.parse(shard).of(selected);
+    if (accept && cases.stream().allMatch(it -> it.expected() == null)) {
+      throw new UserError(
+          "--accept has nothing to write, since the manifest lists none of these cases; name a built-in model, without --set or --repair");
+    }
     if (all && !kernelOnly) {
       TimeEstimate.of(Installation.spec(), cases, CORES).ifPresent(err()::println);
     }
@@ -210,7 +231,22 @@ public final class CheckCommand extends BindingCommand {
     if (junitXml != null) {
       OutputFile.write(junitXml, CaseSuites.xml(reports));
     }
-    return CaseCheckRun.allHold(reports);
+    if (!json) {
+      run.adviseOnChanges(reports, accept, formats.paper());
+    }
+    return CaseCheckRun.allHold(accept ? acceptChanges(reports) : reports);
+  }
+
+  /// Updates the manifest, and returns the reports that it still does not expect.
+  private List<CaseReport> acceptChanges(List<CaseReport> reports) {
+    var update =
+        new ManifestUpdate(Installation.models().resolve("manifest.json"), reports, kernelOnly);
+    update.write();
+    int maxNames = detail() == Detail.FULL ? Integer.MAX_VALUE : NAMED_CASES;
+    for (var sentence : update.sentences(Installation.COMMAND, maxNames)) {
+      Paper.wrap(sentence, formats.paper().width(), 4).forEach(json ? err()::println : this::print);
+    }
+    return reports.stream().filter(it -> !(it.onlyGraphChanged() && update.settles(it))).toList();
   }
 
   private boolean checkClass(ClassBinding binding) {
