@@ -25,6 +25,7 @@
         <include>README.md</include>
         <include>docs/**</include>
         <include>spec/**</include>
+        <include>checker/*.md</include>
         <include>checker/assignments/templates/**</include>
         <!-- The sources and samples that the manual links to or reads. ManualTest checks this list. -->
         <include>kernel/src/main/java/**</include>

@@ -93,7 +93,7 @@ final class CountsTest {
 
   @Test
   void theTableOfCausesListsEachRepairOnce() {
-    var page = Page.read(Path.of("docs/findings.md")).text();
+    var page = Page.read(Path.of("spec/findings.md")).text();
     int start = page.indexOf("| cause | lesson | repairs |");
     var table = page.substring(start, page.indexOf("\n\n", start));
     assertEquals(

@@ -54,6 +54,10 @@ record Page(Path file, String text) {
               "README.md",
               "spec/findings.md",
               "spec/coverage/COVERAGE.md",
+              "spec/omissions.md",
+              "checker/OLDER-RELEASES.md",
+              "checker/PACKAGES.md",
+              "checker/examples/src/test/java/tern/examples/microraft/README.md",
               "checker/studies/grpc/README.md",
               "checker/studies/kafka/README.md",
               "checker/studies/jgroups-raft/README.md");
