@@ -14,6 +14,10 @@ import tern.harness.Register;
 /// writes the newest back to a majority before it returns, so that no later read can return an
 /// older one.
 ///
+/// A *version* is a value with its timestamp: a [Pair] if `timestamps` is set, and otherwise an
+/// `Integer`. States and messages hold it as an `Object`, so that a trace shows either form without
+/// a wrapper. Only `timestampOf` and `valueOf` look inside a version.
+///
 /// @param writes the number of writes, one after the other
 /// @param reads the number of reads by each reader, one after the other
 /// @param skipsWriteBack the mistake of returning from a read without writing back
@@ -44,12 +48,16 @@ public record AbdRegister(
     return version instanceof Pair it ? it.value() : version;
   }
 
-  private static Object newer(Object held, Object other) {
-    return switch (held) {
-      case Pair it -> it.timestamp() < ((Pair) other).timestamp() ? other : held;
-      case Integer it -> Math.max(it, (Integer) other);
-      default -> other;
+  private static int timestampOf(Object version) {
+    return switch (version) {
+      case Pair pair -> pair.timestamp();
+      case Integer number -> number;
+      default -> -1; // the client has heard of no version, so any is newer
     };
+  }
+
+  private static Object newer(Object held, Object other) {
+    return timestampOf(held) < timestampOf(other) ? other : held;
   }
 
   /// A message. A reply repeats the client's number for the operation.
@@ -72,6 +80,7 @@ public record AbdRegister(
   /// A client's state, with the number of its last operation and the replies in this phase.
   public record State(Phase phase, int operation, Object value, Set<Address> replied) {}
 
+  /// A replica, whose state is the newest version that it has received.
   record Replica(Object initial) implements Actor<Object, Message> {
     @Override
     public Object start(Context<Message> me) {
@@ -80,12 +89,17 @@ public record AbdRegister(
 
     @Override
     public Object receive(Object held, Address from, Message message, Context<Message> me) {
-      if (message instanceof Store(int operation, Object value)) {
-        me.send(from, new Stored(operation));
-        return newer(held, value);
-      }
-      me.send(from, new Value(((Query) message).operation(), held));
-      return held;
+      return switch (message) {
+        case Query(int operation) -> {
+          me.send(from, new Value(operation, held));
+          yield held;
+        }
+        case Store(int operation, var version) -> {
+          me.send(from, new Stored(operation));
+          yield newer(held, version);
+        }
+        default -> me.ignore();
+      };
     }
   }
 
@@ -114,9 +128,9 @@ public record AbdRegister(
       var replied = Copy.with(now.replied(), from);
       boolean enough = replied.size() == register.replicas() / 2 + 1;
       return switch (message) {
-        case Value(int id, var value)
+        case Value(int id, var version)
             when id == now.operation() && now.phase() == Phase.QUERYING -> {
-          var newest = newer(now.value(), value);
+          var newest = newer(now.value(), version);
           if (!enough) {
             yield new State(now.phase(), id, newest, replied);
           }
@@ -140,14 +154,15 @@ public record AbdRegister(
       return new State(Phase.QUERYING, operation, unknown(), Set.of());
     }
 
-    private static State store(int operation, Object value, Context<Message> me) {
-      me.broadcast(me.group("replica"), new Store(operation, value));
-      return new State(Phase.STORING, operation, value, Set.of());
+    private static State store(int operation, Object version, Context<Message> me) {
+      me.broadcast(me.group("replica"), new Store(operation, version));
+      return new State(Phase.STORING, operation, version, Set.of());
     }
 
-    private State complete(int operation, Object value, Context<Message> me) {
-      me.complete(valueOf(value));
-      return new State(Phase.IDLE, operation, register.timestamps() ? value : unknown(), Set.of());
+    private State complete(int operation, Object version, Context<Message> me) {
+      me.complete(valueOf(version));
+      var kept = register.timestamps() ? version : unknown();
+      return new State(Phase.IDLE, operation, kept, Set.of());
     }
   }
 

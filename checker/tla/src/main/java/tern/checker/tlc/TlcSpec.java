@@ -87,6 +87,7 @@ public record TlcSpec(Path module, String config, List<Path> library) {
         Stream.concat(Stream.of(directory()), library.stream().filter(Files::isDirectory))
             .map(Path::toString)
             .toList(),
+        jars().stream().map(Path::toString).toList(),
         file.substring(0, file.length() - ".tla".length()),
         CONFIG_NAME);
   }

@@ -2,8 +2,6 @@ package tern.checker.ceph.own;
 
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -14,14 +12,10 @@ import tern.checker.ceph.codec.StateMask;
 import tern.checker.ceph.model.SpecProperties.Named;
 import tern.checker.engine.ProjectedTest;
 import tern.checker.tlc.SpecService;
-import tern.checker.tlc.TlcException;
-import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Placeholder;
 import tern.checker.value.Bool;
 import tern.checker.value.Value;
 import tern.kernel.cluster.Cluster;
-import tern.tla.UserError;
-import tern.tla.support.Excerpt;
 
 /// Decides one of a user's invariants with TLC, and caches the answers. Thread-safe.
 ///
@@ -32,9 +26,6 @@ import tern.tla.support.Excerpt;
 /// Earlier masks are tried first. An invariant often needs most of its fields only in a few states,
 /// such as those with a certain message in flight.
 final class OwnInvariant implements ProjectedTest<Cluster> {
-  /// The ratio below which TLC takes most of a search's time.
-  private static final int MIN_STATES_PER_EVALUATION = 10;
-
   /// The number of answers from which an earlier mask is kept. Others were only a step to the next.
   private static final int MIN_ANSWERS_TO_KEEP = 8;
 
@@ -44,27 +35,25 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
   /// The answer for a masked state on which TLC has failed without naming a hidden part.
   private static final Value FAILED = Value.of("failed");
 
-  /// The maximum length of a quoted TLC error, which may contain whole values.
-  private static final int MAX_ERROR_LENGTH = 250;
-
-  /// The place with which some of TLC's messages end. Tern's message begins with it instead.
-  private static final String PLACE_IN_MESSAGE =
-      " line \\d+, col \\d+ to line .* of module \\w+ ?$";
-
   private final Named named;
   private final ConditionWatch conditions;
-  private final Supplier<SpecService> tlc;
-  private final Consumer<String> notes;
-  private final Tuning tuning;
-  private final AtomicBoolean hasWarned = new AtomicBoolean();
-  private final AtomicLong evaluations = new AtomicLong();
-  private final LongAdder statesInWindow = new LongAdder();
+  private final InvariantQuery query;
+  private final long maxBytes;
   private final LongAdder resultBytes = new LongAdder();
 
   private volatile Caches caches = new Caches(List.of(new AnswerCache(StateMask.HIDING_ALL)));
 
   /// The caches, of which each has a mask that shows more than those before it.
-  private record Caches(List<AnswerCache> all) implements ToIntFunction<Cluster> {
+  ///
+  /// An instance is also the [#projection]. The engine compares projections by identity, and reuses
+  /// its results only until `caches` is another instance.
+  private static final class Caches implements ToIntFunction<Cluster> {
+    final List<AnswerCache> all;
+
+    Caches(List<AnswerCache> all) {
+      this.all = all;
+    }
+
     StateMask widest() {
       return all.getLast().mask();
     }
@@ -94,9 +83,8 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
       Tuning tuning) {
     this.named = named;
     this.conditions = new ConditionWatch(named.name(), modules);
-    this.tlc = tlc;
-    this.notes = notes;
-    this.tuning = tuning;
+    this.query = new InvariantQuery(named, conditions, tlc, notes, tuning.window());
+    this.maxBytes = tuning.maxBytes();
   }
 
   Named named() {
@@ -114,7 +102,7 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
 
   @Override
   public void countReuse() {
-    statesInWindow.increment();
+    query.countState();
   }
 
   /// Like [#holds], but false where TLC cannot evaluate the invariant. A search then finds a trace
@@ -125,7 +113,7 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
     try {
       return holds(cluster);
     } catch (UnevaluableException _) {
-      replaceProjection(); // the error may depend on a hidden part
+      invalidateEngineResults(); // the error may depend on a hidden part
       return false;
     }
   }
@@ -134,12 +122,12 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
   ///
   /// @throws UnevaluableException if it is neither true nor false there
   boolean holds(Cluster cluster) {
-    statesInWindow.increment();
+    query.countState();
     forgetIfFull();
     while (true) {
       var known = caches;
       var answer = FAILED;
-      for (var cache : known.all()) {
+      for (var cache : known.all) {
         answer = cache.answer(cluster, this::evaluateMasked);
         if (answer instanceof Bool) {
           return answer.equals(Bool.TRUE);
@@ -158,11 +146,7 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
   ///
   /// @throws UnevaluableException if TLC also fails on the whole state
   private boolean holdsAfterFailure(StateMask mask, Cluster cluster) {
-    var value = evaluate(StateMask.SHOWING_ALL.encode(cluster));
-    if (!(value instanceof Bool)) {
-      var reason = "its value is %s, not TRUE or FALSE".formatted(Excerpt.of(value.toString()));
-      throw new UnevaluableException(named.place(), named.name(), reason);
-    }
+    boolean holds = query.decide(StateMask.SHOWING_ALL.encode(cluster));
     var needed =
         mask.hiddenPaths().stream()
             .filter(
@@ -172,32 +156,33 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
       widen(_ -> StateMask.SHOWING_ALL);
     }
     needed.forEach(path -> widen(it -> it.showing(path)));
-    return value.equals(Bool.TRUE);
+    return holds;
   }
 
   private synchronized void widen(UnaryOperator<StateMask> change) {
     var widest = caches.widest();
     var wider = change.apply(widest);
     if (!wider.equals(widest)) { // another thread may have needed the same part
-      var kept = caches.all().stream().filter(it -> it.answers() >= MIN_ANSWERS_TO_KEEP);
+      var kept = caches.all.stream().filter(it -> it.answers() >= MIN_ANSWERS_TO_KEEP);
       caches = new Caches(Stream.concat(kept, Stream.of(new AnswerCache(wider))).toList());
     }
   }
 
-  /// Keeps the engine from applying the latest result to other states.
-  private synchronized void replaceProjection() {
-    caches = new Caches(caches.all());
+  /// Keeps the engine from applying the latest result to other states, by giving it a new
+  /// projection. TLC's answers stay cached.
+  private synchronized void invalidateEngineResults() {
+    caches = new Caches(caches.all);
   }
 
   private boolean isFull() {
-    long states = caches.all().stream().mapToLong(AnswerCache::bytes).sum();
-    return states + resultBytes.sum() > tuning.maxBytes();
+    long states = caches.all.stream().mapToLong(AnswerCache::bytes).sum();
+    return states + resultBytes.sum() > maxBytes;
   }
 
   private void forgetIfFull() {
     if (isFull()) {
       synchronized (this) {
-        caches = new Caches(caches.all().stream().map(it -> new AnswerCache(it.mask())).toList());
+        caches = new Caches(caches.all.stream().map(it -> new AnswerCache(it.mask())).toList());
         resultBytes.reset();
       }
     }
@@ -205,41 +190,9 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
 
   private Value evaluateMasked(Value state) {
     try {
-      return evaluate(state);
+      return query.evaluate(state);
     } catch (UnevaluableException _) {
       return FAILED;
     }
-  }
-
-  private void countEvaluation() {
-    if (evaluations.incrementAndGet() % tuning.window() == 0
-        && statesInWindow.sumThenReset() < (long) tuning.window() * MIN_STATES_PER_EVALUATION
-        && !hasWarned.getAndSet(true)) {
-      notes.accept(
-          "%s: %s reads so much of the state that TLC must evaluate it in many states, which is slow; if you can, split it or read fewer fields"
-              .formatted(named.place(), named.name()));
-    }
-  }
-
-  private Value evaluate(Value state) {
-    countEvaluation();
-    try {
-      var service = tlc.get();
-      var value = conditions.evaluate(service, state);
-      service.doubts().others().forEach(it -> notes.accept("warning: " + it.text()));
-      return value;
-    } catch (TlcException e) {
-      var fault = e.fault();
-      if (fault.kind() == Fault.Kind.SYSTEM) {
-        throw new UserError("TLC failed on " + named.name() + ": " + shortened(fault.message()), e);
-      }
-      var place = fault.spots().isEmpty() ? named.place() : fault.spots().getLast().toString();
-      throw new UnevaluableException(place, named.name(), shortened(fault.message()));
-    }
-  }
-
-  private static String shortened(String message) {
-    var line = message.replaceAll("\\s+", " ").replaceFirst(PLACE_IN_MESSAGE, "").strip();
-    return Excerpt.of(line, MAX_ERROR_LENGTH);
   }
 }

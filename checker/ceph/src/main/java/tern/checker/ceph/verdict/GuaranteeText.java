@@ -37,11 +37,14 @@ final class GuaranteeText {
     };
   }
 
-  /// Returns the lines on one protocol: its name, and the status of its guarantees in these runs.
-  static List<String> of(List<Established> runs) {
-    var protocol = runs.getFirst().protocol();
+  /// Returns the sentence that introduces the [#statuses] of a protocol.
+  static String heading(EnabledRepairs protocol) {
+    return "\"%s\" is %s. Within these bounds:".formatted(protocol.word(), subject(protocol));
+  }
+
+  /// Returns the status of the guarantees in some runs of one protocol, as the items of a list.
+  static List<String> statuses(List<Established> runs) {
     var lines = new ArrayList<String>();
-    lines.add("\"%s\" is %s. Within these bounds:".formatted(protocol.word(), subject(protocol)));
     var holding = new ArrayList<String>();
     var failing = new ArrayList<String>();
     var open = new ArrayList<String>();
@@ -57,7 +60,7 @@ final class GuaranteeText {
     if (!holding.isEmpty()) {
       boolean aborts = runs.stream().anyMatch(Established::aborts);
       var until = aborts ? ", until an abort ends a trace early" : "";
-      lines.add("  the conditions hold for " + String.join(", ", holding) + until);
+      lines.add("the conditions hold for " + String.join(", ", holding) + until);
     }
     lines.addAll(failing);
     addIfAny(lines, "guarantees that are not established", open);
@@ -67,7 +70,7 @@ final class GuaranteeText {
 
   private static void addIfAny(List<String> lines, String heading, List<String> names) {
     if (!names.isEmpty()) {
-      lines.add("  " + heading + ": " + String.join(", ", names));
+      lines.add(heading + ": " + String.join(", ", names));
     }
   }
 
@@ -97,8 +100,8 @@ final class GuaranteeText {
     boolean isSpecOnly = violated.stream().allMatch(it -> it.note().equals(Established.SPEC_ONLY));
     var side = isSpecOnly ? " (" + Established.SPEC_ONLY + ")" : "";
     return names.size() == 1
-        ? "  a condition of \"%s\" fails%s: %s".formatted(guarantee, side, names.getFirst())
-        : "  conditions of \"%s\" fail%s: %s".formatted(guarantee, side, String.join(", ", names));
+        ? "a condition of \"%s\" fails%s: %s".formatted(guarantee, side, names.getFirst())
+        : "conditions of \"%s\" fail%s: %s".formatted(guarantee, side, String.join(", ", names));
   }
 
   /// Names the violations that speak against a guarantee, in brackets; empty if there are none.

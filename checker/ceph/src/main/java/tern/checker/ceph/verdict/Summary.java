@@ -24,6 +24,8 @@ import tern.tla.support.Shell;
 
 /// States the limits of a verdict: its bounds, its exemptions, and the parts that were sampled or
 /// left out. A line that ends in a command is not wrapped, so that the command can be copied.
+///
+/// Each public method lists the sections of one kind of report. A section may have no lines.
 public final class Summary {
   /// The largest number of models whose bounds are listed, and that advice names.
   private static final int MAX_LISTED_MODELS = 3;
@@ -32,9 +34,10 @@ public final class Summary {
 
   private static final String SPEC = "the TLA+ spec";
 
+  private static final String INDENT = "  ";
+
   private final List<Established> runs;
   private final int width;
-  private final List<String> lines = new ArrayList<>();
 
   private Summary(List<Established> runs, int width) {
     this.runs = runs;
@@ -44,71 +47,84 @@ public final class Summary {
   /// Returns the lines that end the report of a command that checks properties in the kernel.
   public static List<String> of(List<Established> runs, int width) {
     var summary = new Summary(runs, width);
-    summary.addVacuities();
-    summary.addBounds();
-    summary.addSampled();
-    summary.addAborts();
-    summary.addExemptions(it -> it.against(Guarantee.NO_HANG).findAny().isEmpty());
-    summary.addLeftOut(summary.skipsSpec() ? List.of(SPEC) : List.of());
-    return summary.lines;
+    return join(
+        summary.vacuities(),
+        summary.bounds(),
+        summary.sampled(),
+        summary.aborts(),
+        summary.exemptions(it -> it.against(Guarantee.NO_HANG).findAny().isEmpty()),
+        summary.builtInLeftOut(summary.skipsSpec() ? List.of(SPEC) : List.of()),
+        summary.ownLeftOut());
   }
 
   /// Returns the lines that end the report of a search for something other than violations.
   public static List<String> ofSearch(List<Established> runs, int width) {
     var summary = new Summary(runs, width);
-    summary
-        .properties(Status.HOLDS)
-        .filter(PropertyStatus::isOwn)
-        .forEach(it -> summary.add(it.name() + " holds in every state."));
-    summary.addVacuities();
-    summary.addBounds();
-    summary.addAborts();
-    if (summary.skipsSpec()) {
-      summary.add("Not checked: " + SPEC + ".");
-    }
-    summary.addOwnLeftOut();
-    return summary.lines;
+    var holding = summary.properties(Status.HOLDS).filter(PropertyStatus::isOwn);
+    return join(
+        holding.flatMap(it -> summary.wrap(it.name() + " holds in every state.")),
+        summary.vacuities(),
+        summary.bounds(),
+        summary.aborts(),
+        summary.skipsSpec() ? summary.wrap("Not checked: " + SPEC + ".") : Stream.empty(),
+        summary.ownLeftOut());
   }
 
   /// Returns the lines that end a report on liveness, which states each exemption by itself.
   public static List<String> ofLiveness(Established run, int width) {
     var summary = new Summary(List.of(run), width);
-    summary.addBounds();
-    summary.addAborts();
-    summary.addLeftOut(List.of(SPEC));
-    return summary.lines;
+    return join(
+        summary.bounds(),
+        summary.aborts(),
+        summary.builtInLeftOut(List.of(SPEC)),
+        summary.ownLeftOut());
   }
 
   /// Returns the lines that end the report on one trace, which makes no claim about other traces.
   public static List<String> ofTrace(Established run) {
     var summary = new Summary(List.of(run), Paper.PLAIN.width());
-    run.own()
-        .filter(it -> it.status() == Status.SAMPLED)
-        .forEach(it -> summary.add("%s holds %s.".formatted(it.name(), it.note())));
-    summary.addOwnLeftOut();
-    return summary.lines;
+    var sampled = run.own().filter(it -> it.status() == Status.SAMPLED);
+    return join(
+        sampled.flatMap(it -> summary.wrap("%s holds %s.".formatted(it.name(), it.note()))),
+        summary.ownLeftOut());
   }
 
   /// Returns the lines that end the report of `tern check`, with the status of each guarantee.
   public static List<String> ofGuarantees(List<Established> runs, int width, Detail detail) {
     var summary = new Summary(runs, width);
-    GuaranteeText.comparison(runs).forEach(summary::add);
-    summary.addBounds();
-    summary.byProtocol().forEach(group -> GuaranteeText.of(group).forEach(summary::add));
-    summary.addVacuities();
-    if (detail == Detail.FULL) {
-      summary.addExemptions(it -> it.status(Guarantee.NO_HANG).isTrue());
+    return join(
+        GuaranteeText.comparison(runs).stream().flatMap(summary::wrap),
+        summary.bounds(),
+        summary.byProtocol().stream().flatMap(summary::guarantees),
+        summary.vacuities(),
+        summary.exemptions(it -> detail == Detail.FULL && it.status(Guarantee.NO_HANG).isTrue()),
+        summary.builtInLeftOut(List.of()),
+        summary.ownLeftOut());
+  }
+
+  @SafeVarargs
+  private static List<String> join(Stream<String>... sections) {
+    var lines = new ArrayList<String>();
+    for (var section : sections) {
+      lines.addAll(section.toList());
     }
-    summary.addLeftOut(List.of());
-    return summary.lines;
+    return lines;
   }
 
   private boolean skipsSpec() {
     return runs.stream().noneMatch(it -> it.sides().includeSpec());
   }
 
-  private void add(String sentence) {
-    lines.addAll(Paper.wrap(sentence, width, sentence.startsWith(" ") ? 4 : 2));
+  private Stream<String> wrap(String sentence) {
+    return Paper.wrap(sentence, width, INDENT.length()).stream();
+  }
+
+  /// Names the protocol of some runs, and indents the status of its guarantees below that.
+  private Stream<String> guarantees(List<Established> group) {
+    return Stream.concat(
+        wrap(GuaranteeText.heading(group.getFirst().protocol())),
+        GuaranteeText.statuses(group).stream()
+            .flatMap(it -> Paper.wrap(INDENT + it, width, 2 * INDENT.length()).stream()));
   }
 
   private List<List<Established>> byProtocol() {
@@ -118,7 +134,7 @@ public final class Summary {
   }
 
   /// Warns of each condition that did not arise, and names the runs unless it concerns them all.
-  private void addVacuities() {
+  private Stream<String> vacuities() {
     var runsByText = new LinkedHashMap<String, List<String>>();
     for (var run : runs) {
       run.vacuitiesOfTrueInvariants()
@@ -127,13 +143,15 @@ public final class Summary {
                   .computeIfAbsent(it.sentence(run.isDecided(it)), _ -> new ArrayList<>())
                   .add(run.head().model() + " " + run.protocol().word()));
     }
-    runsByText.forEach((text, names) -> {
-      var where = names.size() < runs.size() ? " (" + String.join(", ", names) + ")" : "";
-      add(Warning.of(text + where).sentence());
-    });
+    return runsByText.entrySet().stream()
+        .flatMap(it -> {
+          var names = it.getValue();
+          var where = names.size() < runs.size() ? " (" + String.join(", ", names) + ")" : "";
+          return wrap(Warning.of(it.getKey() + where).sentence());
+        });
   }
 
-  private void addBounds() {
+  private Stream<String> bounds() {
     var byModel = new LinkedHashMap<String, Bounds>();
     for (var run : runs) {
       if (run.bounds() != null) {
@@ -142,16 +160,18 @@ public final class Summary {
     }
     if (byModel.size() > MAX_LISTED_MODELS) {
       var all = byModel.values();
-      add(
+      return wrap(
           Text.format(
               "Bounds: %d models of at most %d ranks, each with a few external events; %d of them allow no crash. --json has the bounds of each.",
               all.size(),
               all.stream().mapToInt(Bounds::ranks).max().orElseThrow(),
               all.stream().filter(it -> !it.allowCrash()).count()));
-      return;
     }
-    byModel.forEach((model, bounds) ->
-        add("Bounds%s: %s.".formatted(byModel.size() == 1 ? "" : " of " + model, bounds.words())));
+    return byModel.entrySet().stream()
+        .flatMap(it -> {
+          var ofModel = byModel.size() == 1 ? "" : " of " + it.getKey();
+          return wrap("Bounds%s: %s.".formatted(ofModel, it.getValue().words()));
+        });
   }
 
   private Stream<PropertyStatus> properties(Status status) {
@@ -160,14 +180,16 @@ public final class Summary {
         .filter(it -> it.status() == status);
   }
 
-  private void addSampled() {
+  private Stream<String> sampled() {
     var parts = new ArrayList<String>();
     properties(Status.SAMPLED)
         .collect(groupingBy(PropertyStatus::note, LinkedHashMap::new, toList()))
         .forEach((where, group) -> parts.add(names(group) + " " + where));
-    if (!parts.isEmpty()) {
-      add("Sampled, so not decided: " + String.join("; ", parts) + ".");
-    }
+    return listing("Sampled, so not decided", parts);
+  }
+
+  private Stream<String> listing(String heading, List<String> parts) {
+    return parts.isEmpty() ? Stream.empty() : wrap(heading + ": " + String.join("; ", parts) + ".");
   }
 
   /// Counts the built-in properties, and names those of the model's file.
@@ -185,14 +207,14 @@ public final class Summary {
     return names.contains(Established.NO_ASSERTION) ? "the assertions" : names.getFirst();
   }
 
-  private void addAborts() {
-    if (runs.stream().anyMatch(Established::aborts)) {
-      add("An abort ends some traces early, so no step after it was checked.");
-    }
+  private Stream<String> aborts() {
+    return runs.stream().anyMatch(Established::aborts)
+        ? wrap("An abort ends some traces early, so no step after it was checked.")
+        : Stream.empty();
   }
 
   /// Lists the waits that the true properties of some runs ignore.
-  private void addExemptions(Predicate<Established> wanted) {
+  private Stream<String> exemptions(Predicate<Established> wanted) {
     var waits =
         runs.stream()
             .filter(wanted)
@@ -201,16 +223,14 @@ public final class Summary {
                     .filter(it -> it.status() == Status.EXEMPTED)
                     .flatMap(it -> run.exemptWaits(it.name()).stream()))
             .distinct()
-            .collect(joining("; "));
-    if (!waits.isEmpty()) {
-      add("Not counted as a hang: " + waits + ".");
-    }
+            .toList();
+    return listing("Not counted as a hang", waits);
   }
 
-  /// Names the parts that were left out, and the commands that check them.
+  /// Names the built-in checks that were left out, and the commands that run them.
   ///
   /// @param first the parts to name before any property
-  private void addLeftOut(List<String> first) {
+  private Stream<String> builtInLeftOut(List<String> first) {
     var parts = new ArrayList<>(first);
     var safety = leftOut(it -> it.origin() == Origin.SAFETY);
     if (!safety.isEmpty()) {
@@ -232,17 +252,17 @@ public final class Summary {
         byProtocol().stream()
             .filter(group -> !liveness.isEmpty() && deservesLiveness(group))
             .map(group -> "To check liveness: " + command("liveness", group));
-    addNotChecked(parts, livenessAdvice);
-    addOwnLeftOut();
+    return notChecked(parts, livenessAdvice);
   }
 
-  private void addOwnLeftOut() {
+  /// Names the file's properties that were left out, and the commands that check them.
+  private Stream<String> ownLeftOut() {
     var ownAdvice =
         runs.stream()
             .filter(it -> it.sides() == Sides.KERNEL && it.isSelectable())
             .flatMap(it -> ownAdvice(it).stream())
             .distinct();
-    addNotChecked(leftOut(PropertyStatus::isOwn), ownAdvice);
+    return notChecked(leftOut(PropertyStatus::isOwn), ownAdvice);
   }
 
   /// Returns the command that decides the file's properties that a run has left out, if any.
@@ -257,13 +277,13 @@ public final class Summary {
         : Optional.of("To check that: " + command("explore", List.of(run)));
   }
 
-  /// Adds a line that names some parts and gives the first advice, and a line for any other advice.
-  private void addNotChecked(List<String> parts, Stream<String> advice) {
-    if (!parts.isEmpty()) {
-      var text =
-          "Not checked: " + String.join(", ", parts) + ". " + advice.collect(joining("\n  "));
-      text.lines().map(it -> Plain.of(it.stripTrailing())).forEach(lines::add);
+  /// Names some parts and gives the first advice in one line. Any other advice has its own line.
+  private static Stream<String> notChecked(List<String> parts, Stream<String> advice) {
+    if (parts.isEmpty()) {
+      return Stream.empty();
     }
+    var text = "Not checked: " + String.join(", ", parts) + ". " + advice.collect(joining("\n  "));
+    return text.lines().map(it -> Plain.of(it.stripTrailing()));
   }
 
   private List<String> leftOut(Predicate<PropertyStatus> wanted) {

@@ -6,14 +6,26 @@ import tern.checker.value.ByteWriter;
 import tlc2.value.IValue;
 import tlc2.value.impl.StringValue;
 
-/// The actions and choices of one branch.
+/// The actions that one [Branch] calls, and the values that it chooses. The parent JVM reads a
+/// chain as a `CallChain`.
 ///
-/// @param calls the actions, beginning with the outermost
-/// @param main the index of the action that describes the step best
-/// @param direct the number of calls before the wrapped ones and any copy of `written`
-/// @param written the call that the user wrote in `Next`; null if it is the one that
-///   [OperatorRoles.Roles#listed] selects among the direct calls
+/// `calls` has four sections, of which only the first is never empty:
+///
+/// 1. The calls from the outermost action to the main one, such as the PlusCal process `worker(1)`
+///    and its label `enter(1)`.
+/// 2. The helpers of the main action, such as `Send(m)` in `enter(p) == ready[p] /\ Send(m)`.
+/// 3. The calls that are passed to a wrapper, such as `Add(k)` in `Counted(Add(k))`.
+/// 4. The calls as the user wrote them, if the other sections lack that form, such as `Drop(m)`
+///    when the configuration has `Drop <- MCDrop`.
+///
+/// For the calls `worker(1)`, `enter(1)` and `Send(m)`, `main` is 1 and `direct` is 3.
+///
+/// @param main the index of the action that describes the step best, which ends section 1
+/// @param direct the number of calls in sections 1 and 2
+/// @param written the call that the user wrote in `Next`; null if the parent finds that call in
+///   sections 1 and 2 by [OperatorRoles.Roles#listed]
 /// @param replaced the calls whose operators the configuration has replaced
+/// @param choices the names that the branch binds with `\E`, with their values
 record Chain(
     List<NamedAction> calls,
     int main,

@@ -1,6 +1,5 @@
 package tern.checker.tlc.child;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystems;
@@ -17,29 +16,26 @@ import tla2sany.semantic.OpDefNode;
 record LibraryOverrides(List<ClassFileText> classes) {
   private static final String PACKAGE = "tlc2/overrides";
 
-  /// The number of entries on the class path before the library's jars: TLC and Tern.
-  private static final int OWN_ENTRIES = 2;
-
   static LibraryOverrides of(SpecLocation location) {
-    var overrides = new LibraryOverrides(new ArrayList<>());
-    var classPath = List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
+    var classes = new ArrayList<ClassFileText>();
     try {
       for (String directory : location.directories()) {
-        overrides.addFrom(Path.of(directory, PACKAGE));
-        overrides.addFrom(Path.of(directory, SpecLocation.UNLOADED, PACKAGE));
+        classes.addAll(classesIn(Path.of(directory, PACKAGE)));
+        classes.addAll(classesIn(Path.of(directory, SpecLocation.UNLOADED, PACKAGE)));
       }
-      for (String jar : classPath.subList(OWN_ENTRIES, classPath.size())) {
+      for (String jar : location.jars()) {
         try (var files = FileSystems.newFileSystem(Path.of(jar))) {
-          overrides.addFrom(files.getPath(PACKAGE));
+          classes.addAll(classesIn(files.getPath(PACKAGE)));
         }
       }
     } catch (IOException failure) {
       throw new UncheckedIOException(failure.getMessage(), failure);
     }
-    return overrides;
+    return new LibraryOverrides(List.copyOf(classes));
   }
 
-  private void addFrom(Path directory) throws IOException {
+  private static List<ClassFileText> classesIn(Path directory) throws IOException {
+    var classes = new ArrayList<ClassFileText>();
     if (Files.isDirectory(directory)) {
       try (var files = Files.newDirectoryStream(directory, "*.class")) {
         for (Path file : files) {
@@ -47,6 +43,7 @@ record LibraryOverrides(List<ClassFileText> classes) {
         }
       }
     }
+    return classes;
   }
 
   /// Whether a class overrides this operator of a module.

@@ -7,25 +7,31 @@ import tern.checker.value.ByteWriter;
 /// The location of a spec, as sent to the child JVM.
 ///
 /// @param directories the directories that contain its modules
+/// @param jars the jars of its library, which are also on the child's class path
 /// @param module the name of the root module
 /// @param config the name of the configuration file in the child's working directory, without the
 ///   suffix `.cfg`
-public record SpecLocation(List<String> directories, String module, String config) {
+public record SpecLocation(
+    List<String> directories, List<String> jars, String module, String config) {
   /// The folder, in one of the `directories`, for Java overrides that TLC must not load.
   public static final String UNLOADED = "unloaded-overrides";
 
   public SpecLocation {
     directories = List.copyOf(directories);
+    jars = List.copyOf(jars);
   }
 
   public void write(ByteWriter out) {
     out.writeCount(directories.size());
     directories.forEach(out::writeString);
+    out.writeCount(jars.size());
+    jars.forEach(out::writeString);
     out.writeString(module);
     out.writeString(config);
   }
 
   public static SpecLocation read(ByteReader in) {
-    return new SpecLocation(in.readList(in::readString), in.readString(), in.readString());
+    return new SpecLocation(
+        in.readList(in::readString), in.readList(in::readString), in.readString(), in.readString());
   }
 }

@@ -1,0 +1,103 @@
+package tern.checker.ceph.own;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import tern.checker.ceph.model.SpecProperties.Named;
+import tern.checker.tlc.SpecService;
+import tern.checker.tlc.TlcException;
+import tern.checker.tlc.wire.Fault;
+import tern.checker.value.Bool;
+import tern.checker.value.Value;
+import tern.tla.UserError;
+import tern.tla.support.Excerpt;
+
+/// Asks TLC for the value of one invariant, and words TLC's errors for the user. Warns once if TLC
+/// is asked about too many of the states. Thread-safe.
+final class InvariantQuery {
+  /// The ratio below which TLC takes most of a search's time.
+  private static final int MIN_STATES_PER_EVALUATION = 10;
+
+  /// The maximum length of a quoted TLC error, which may contain whole values.
+  private static final int MAX_ERROR_LENGTH = 250;
+
+  /// The place with which some of TLC's messages end. Tern's message begins with it instead.
+  private static final String PLACE_IN_MESSAGE =
+      " line \\d+, col \\d+ to line .* of module \\w+ ?$";
+
+  private final Named named;
+  private final ConditionWatch conditions;
+  private final Supplier<SpecService> tlc;
+  private final Consumer<String> notes;
+  private final int window;
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
+  private final AtomicLong evaluations = new AtomicLong();
+  private final LongAdder statesInWindow = new LongAdder();
+
+  InvariantQuery(
+      Named named,
+      ConditionWatch conditions,
+      Supplier<SpecService> tlc,
+      Consumer<String> notes,
+      int window) {
+    this.named = named;
+    this.conditions = conditions;
+    this.tlc = tlc;
+    this.notes = notes;
+    this.window = window;
+  }
+
+  /// Counts a state in which the invariant is tested, whether or not TLC is asked.
+  void countState() {
+    statesInWindow.increment();
+  }
+
+  private void countEvaluation() {
+    if (evaluations.incrementAndGet() % window == 0
+        && statesInWindow.sumThenReset() < (long) window * MIN_STATES_PER_EVALUATION
+        && !hasWarned.getAndSet(true)) {
+      notes.accept(
+          "%s: %s reads so much of the state that TLC must evaluate it in many states, which is slow; if you can, split it or read fewer fields"
+              .formatted(named.place(), named.name()));
+    }
+  }
+
+  /// Whether the invariant is true in a state that has no hidden part.
+  ///
+  /// @throws UnevaluableException if it is neither true nor false there
+  boolean decide(Value state) {
+    var value = evaluate(state);
+    if (!(value instanceof Bool)) {
+      var reason = "its value is %s, not TRUE or FALSE".formatted(Excerpt.of(value.toString()));
+      throw new UnevaluableException(named.place(), named.name(), reason);
+    }
+    return value.equals(Bool.TRUE);
+  }
+
+  /// Returns the invariant's value, or the placeholder of a hidden part that TLC needs.
+  ///
+  /// @throws UnevaluableException if TLC fails on the formula
+  Value evaluate(Value state) {
+    countEvaluation();
+    try {
+      var service = tlc.get();
+      var value = conditions.evaluate(service, state);
+      service.doubts().others().forEach(it -> notes.accept("warning: " + it.text()));
+      return value;
+    } catch (TlcException e) {
+      var fault = e.fault();
+      if (fault.kind() == Fault.Kind.SYSTEM) {
+        throw new UserError("TLC failed on " + named.name() + ": " + shortened(fault.message()), e);
+      }
+      var place = fault.spots().isEmpty() ? named.place() : fault.spots().getLast().toString();
+      throw new UnevaluableException(place, named.name(), shortened(fault.message()));
+    }
+  }
+
+  private static String shortened(String message) {
+    var line = message.replaceAll("\\s+", " ").replaceFirst(PLACE_IN_MESSAGE, "").strip();
+    return Excerpt.of(line, MAX_ERROR_LENGTH);
+  }
+}
