@@ -53,6 +53,7 @@ public final class Kernel {
   public static Transition step(Rules rules, Mds mds, Event.AtRank event, Input input) {
     var turn = Turn.of(rules, mds);
     return switch (event) {
+      // The exporter locks the path, and pins it at other ranks.
       case Event.DispatchExportDir _ ->
           turn.runContext(Context.DispatchExportDir.class, Dispatch::dispatchExportDir);
       case Event.HandleExportAuthPin e ->
@@ -67,6 +68,8 @@ public final class Kernel {
               input,
               Message.MMDSExportRequestFinish.class,
               RemotePinning::handleExportRequestFinish);
+
+      // A migration, from the offer to the commit and the finish.
       case Event.HandleExportDiscover e ->
           turn.receive(e, input, Message.MExportDirDiscover.class, Discover::handleExportDiscover);
       case Event.ResumeExportDiscover _ ->
@@ -100,9 +103,13 @@ public final class Kernel {
       case Event.HandleExportFinish e ->
           turn.receive(e, input, Message.MExportDirFinish.class, Conclude::handleExportFinish);
       case Event.JournalSafe _ -> turn.complete(Conclude::isAwaitedByNobody, Conclude::journalSafe);
+
+      // The cancellation of a migration.
       case Event.FindStaleExportFreeze(_, var d) -> Cancel.findStaleExportFreeze(turn, d);
       case Event.HandleExportCancel e ->
           turn.receive(e, input, Message.MExportDirCancel.class, Abandon::handleExportCancel);
+
+      // Ranks fetch, update and drop replicas.
       case Event.HandleDiscover e ->
           turn.receive(e, input, Message.MDiscover.class, Answering::handleDiscover);
       case Event.RetryDiscover _ ->
@@ -118,6 +125,8 @@ public final class Kernel {
           turn.receive(e, input, Message.MCacheExpire.class, Trimming::handleCacheExpire);
       case Event.HandleSnapUpdate e ->
           turn.receive(e, input, Message.MMDSSnapUpdate.class, Snapshots::handleSnapUpdate);
+
+      // Clients' requests that need an auth pin or wait for a freeze.
       case Event.HandleSlaveAuthPin e ->
           turn.receive(e, input, Message.MMDSSlaveAuthPin.class, RemotePins::handleSlaveAuthPin);
       case Event.RetrySlaveAuthPin _ ->
@@ -126,6 +135,8 @@ public final class Kernel {
       case Event.HandleSlaveAuthPinAck e ->
           turn.receive(
               e, input, Message.MMDSSlaveAuthPinAck.class, RemotePins::handleSlaveAuthPinAck);
+
+      // Recovery: the ranks agree on owners, and then on replicas.
       case Event.HandleResolve e ->
           turn.receive(e, input, Message.MMDSResolve.class, Claims::handleResolve);
       case Event.HandleTableQuery e ->
@@ -142,28 +153,40 @@ public final class Kernel {
               .receive(e, input, Message.MMDSCacheRejoin.class, Rejoins::handleCacheRejoin);
       case Event.HandleCacheRejoinAck e ->
           turn.receive(e, input, Message.MMDSCacheRejoinAck.class, Rejoins::handleCacheRejoinAck);
+
+      // Messages that are outdated, or that a lag, a rename or a split has affected.
       case Event.DropStale(_, var p) -> turn.dropStale(p, input);
       case Event.AdvanceQueues(_, var p) -> Trimming.advanceQueues(turn, p, input);
       case Event.FailExportDiscover e -> Renaming.failExportDiscover(turn, e, input);
       case Event.HandleAckAfterSplit e -> Renaming.handleAckAfterSplit(turn, e, input);
+
+      // A rank learns of a new map, or boots.
       case Event.HandleMdsMap _ -> Maps.handleMdsMap(turn, input);
       case Event.BootStart _ -> Boot.bootStart(turn, input);
+
+      // A rank stops cleanly.
       case Event.ShutdownExport _ -> Shutdown.shutdownExport(turn);
       case Event.ShutdownTrimDirfrag(_, var d) -> Shutdown.shutdownTrimDirfrag(turn, d);
       case Event.ShutdownTrimInode(_, var d) -> Shutdown.shutdownTrimInode(turn, d);
       case Event.ShutdownTrimEmptyImport(_, var d) -> Shutdown.shutdownTrimEmptyImport(turn, d);
       case Event.ShutdownSessions _ -> Shutdown.shutdownSessions(turn);
       case Event.ShutdownPass(_) -> Shutdown.shutdownPass(turn);
+
+      // Work that has held up a migration ends.
       case Event.AuthUnpin(_, var d) -> Requests.authUnpin(turn, d);
       case Event.ReleaseLock(_, var d) -> Requests.releaseLock(turn, d);
       case Event.DirCommitted(_, var d) -> Requests.dirCommitted(turn, d);
       case Event.ScatterAcked(_, var d, var p) -> Scattering.scatterAcked(turn, d, p);
+
+      // A rank handles its clients' sessions.
       case Event.HandleClientSession e -> turn.hear(e, input, Sessions::handleClientSession);
       case Event.HandleAccept e -> turn.hear(e, input, Sessions::handleAccept);
       case Event.FindIdleSessions(_, var c) -> Sessions.findIdleSessions(turn, c, input);
       case Event.KillSession(_, var c) -> Sessions.killSession(turn, c, input);
       case Event.ApplyBlacklist(_, var c) -> Blacklisting.applyBlacklist(turn, c, input);
       case Event.SessionLogged _ -> turn.complete(Entry.ESession.class, Sessions::sessionLogged);
+
+      // Caps move outside a migration, or are released.
       case Event.HandleGatherCaps e ->
           turn.receive(e, input, Message.MGatherCaps.class, CapExports::handleGatherCaps);
       case Event.HandleExportCaps e ->
@@ -177,16 +200,22 @@ public final class Kernel {
       case Event.HandleCapRelease e -> turn.hear(e, input, CapReleases::handleCapRelease);
       case Event.RetryCapRelease _ ->
           turn.runContext(Context.RetryCapRelease.class, CapReleases::retryCapRelease);
+
+      // A recovering rank waits for its clients.
       case Event.HandleClientReconnect e ->
           turn.hear(e, input, Reconnecting::handleClientReconnect);
       case Event.ReconnectTick e ->
           input instanceof Input.Lease(var over)
               ? Reconnecting.reconnectTick(turn, e.c(), over)
               : turn.hear(e, input, Reconnecting::reconnectTick);
+
+      // Optional events (TLA+: `Environment`). The balancer starts or queues an export.
       case Event.ExportDir(_, var d, var p) -> Wishes.exportDir(turn, d, p);
       case Event.ExportDirNicely(_, var d, var p) -> Wishes.exportDirNicely(turn, d, p);
       case Event.ClearExportQueue _ -> Wishes.clearExportQueue(turn);
       case Event.HandleConfChange(_, var n) -> Wishes.handleConfChange(turn, n);
+
+      // Requests, locks and errors that hold up a migration.
       case Event.AuthPin(_, var d) -> Requests.authPin(turn, d);
       case Event.BeginRequest(_, var d, var x) -> RemotePins.beginRequest(turn, d, x);
       case Event.WaitWithPin(_, var d, var x) -> Waits.waitWithPin(turn, d, x);
@@ -194,6 +223,8 @@ public final class Kernel {
       case Event.TakeLock(_, var d) -> Requests.takeLock(turn, d);
       case Event.ForceReadonly _ -> Wishes.forceReadonly(turn);
       case Event.RemoteWaiter(_, var d) -> Requests.remoteWaiter(turn, d);
+
+      // A rank trims its cache.
       case Event.TrimDirfrag(_, var d) -> Wishes.trimDirfrag(turn, d);
       case Event.TrimInode(_, var d) -> Wishes.trimInode(turn, d);
       case Event.TrimEmptyImport(_, var d) -> Wishes.trimEmptyImport(turn, d);
@@ -201,6 +232,8 @@ public final class Kernel {
           EarlyTrimming.handleExportNotifyAckAndTrim(turn, e, input);
       case Event.HandleResolveAndTrim e -> EarlyTrimming.handleResolveAndTrim(turn, e, input);
       case Event.HandleMdsMapAndTrim _ -> EarlyTrimming.handleMdsMapAndTrim(turn, input);
+
+      // Other work of a rank, on caps, replicas, export pins and its journal.
       case Event.GatherCaps(_, var d) -> CapExports.gatherCaps(turn, d);
       case Event.HandleOsdMap _ -> Blacklisting.handleOsdMap(turn);
       case Event.ReissueCaps _ -> RejoinedCaps.reissueCaps(turn);
@@ -212,6 +245,8 @@ public final class Kernel {
       case Event.PinSubtree(_, var d) -> Wishes.pinSubtree(turn, d);
       case Event.UnpinSubtree(_, var d) -> Wishes.unpinSubtree(turn, d);
       case Event.StartSegment _ -> Segment.startSegment(turn);
+
+      // A crash.
       case Event.Halt _ -> Halting.halt(turn, input);
       case Event.SurviveJournal _ -> Halting.surviveJournal(turn);
     };

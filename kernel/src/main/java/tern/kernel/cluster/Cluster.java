@@ -59,6 +59,18 @@ public record Cluster(
     return InitialState.cluster(model);
   }
 
+  /// Returns the state of one rank. TLA+: `mds[r]`.
+  ///
+  /// @throws java.util.NoSuchElementException if the cluster has no such rank
+  public Mds rank(Rank r) {
+    return mds.get(r).get();
+  }
+
+  /// Returns the messages in flight from one rank to another, oldest first. TLA+: `net[from][to]`.
+  public Vector<Message> channel(Rank from, Rank to) {
+    return Network.channel(net, from, to);
+  }
+
   /// Whether no rank and no client has failed an assertion. TLA+: `Alive`.
   public boolean isAlive() {
     return mds.forAll(m -> m._2.assertion() == null)

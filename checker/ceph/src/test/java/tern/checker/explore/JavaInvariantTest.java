@@ -30,8 +30,8 @@ final class JavaInvariantTest {
     for (Mds importer : cluster.mds().values()) {
       for (var entry : importer.imports()) {
         var peer = entry._2.peer();
-        var exporter = cluster.mds().get(peer).get();
-        var inFlight = cluster.net().get(peer).get().get(importer.rank()).get();
+        var exporter = cluster.rank(peer);
+        var inFlight = cluster.channel(peer, importer.rank());
         if (!exporter.exports().containsKey(entry._1) && inFlight.isEmpty()) {
           return false;
         }
