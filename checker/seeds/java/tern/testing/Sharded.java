@@ -48,6 +48,8 @@ public @interface Sharded {
   }
 
   /// Skips the tries of the other shards. After a failure it skips none, so that jqwik can shrink.
+  /// jqwik has no skipped tries, so they are discarded: it counts them as tries, but not as checks.
+  /// It fails a property that discards more than five tries for each check.
   final class Tries implements AroundTryHook {
     @Override
     public TryExecutionResult aroundTry(
@@ -58,7 +60,7 @@ public @interface Sharded {
       int shards = context.targetMethod().getAnnotation(Sharded.class).value();
       boolean isInShard = index.getAndIncrement() % shards == TestSeed.shard(shards);
       if (Boolean.getBoolean("tests.sharded") && !isInShard && !failed.get()) {
-        return TryExecutionResult.satisfied();
+        return TryExecutionResult.invalid();
       }
       var result = attempt.execute(parameters);
       failed.compareAndSet(false, result.isFalsified());

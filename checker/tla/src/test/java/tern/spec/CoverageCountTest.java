@@ -89,7 +89,7 @@ final class CoverageCountTest {
     count.countState(at);
     for (int i = 0; i < STATES; i++) {
       var edge = at.edges(/* choices= */ false).getFirst();
-      count.countEdge(driver, edge);
+      count.countStep(driver, /* allowed= */ 1, List.of(edge));
       at = edge.to;
     }
     assertFalse(count.isExact());
