@@ -23,6 +23,7 @@
       <includes>
         <include>LICENSE</include>
         <include>README.md</include>
+        <include>*/README.md</include>
         <include>docs/**</include>
         <include>spec/**</include>
         <include>checker/*.md</include>
@@ -40,7 +41,9 @@
         <include>checker/page/src/main/lessons/**</include>
         <include>checker/ceph/src/test/java/tern/checker/ceph/replay/**</include>
         <include>checker/ceph/src/test/resources/traces/cancel-*.ndjson</include>
-        <include>checker/tools/bench.json</include>
+        <include>checker/tools/bench.*</include>
+        <include>checker/ceph/src/test/java/tern/checker/ceph/causes/WaitReasons.java</include>
+        <include>kernel/src/test/java/tern/kernel/WholeMigrationTest.java</include>
         <include>checker/tools/src/test/resources/surviving-mutants.json</include>
       </includes>
     </fileSet>

@@ -27,7 +27,7 @@ public final class Documents {
     var findings = Findings.of(spec);
     var edges = coverage.edges(SEED);
     var contents = new TreeMap<String, Map<String, String>>();
-    contents.put("README.md", Map.of("phases", StateDiagram.overview(edges)));
+    contents.put("README.md", Map.of("migration", MigrationDiagram.mermaid()));
     contents.put(
         "docs/findings.md",
         Map.of(
@@ -35,7 +35,7 @@ public final class Documents {
             "findings", FindingsParts.table(findings, FINDINGS_IN_MANUAL)));
     contents.put(
         "spec/findings.md", Map.of("findings", FindingsParts.table(findings, Integer.MAX_VALUE)));
-    contents.put("docs/performance.md", Map.of("bench", bench(home)));
+    contents.put("checker/tools/bench.md", Map.of("bench", bench(home)));
     contents.put(
         "docs/reference/model.md",
         Map.of(

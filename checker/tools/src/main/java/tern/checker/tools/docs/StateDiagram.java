@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
 import java.util.Collection;
-import java.util.List;
 import java.util.TreeMap;
 import tern.checker.ceph.phases.Edge;
 import tern.checker.ceph.phases.PhaseMachine;
@@ -34,34 +33,6 @@ final class StateDiagram {
         text.append(
             "    %s --> %s: %s\n".formatted(name(arrow.from()), name(arrow.to()), actions)));
     return text.append("```\n").toString();
-  }
-
-  /// Returns one diagram of the exporter and the importer, as a Markdown code block. It has no
-  /// actions, and only those transitions in `edges` that lead from a phase to the next.
-  static String overview(Collection<Edge> edges) {
-    var text = new StringBuilder("```mermaid\nstateDiagram-v2\n  direction LR\n");
-    for (var role : List.of(Role.EXPORTER, Role.IMPORTER)) {
-      text.append("  state %s {\n    direction LR\n".formatted(role));
-      var phases = role.phases();
-      phases.stream()
-          .filter(phase -> !id(role, phase).equals(phase))
-          .forEach(phase -> text.append("    %s: %s\n".formatted(id(role, phase), phase)));
-      edges.stream()
-          .filter(edge -> edge.role() == role && !edge.from().equals(PhaseMachine.NONE))
-          .filter(edge -> phases.indexOf(edge.to()) == phases.indexOf(edge.from()) + 1)
-          .sorted()
-          .map(edge -> "    %s --> %s\n".formatted(id(role, edge.from()), id(role, edge.to())))
-          .distinct()
-          .forEach(text::append);
-      text.append("  }\n");
-    }
-    return text.append("```\n").toString();
-  }
-
-  /// Renames an importer's phase that the exporter also has, because Mermaid would merge the two.
-  private static String id(Role role, String phase) {
-    boolean shared = !phase.equals(PhaseMachine.NONE) && Role.EXPORTER.phases().contains(phase);
-    return role == Role.IMPORTER && shared ? role + "_" + phase : phase;
   }
 
   private static String name(String phase) {

@@ -110,13 +110,15 @@ final class ManualTest {
   }
 
   @Test
-  void theManualKeepsItsWordLimit() {
+  void theManualAndTheReadmeKeepTheirWordLimits() {
     int manual =
         Page.all().stream()
             .filter(page -> page.file().startsWith("docs"))
             .mapToInt(ManualTest::words)
             .sum();
-    assertTrue(manual <= 42_000, "the manual has " + manual + " words; move details to Javadoc");
+    assertTrue(manual <= 40_000, "the manual has " + manual + " words");
+    int readme = words(Page.read(Path.of("README.md")));
+    assertTrue(readme <= 1_300, "the README has " + readme + " words");
   }
 
   private static int words(Page page) {

@@ -52,6 +52,9 @@ record Page(Path file, String text) {
       var others =
           Stream.of(
               "README.md",
+              "kernel/README.md",
+              "checker/README.md",
+              "checker/tools/bench.md",
               "spec/findings.md",
               "spec/coverage/COVERAGE.md",
               "spec/omissions.md",

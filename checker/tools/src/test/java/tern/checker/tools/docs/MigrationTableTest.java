@@ -1,0 +1,76 @@
+package tern.checker.tools.docs;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.model.SpecActions;
+import tern.checker.ceph.phases.Edge;
+import tern.checker.ceph.phases.PhaseMachine;
+import tern.checker.ceph.phases.Role;
+import tern.checker.tools.coverage.AllModels;
+import tern.tla.support.TextFiles;
+
+/// Checks the table in `spec/README.md` that leads from `OneMigration` to the spec and the kernel.
+final class MigrationTableTest {
+  private static final String SUMMARY =
+      TextFiles.read(AllModels.HOME.resolve("spec/OneMigration.tla"));
+  private static final List<MatchResult> ROWS =
+      Pattern.compile(
+              "\\| `(?<step>\\w+)` \\|.*\\| \\[`(?<action>\\w+)`]\\((?<module>\\w+).tla\\) \\| (?<java>.*) \\|")
+          .matcher(TextFiles.read(AllModels.HOME.resolve("spec/README.md")))
+          .results()
+          .toList();
+
+  @Test
+  void theRowsAreTheNormalStepsWithTheirModulesAndMethods() {
+    var normal = SUMMARY.substring(SUMMARY.indexOf("Lock \\/"), SUMMARY.indexOf("\\/ Cancel"));
+    assertEquals(
+        Pattern.compile("\\W+").splitAsStream(normal).toList(),
+        ROWS.stream().map(it -> it.group("step")).distinct().toList());
+    var actions = SpecActions.read(AllModels.HOME.resolve("spec"));
+    var methods = KernelMethods.read(AllModels.HOME);
+    for (var row : ROWS) {
+      var method = requireNonNull(methods.get(row.group("action")));
+      assertEquals(requireNonNull(actions.get(row.group("action"))).module(), row.group("module"));
+      assertEquals(
+          "[`%s.%s`](../%s)".formatted(method.type(), method.name(), method.file()),
+          row.group("java"));
+    }
+  }
+
+  /// The last step changes no phase. `WholeMigrationTest` shows its effect on the journal.
+  @Test
+  @Tag("exhaustive")
+  void eachActionChangesThePhaseAsItsStepDoes() {
+    var edges = AllModels.coverage().edges(Protocol.SEED);
+    for (var row : ROWS.subList(0, ROWS.size() - 1)) {
+      var call = "(?s)\n%s *==.*?\\b(?<role>Ex|Im)\\w*\\(\\{(?<from>.*?)}.*?}, *(?<to>\"\\w+\")";
+      var step =
+          Pattern.compile(call.formatted(row.group("step")))
+              .matcher(SUMMARY)
+              .results()
+              .findFirst()
+              .orElseThrow();
+      var role = step.group("role").equals("Ex") ? Role.EXPORTER : Role.IMPORTER;
+      assertTrue(
+          Stream.of(step.group("from").split(", "))
+              .map(
+                  from -> new Edge(role, phase(from), phase(step.group("to")), row.group("action")))
+              .anyMatch(edges::contains),
+          row.group());
+    }
+  }
+
+  /// Only the phases in upper case are those of a migration in progress.
+  private static String phase(String quoted) {
+    return quoted.matches("\"[A-Z]+\"") ? quoted.replace("\"", "") : PhaseMachine.NONE;
+  }
+}
