@@ -69,7 +69,8 @@ final class BlockingMonitor {
           return;
         }
       } else if (state == Thread.State.TIMED_WAITING) {
-        long total = warnings.timedWaitMillis.addAndGet(isSameStep ? POLL_MILLIS : 0);
+        boolean counts = isSameStep || !warnings.hasCoroutine;
+        long total = warnings.timedWaitMillis.addAndGet(counts ? POLL_MILLIS : 0);
         if (awaitsFuture() || total > patience / 5) {
           warn(warnings);
         }

@@ -258,7 +258,7 @@ public final class Fuzz<S, E> {
   @Internal
   public List<Warning> warnings(Campaign campaign, boolean hasViolation) {
     if (campaign.isBroken()) { // the protocol must not run again
-      return system.threadWarning().stream().toList();
+      return system.lastingWarnings();
     }
     return campaign.watch(() -> warnings(campaign.summary(), hasViolation));
   }
@@ -330,7 +330,9 @@ public final class Fuzz<S, E> {
   ///
   /// @throws IllegalArgumentException if a step is not enabled
   public Schedule<S, E> replay(List<String> steps) {
-    return plainReplayer().replayToFirstViolation(steps);
+    return plainReplayer()
+        .replayToFirstViolation(steps)
+        .whenItHolds(() -> system.lastingWarnings().forEach(FuzzResult::print));
   }
 
   /// Like [#replay(List)], but reports only the violations of the last state.
@@ -356,7 +358,7 @@ public final class Fuzz<S, E> {
     return new Sampler<>(
         noting,
         strategy,
-        () -> Stream.concat(ofDeclarations.stream(), system.threadWarning().stream()).toList(),
+        () -> Stream.concat(ofDeclarations.stream(), system.lastingWarnings().stream()).toList(),
         this::warnings,
         () ->
             ofKind(Kind.SOMETIMES)

@@ -56,6 +56,9 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
     /// For a periodic task, maps the time at which a run was due to that of the next.
     private @Nullable UnaryOperator<Duration> nextDue;
 
+    /// For a task at a fixed rate, the ticket that all its runs share.
+    private @Nullable Long seriesTicket;
+
     private Duration due = Duration.ZERO;
     private SimulatedNode.@Nullable Alarm alarm;
 
@@ -97,6 +100,9 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
 
     private void setTimer() {
       alarm = node.setAlarm(executor(), nameOf(body), due, this::expire);
+      if (seriesTicket != null) {
+        alarm.joinSeries(seriesTicket);
+      }
       if (node.isUp()) {
         waiting.add(this);
         time.noteTimer();
@@ -120,6 +126,10 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
         return;
       }
       super.run();
+    }
+
+    /// Notes the failure of a body that is itself a future, and so does not throw it.
+    private void noteHiddenFailure() {
       if (body instanceof Future<?> own
           && own.state() == State.FAILED
           && isFatal(own.exceptionNow())) {
@@ -146,6 +156,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
         cancel(false);
       }
       isRunning = false;
+      noteHiddenFailure();
       throwFailure();
     }
 
@@ -296,8 +307,9 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
   public ScheduledFuture<?> scheduleAtFixedRate(
       Runnable task, long initialDelay, long period, TimeUnit unit) {
     time.noteObserved(); // after a wait, the task catches up on the runs that it has missed
-    return periodic(task, period, due -> due.plusNanos(unit.toNanos(period)))
-        .startIn(initialDelay, unit);
+    var own = periodic(task, period, due -> due.plusNanos(unit.toNanos(period)));
+    own.seriesTicket = node.drawTicket();
+    return own.startIn(initialDelay, unit);
   }
 
   @Override

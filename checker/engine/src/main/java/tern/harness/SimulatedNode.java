@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Subject.Choice.Kind;
@@ -55,12 +56,17 @@ public final class SimulatedNode implements Executor {
   private @Nullable Action stayBusy;
 
   private long alarmsSet;
+  private long ticketsDrawn;
+  private boolean hasFixedRate;
 
   private record Crashes(Budget budget, Runnable crash, Runnable restart) {}
 
   /// A timer that has been set.
   public final class Alarm {
     private final long number = alarmsSet++;
+
+    /// The ticket by which the JDK would order alarms that are due at the same time.
+    private long ticket = drawTicket();
 
     /// The time before which the calm phase does not fire the timer, however short its delay.
     private final Duration earliest = simulator.time.now().plus(SimulatedTime.LATENCY);
@@ -88,6 +94,21 @@ public final class SimulatedNode implements Executor {
     @Override
     public int hashCode() {
       return Long.hashCode(number); // gives a hash table the same order in every walk
+    }
+
+    /// Marks this as a run at a fixed rate, which keeps the ticket of its series.
+    void joinSeries(long seriesTicket) {
+      ticket = seriesTicket;
+      hasFixedRate = true;
+    }
+
+    /// Returns the alarm of this queue and time that the JDK would fire first, which may be this.
+    private Alarm firstOnJdk() {
+      return timers.tailSet(this).stream()
+          .takeWhile(it -> it.due.equals(due))
+          .filter(it -> it.queue.equals(queue))
+          .min(Comparator.comparingLong(it -> it.ticket))
+          .orElse(this);
     }
 
     private EnabledStep asStep(int namesakes) {
@@ -207,6 +228,10 @@ public final class SimulatedNode implements Executor {
     return alarm;
   }
 
+  long drawTicket() {
+    return ticketsDrawn++;
+  }
+
   /// Makes a task a step, without counting it among the code's timers.
   Alarm setAlarm(Executor queue, String label, Duration due, Runnable task) {
     simulator.checkThread();
@@ -245,14 +270,18 @@ public final class SimulatedNode implements Executor {
   /// - An `Error` in any task, or an exception in a `Runnable`, is a violation. An exception in a
   ///   `Callable` or a `FutureTask` goes to its future. Whatever a stage of a `CompletableFuture`
   ///   throws stays there, as in the JDK, even if it is an `Error`. So it does in a `FutureTask`
-  ///   that another task runs.
+  ///   that has been cancelled, or that another task or the node itself runs.
   /// - Waiting for a task that is not done is refused, even with a timeout, and so are `invokeAll`
   ///   and `invokeAny`. If the code catches the refusal, Tern warns. `awaitTermination` and `close`
   ///   return at once, with a warning if a step calls them while tasks are left.
   /// - Any other wait for a task, such as `CompletableFuture.join`, blocks the walk. Tern prints a
   ///   warning after five seconds, but only [Fuzz#time] ends such a run. Waits with a timeout are
-  ///   noticed by sampling, which may miss those of a few milliseconds.
-  /// - Nothing is interrupted.
+  ///   noticed by sampling: at once if they are for a future, and otherwise when they add up to a
+  ///   second. If the code has coroutines, waits of under 40 ms may not count.
+  /// - Tasks and handlers run on one thread, and so share its `ThreadLocal`s, its reentrant locks
+  ///   and its interrupt flag. Nothing is interrupted.
+  /// - If a run at a fixed rate is due at the same time as a task that was scheduled after that
+  ///   series, either may come first. In the JDK, the run at the fixed rate does.
   /// - Unless the node is busy, a task without a delay overtakes a timer that is overdue.
   /// - A cancelled task leaves the queue at once, so `shutdownNow` does not return it.
   /// - Tasks take no time, and none runs in the middle of a handler or of another task.
@@ -330,10 +359,10 @@ public final class SimulatedNode implements Executor {
 
   /// Adds the enabled steps of this node that take no message to `steps`.
   void addSteps(List<EnabledStep> steps) {
-    if (isBusy && !simulator.isCalm()) {
-      addFirstOfEachQueue(steps);
-    } else if (!timers.isEmpty()) {
-      steps.add(timers.first().asStep(/* namesakes= */ 0));
+    var labels = new ArrayList<String>();
+    for (var alarm : nextAlarms()) {
+      steps.add(alarm.asStep(Collections.frequency(labels, alarm.label)));
+      labels.add(alarm.label);
     }
     for (var action : actions) {
       // A budget of zero switches a step off on purpose, so no warning may name that step.
@@ -353,15 +382,16 @@ public final class SimulatedNode implements Executor {
     }
   }
 
-  private void addFirstOfEachQueue(List<EnabledStep> steps) {
-    var queues = new HashSet<Executor>();
-    var labels = new ArrayList<String>();
-    for (var alarm : timers) {
-      if (queues.add(alarm.queue)) {
-        steps.add(alarm.asStep(Collections.frequency(labels, alarm.label)));
-        labels.add(alarm.label);
-      }
+  /// Returns the alarms that may fire next. Stored steps depend on their order.
+  private List<Alarm> nextAlarms() {
+    List<Alarm> first = timers.isEmpty() ? List.of() : List.of(timers.first());
+    if (isBusy && !simulator.isCalm()) {
+      var queues = new HashSet<Executor>();
+      first = timers.stream().filter(it -> queues.add(it.queue)).toList();
     }
+    return hasFixedRate
+        ? Stream.concat(first.stream(), first.stream().map(Alarm::firstOnJdk)).distinct().toList()
+        : first;
   }
 
   /// Returns a hash of the order in which a busy node's next few tasks and timers wait, for

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Warning;
 
@@ -39,6 +40,9 @@ final class SimulationWarnings {
 
   /// Whether that monitor has warned.
   volatile boolean hasBlocked;
+
+  /// Whether a step has created a virtual thread, for which it may wait briefly.
+  volatile boolean hasCoroutine;
 
   /// The first place at which a step has created a platform thread.
   private volatile @Nullable String threadSite;
@@ -115,7 +119,9 @@ final class SimulationWarnings {
       return;
     }
     var frames = StackWalker.getInstance().walk(all -> all.limit(MAX_FRAMES).toList());
-    if (frames.stream().noneMatch(it -> it.getClassName().contains("VirtualThread"))) {
+    if (frames.stream().anyMatch(it -> it.getClassName().contains("VirtualThread"))) {
+      hasCoroutine = true;
+    } else {
       threadSite =
           frames.stream()
               .dropWhile(it -> it.getClassName().startsWith(SimulationWarnings.class.getName()))
@@ -161,8 +167,14 @@ final class SimulationWarnings {
     return end == 0 ? label : label.substring(0, end);
   }
 
+  /// Returns the warnings that hold however many walks follow, about threads and waits.
+  List<Warning> lastingWarnings() {
+    var waits = mistakes.stream().filter(Warning::outlastsViolation);
+    return Stream.concat(threadWarning().stream(), waits).toList();
+  }
+
   /// Returns a warning if the code has used a real thread.
-  Optional<Warning> threadWarning() {
+  private Optional<Warning> threadWarning() {
     var ofCall =
         Optional.ofNullable(foreignThread)
             .map(

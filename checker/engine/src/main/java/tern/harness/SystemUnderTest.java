@@ -25,9 +25,9 @@ sealed interface SystemUnderTest<S, E> {
     return List.of();
   }
 
-  /// Returns a warning if the code has used a real thread.
-  default Optional<Warning> threadWarning() {
-    return Optional.empty();
+  /// Returns the warnings that hold however many walks follow, such as that of a real thread.
+  default List<Warning> lastingWarnings() {
+    return List.of();
   }
 
   /// Returns the phase with which walks end, if the system has one.
@@ -111,8 +111,8 @@ sealed interface SystemUnderTest<S, E> {
     }
 
     @Override
-    public Optional<Warning> threadWarning() {
-      return collected.threadWarning();
+    public List<Warning> lastingWarnings() {
+      return collected.lastingWarnings();
     }
   }
 
@@ -132,8 +132,8 @@ sealed interface SystemUnderTest<S, E> {
     }
 
     @Override
-    public Optional<Warning> threadWarning() {
-      return collected.threadWarning();
+    public List<Warning> lastingWarnings() {
+      return collected.lastingWarnings();
     }
 
     @Override

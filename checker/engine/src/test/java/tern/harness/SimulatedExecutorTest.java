@@ -231,6 +231,21 @@ final class SimulatedExecutorTest {
     }
   }
 
+  @Test
+  void aRunAtAFixedRateMayPrecedeALaterTaskThatIsDueAtTheSameTime() {
+    var fuzz =
+        simulate((pool, log) -> {
+          pool.scheduleAtFixedRate(new Work(log), 1, 1, SECONDS);
+          pool.schedule(() -> log.add("end"), 2, SECONDS);
+        });
+    var work = "Timeout(a, Work)";
+    var end = "Timeout(a, SimulatedExecutorTest)";
+    assertEquals(List.of("work", "work", "end"), after(fuzz, "Request at a", work, work, end));
+    assertEquals(List.of("work", "end", "work"), after(fuzz, "Request at a", work, end, work));
+    assertThrows(
+        IllegalArgumentException.class, () -> fuzz.replay("Request at a", work, work, work));
+  }
+
   private static List<String> violations(Consumer<ScheduledExecutorService> request) {
     return List.copyOf(
         simulate((pool, log) -> request.accept(pool))
@@ -251,6 +266,7 @@ final class SimulatedExecutorTest {
         List.of(
             pool -> pool.submit(failing),
             pool -> pool.execute(new FutureTask<>(failing)),
+            pool -> pool.scheduleWithFixedDelay(new FutureTask<>(failing), 1, 1, MINUTES),
             pool -> pool.schedule(failing, 1, MINUTES),
             pool -> new ExecutorCompletionService<String>(pool).submit(failing),
             pool -> pool.scheduleAtFixedRate(() -> Integer.parseInt("lost"), 1, 1, MINUTES));
@@ -318,6 +334,17 @@ final class SimulatedExecutorTest {
     var fuzz =
         simulate((pool, log) -> assertThrows(Exception.class, () -> pool.submit(() -> 1).get()));
     assertWarns("a successful wait was never tried", fuzz.events(200));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  @Timeout(120)
+  void shortWaitsInManyStepsAddUpToAWarning() {
+    var warnings = new SimulationWarnings();
+    while (!warnings.hasBlocked && !Thread.currentThread().isInterrupted()) {
+      warnings.during(() -> LockSupport.parkNanos(MILLISECONDS.toNanos(2)));
+    }
+    assertTrue(warnings.lastingWarnings().toString().contains("a step blocks"));
   }
 
   @Test

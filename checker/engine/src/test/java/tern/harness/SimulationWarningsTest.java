@@ -3,6 +3,7 @@ package tern.harness;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -84,6 +85,17 @@ final class SimulationWarningsTest {
     assertEquals(
         "Warning: no walk reached Committed.",
         printed(fuzz.sometimes("Committed", it -> it.count > 1)));
+  }
+
+  @Test
+  void aCaughtRefusalIsPrintedByAReplayToo() {
+    var fuzz =
+        simulate((sim, it) -> {
+          var pool = sim.node("b").newExecutor(sim.budget("delays", 0));
+          once(sim, () -> assertThrows(Exception.class, () -> pool.submit(() -> 1).get()));
+        });
+    var text = printedBy(() -> fuzz.replay("Go at a").requireHolds());
+    assertTrue(text.contains("a successful wait was never tried"), text);
   }
 
   @Test
