@@ -37,7 +37,7 @@ final class DriverMethods {
   /// The names that an action has if it is performed by one of the `methods`.
   private final Set<String> actionNames = new HashSet<>();
 
-  /// The class of each method that the driver's module hides from Tern.
+  /// The class of each method that a module of the user hides from Tern.
   private final Map<String, Class<?>> closed = new HashMap<>();
 
   DriverMethods(Class<?> type, JavaValues values) {
@@ -76,7 +76,7 @@ final class DriverMethods {
   private boolean isCallable(Method method) {
     boolean isAccessible = method.trySetAccessible();
     var owner = method.getDeclaringClass();
-    if (!isAccessible && owner.getModule().equals(type.getModule())) {
+    if (!isAccessible && !owner.getName().startsWith("java.")) {
       closed.put(methodName(method.getName()), owner);
     }
     return isAccessible;

@@ -31,6 +31,9 @@ sealed interface GraphSource {
   /// Returns the names of the operators that the spec's actions call.
   Set<String> helpers();
 
+  /// Returns the names that stand for several actions.
+  List<String> sharedNames();
+
   SpecOutline outline();
 
   /// Returns the names of the actions that the user wrote in `Next`.
@@ -61,6 +64,11 @@ sealed interface GraphSource {
     }
 
     @Override
+    public List<String> sharedNames() {
+      return List.of();
+    }
+
+    @Override
     public SpecOutline outline() {
       return SpecOutline.EMPTY;
     }
@@ -87,6 +95,7 @@ sealed interface GraphSource {
 
     // Each answer is null until it is first needed. It is kept, since TLC may stop between tests.
     private @Nullable Set<String> helpers;
+    private @Nullable List<String> sharedNames;
     private @Nullable SpecOutline outline;
     private @Nullable Set<String> listedActions;
     private @Nullable Map<String, ActionSignature> signatures;
@@ -128,6 +137,14 @@ sealed interface GraphSource {
         helpers = tlc.service().helpers();
       }
       return helpers;
+    }
+
+    @Override
+    public List<String> sharedNames() {
+      if (sharedNames == null) {
+        sharedNames = tlc.service().sharedNames();
+      }
+      return sharedNames;
     }
 
     @Override

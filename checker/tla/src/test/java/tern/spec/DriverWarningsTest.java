@@ -25,6 +25,8 @@ import tern.checker.value.Value;
 @Isolated // reads standard error
 @SuppressWarnings("unused") // the drivers' methods are found by reflection
 final class DriverWarningsTest {
+  private static final String NEVER_TOOK = "the code never took some outcomes of ";
+
   /// A coin that is tossed, and that can be collected only if it shows heads.
   private static final Spec COIN =
       Spec.of(
@@ -87,7 +89,19 @@ final class DriverWarningsTest {
 
   @Test
   void aCompleteCoverHasNoWarning() {
-    assertWarns(List.of(), () -> COIN.cover(() -> new Coin("heads"), 1).requireComplete());
+    var loaded =
+        Spec.of(
+            "Loaded",
+            List.of(side("none")),
+            state -> List.of(step("Toss", "heads"), step("Collect", "none")));
+    assertWarns(List.of(), () -> loaded.cover(() -> new Coin("heads"), 1).requireComplete());
+  }
+
+  @Test
+  void anOutcomeThatTheCodeNeverTakesIsReportedButLeavesACoverComplete() {
+    assertWarns(
+        List.of(NEVER_TOOK + "Toss"),
+        () -> COIN.cover(() -> new Coin("heads"), 1).requireComplete());
   }
 
   @Test
@@ -101,7 +115,7 @@ final class DriverWarningsTest {
   @Test
   void aMethodThatNeverRanIsNamedAndMakesTheCoverageIncomplete() {
     assertWarns(
-        List.of("MailboxDriver.burn never ran"),
+        List.of("MailboxDriver.burn never ran", NEVER_TOOK + "Take"),
         () ->
             assertThrows(
                 AssertionError.class,
@@ -225,8 +239,25 @@ final class DriverWarningsTest {
         """;
     var spec = SmallSpecs.of(directory, cells);
     assertWarns(
-        List.of("Bit performs Node(0)!Flip and Node(1)!Flip in the same way"),
+        List.of("Bit performs Node(0)!Flip and Node(1)!Flip in the same way", NEVER_TOOK + "Flip"),
         () -> spec.cover(Bit::new, 1));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void anActionDoesNotCountAsRunBecauseItsNamesakeHasRun(@TempDir Path directory)
+      throws IOException {
+    Files.writeString(directory.resolve("Cell.tla"), "---- MODULE Cell ----\n" + Bit.SPEC + "====");
+    var definitions =
+        """
+        VARIABLE n
+        Left == INSTANCE Cell
+        Init == n = 0
+        Flip == n > 1 /\\ n' = 0
+        Next == Left!Flip \\/ Flip
+        """;
+    var text = SmallSpecs.of(directory, definitions).cover(Bit::new, 1).toString();
+    assertTrue(text.contains("cannot tell apart the operators named Flip"), text);
   }
 
   sealed interface Request {}
@@ -285,7 +316,10 @@ final class DriverWarningsTest {
       }
     }
     assertWarns(
-        List.of("nothing was compared", "skipped 2 steps that only some"),
+        List.of(
+            "nothing was compared",
+            "skipped 2 steps that only some",
+            "the driver cannot tell which outcome of Toss"),
         () -> COIN.cover(Blind::new, 1));
   }
 
@@ -303,6 +337,8 @@ final class DriverWarningsTest {
         return coin.observe();
       }
     }
-    assertWarns(List.of("the result of perform is ignored"), () -> COIN.cover(Returning::new, 1));
+    assertWarns(
+        List.of("the result of perform is ignored", NEVER_TOOK + "Toss"),
+        () -> COIN.cover(Returning::new, 1));
   }
 }

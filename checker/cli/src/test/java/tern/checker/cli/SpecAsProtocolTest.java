@@ -43,6 +43,10 @@ final class SpecAsProtocolTest {
       NoSet == \\A i \\in Most : <>(x = i)
       Zero == \\A i \\in 1..(Most \\div 0) : <>(x = i)
       BadSet == \\A i \\in {1 + "a"} : <>(x = i)
+      Reaches(n) == <>(x = n)
+      BadArgument == \\forall i \\in 1..2 : Reaches(<<1>>[i])
+      Refused == []<>Assert(x < 2, "does not support 2")
+      Endless == \\A i \\in Nat : Reaches(i)
       Unreadable == <>(<<1>>[x] = 2)
       Restart == IF x > 1 THEN Add(0 - x) ELSE Add(1)
       Cycle == Init /\\ [][Restart]_x /\\ WF_x(Restart)
@@ -79,7 +83,7 @@ final class SpecAsProtocolTest {
     configure("SPECIFICATION Spec CONSTRAINT Small INVARIANT Small PROPERTY Ends VIEW Twice");
     assertPrints(
         1,
-        "Small does not hold after 3 steps.*\n5 states.*left out: VIEW Twice, the ASSUME at Sum.tla:24:8\n",
+        "Small does not hold after 3 steps.*\n5 states.*left out: VIEW Twice, the ASSUME at Sum.tla:\\d+:8\n",
         "explore",
         spec,
         "--set",
@@ -123,10 +127,12 @@ final class SpecAsProtocolTest {
   @Test
   @Tag("exhaustive")
   void aPropertyWithAMistakeIsAnError() throws IOException {
-    for (var name : List.of("Unreadable", "BadSet", "NoSet", "Zero")) {
+    for (var name : List.of("Unreadable", "BadSet", "NoSet", "Zero", "BadArgument", "Refused")) {
       configure("SPECIFICATION Spec PROPERTY " + name + " CHECK_DEADLOCK FALSE");
       assertPrints(2, "TLC cannot evaluate PROPERTY " + name, "explore", spec);
     }
+    configure("SPECIFICATION Spec PROPERTY Endless CHECK_DEADLOCK FALSE");
+    assertPrints(0, "Warning: PROPERTY Endless is not decided", "explore", spec);
   }
 
   @Test

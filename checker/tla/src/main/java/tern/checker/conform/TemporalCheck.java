@@ -1,6 +1,5 @@
 package tern.checker.conform;
 
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -19,7 +18,6 @@ import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.Verdict;
 import tern.checker.tlc.wire.Fault;
 import tern.tla.support.Excerpt;
-import tern.tla.support.TextFiles;
 
 /// Has TLC check each `PROPERTY` of a spec's configuration, in the background.
 ///
@@ -35,14 +33,6 @@ public final class TemporalCheck implements AutoCloseable {
       Pattern.compile(
           "(?i)(cannot|can't) handle|must be of (the )?form|is a tautology|does not support"
               + "|encountered actions|out of memory|no space left");
-
-  /// Matches the cause that TLC appends to such a message if a quantifier's set has a mistake.
-  private static final Pattern BAD_SET =
-      Pattern.compile("(Attempted to|non-enumerable)(?!.*\\b(Nat|Int|Real|STRING|Seq)\\b)");
-
-  private static final Pattern REFUSED_FORMULA =
-      Pattern.compile(
-          "temporal formula line (?<line>\\d+), col (?<column>\\d+) [^:]* module (?<module>\\w+)\\.?$");
 
   /// Matches the words that precede the cause of an error.
   private static final Pattern PREAMBLE =
@@ -162,7 +152,7 @@ public final class TemporalCheck implements AutoCloseable {
     return asked.stream().map(List::of).toList();
   }
 
-  private Answer answer(TlcResult result) {
+  private static Answer answer(TlcResult result) {
     var answer =
         switch (result.verdict()) {
           case Verdict.Holds unused -> new Answer.Holds();
@@ -182,28 +172,9 @@ public final class TemporalCheck implements AutoCloseable {
         /* isError= */ false);
   }
 
-  private boolean isError(Fault fault) {
-    var text = fault.toString();
-    return !UNSUPPORTED.matcher(text).find()
-        || BAD_SET.matcher(text).find()
-        || refusesQuantifier(text);
-  }
-
-  /// Whether TLC refuses an `\A` or `\E` without a cause. It supports both, but does so if an
-  /// operator of a standard module fails in the quantifier's set.
-  private boolean refusesQuantifier(String message) {
-    var place = REFUSED_FORMULA.matcher(message);
-    if (!place.find()) {
-      return false;
-    }
-    var file = spec.module().resolveSibling(place.group("module") + ".tla");
-    var quantifier = ".{%s}(?<=\\\\)[AE]\\b.*".formatted(place.group("column"));
-    return Files.isRegularFile(file)
-        && TextFiles.read(file)
-            .lines()
-            .skip(Long.parseLong(place.group("line")) - 1)
-            .limit(1)
-            .anyMatch(it -> it.matches(quantifier));
+  private static boolean isError(Fault fault) {
+    var withoutStrings = fault.message().replaceAll("\"[^\"]*\"", ""); // they are the user's
+    return !UNSUPPORTED.matcher(withoutStrings.replaceAll("\\s+", " ")).find();
   }
 
   private static Answer undecided(@Nullable Object reason, boolean isError) {

@@ -21,11 +21,12 @@ final class StepNamer {
   private final IdentityHashMap<ActionCall, List<ActionCall>> enclosing = new IdentityHashMap<>();
 
   private final Set<String> helpers;
+  private final List<String> sharedNames;
   private final Set<String> stepNames;
   private final Map<String, ActionSignature> signatures;
 
   /// Reads the roles of the operators, the operators around each of the spec's `actions`, the names
-  /// of the helpers and of the steps, and the signatures of the actions.
+  /// of the helpers, the shared names, the names of the steps, and the signatures of the actions.
   StepNamer(ByteReader in, List<ActionCall> actions) {
     for (int i = in.readCount(); i > 0; i--) {
       roles.put(in.readString(), OperatorRole.valueOf(in.readString()));
@@ -34,6 +35,7 @@ final class StepNamer {
       enclosing.put(action, in.readList(() -> new ActionCall(in.readString(), List.of())));
     }
     helpers = Set.copyOf(in.readList(in::readString));
+    sharedNames = in.readList(in::readString);
     stepNames = Set.copyOf(in.readList(() -> withoutInstance(in.readString())));
     signatures = ActionSignature.read(in);
   }
@@ -45,6 +47,10 @@ final class StepNamer {
   /// Returns the names of the actions that the [#actions] may call.
   Set<String> helpers() {
     return helpers;
+  }
+
+  List<String> sharedNames() {
+    return sharedNames;
   }
 
   /// Returns the names of the operators that were split into several actions.

@@ -184,7 +184,7 @@ final class CheckJob {
   private FaultException unreadable() {
     FaultException reported = failure("TLC read the spec but did not start to check it");
     try {
-      LoadedSpec unused = LoadedSpec.read(location, workers);
+      new TemporalConstants(LoadedSpec.read(location, workers).tool()).requireValid();
       return reported;
     } catch (FaultException failure) {
       return failure;
