@@ -46,6 +46,7 @@ record ListedRepairs(Manifest manifest, String name, Model model) {
             .flatMap(seed -> seed.violations().stream())
             .filter(violation -> violation.property().equals(violated))
             .map(Manifest.Violation::repair)
+            .filter(repair -> !repair.isEmpty())
             .distinct()
             .filter(repair -> !model.repairs().exists(r -> r.toString().equals(repair)))
             .toList();

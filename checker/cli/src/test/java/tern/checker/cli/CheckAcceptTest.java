@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import tern.checker.binding.Installation;
 
 /// Tests `tern check --accept` on a manifest whose first case has outdated values.
 @Isolated
@@ -23,9 +25,14 @@ final class CheckAcceptTest {
   private final String right;
 
   CheckAcceptTest(@TempDir Path directory) throws IOException {
+    var models = Installation.models();
     home = new TemporaryHome(directory);
     manifest = home.file("spec/models/manifest.json");
-    right = Files.readString(manifest);
+    right = Files.readString(models.resolve("manifest.json"));
+    Files.writeString(manifest, right);
+    for (var name : List.of("handover.cfg", "MCMigration.cfg", "MCMigration.tla")) {
+      Files.copy(models.resolve(name), manifest.resolveSibling(name));
+    }
   }
 
   @AfterEach
@@ -73,7 +80,7 @@ final class CheckAcceptTest {
   void aLargeModelKeepsItsHashUnlessTlcHasComparedIt() throws IOException {
     var large = right.replaceFirst("\"default\"", "\"large\"");
     outdate(large, "a".repeat(32));
-    check(1, "keep their hashes.*check --large --accept: handover seed", "--accept");
+    check(1, "keep their hashes.*check --large --accept # handover seed", "--accept");
     assertEquals(large.replaceFirst(HASH, "${key}" + "a".repeat(32)), Files.readString(manifest));
   }
 
@@ -88,8 +95,22 @@ final class CheckAcceptTest {
     Files.writeString(
         home.file("spec/models/handover.cfg"),
         "SPECIFICATION Spec CONSTANTS Shape = \"one\" MaxExports = 1 MaxWaiters = 1 MaxStops = 1");
-    check(1, "which is not expected.*Nothing was accepted", "--kernel-only", "--accept");
+    check(
+        1,
+        "which is not expected.*goals of handover seed have changed.*Nothing was accepted",
+        "--kernel-only",
+        "--accept");
     assertEquals(right, Files.readString(manifest));
+  }
+
+  @Test
+  void aViolationMayBeListedWithoutARepair() throws IOException {
+    var listed = "\"violations\": [{\"property\": \"RestInv\", \"steps\": 3}]";
+    Files.writeString(manifest, right.replaceFirst("\"violations\": \\[]", listed));
+    check(
+        1,
+        "RestInv is not violated, but the manifest expects a violation in 3 steps",
+        "--kernel-only");
   }
 
   @Test

@@ -72,6 +72,7 @@ public record CaseReport(
   /// known.
   public String repair(Counterexample violation) {
     return known(violation)
+        .filter(it -> !it.repair().isEmpty())
         .flatMap(it ->
             RepairCauses.confirm(
                 it.repair(), violation.property(), violation.events(), work.kernel(), work.spec()))

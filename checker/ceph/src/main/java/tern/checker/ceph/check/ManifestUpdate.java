@@ -139,7 +139,7 @@ public final class ManifestUpdate {
     }
     left.forEach((options, cases) ->
         sentences.add(
-            "  %s check%s --accept: %s".formatted(command, options, names(cases, maxNames))));
+            "  %s check%s --accept  # %s".formatted(command, options, names(cases, maxNames))));
     return sentences;
   }
 

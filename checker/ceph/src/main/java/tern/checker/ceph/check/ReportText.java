@@ -35,7 +35,8 @@ public final class ReportText {
     text.addViolations();
     text.addCounterexamples();
     text.addUndecided();
-    text.addDifferences();
+    text.addDifferences("Changed counts and hashes", /* onlyGraphChanged= */ true);
+    text.addDifferences("Unexpected results", /* onlyGraphChanged= */ false);
     text.addWarnings();
     text.addProperties();
     text.addGuarantees();
@@ -99,9 +100,10 @@ public final class ReportText {
     addSection("Out of time", found);
   }
 
-  private void addDifferences() {
+  private void addDifferences(String title, boolean onlyGraphChanged) {
     var found = new ArrayList<String>();
-    for (var report : reports) {
+    for (var report :
+        reports.stream().filter(it -> it.onlyGraphChanged() == onlyGraphChanged).toList()) {
       for (var difference : report.differences()) {
         found.add("  " + report.work() + ": " + difference);
       }
@@ -110,7 +112,7 @@ public final class ReportText {
             .forEach(line -> found.add("    " + line));
       }
     }
-    addSection("Unexpected results", found);
+    addSection(title, found);
   }
 
   private void addWarnings() {
@@ -215,7 +217,10 @@ public final class ReportText {
       case VIOLATED ->
           "with %s; no recorded results apply, so none counts as known"
               .formatted(Text.count(violations, "violation"));
-      case DIFFERENT -> "with unexpected results";
+      case DIFFERENT ->
+          withVerdict(verdict).allMatch(CaseReport::onlyGraphChanged)
+              ? "with changed counts or hashes"
+              : "with unexpected results";
       case UNFINISHED -> verdict.toString();
     };
   }

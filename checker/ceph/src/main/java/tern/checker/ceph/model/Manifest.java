@@ -136,8 +136,8 @@ public record Manifest(List<Entry> models) {
   /// An expected violation of a property.
   ///
   /// @param steps the length of a shortest counterexample
-  /// @param seedLines the responsible lines in the source of Ceph Nautilus
-  /// @param repair the repair that removes the violation
+  /// @param seedLines the responsible lines in the source of Ceph Nautilus; empty if unknown
+  /// @param repair the repair that removes the violation; empty if there is none
   public record Violation(String property, int steps, String seedLines, String repair) {}
 
   public Manifest {
@@ -222,8 +222,8 @@ public record Manifest(List<Entry> models) {
     return new Violation(
         readNewName(fields.get("property"), violated),
         fields.get("steps").count(),
-        fields.get("seedLines").string(),
-        readKnownName(fields.get("repair"), Repairs.NAMES, "repair"));
+        fields.has("seedLines") ? fields.get("seedLines").string() : "",
+        fields.has("repair") ? readKnownName(fields.get("repair"), Repairs.NAMES, "repair") : "");
   }
 
   private static String readKnownName(LocatedJson json, Collection<String> names, String what) {

@@ -1,6 +1,7 @@
 package tern.checker.cli.verify;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import tern.checker.binding.report.CaseVerdict;
@@ -45,7 +46,7 @@ record CaseCheckRun(
     command.print(ReportText.of(reports, paper, command.detail()));
     reports.stream()
         .filter(report -> !report.violations().isEmpty())
-        .findFirst()
+        .min(Comparator.comparing(report -> !hasUnknownViolation(report)))
         .ifPresent(this::suggestCounterexample);
     return reports;
   }
@@ -63,13 +64,16 @@ record CaseCheckRun(
           "In %s, only counts or hashes differ from the manifest, and %s. If you meant to change the protocol, run this command again with --accept."
               .formatted(Text.count(changed.size(), "case"), sides));
     }
-    if (reports.stream()
-        .anyMatch(it ->
-            it.verdict() == CaseVerdict.DIFFERENT
-                && !it.onlyGraphChanged()
-                && (it.equal() || it.spec() == null))) {
+    var refused =
+        reports.stream()
+            .filter(it -> it.verdict() == CaseVerdict.DIFFERENT && !it.onlyGraphChanged())
+            .filter(it -> it.work().expected() != null && (it.equal() || it.spec() == null))
+            .map(it -> it.work().toString())
+            .toList();
+    if (!refused.isEmpty()) {
       sentences.add(
-          "--accept takes no case whose violations or goals have changed. If you meant that, edit its \"violations\" or \"reaches\" in spec/models/manifest.json first.");
+          "The violations or goals of %s have changed, so the change may have broken the protocol, and --accept does not take it. If you meant that, first edit \"violations\" or \"reaches\" in spec/models/manifest.json."
+              .formatted(String.join(", ", refused)));
     }
     sentences.forEach(it -> command.print(Paper.wrap(it, paper.width(), 2)));
   }
@@ -89,13 +93,16 @@ record CaseCheckRun(
 
   private void suggestCounterexample(CaseReport report) {
     var model = report.work().head().words();
+    var unknownFirst =
+        report.violations().stream()
+            .sorted(Comparator.comparing(it -> report.known(it).isPresent()))
+            .toList();
     if (Browser.isTerminal()) {
-      CounterexamplePage.command(
-              model, report.violations(), report.work().properties().invariantNames())
+      CounterexamplePage.command(model, unknownFirst, report.work().properties().invariantNames())
           .ifPresent(it -> PageHint.print(it, command.out()));
     } else {
       // The report has already drawn the violation of an invariant of the model's file.
-      CounterexamplePage.search(model, report.violations(), /* own= */ List.of())
+      CounterexamplePage.search(model, unknownFirst, /* own= */ List.of())
           .map(PageHint::diagram)
           .ifPresent(command::print);
     }
