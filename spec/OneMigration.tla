@@ -4,7 +4,9 @@
 (* phases of the exporter and the importer, their messages and their       *)
 (* journals. Either rank may crash, and any message may be lost.           *)
 (* Bystanders, caches and clients only delay these steps, and are left     *)
-(* out. The phases in upper case are Ceph's.                               *)
+(* out. The phases in upper case are Ceph's. A crashed exporter is "over", *)
+(* too. The importer is "unsure" after a crash, and "reversed" once it has *)
+(* given the subtree back.                                                 *)
 (***************************************************************************)
 VARIABLES ex, im,        \* the phases of the exporter and the importer
           exLog, imLog,  \* the status of the subtree in their durable journals
@@ -72,6 +74,8 @@ Decline     == /\ Importer({"idle", "DISCOVERING", "DISCOVERED", "PREPPING", "PR
 Reverse     == /\ Importer({"LOGGINGSTART"}, {}, "reversed", {})  \* safe, because it has sent no Ack
 FinishAlone == /\ Importer({"FINISHING"}, {}, "owner", {})
 
+(* A crash loses a pending entry, unless its step comes first. An exporter *)
+(* that takes the subtree back from a failed importer acts as in a crash.  *)
 CrashExporter == /\ Exporter({ex}, {}, "over", {})
 CrashImporter ==
     \/ imLog # "owned" /\ Importer({"LOGGINGSTART", "ACKING", "FINISHING", "owner", "reversed"}, {}, "unsure", {})

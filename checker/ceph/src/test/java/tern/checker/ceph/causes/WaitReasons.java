@@ -49,7 +49,8 @@ record WaitReasons(Cluster cluster, Mds m) {
   static TreeSet<Repair> missing(Cluster cluster) {
     var ranks = cluster.mds().values().map(m -> new WaitReasons(cluster, m));
     var running = ranks.filter(it -> it.runs(it.m.rank())).toVector();
-    return TreeSet.ofAll(ALL.keySet()).reject(repair -> running.forAll(ALL.get(repair)));
+    var failing = ALL.entrySet().stream().filter(it -> !running.forAll(it.getValue()));
+    return TreeSet.ofAll(failing.map(Map.Entry::getKey));
   }
 
   /// A mounted client with a cap here is connected, or something under way will direct it here.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,26 +19,32 @@ import tern.checker.ceph.phases.Role;
 import tern.checker.tools.coverage.AllModels;
 import tern.tla.support.TextFiles;
 
-/// Checks the table in `spec/README.md` that leads from `OneMigration` to the spec and the kernel.
+/// Checks the tables in `spec/README.md` that lead from `OneMigration` to the spec and the kernel.
 final class MigrationTableTest {
   private static final String SUMMARY =
       TextFiles.read(AllModels.HOME.resolve("spec/OneMigration.tla"));
-  private static final List<MatchResult> ROWS =
-      Pattern.compile(
-              "\\| `(?<step>\\w+)` \\|.*\\| \\[`(?<action>\\w+)`]\\((?<module>\\w+).tla\\) \\| (?<java>.*) \\|")
-          .matcher(TextFiles.read(AllModels.HOME.resolve("spec/README.md")))
-          .results()
-          .toList();
+  private static final String PLACES =
+      "\\| \\[`(?<action>\\w+)`]\\((?<module>\\w+).tla\\) \\| (?<java>.*) \\|";
+  private static final List<MatchResult> ROWS = rows("\\| `(?<step>\\w+)` \\|.*" + PLACES);
+
+  private static List<MatchResult> rows(String pattern) {
+    var text = TextFiles.read(AllModels.HOME.resolve("spec/README.md"));
+    return Pattern.compile(pattern).matcher(text).results().toList();
+  }
 
   @Test
-  void theRowsAreTheNormalStepsWithTheirModulesAndMethods() {
+  void theFirstTableHasTheNormalStepsInOrder() {
     var normal = SUMMARY.substring(SUMMARY.indexOf("Lock \\/"), SUMMARY.indexOf("\\/ Cancel"));
     assertEquals(
         Pattern.compile("\\W+").splitAsStream(normal).toList(),
         ROWS.stream().map(it -> it.group("step")).distinct().toList());
+  }
+
+  @Test
+  void eachActionHasItsModuleAndMethod() {
     var actions = SpecActions.read(AllModels.HOME.resolve("spec"));
     var methods = KernelMethods.read(AllModels.HOME);
-    for (var row : ROWS) {
+    for (var row : rows(PLACES)) {
       var method = requireNonNull(methods.get(row.group("action")));
       assertEquals(requireNonNull(actions.get(row.group("action"))).module(), row.group("module"));
       assertEquals(
@@ -50,11 +57,11 @@ final class MigrationTableTest {
   @Test
   @Tag("exhaustive")
   void eachActionChangesThePhaseAsItsStepDoes() {
-    var edges = AllModels.coverage().edges(Protocol.SEED);
+    Set<Edge> edges = AllModels.coverage().edges(Protocol.SEED);
     for (var row : ROWS.subList(0, ROWS.size() - 1)) {
-      var call = "(?s)\n%s *==.*?\\b(?<role>Ex|Im)\\w*\\(\\{(?<from>.*?)}.*?}, *(?<to>\"\\w+\")";
+      var call = "(?s)\n" + row.group("step") + " *==.*?\\b(?<role>Ex|Im)\\w*\\(\\{(?<from>.*?)}.*?}, *(?<to>\"\\w+\")";
       var step =
-          Pattern.compile(call.formatted(row.group("step")))
+          Pattern.compile(call)
               .matcher(SUMMARY)
               .results()
               .findFirst()

@@ -144,7 +144,7 @@ final class MutantsTest {
   void everySurvivorHasAReasonAndTheManualCountsThem() throws IOException {
     var survivors = Survivors.read();
     survivors.reasons().forEach(reason -> assertFalse(reason.why().isBlank(), reason.toString()));
-    var page = Files.readString(AllModels.HOME.resolve("docs/performance.md"));
+    var page = Files.readString(AllModels.HOME.resolve("checker/tools/bench.md"));
     for (var result : List.of(Result.THROWS, Result.GOAL, Result.GROWS, Result.SILENT)) {
       var row =
           "| `%s` | %s |"
