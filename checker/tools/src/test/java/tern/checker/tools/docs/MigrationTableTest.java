@@ -59,13 +59,11 @@ final class MigrationTableTest {
   void eachActionChangesThePhaseAsItsStepDoes() {
     Set<Edge> edges = AllModels.coverage().edges(Protocol.SEED);
     for (var row : ROWS.subList(0, ROWS.size() - 1)) {
-      var call = "(?s)\n" + row.group("step") + " *==.*?\\b(?<role>Ex|Im)\\w*\\(\\{(?<from>.*?)}.*?}, *(?<to>\"\\w+\")";
-      var step =
-          Pattern.compile(call)
-              .matcher(SUMMARY)
-              .results()
-              .findFirst()
-              .orElseThrow();
+      var call =
+          "(?s)\n"
+              + row.group("step")
+              + " *==.*?\\b(?<role>Ex|Im)\\w*\\(\\{(?<from>.*?)}.*?}, *(?<to>\"\\w+\")";
+      var step = Pattern.compile(call).matcher(SUMMARY).results().findFirst().orElseThrow();
       var role = step.group("role").equals("Ex") ? Role.EXPORTER : Role.IMPORTER;
       assertTrue(
           Stream.of(step.group("from").split(", "))
