@@ -178,7 +178,7 @@ final class SimulatorOracleTest {
   @Test
   @Tag("exhaustive")
   void fuzzReachesNearlyEveryOutcomeOfExecutorsAndNoOther() {
-    compare(cases(RandomProgram::withPools, 15), fuzz -> assertTrue(fuzz.run().holds()), 0.01);
+    compare(cases(RandomProgram::withPools, 40), fuzz -> assertTrue(fuzz.run().holds()), 0.01);
   }
 
   @Test

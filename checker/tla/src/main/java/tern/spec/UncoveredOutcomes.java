@@ -82,7 +82,10 @@ final class UncoveredOutcomes {
     for (var edge : made.outcomes(/* choices= */ false)) {
       var known = status.apply(made.driver(), edge);
       if (edge.withinConstraints && known != Status.COVERED) {
-        var gap = gaps.computeIfAbsent(edge.call().name(), Gap::new);
+        var action = edge.call().name();
+        // An unnamed branch of Next goes by the action that the driver performs for it.
+        var gap =
+            gaps.computeIfAbsent(action.equals("Next") ? made.call().name() : action, Gap::new);
         gap.isAmbiguous |= known == Status.AMBIGUOUS;
         concerned.add(gap);
       }

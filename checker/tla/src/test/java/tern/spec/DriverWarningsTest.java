@@ -247,7 +247,9 @@ final class DriverWarningsTest {
   @Tag("exhaustive")
   void anActionDoesNotCountAsRunBecauseItsNamesakeHasRun(@TempDir Path directory)
       throws IOException {
-    Files.writeString(directory.resolve("Cell.tla"), "---- MODULE Cell ----\n" + Bit.SPEC + "====");
+    Files.writeString(
+        directory.resolve("Cell.tla"),
+        "---- MODULE Cell ----\nEXTENDS Integers\n" + Bit.SPEC + "====");
     var definitions =
         """
         VARIABLE n
