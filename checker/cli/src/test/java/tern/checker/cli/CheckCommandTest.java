@@ -145,7 +145,7 @@ class CheckCommandTest {
     var third = MainTest.tern("check");
     assertEquals(1, third.status(), third.toString());
     assertContains("depth: " + depth + ", but the manifest expects " + (depth + 1), third);
-    assertContains("1 case with unexpected results", third);
+    assertContains("1 case with changed counts or hashes", third);
   }
 
   @Test
