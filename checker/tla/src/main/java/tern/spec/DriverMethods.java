@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.JavaValues;
-import tern.checker.engine.reflect.RecordType;
+import tern.checker.engine.reflect.ClosedPackageException;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.wire.ActionSignature;
 import tern.checker.value.Value;
@@ -86,7 +86,7 @@ final class DriverMethods {
   void explainIfUnusable(String name) {
     var owner = closed.get(name);
     if (owner != null) {
-      throw RecordType.closedToTern(owner);
+      throw new ClosedPackageException(owner);
     }
     for (var other : names()) {
       if (other.startsWith(name + "$") || other.startsWith(name + "-")) {

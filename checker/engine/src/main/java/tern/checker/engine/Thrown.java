@@ -1,5 +1,6 @@
 package tern.checker.engine;
 
+import tern.checker.engine.reflect.ClosedPackageException;
 import tern.checker.engine.store.TooLargeException;
 import tern.checker.engine.usercode.ThrowSite;
 
@@ -39,6 +40,7 @@ public record Thrown(String property, Throwable exception, String origin) {
   public static boolean isViolation(Throwable e) {
     return switch (e) {
       case InvalidProtocolException unused -> false;
+      case ClosedPackageException unused -> false;
       case TooLargeException unused -> false;
       case StackOverflowError unused -> true;
       case ExceptionInInitializerError unused -> true;

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.InvalidProtocolException;
 
 /// Takes the instances of a record class apart, and builds them again. The class need not be
 /// public. An exception from its code is the cause of an `IllegalStateException`.
@@ -76,20 +75,12 @@ public final class RecordType {
     }
   }
 
-  private static RuntimeException failed(Member member, ReflectiveOperationException e) {
+  private static IllegalStateException failed(Member member, ReflectiveOperationException e) {
     if (e instanceof IllegalAccessException) {
-      return closedToTern(member.getDeclaringClass());
+      return new ClosedPackageException(member.getDeclaringClass());
     }
     return new IllegalStateException(
         member + " cannot be called", e instanceof InvocationTargetException ? e.getCause() : e);
-  }
-
-  /// Returns the error for a class whose module does not allow reflection.
-  public static InvalidProtocolException closedToTern(Class<?> type) {
-    return new InvalidProtocolException(
-        "Tern cannot read " + type.getName(),
-        "add \"opens %s;\" to the module-info.java of %s"
-            .formatted(type.getPackageName(), type.getModule().getName()));
   }
 
   public List<String> names() {
