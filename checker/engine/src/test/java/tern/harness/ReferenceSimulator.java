@@ -25,7 +25,7 @@ final class ReferenceSimulator implements RandomProgram.Effects {
   /// @param isDelayed false for a task that was submitted without a delay
   private record Timer(int node, int pool, String name, int left, boolean isDelayed) {}
 
-  /// What may happen apart from the steps of the nodes and the network.
+  /// The events that are allowed besides the steps of the nodes and the network.
   enum Freedom {
     NONE,
     /// Time may pass between steps.

@@ -26,7 +26,7 @@ final class UncoveredOutcomes {
   /// The number of calls of one name from which a warning is worded.
   private static final int MAX_SAMPLES = 200;
 
-  /// What is known about an outcome.
+  /// The evidence that the code has taken an outcome.
   enum Status {
     COVERED,
     /// The outcome has explained a step of the code, but only together with another one.

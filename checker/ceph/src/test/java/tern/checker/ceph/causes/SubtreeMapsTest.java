@@ -79,7 +79,7 @@ final class SubtreeMapsTest {
     IMPORTING,
     /// A recovering rank with replayed imports, which awaits the claims of `P` and `Q`.
     RECOVERING,
-    /// The same, when only the claim of `P` is missing.
+    /// A recovering rank with replayed imports, which awaits only the claim of `P`.
     LAST_CLAIM
   }
 
