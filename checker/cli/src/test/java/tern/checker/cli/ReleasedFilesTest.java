@@ -272,6 +272,12 @@ final class ReleasedFilesTest {
     assertContains(tern(1, fuzz + " --corpus @3c3f7c36/corpus").out(), "Honest");
   }
 
+  @ParameterizedTest
+  @CsvSource({"abd-numbers.itf.json", "abd-letters.itf.json"})
+  void theStatesOfTheAbdRegisterKeepTheirForm(String file) {
+    assertContains(tern(0, "replay @d3fd62b1/" + file).out(), "14 steps");
+  }
+
   @Test
   void aGeneratedTestCompilesAndPasses() throws Exception {
     try (var loader = compile("UnknownCancelTest.java")) {
