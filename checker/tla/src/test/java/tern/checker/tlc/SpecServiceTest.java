@@ -193,9 +193,9 @@ final class SpecServiceTest {
     for (var action : grid.actions()) {
       assertEquals(
           steps.stream().filter(it -> it.action().equals(action)).map(TraceStep::state).toList(),
-          grid.successors(at(1, 2), action));
+          grid.successors(at(1, 2), action).get());
     }
-    assertEquals(List.of(), grid.successors(at(1, 2), new ActionCall("Fly", List.of())));
+    assertEquals(List.of(), grid.successors(at(1, 2), new ActionCall("Fly", List.of())).get());
   }
 
   @Test

@@ -17,6 +17,7 @@ import net.jqwik.api.lifecycle.PerProperty;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
+import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.codec.EventCodec;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
@@ -78,8 +79,9 @@ final class Replay implements AroundPropertyHook {
 
   /// Compares spec and kernel on the new steps of some walks.
   static void compare(Walks walks) {
+    var codec = ClusterCodec.remembering();
     for (var step : walks.newSteps()) {
-      var sides = new SideBySide(step.earlier(), step.before());
+      var sides = new SideBySide(step.earlier(), step.before(), codec);
       sides.take(step.event());
       if (step.inspected()) {
         sides.inspect();

@@ -1,5 +1,6 @@
 package tern.checker.ceph.replay;
 
+import io.vavr.Lazy;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -29,7 +30,7 @@ final class SharedTlc {
   private @Nullable Value initial;
 
   /// The known steps of the loaded model, by the state object that TLC has returned.
-  private final IdentityHashMap<Value, Map<ActionCall, List<Value>>> steps =
+  private final IdentityHashMap<Value, Map<ActionCall, Lazy<List<Value>>>> steps =
       new IdentityHashMap<>();
 
   private SharedTlc() {}
@@ -64,11 +65,11 @@ final class SharedTlc {
     return initial;
   }
 
-  /// Returns the states to which an action leads. Paths with a common prefix share the answers.
-  List<Value> successors(ReplayModel model, Value state, ActionCall action) {
+  /// Requests the states to which an action leads. Paths with a common prefix share the answers.
+  Lazy<List<Value>> successors(ReplayModel model, Value state, ActionCall action) {
     var tlc = on(model);
     return steps
         .computeIfAbsent(state, _ -> new HashMap<>())
-        .computeIfAbsent(action, _ -> tlc.successors(state, action));
+        .computeIfAbsent(action, _ -> Lazy.of(tlc.successors(state, action)));
   }
 }

@@ -38,7 +38,7 @@ final class SideBySide {
 
   private final ReplayPath path;
   private final ReplayModel model;
-  private final ClusterCodec codec = ClusterCodec.remembering();
+  private final ClusterCodec codec;
   private final List<Event> taken = new ArrayList<>();
   private final List<TraceStep> inSpec = new ArrayList<>();
   private final List<Cluster> inKernel = new ArrayList<>();
@@ -48,6 +48,7 @@ final class SideBySide {
   SideBySide(ReplayPath path) {
     this.path = path;
     this.model = path.model();
+    this.codec = ClusterCodec.remembering();
     inSpec.add(new TraceStep(ActionCall.INIT, TLC.initialState(model)));
     inKernel.add(Cluster.initial(model.kernel()));
     var initial = codec.encode(cluster());
@@ -57,9 +58,12 @@ final class SideBySide {
   }
 
   /// Lets both sides go on from a state that the kernel alone has reached by the steps of a path.
-  SideBySide(ReplayPath path, Cluster reached) {
+  ///
+  /// @param codec shared by the steps of a walk, whose states have most parts in common
+  SideBySide(ReplayPath path, Cluster reached, ClusterCodec codec) {
     this.path = path;
     this.model = path.model();
+    this.codec = codec;
     taken.addAll(path.steps());
     inSpec.add(new TraceStep(ActionCall.INIT, codec.encode(reached)));
     inKernel.add(reached);
@@ -96,15 +100,17 @@ final class SideBySide {
   /// Takes a step on both sides, unless both refuse it.
   void take(Event event) {
     var call = EVENTS.encode(event);
-    List<Value> successors;
+    Supplier<List<Value>> successors;
+    Outcome outcome;
     try {
       successors = TLC.successors(model, state(), call);
+      outcome = compare(event, successors);
     } catch (TlcException e) {
       throw inStep(event, "cannot be evaluated in the spec:\n  " + e.getMessage(), null);
     }
-    if (compare(event, successors) instanceof Outcome.Happened(var next)) {
+    if (outcome instanceof Outcome.Happened(var next)) {
       taken.add(event);
-      inSpec.add(new TraceStep(call, successors.getFirst()));
+      inSpec.add(new TraceStep(call, successors.get().getFirst()));
       inKernel.add(next);
     } else if (path.kind() == Kind.STRICT) {
       throw new AssertionError(
@@ -113,25 +119,29 @@ final class SideBySide {
     }
   }
 
-  /// Applies an event to the kernel, and compares the outcome with the spec's `successors`.
-  private Outcome compare(Event event, List<Value> successors) {
-    var first = successors.isEmpty() ? null : successors.getFirst();
+  /// Applies an event to the kernel, and compares the outcome with the spec's `successors`. It
+  /// waits for those last, so that TLC and the kernel work at the same time.
+  private Outcome compare(Event event, Supplier<List<Value>> successors) {
     Outcome outcome;
     try {
       outcome = cluster().apply(model.kernel(), event);
     } catch (RuntimeException e) {
+      var first = successors.get().stream().findFirst().orElse(null);
       throw inStep(event, "throws in the kernel:" + Differences.of(e), first);
     }
     switch (outcome) {
-      case Outcome.Happened(var next) -> compareStates(event, successors, codec.encode(next));
-      case Outcome.Disabled(var guard) when first != null ->
-          throw inStep(event, "is enabled only in the spec. The kernel requires " + guard, first);
+      case Outcome.Happened(var next) -> compareStates(event, codec.encode(next), successors.get());
+      case Outcome.Disabled(var guard) when !successors.get().isEmpty() ->
+          throw inStep(
+              event,
+              "is enabled only in the spec. The kernel requires " + guard,
+              successors.get().getFirst());
       case Outcome.Disabled _ -> {}
     }
     return outcome;
   }
 
-  private void compareStates(Event event, List<Value> successors, Value next) {
+  private void compareStates(Event event, Value next, List<Value> successors) {
     if (successors.isEmpty()) {
       throw inStep(event, "is enabled only in the kernel.", next);
     }
@@ -161,7 +171,7 @@ final class SideBySide {
                     mapping(TraceStep::state, toList())));
     var candidates =
         new LinkedHashSet<>(Enabled.candidates(model.kernel().rules(), cluster()).asJava());
-    candidates.forEach(event -> compare(event, ofSpec.getOrDefault(event, List.of())));
+    candidates.forEach(event -> compare(event, () -> ofSpec.getOrDefault(event, List.of())));
     for (var event : ofSpec.keySet()) {
       if (!candidates.contains(event)) {
         throw inLastState(
