@@ -17,6 +17,8 @@
     <!-- A user's project may still be on Java 21. -->
     <maven.compiler.release>21</maven.compiler.release>
     <tests.jvm>${java21}</tests.jvm>
+    <!-- Some tests read stack traces, which optimised code may omit. -->
+    <tests.compiler>${tests.long-compiler} -XX:-OmitStackTraceInFastThrow</tests.compiler>
   </properties>
 
   <build>

@@ -14,6 +14,7 @@
   <description>Installs real Ceph, and reproduces the findings on a throw-away cluster</description>
 
   <properties>
+    <tests.compiler>${tests.long-compiler}</tests.compiler>
     <tests.classes>concurrent</tests.classes>
     <groups>${tests.rest}</groups>
   </properties>
