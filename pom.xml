@@ -239,7 +239,7 @@
             <!-- javac would begin with a heap of 8 MB. -->
             <arg>-J-Xms512m</arg>
             <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-            <!-- Error Prone needs the rest. -->
+            <!-- Error Prone needs the rest. On JDK 25, javac runs inside Maven and takes its JVM options from .mvn/jvm.config. -->
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -429,7 +429,6 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <fork>true</fork>
               <compilerArgs combine.children="append"><arg>-Werror</arg><arg>${lint.javac}</arg><arg>${lint.error-prone}</arg></compilerArgs>
               <annotationProcessorPaths>
                 <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
@@ -451,7 +450,6 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <fork>true</fork>
               <compilerArgs combine.children="append"><arg>-Werror</arg><arg>${lint.javac}</arg><arg>${lint.error-prone}</arg></compilerArgs>
               <annotationProcessorPaths>
                 <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
