@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.ThrowSite;
+import tern.checker.engine.usercode.Watchdog;
 
 /// Warns if one thread blocks in the steps of a simulation, where no task or message can end its
 /// wait. It samples the thread's state from a daemon thread, which runs only while steps are taken.
@@ -16,6 +17,9 @@ import tern.checker.engine.usercode.ThrowSite;
 /// A step may wait briefly, as it does for a coroutine. So a wait without a timeout counts only if
 /// it outlasts the property `tern.patience`. Waits with a timeout count once they add up to a fifth
 /// of that, or at once if they are for a future.
+///
+/// If the walk has delayed tasks, the monitor first tries to [release][WalkDelays#release] the
+/// step.
 final class BlockingMonitor {
   private static final int POLL_MILLIS = 20;
   private static final ThreadLocal<BlockingMonitor> OF_THREAD =
@@ -28,10 +32,14 @@ final class BlockingMonitor {
   /// The warnings of the simulation whose step is running, or null between steps.
   private volatile @Nullable SimulationWarnings running;
 
+  /// The delays of the walk whose step is running, or null between steps.
+  private volatile @Nullable WalkDelays delays;
+
   /// Notes that the current thread begins a step, and returns its monitor.
-  static BlockingMonitor beginStep(SimulationWarnings warnings) {
+  static BlockingMonitor beginStep(SimulationWarnings warnings, WalkDelays delays) {
     var monitor = OF_THREAD.get();
     monitor.steps.incrementAndGet();
+    monitor.delays = delays;
     monitor.running = warnings;
     if (!monitor.isPolling.getAndSet(true)) {
       Thread.ofPlatform()
@@ -43,8 +51,13 @@ final class BlockingMonitor {
     return monitor;
   }
 
-  void endStep() {
+  synchronized void endStep() {
+    var ended = delays;
     running = null;
+    delays = null;
+    if (ended != null) {
+      ended.endStep();
+    }
   }
 
   private void run() {
@@ -55,7 +68,7 @@ final class BlockingMonitor {
   }
 
   private void pollUntilIdle() {
-    long patience = Long.getLong("tern.patience", 5_000);
+    long patience = Watchdog.patienceMillis();
     long waitingMillis = 0;
     while (true) {
       long before = steps.get();
@@ -63,21 +76,52 @@ final class BlockingMonitor {
       var warnings = running;
       var state = watched.getState();
       boolean isSameStep = steps.get() == before;
-      waitingMillis = isSameStep && state == Thread.State.WAITING ? waitingMillis + POLL_MILLIS : 0;
+      boolean waits = state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
+      waitingMillis = isSameStep && waits ? waitingMillis + POLL_MILLIS : 0;
       if (warnings == null) {
         if (isSameStep) {
           return;
         }
-      } else if (state == Thread.State.TIMED_WAITING) {
+        continue;
+      }
+      var walk = delays;
+      boolean isDelayed = walk != null && walk.hasDelayed();
+      boolean mayTimeOut = state == Thread.State.TIMED_WAITING && awaitsFuture();
+      if (isDelayed && waitingMillis > millisUntilRelease(warnings, mayTimeOut, patience)) {
+        release(before);
+      }
+      if (state == Thread.State.TIMED_WAITING && !isDelayed) {
         boolean counts = isSameStep || !warnings.hasCoroutine;
         long total = warnings.timedWaitMillis.addAndGet(counts ? POLL_MILLIS : 0);
-        if (awaitsFuture() || total > patience / 5) {
+        if (mayTimeOut || total > patience / 5) {
           warn(warnings);
         }
       } else if (waitingMillis > patience) {
         warn(warnings);
       }
     }
+  }
+
+  private static long millisUntilRelease(
+      SimulationWarnings warnings, boolean mayTimeOut, long patience) {
+    if (warnings.hasCoroutine) {
+      return patience / 2;
+    }
+    boolean isKnownToWait = warnings.allowedDelays() != WalkDelays.Level.ALL;
+    return mayTimeOut || isKnownToWait ? POLL_MILLIS : patience / 10;
+  }
+
+  /// Releases the step with this number, unless it has ended.
+  private synchronized void release(long step) {
+    var walk = delays;
+    if (walk != null && steps.get() == step) {
+      walk.release(place());
+    }
+  }
+
+  private String place() {
+    var frames = ThrowSite.outsideLibraries(Stream.of(watched.getStackTrace()));
+    return frames.findFirst().map(String::valueOf).orElse("the code");
   }
 
   private boolean awaitsFuture() {
@@ -87,11 +131,10 @@ final class BlockingMonitor {
   /// Prints the warning at once, since the step may never return.
   private void warn(SimulationWarnings warnings) {
     if (!warnings.hasBlocked) {
-      var place = ThrowSite.outsideLibraries(Stream.of(watched.getStackTrace())).findFirst();
       var warning =
           Warning.lasting(
               "a step blocks in %s, and no task runs and no message arrives meanwhile; if it waits for one, use a callback"
-                  .formatted(place.map(String::valueOf).orElse("the code")));
+                  .formatted(place()));
       warnings.noteMistake(warning);
       warnings.hasBlocked = true;
       System.err.println(Plain.of(warning.sentence()));

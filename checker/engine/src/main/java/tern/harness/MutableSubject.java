@@ -25,6 +25,7 @@ abstract class MutableSubject<S> implements Subject {
   private List<Choice> enabled = List.of();
   private long outline;
   private boolean failed;
+  private boolean isAbandoned;
 
   MutableSubject(List<Property<S>> invariants, SimulationWarnings warnings) {
     this.invariants = invariants;
@@ -60,19 +61,50 @@ abstract class MutableSubject<S> implements Subject {
   final void advance(Runnable change) {
     violated.clear();
     failed = false;
+    var delays = delays();
     try {
-      warnings.during(change);
-      enabled = isOver() ? List.of() : listSteps(instance());
-      if (enabled.isEmpty() && !isOver()) {
-        test(Kind.NO_DEADLOCK);
-      }
-      outline = summarise(instance());
+      warnings.during(
+          delays,
+          () -> {
+            change.run();
+            inspect();
+          });
     } catch (Throwable e) {
-      violated.add(NO_PROPERTY, e);
-      failed = true;
-      enabled = List.of();
-      outline = 0;
+      delays.abandonIfRefusal(e);
+      if (!delays.isAbandoned()) {
+        violated.add(NO_PROPERTY, e);
+      }
+      fail();
     }
+    isAbandoned = delays.isAbandoned();
+    if (isAbandoned) {
+      violated.clear();
+      fail();
+    }
+  }
+
+  private void inspect() {
+    enabled = isOver() ? List.of() : listSteps(instance());
+    if (enabled.isEmpty() && !isOver()) {
+      test(Kind.NO_DEADLOCK);
+    }
+    outline = summarise(instance());
+  }
+
+  private void fail() {
+    failed = true;
+    enabled = List.of();
+    outline = 0;
+  }
+
+  /// Returns the delays of the current walk.
+  WalkDelays delays() {
+    return WalkDelays.none(warnings);
+  }
+
+  @Override
+  public final boolean isAbandoned() {
+    return isAbandoned;
   }
 
   final void testInvariants() {
@@ -107,11 +139,13 @@ abstract class MutableSubject<S> implements Subject {
     instance = null;
     enabled = List.of();
     if (last instanceof AutoCloseable closeable) {
-      var monitor = BlockingMonitor.beginStep(warnings);
+      var monitor = BlockingMonitor.beginStep(warnings, delays());
       try {
         closeable.close();
       } catch (Throwable e) {
-        violated.add(CLOSE, e);
+        if (!delays().isAbandoned()) {
+          violated.add(CLOSE, e);
+        }
       } finally {
         monitor.endStep();
       }

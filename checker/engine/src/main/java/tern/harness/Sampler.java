@@ -202,7 +202,7 @@ public final class Sampler<S, E> {
         .filter(it -> it.size() < steps.size())
         .distinct()
         .map(rest -> replayer.observe(() -> Shrinker.follow(subject, rest, () -> false)))
-        .filter(it -> it.holds() || keepsViolation(schedule, it))
+        .filter(it -> it.holds() ? !subject.isAbandoned() : keepsViolation(schedule, it))
         .map(it -> it.shortening(schedule));
   }
 

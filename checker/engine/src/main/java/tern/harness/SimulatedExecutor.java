@@ -19,6 +19,7 @@ import java.util.concurrent.RunnableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
@@ -49,6 +50,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
   private final class Task<V extends @Nullable Object> extends FutureTask<V>
       implements ScheduledFuture<V> {
     private final Object body;
+    private final Object submittingRun = simulator.currentRun;
 
     /// Whether the task returns a result, so that its caller is likely to see an exception.
     private final boolean hasResult;
@@ -78,6 +80,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
     }
 
     Task<V> startIn(long delay, TimeUnit unit) {
+      simulator.delays.requireAccess();
       long nanos = Math.max(0, unit.toNanos(delay));
       if (isShutdown) {
         throw new RejectedExecutionException("the executor of " + node + " is shut down");
@@ -145,6 +148,8 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
         isBacklog = false;
         node.endBusyIfIdle();
       }
+      var outerRun = simulator.currentRun;
+      simulator.currentRun = new Object();
       isRunning = true;
       if (nextDue == null) {
         run();
@@ -156,6 +161,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
         cancel(false);
       }
       isRunning = false;
+      simulator.currentRun = outerRun;
       noteHiddenFailure();
       throwFailure();
     }
@@ -168,7 +174,17 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
       }
     }
 
+    /// Whether the task could have ended by now, had the simulator not delayed it.
+    private boolean isOverdue() {
+      return alarm != null
+          && nextDue == null
+          && !submittingRun.equals(simulator.currentRun)
+          && waiting.contains(this)
+          && due.compareTo(time.now()) <= 0;
+    }
+
     void withdraw() {
+      simulator.delays.requireAccess();
       if (waiting.remove(this) && alarm != null) {
         alarm.cancel();
       }
@@ -182,6 +198,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
 
     @Override
     public V get() throws InterruptedException, ExecutionException {
+      runDueTasksWhile(this::isOverdue);
       if (!isDone()) {
         throw wouldBlock();
       }
@@ -254,6 +271,21 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
       case Error e -> throw e;
       case RuntimeException e -> throw e;
       default -> throw new IllegalStateException(thrown);
+    }
+  }
+
+  /// Runs the tasks that only the simulator has delayed, in their order, for a caller that waits.
+  private void runDueTasksWhile(BooleanSupplier waits) {
+    simulator.delays.requireAccess();
+    boolean hasMore = !isRunning;
+    while (hasMore && waits.getAsBoolean()) {
+      try {
+        hasMore = node.fireIfDue(this::equals);
+      } catch (RuntimeException | Error e) {
+        simulator.tasks.add(() -> {
+          throw e; // at the end of the step, where the caller cannot catch it
+        });
+      }
     }
   }
 
@@ -378,6 +410,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
 
   @Override
   public boolean awaitTermination(long timeout, TimeUnit unit) {
+    runDueTasksWhile(() -> timeout > 0 && isShutdown);
     if (timeout > 0 && (isRunning || !waiting.isEmpty()) && SimulationWarnings.isSimulating()) {
       noteWait();
     }

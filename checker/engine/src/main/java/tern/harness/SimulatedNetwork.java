@@ -40,6 +40,7 @@ public final class SimulatedNetwork<M> {
   /// channel behind the others, and adds nothing to an unordered network.
   public SimulatedNetwork<M> allow(Fault fault, Budget budget) {
     simulator.noteReplaced(faults.put(fault, requireNonNull(budget, "budget")), "allow()");
+    budget.hasOtherUses = true;
     return this;
   }
 

@@ -1,6 +1,7 @@
 package tern.harness;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -8,11 +9,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -31,6 +34,9 @@ public final class SimulatedNode implements Executor {
   /// The view of a node that has not called [#show].
   static final Object NO_VIEW = "";
 
+  /// The step after which a node is busy for a while.
+  static final String BUSY = "Busy";
+
   /// The step after which a node is busy for the rest of the walk.
   static final String STAY_BUSY = "StayBusy";
 
@@ -44,6 +50,10 @@ public final class SimulatedNode implements Executor {
   private final NavigableSet<Alarm> timers = new TreeSet<>(ORDER);
   private final List<Action> actions = new ArrayList<>();
   private final List<SimulatedExecutor> executors = new ArrayList<>();
+
+  /// The tasks that a crash has discarded while the node was busy.
+  private final Queue<Runnable> discarded = new ArrayDeque<>();
+
   private @Nullable Crashes crashes;
   private boolean up = true;
 
@@ -153,6 +163,11 @@ public final class SimulatedNode implements Executor {
 
     /// Makes the step use one unit of a budget, and disables it once the budget is spent.
     public Action costs(Budget budget) {
+      noteOtherUse(budget);
+      return limitedBy(budget);
+    }
+
+    private Action limitedBy(Budget budget) {
       this.budget = budget;
       return this;
     }
@@ -242,6 +257,43 @@ public final class SimulatedNode implements Executor {
     return alarm;
   }
 
+  /// Fires the first alarm of the chosen queues if it is due, and returns whether it was.
+  boolean fireIfDue(Predicate<Executor> queues) {
+    var first =
+        timers.stream()
+            .takeWhile(it -> it.due.compareTo(simulator.time.now()) <= 0)
+            .filter(it -> queues.test(it.queue))
+            .findFirst();
+    first.ifPresent(Alarm::fire);
+    return first.isPresent();
+  }
+
+  /// Runs a task that could have run if the node had not been busy, and returns false if there is
+  /// none. It may revive a task from before a crash, and so is only for an abandoned walk.
+  boolean runDelayedTask() {
+    if (discarded.isEmpty()) {
+      return fireIfDue(queue -> true);
+    }
+    discarded.remove().run();
+    return true;
+  }
+
+  /// Returns the delays that this node allows by taking one of its enabled steps.
+  WalkDelays.Level delaysOf(EnabledStep step) {
+    return switch (step.event()) {
+      case SimulatedStep.Local it when stayBusy != null && it.event().equals(STAY_BUSY) ->
+          WalkDelays.Level.ALL;
+      case SimulatedStep.Local it when stayBusy != null && it.event().equals(BUSY) ->
+          WalkDelays.Level.IN_ORDER;
+      case SimulatedStep.Timeout it when overtakes(it, step.earlier()) -> WalkDelays.Level.ALL;
+      default -> WalkDelays.Level.NONE;
+    };
+  }
+
+  private boolean overtakes(SimulatedStep.Timeout step, int namesakes) {
+    return namesakes > 0 || !(timers.isEmpty() || step.timer().equals(timers.first().label));
+  }
+
   /// Returns the time until each timer that is not due yet, rounded up.
   LongStream millisToTimers() {
     var almostOne = Duration.ofMillis(1).minusNanos(1);
@@ -271,13 +323,21 @@ public final class SimulatedNode implements Executor {
   ///   `Callable` or a `FutureTask` goes to its future. Whatever a stage of a `CompletableFuture`
   ///   throws stays there, as in the JDK, even if it is an `Error`. So it does in a `FutureTask`
   ///   that has been cancelled, or that another task or the node itself runs.
-  /// - Waiting for a task that is not done is refused, even with a timeout, and so are `invokeAll`
-  ///   and `invokeAny`. If the code catches the refusal, Tern warns. `awaitTermination` and `close`
-  ///   return at once, with a warning if a step calls them while tasks are left.
-  /// - Any other wait for a task, such as `CompletableFuture.join`, blocks the walk. Tern prints a
-  ///   warning after five seconds, but only [Fuzz#time] ends such a run. Waits with a timeout are
-  ///   noticed by sampling: at once if they are for a future, and otherwise when they add up to a
-  ///   second. If the code has coroutines, waits of under 40 ms may not count.
+  /// - If a task is due, and waits for a step of its own, `get` on its future runs the executor's
+  ///   tasks up to it, and so never times out. `awaitTermination` and `close` run such tasks too.
+  ///   They then return, with a warning if a step calls them and tasks are left.
+  /// - `get` on any other task that is not done is refused, even with a timeout. That includes a
+  ///   task that the caller has just submitted, and so `invokeAll` and `invokeAny`. If the code
+  ///   catches the refusal, Tern warns.
+  /// - Any other wait, such as `CompletableFuture.join`, blocks the walk. If a node has been busy,
+  ///   Tern runs the delayed tasks on another thread after half a second, abandons the walk, and
+  ///   warns. Later walks leave out `StayBusy`, and keep each node's tasks in order. If a step
+  ///   still blocks, they also leave out `Busy`. A shorter timeout may expire first, unless it is
+  ///   that of a future and over 60 ms.
+  /// - If no delay has caused such a wait, Tern prints a warning after five seconds, but only
+  ///   [Fuzz#time] ends the run. Waits with a timeout are noticed by sampling: at once if they are
+  ///   for a future, and otherwise when they add up to a second. If the code has coroutines, waits
+  ///   of under 40 ms may not count.
   /// - Tasks and handlers run on one thread, and so share its `ThreadLocal`s, its reentrant locks
   ///   and its interrupt flag. Nothing is interrupted.
   /// - If a run at a fixed rate is due at the same time as a task that was scheduled after that
@@ -288,11 +348,12 @@ public final class SimulatedNode implements Executor {
   ///
   /// @param delays limits the steps `Busy` and `StayBusy`. One for each node that shares it allows
   ///   every order, and 2 are usually enough. Only the first executor of a node sets this budget.
+  ///   If other steps, such as crashes, share it, fewer walks take `StayBusy`.
   public ScheduledExecutorService newExecutor(Budget delays) {
     Objects.requireNonNull(delays, "delays");
     if (executors.isEmpty()) {
-      step("Busy", () -> isBusy = true).when(() -> !isBusy).costs(delays);
-      stayBusy = step(STAY_BUSY, this::stayBusy).when(() -> !staysBusy).costs(delays);
+      step(BUSY, () -> isBusy = true).when(() -> !isBusy).limitedBy(delays);
+      stayBusy = step(STAY_BUSY, this::stayBusy).when(() -> !staysBusy).limitedBy(delays);
       isBusy = simulator.busyFromStart.contains(name);
     }
     executors.add(new SimulatedExecutor(simulator, this));
@@ -345,6 +406,13 @@ public final class SimulatedNode implements Executor {
   public void crashes(Budget budget, Runnable crash, Runnable restart) {
     simulator.noteReplaced(crashes, "crashes()");
     crashes = new Crashes(budget, crash, restart);
+    noteOtherUse(budget);
+  }
+
+  private static void noteOtherUse(@Nullable Budget budget) {
+    if (budget != null) {
+      budget.hasOtherUses = true;
+    }
   }
 
   /// Sets an immutable view of the node's state, such as a record, whose changes diagrams show. It
@@ -411,9 +479,14 @@ public final class SimulatedNode implements Executor {
 
   private void crash(Crashes handlers) {
     up = false;
-    isBusy = staysBusy;
     timers.clear();
-    executors.forEach(SimulatedExecutor::withdrawAll);
+    for (var executor : executors) {
+      var tasks = executor.withdrawAll();
+      if (isBusy) {
+        discarded.addAll(tasks);
+      }
+    }
+    isBusy = staysBusy;
     handlers.crash.run();
   }
 

@@ -76,9 +76,36 @@ final class SimulationWarnings {
   private final Set<Warning> mistakes =
       new ConcurrentSkipListSet<>(Comparator.comparing(Warning::text));
 
-  /// Runs a step with its test of the invariants, and notes the histories that they check.
+  /// The delays that walks may still choose.
+  private volatile WalkDelays.Level allowedDelays = WalkDelays.Level.ALL;
+
+  WalkDelays.Level allowedDelays() {
+    return allowedDelays;
+  }
+
+  /// Keeps later walks from delays above a level, and adds a warning with the reason.
+  synchronized void limitDelays(WalkDelays.Level level, String reason) {
+    if (allowedDelays.exceeds(level)) {
+      allowedDelays = level;
+      var limit =
+          level == WalkDelays.Level.NONE
+              ? "delayed no task"
+              : "left out StayBusy and kept each node's tasks in order";
+      noteMistake(
+          Warning.lasting(
+              "%s while Tern delayed tasks, so later walks %s, and may have missed races; to test those, use a callback or the Future that submit returns"
+                  .formatted(reason, limit)));
+    }
+  }
+
+  /// Runs a step of code that has no executors.
   void during(Runnable step) {
-    var monitor = BlockingMonitor.beginStep(this);
+    during(WalkDelays.none(this), step);
+  }
+
+  /// Runs a step with its test of the invariants, and notes the histories that they check.
+  void during(WalkDelays delays, Runnable step) {
+    var monitor = BlockingMonitor.beginStep(this, delays);
     CURRENT.set(this);
     try {
       step.run();
@@ -214,6 +241,7 @@ final class SimulationWarnings {
     scheduled.clear();
     expired.clear();
     timedWaitMillis.set(0);
+    allowedDelays = WalkDelays.Level.ALL;
     hasBlocked = false;
     hasUnlistedStep = false;
     hasListedStep = false;

@@ -54,6 +54,11 @@ public final class Simulator {
   final @Nullable SimulatorRecorder recorder;
 
   final SimulationWarnings warnings;
+  final WalkDelays delays;
+
+  /// A token for the run of a handler or of an executor's task that is under way.
+  Object currentRun = new Object();
+
   private volatile Thread thread = Thread.currentThread();
   private final SplittableRandom seeds;
   private final Set<String> budgets = new HashSet<>();
@@ -70,6 +75,9 @@ public final class Simulator {
     private final String name;
     final int index;
     private int left;
+
+    /// Whether other steps than `Busy` and `StayBusy` use the budget.
+    boolean hasOtherUses;
 
     private Budget(String name, int index, int size) {
       this.name = name;
@@ -95,6 +103,7 @@ public final class Simulator {
 
   Simulator(int seed, @Nullable SimulatorRecorder recorder, SimulationWarnings warnings) {
     this.warnings = warnings;
+    this.delays = new WalkDelays(warnings, this::runDelayedTask);
     this.seeds = new SplittableRandom(seed);
     this.recorder = recorder;
   }
@@ -194,7 +203,8 @@ public final class Simulator {
 
   /// Adds a warning if another thread makes this call. A thread pool would swallow an exception.
   void checkThread() {
-    if (!warnIfStale() && !thread.equals(Thread.currentThread())) {
+    delays.requireAccess();
+    if (!warnIfStale() && !thread.equals(Thread.currentThread()) && !delays.isAbandoned()) {
       warnings.noteForeignCall();
     }
   }
@@ -246,6 +256,7 @@ public final class Simulator {
   }
 
   List<EnabledStep> enabled() {
+    delays.requireAccess();
     var steps = new ArrayList<EnabledStep>();
     if (network != null) {
       network.addSteps(steps);
@@ -264,6 +275,7 @@ public final class Simulator {
       recorder.begin(step);
     }
     step.effect().run();
+    currentRun = new Object();
     runTasks();
     timelines.add(step);
     if (recorder != null) {
@@ -279,7 +291,18 @@ public final class Simulator {
             Text.format("execute() has run %,d tasks in one step", run),
             "give a task that repeats itself to schedule()");
       }
+      delays.requireAccess();
       tasks.remove().run();
     }
+  }
+
+  /// Runs a delayed task of each node for an abandoned walk, and returns whether there was any.
+  private boolean runDelayedTask() {
+    runTasks();
+    boolean hasRun = false;
+    for (var node : nodes) {
+      hasRun |= node.runDelayedTask();
+    }
+    return hasRun;
   }
 }

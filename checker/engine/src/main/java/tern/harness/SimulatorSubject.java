@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -15,7 +16,8 @@ import tern.checker.engine.Subject;
 
 /// Adapts code that runs in a [Simulator] to the fuzzer's [Subject] interface. Three steps are not
 /// listed: the choice of a seed, a wait, and the calm phase. As these have too many variants to
-/// list, [#find] creates one on request. The last of them has the index after the listed steps.
+/// list, [#find] creates one on request. The last of them has the index after the listed steps. The
+/// same holds for a step whose [delays][WalkDelays] are no longer allowed.
 final class SimulatorSubject<S> extends MutableSubject<S> {
   private static final String CALM = "Calm";
   private static final Pattern SEED = Pattern.compile("Seed\\((0|[1-9]\\d{0,8})\\)");
@@ -55,6 +57,9 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   private Simulator simulator = new Simulator(FIRST_SEED, /* recorder= */ null, warnings);
   private List<EnabledStep> enabled = List.of();
 
+  /// The steps that are possible, but not listed because of their delays, by name.
+  private final Map<String, EnabledStep> avoided = new HashMap<>();
+
   /// The recorder of the current walk, or null unless it is a [replay][#run].
   private @Nullable SimulatorRecorder recorder;
 
@@ -68,6 +73,9 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   /// Whether the walk has had only such steps and a seed, so that it can still begin again.
   private boolean isAtStart;
+
+  /// Whether this walk avoids `StayBusy` where other steps need the same budget.
+  private boolean sparesSharedBudgets;
 
   /// Whether the code has asked for random numbers in any earlier walk.
   private boolean usedRandom;
@@ -111,6 +119,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
     seed = null;
     busyFromStart.clear();
     isAtStart = true;
+    sparesSharedBudgets = false;
     beginWalk();
     hasTakenStep = false;
     stepsPerWait = NOT_DRAWN;
@@ -129,6 +138,9 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
     end();
     var fresh = new Simulator(seed == null ? FIRST_SEED : seed.seed(), recorder, warnings);
     fresh.busyFromStart.addAll(busyFromStart);
+    if (!busyFromStart.isEmpty()) {
+      fresh.delays.noteDelayOfFactory();
+    }
     simulator = fresh;
     begin(
         () -> start.apply(fresh),
@@ -155,6 +167,10 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       takeListed(enabled.get(step));
       return;
     }
+    if (isAvoided(step)) {
+      takeListed(Objects.requireNonNull(avoided.get(requested.name())));
+      return;
+    }
     warnings.noteUnlistedStep();
     isAtStart = requested.event() instanceof SimulatedStep.Seed;
     switch (requested.event()) {
@@ -176,6 +192,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
     if (isAtStart && simulator.startedWithTasks.contains(node)) {
       beginWalk();
     } else {
+      simulator.delays.note(step.node().delaysOf(step));
       advance(() -> {
         simulator.take(step);
         testInvariants();
@@ -221,6 +238,14 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   @Override
   List<Choice> listSteps(S current) {
     enabled = simulator.enabled();
+    avoided.clear();
+    var allowed = warnings.allowedDelays();
+    if (allowed != WalkDelays.Level.ALL) {
+      enabled.stream()
+          .filter(it -> it.node().delaysOf(it).exceeds(allowed))
+          .forEach(it -> avoided.put(choiceOf(it).name(), it));
+      enabled.removeAll(avoided.values());
+    }
     var listed = new ArrayList<Choice>(enabled.size());
     enabled.forEach(step -> listed.add(choiceOf(step)));
     return listed;
@@ -284,7 +309,27 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
         return request(name, new SimulatedStep.Wait(Duration.ofMillis(millis)));
       }
     }
-    return super.find(name);
+    var delaying = avoided.get(name);
+    return delaying != null && mayContinue() ? request(name, delaying.event()) : super.find(name);
+  }
+
+  @Override
+  public boolean isAvoided(int step) {
+    if (step == steps()) {
+      return avoided.containsKey(requested.name());
+    }
+    return sparesSharedBudgets
+        && staysBusyOnSharedBudget(enabled.get(step))
+        && !enabled.stream().allMatch(SimulatorSubject::isStayBusy);
+  }
+
+  private static boolean staysBusyOnSharedBudget(EnabledStep step) {
+    return isStayBusy(step) && step.budget() != null && step.budget().hasOtherUses;
+  }
+
+  @Override
+  WalkDelays delays() {
+    return simulator.delays;
   }
 
   /// Gives an unlisted step the index after the listed ones, and returns that index.
@@ -340,9 +385,13 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   /// Lets as many nodes stay busy from the start as the budgets allow. That permits every order,
   /// but takes more steps, so half of the long walks and an eighth of the short ones do without it.
+  /// A budget that other steps need too is left to them in three of four walks.
   @Override
   public List<String> opening(RandomGenerator random, boolean isShort) {
     var names = new ArrayList<String>();
+    sparesSharedBudgets =
+        enabled.stream().anyMatch(SimulatorSubject::staysBusyOnSharedBudget)
+            && random.nextInt(4) > 0;
     for (int step = 0; step < steps(); step++) {
       if (isStayBusy(enabled.get(step))) {
         names.add(choice(step).name());

@@ -33,6 +33,17 @@ public interface Subject {
     return false;
   }
 
+  /// Whether the current walk must not choose a step, although a replay may take it.
+  default boolean isAvoided(int step) {
+    return false;
+  }
+
+  /// Whether the last step could not be completed, so that the walk has ended without a result.
+  /// Later walks avoid the cause.
+  default boolean isAbandoned() {
+    return false;
+  }
+
   /// Takes the enabled step with the given index.
   void take(int step);
 

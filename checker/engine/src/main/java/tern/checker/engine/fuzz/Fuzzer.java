@@ -146,7 +146,9 @@ final class Fuzzer {
     isSampling = true;
     isStopped = false;
     recorded = subject.violated(); // of the last sample, or of a replay since then
-    walk();
+    do {
+      walk();
+    } while (subject.isAbandoned());
     novel.clear();
     return prefix;
   }
@@ -244,7 +246,11 @@ final class Fuzzer {
   }
 
   private void takeIfPossible(int step) {
-    if (step != Subject.NO_STEP && events < quota && !isAtMaxLength() && !isStopped) {
+    if (step != Subject.NO_STEP
+        && !subject.isAvoided(step)
+        && events < quota
+        && !isAtMaxLength()
+        && !isStopped) {
       take(step);
     }
   }
@@ -368,7 +374,7 @@ final class Fuzzer {
         tryNextStep();
       }
       int step = i == omitted ? Subject.NO_STEP : subject.find(schedule.get(i));
-      if (step != Subject.NO_STEP && canContinue()) {
+      if (step != Subject.NO_STEP && !subject.isAvoided(step) && canContinue()) {
         take(step);
       }
     }
@@ -383,8 +389,10 @@ final class Fuzzer {
     var before = strategy == Strategy.GUIDED || isSampling ? subject.save() : null;
     barred.clear();
     boolean avoidsStutters = prefix.length > 0 && strategy != Strategy.UNIFORM;
-    for (int step = 0; step < subject.steps() && avoidsStutters; step++) {
-      barred.set(step, subject.stutters(step));
+    for (int step = 0; step < subject.steps(); step++) {
+      if (subject.isAvoided(step) || (avoidsStutters && subject.stutters(step))) {
+        barred.set(step);
+      }
     }
     while (events < quota) {
       int step = scheduler.pick(subject, barred);

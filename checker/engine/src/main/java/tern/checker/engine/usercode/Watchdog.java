@@ -1,5 +1,6 @@
 package tern.checker.engine.usercode;
 
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// Enforces a time limit on work that calls a user's code, which may loop or block. The work runs
 /// on daemon threads, and reports each such call with [#at]. If the limit has passed, and no thread
 /// has reported a call for five seconds, the watchdog abandons the work. The system property
-/// `tern.patience` replaces the five seconds, in milliseconds.
+/// `tern.patience` replaces the five seconds, in milliseconds. Without that property, a call may
+/// take any time under a debugger, where it may stand at a breakpoint.
 ///
 /// The reports are static methods that find their watchdog through the current thread, so that no
 /// watchdog has to be passed down to each call. On a thread that is not watched they do nothing.
@@ -24,6 +26,9 @@ public final class Watchdog {
   /// The factor by which the patience exceeds the slowest call that has returned.
   private static final int SLOW_CALL_FACTOR = 3;
 
+  private static final String PATIENCE = "tern.patience";
+  private static final long DEFAULT_PATIENCE_MILLIS = 5_000;
+
   /// The task of the current thread, if it is watched.
   private static final ThreadLocal<@Nullable Task> CURRENT = new ThreadLocal<>();
 
@@ -32,7 +37,7 @@ public final class Watchdog {
 
   /// The milliseconds that a call may take. A slow call that returns makes the watchdog wait
   /// longer.
-  private long patienceMillis = Long.getLong("tern.patience", 5_000);
+  private long patienceMillis = patienceMillis();
 
   /// The time after the limit during which work may still be finished; see [#isOverdue].
   private final Duration grace = Duration.ofMillis(patienceMillis / 5);
@@ -80,6 +85,18 @@ public final class Watchdog {
   /// Starts the clock.
   public Watchdog(Duration limit) {
     this.limit = limit;
+  }
+
+  /// Returns the milliseconds after which a call of a user's code counts as hanging.
+  public static long patienceMillis() {
+    return Long.getLong(PATIENCE, DEFAULT_PATIENCE_MILLIS);
+  }
+
+  /// Whether a call that seems to hang may stand at a breakpoint, and the user has set no patience.
+  private static boolean mayBeDebugged() {
+    return Long.getLong(PATIENCE) == null
+        && ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .anyMatch(it -> it.startsWith("-agentlib:jdwp") || it.startsWith("-Xrunjdwp"));
   }
 
   /// Runs an optional job, and abandons it if a call takes half as long as is usually allowed.
@@ -204,7 +221,7 @@ public final class Watchdog {
           patienceMillis = Math.max(patienceMillis, SLOW_CALL_FACTOR * stalledMillis);
           stalledMillis = 0;
         }
-        if (stalledMillis > patienceMillis && pastLimit.isPositive()) {
+        if (stalledMillis > patienceMillis && pastLimit.isPositive() && !mayBeDebugged()) {
           abandon(tasks, threads);
         }
       }

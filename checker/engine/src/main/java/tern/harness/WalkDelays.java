@@ -1,0 +1,128 @@
+package tern.harness;
+
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.InvalidProtocolException;
+
+/// Tracks how one walk of a simulation has delayed tasks, and abandons the walk if the code cannot
+/// go on without them. Later walks then do without such delays.
+///
+/// Not even an interrupt ends a `join`, so another thread runs the delayed tasks until the blocked
+/// step returns. The two threads may overlap, which is why the walk's result is discarded.
+final class WalkDelays {
+  /// The time that a task may still take once the blocked step has returned.
+  private static final Duration GRACE = Duration.ofSeconds(1);
+
+  /// The delays that a step may cause. Each level includes those before it.
+  enum Level {
+    NONE,
+    /// The step `Busy`, while a node's tasks and timers keep their order.
+    IN_ORDER,
+    /// Also the step `StayBusy`, and a task or timer that overtakes another of its node.
+    ALL;
+
+    boolean exceeds(Level other) {
+      return compareTo(other) > 0;
+    }
+  }
+
+  private final SimulationWarnings warnings;
+
+  /// Runs the next delayed task, or returns false if there is none.
+  private final BooleanSupplier runDelayedTask;
+
+  private volatile Level used = Level.NONE;
+  private volatile boolean isAbandoned;
+  private boolean delaysFactory;
+
+  /// The thread that runs the delayed tasks while a step is blocked.
+  private volatile @Nullable Thread substitute;
+
+  WalkDelays(SimulationWarnings warnings, BooleanSupplier runDelayedTask) {
+    this.warnings = warnings;
+    this.runDelayedTask = runDelayedTask;
+  }
+
+  /// Returns an instance for code that has no executors.
+  static WalkDelays none(SimulationWarnings warnings) {
+    return new WalkDelays(warnings, () -> false);
+  }
+
+  void note(Level level) {
+    if (level.exceeds(used)) {
+      used = level;
+    }
+  }
+
+  void noteDelayOfFactory() {
+    used = Level.ALL;
+    delaysFactory = true;
+  }
+
+  boolean hasDelayed() {
+    return used != Level.NONE;
+  }
+
+  boolean isAbandoned() {
+    return isAbandoned;
+  }
+
+  /// Abandons the walk if `thrown` is a refusal that a task of the factory might have prevented,
+  /// such as by calling `listen`. A real mistake is refused again in a later walk.
+  void abandonIfRefusal(Throwable thrown) {
+    if (delaysFactory && thrown instanceof InvalidProtocolException) {
+      abandon("a step was refused (" + thrown.getMessage() + ")");
+    }
+  }
+
+  private void abandon(String reason) {
+    isAbandoned = true;
+    warnings.limitDelays(used == Level.ALL ? Level.IN_ORDER : Level.NONE, reason);
+  }
+
+  /// Abandons the walk, and starts a thread that runs the delayed tasks. That thread replaces an
+  /// earlier one only if its task is blocked in turn.
+  void release(String place) {
+    var earlier = substitute;
+    if (earlier != null && earlier.getState() != Thread.State.WAITING) {
+      return;
+    }
+    abandon("a step waited in " + place);
+    var thread = Thread.ofPlatform().daemon().name("tern-tasks").unstarted(this::runDelayedTasks);
+    substitute = thread;
+    thread.start();
+  }
+
+  private void runDelayedTasks() {
+    boolean hasMore = true;
+    while (hasMore && Thread.currentThread().equals(substitute)) {
+      try {
+        hasMore = runDelayedTask.getAsBoolean();
+      } catch (Throwable ignored) {
+        // An abandoned walk has no violations.
+      }
+    }
+  }
+
+  /// Throws if the simulator, which is not thread-safe, has been handed to another thread.
+  void requireAccess() {
+    var owner = substitute;
+    if (owner != null && !owner.equals(Thread.currentThread())) {
+      throw new AssertionError("the walk has been abandoned");
+    }
+  }
+
+  /// Stops running the delayed tasks, since the step has returned.
+  void endStep() {
+    var thread = substitute;
+    if (thread != null) {
+      substitute = null;
+      try {
+        var unused = thread.join(GRACE);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+}

@@ -1,0 +1,241 @@
+package tern.harness;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Tests correct code that waits for a task which the simulator delays.
+@SuppressWarnings("FutureReturnValueIgnored") // some tasks are observed by their effects
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+final class SimulatedWaitsTest {
+  private static final String IN_ORDER = "later walks left out StayBusy";
+
+  private static final class Server {
+    final Simulator sim;
+    final SimulatedNode node;
+    final ScheduledExecutorService pool;
+    final List<Object> answers = new ArrayList<>();
+    CompletableFuture<Boolean> loading = CompletableFuture.completedFuture(true);
+
+    Server(Simulator sim) {
+      this.sim = sim;
+      node = sim.node("a");
+      pool = node.newExecutor(sim.budget("delays", 2));
+    }
+
+    void load() {
+      loading = CompletableFuture.supplyAsync(() -> true, pool);
+    }
+
+    void onRequest(Callable<?> handler) {
+      node.step("Request", () -> answer(handler)).costs(sim.budget("requests", 3));
+    }
+
+    void answer(Callable<?> handler) {
+      try {
+        answers.add(handler.call());
+      } catch (RuntimeException e) {
+        throw e;
+      } catch (Exception e) {
+        answers.add(false);
+      }
+    }
+  }
+
+  private static Fuzz<Server, SimulatedStep> server(Consumer<Server> start) {
+    return Fuzz.simulate(
+            sim -> {
+              var server = new Server(sim);
+              start.accept(server);
+              return server;
+            })
+        .always("Right", it -> !it.answers.contains(false))
+        .sometimes("Answered", it -> !it.answers.isEmpty())
+        .seed(1)
+        .events(2_000);
+  }
+
+  /// Requires a pass, and returns its warnings.
+  private static List<String> warnings(Consumer<Server> start) {
+    var result = server(start).run();
+    assertTrue(result.holds() && result.unreached().isEmpty(), result::toString);
+    return result.warnings();
+  }
+
+  private static void assertWarns(String part, Consumer<Server> start) {
+    var warnings = warnings(start);
+    assertTrue(warnings.toString().contains(part), warnings::toString);
+  }
+
+  private static void joins(Server server) {
+    server.load();
+    server.onRequest(() -> server.loading.join());
+  }
+
+  @Test
+  void getRunsTheDelayedTasksUpToItsOwn() {
+    Consumer<Server> start =
+        it -> {
+          it.pool.execute(() -> it.answers.add("before"));
+          it.onRequest(it.pool.submit(() -> "own")::get);
+          it.pool.execute(() -> it.answers.add("after"));
+        };
+    assertEquals(List.of(), warnings(start));
+    assertEquals(
+        List.of("before", "own"),
+        server(start).replay("StayBusy at a", "Request at a").states().getLast().answers);
+  }
+
+  @Test
+  void getRunsATimerThatAnotherExecutorHasOvertaken() {
+    assertEquals(
+        List.of(),
+        warnings(it -> {
+          var first = it.pool.schedule(() -> true, 1, SECONDS);
+          it.node
+              .newExecutor(it.sim.budget("unused", 0))
+              .schedule(() -> it.answer(first::get), 2, SECONDS);
+        }));
+  }
+
+  @Test
+  void awaitTerminationRunsTheDelayedTasks() {
+    assertEquals(
+        List.of(),
+        warnings(it -> {
+          it.load();
+          it.pool.shutdown();
+          it.onRequest(() -> it.pool.awaitTermination(1, SECONDS));
+        }));
+  }
+
+  @Test
+  void aTaskThatThrowsDuringAWaitIsAViolation() {
+    var fuzz =
+        server(it -> {
+          it.pool.execute(() -> assertTrue(it.answers.isEmpty()));
+          var last = it.pool.submit(() -> true);
+          it.onRequest(() -> it.answers.add("early") && last.get());
+        });
+    assertEquals(
+        List.of("throws AssertionFailedError"),
+        fuzz.replay("StayBusy at a", "Request at a").violated());
+  }
+
+  @Test
+  void aRequestThatDoesNotWaitStillOvertakesTheFactorysTask() {
+    assertFalse(server(it -> it.onRequest(it.pool.submit(() -> 1)::isDone)).run().holds());
+  }
+
+  @Test
+  void aJoinOfTheFactorysTaskPassesWithAWarning() {
+    assertWarns(IN_ORDER, SimulatedWaitsTest::joins);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aLatchAndAFutureWithATimeoutPassToo() {
+    assertWarns(
+        IN_ORDER,
+        it -> {
+          var ready = new CountDownLatch(1);
+          it.pool.execute(ready::countDown);
+          it.onRequest(() -> ready.await(60, SECONDS));
+        });
+    assertWarns(
+        IN_ORDER,
+        it -> {
+          it.load();
+          it.onRequest(() -> it.loading.get(60, SECONDS));
+        });
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aJoinOfALaterTaskEndsAllDelays() {
+    assertWarns(
+        "later walks delayed no task",
+        it -> {
+          joins(it);
+          it.node.step("Load", it::load);
+        });
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aJoinReturnsEvenIfACrashHasDiscardedItsTask() {
+    var fuzz =
+        server(it -> {
+          joins(it);
+          it.node.crashes(it.sim.budget("crashes", 1), () -> {}, () -> {});
+        });
+    assertTrue(fuzz.replay("StayBusy at a", "Crash(a)", "Restart(a)", "Request at a").holds());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aRaceUnderBusyIsFoundAlthoughAnotherStepJoins() {
+    var fuzz =
+        server(it -> {
+          var start = CompletableFuture.supplyAsync(() -> true, it.pool);
+          it.node.step("Load", it::load);
+          it.onRequest(() -> start.join() && it.loading.isDone());
+        });
+    var result = fuzz.run();
+    assertFalse(result.holds() || result.toString().contains("deterministic"), result::toString);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aSamplerReturnsNoAbandonedWalk() {
+    var sampler = server(SimulatedWaitsTest::joins).sampler();
+    for (int seed = 0; seed < 50; seed++) {
+      assertEquals(3, sampler.draw(seed, 100).states().getLast().answers.size());
+    }
+  }
+
+  @Test
+  void aTaskOfTheFactoryMayCallListen() {
+    assertWarns(
+        IN_ORDER,
+        it -> {
+          SimulatedNetwork<String> network = it.sim.orderedNetwork();
+          it.pool.execute(() -> network.listen(it.node, (from, text) -> it.answers.add(text)));
+          network.send(it.node, it.node, "Hello");
+        });
+  }
+
+  @Test
+  void mostWalksLeaveASharedBudgetToOtherStepsThanStayBusy() {
+    var sampler =
+        Fuzz.simulate(
+                sim -> {
+                  var faults = sim.budget("faults", 2);
+                  for (var name : List.of("a", "b", "c")) {
+                    var node = sim.node(name);
+                    var unused = node.newExecutor(faults);
+                    node.crashes(faults, () -> {}, () -> {});
+                  }
+                  return sim;
+                })
+            .sampler();
+    long busy =
+        IntStream.range(0, 400)
+            .filter(it -> sampler.draw(it, 100).steps().toString().contains("StayBusy"))
+            .count();
+    assertTrue(busy > 40 && busy < 160, busy + " of 400");
+  }
+}
