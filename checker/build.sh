@@ -36,6 +36,7 @@ build() {
 }
 
 rebuild() {
+  local sum
   is_stale || return 0 # another process may have built it meanwhile
   if [[ $target == tern ]] && is_whole && ! has_foreign_classes && recompile; then
     stamp_tern
@@ -43,12 +44,18 @@ rebuild() {
   fi
   command -v mvn >/dev/null || fail "Maven is missing: install it (apt install maven, brew install maven) to build $title"
   printf 'building %s (%s) ...\n' "$title" "${note:-$(reason)}" >&2
-  if [[ $target == tern ]]; then discard_tern; else rm -rf "${outputs[@]}"; fi
+  if [[ $target == tern ]]; then
+    discard_tern
+  else
+    rm -rf "${outputs[@]}"
+    sum=$(sum_of_inputs)
+  fi
   run maven_with_time || fail "$subject failed, see $log: $(complaint)"
   case $target in
     tern) stamp_tern ;;
     spark) touch "$stamp" ;;
   esac
+  [[ $target == tern ]] || echo "$sum" >"$home/checker/target/$target.sources"
 }
 
 # Notes the time and the sources with which a build begins, so that a source that changes meanwhile counts as newer.
@@ -96,9 +103,28 @@ compile_alone() {
     -cp checker/tools/target/classes tern.checker.tools.Recompile "$stamp" "$1" "${parts[@]#"$home"/}" >"$log" 2>&1
 }
 
-# Whether a source is newer than the last build, or that build is not whole.
+# Whether a source has changed since the last build, or that build is not whole. A file that `cp -p` has replaced keeps
+# an old time, so the checksums decide. They are unknown for a build by Maven alone, but then the inode's time tells.
 is_stale() {
-  [[ -n $(find "$home/pom.xml" "${parts[@]/%//src/main}" "${inputs[@]}" -newer "$stamp" -print -quit 2>&1) ]] || ! is_whole
+  local sums=$home/checker/target/$target.sources
+  if has_input -newer || ! is_whole; then
+    return 0
+  elif [[ $target == tern ]]; then
+    [[ $(find_sources -exec cksum {} + | sort) != "$(sort "$stamp.sources" 2>&1)" ]] || { has_input -cnewer && has_foreign_classes; }
+  elif [[ $sums -ot $stamp ]]; then
+    has_input -cnewer
+  else
+    [[ $(sum_of_inputs) != "$(<"$sums")" ]]
+  fi
+}
+
+# Whether the test $1 of `find` holds between an input and the stamp.
+has_input() {
+  [[ -n $(find "$home/pom.xml" "${parts[@]/%//src/main}" "${inputs[@]}" "$1" "$stamp" -print -quit 2>&1) ]]
+}
+
+sum_of_inputs() {
+  { find_sources -exec cksum {} + && (cd "$home" && find "${inputs[@]#"$home"/}" -exec cksum {} +); } | sort | cksum
 }
 
 # Whether all that the last build made is there still.
@@ -132,11 +158,11 @@ discard_tern() {
   if is_whole && ! has_foreign_classes; then
     changed_sources | while IFS= read -r file; do
       [[ $file != */src/main/* ]] || rm -rf "$home/${file%%/src/main/*}/target/classes"
+      [[ $file != *pom.xml ]] || rm -rf "$home/checker/target/lib"
     done
   else
     rm -rf "${parts[@]/%//target/classes}" "$home/checker/target/lib"
   fi
-  [[ $home/pom.xml -ot $stamp && $home/checker/cli/pom.xml -ot $stamp ]] || rm -rf "$home/checker/target/lib"
   rm -rf "$stamp" "$home/checker/target/processors"
 }
 

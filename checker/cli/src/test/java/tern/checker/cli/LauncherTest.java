@@ -157,6 +157,36 @@ final class LauncherTest {
     }
   }
 
+  /// Changes a file but not its time, as `cp -p` may do.
+  private static void replaceKeepingTime(Path file) throws IOException {
+    var time = Files.getLastModifiedTime(file);
+    Files.setLastModifiedTime(Files.writeString(file, Files.readString(file) + "edited"), time);
+  }
+
+  @Test
+  void aReplacedSourceWithAnOldTimeTriggersABuild() throws Exception {
+    var source = Files.createFile(home().resolve("kernel/src/main/A.java"));
+    run();
+    replaceKeepingTime(source);
+    assertEquals("building Tern (sources changed) ...\n", run().err());
+    assertEquals("", run().err());
+  }
+
+  @Test
+  void aSourceThatIsRestoredAfterMavenHasCompiledAnEditTriggersABuild() throws Exception {
+    var source = Files.createFile(home().resolve("kernel/src/main/A.java"));
+    var compiled = home().resolve("kernel/target/classes/A.class");
+    script(
+        "bin/mvn",
+        "mkdir -p '%s' '%s/checker/target/lib'; touch '%s'"
+            .formatted(compiled.getParent(), home(), compiled));
+    run();
+    Files.setLastModifiedTime(compiled, FileTime.from(Instant.now().plusSeconds(1)));
+    assertEquals("", run().err());
+    Files.setLastModifiedTime(Files.writeString(source, ""), FileTime.from(Instant.EPOCH));
+    assertEquals("building Tern (sources changed) ...\n", run().err());
+  }
+
   @Test
   void theJarForSparkIsBuiltOnlyForExploreAndFuzzOnSpark() throws Exception {
     for (var name : List.of("spec/a.tla", "checker/spark/pom.xml", "checker/spark/src/main/A")) {
@@ -192,6 +222,8 @@ final class LauncherTest {
     var built = new Outcome(0, "", "building the page (first use; a few minutes) ...\n");
     assertEquals(built, outcome(start("--build-page")));
     assertEquals(new Outcome(0, "", ""), outcome(start("--build-page")));
+    replaceKeepingTime(home().resolve("spec/findings.json"));
+    assertEquals(built, outcome(start("--build-page")));
     Files.setLastModifiedTime(
         home().resolve("checker/page/src/main/a.js"), FileTime.from(Instant.now().plusSeconds(1)));
     assertEquals("", run().err(), "no other command waits for it");
