@@ -11,14 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.conform.SameGraph;
 import tern.checker.scenario.Scenario;
 import tern.harness.Check;
@@ -29,8 +28,10 @@ import tern.runtime.Storage;
 /// Checks that the stable API is exactly the pinned one, and has every signature of each release.
 ///
 /// After an intended addition, run this test with `-Drewrite=true` and review the diff of
-/// `api/current`. The files of the releases never change. They allow new types, members, enum
-/// constants and cases of a sealed type, but no new component of a released record.
+/// `api/current`. That also adds the new lines to `api/released.txt`, which has every signature
+/// since 1.0 and never loses one. It allows new types, members, enum constants and cases of a
+/// sealed type, but no new component of a record, and no new abstract method in a type that users
+/// may extend.
 final class ApiTest {
   private static final Path PINS = Path.of("src/test/resources/api");
 
@@ -51,11 +52,33 @@ final class ApiTest {
   /// Returns each signature in a file of pins, preceded by the name of its type.
   private static Set<String> qualified(String pins) {
     var lines = new TreeSet<String>();
-    for (var type : pins.split("\n(?! )", -1)) {
-      var name = type.lines().findFirst().orElse("");
-      type.lines().skip(1).forEach(line -> lines.add(name + ": " + line.strip()));
-    }
+    byType(pins).forEach((name, own) -> own.forEach(line -> lines.add(name + ": " + line)));
     return lines;
+  }
+
+  private static Map<String, Set<String>> byType(String pins) {
+    var types = new TreeMap<String, Set<String>>();
+    for (var type : pins.split("\n(?! )", -1)) {
+      var lines = type.lines().map(String::strip).toList();
+      if (!lines.isEmpty()) {
+        types.put(lines.getFirst(), new TreeSet<>(lines.subList(1, lines.size())));
+      }
+    }
+    return types;
+  }
+
+  /// Adds signatures to pins. An extensible type keeps the required methods of its first release.
+  private static String merge(String pins, String signatures) {
+    var types = byType(pins);
+    byType(signatures)
+        .forEach((name, lines) -> {
+          var pinned = types.computeIfAbsent(name, _ -> new TreeSet<>());
+          lines.removeIf(it -> it.startsWith(Signatures.REQUIRED) && pinned.contains("extensible"));
+          pinned.addAll(lines);
+        });
+    return types.entrySet().stream()
+        .map(it -> it.getKey() + "\n  " + String.join("\n  ", it.getValue()) + "\n")
+        .collect(joining());
   }
 
   @TestFactory
@@ -98,18 +121,36 @@ final class ApiTest {
     assertEquals("", changes.collect(joining()), "the stable API differs from " + file);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"ae8c1ad", "cd61b71b", "3c3f7c36", "8bbea781"})
-  void theStableApiIsCompatibleWith(String release) throws IOException {
-    var pinned = Files.readString(PINS.resolve(release + ".txt"));
-    var breaks = new ArrayList<String>();
-    for (var type : pinned.split("\n(?! )", -1)) {
-      var lines = type.lines().map(String::strip).toList();
-      if (!lines.isEmpty()) {
-        breaks.addAll(breaks(lines.getFirst(), new TreeSet<>(lines.subList(1, lines.size()))));
-      }
+  @Test
+  void theStableApiIsCompatibleWithEveryRelease() throws IOException, URISyntaxException {
+    var file = PINS.resolve("released.txt");
+    var pins = Files.readString(file);
+    assertEquals("", breaks(pins));
+    for (var member : ARTIFACTS.values()) {
+      pins = merge(pins, signatures(member));
     }
-    assertEquals("", String.join("\n", breaks));
+    if (Boolean.getBoolean("rewrite")) {
+      Files.writeString(file, pins);
+    }
+    assertSameLines(file, qualified(Files.readString(file)), qualified(pins));
+  }
+
+  @Test
+  void aRewriteHidesNeitherARemovalNorANewAbstractMethod() {
+    var released = "java.lang.Runnable\n  extensible\n  void stop()\ntern.Gone\n  class\n";
+    assertEquals(
+        """
+        java.lang.Runnable has lost: void stop()
+        java.lang.Runnable newly requires run()
+        tern.Gone is missing\
+        """,
+        breaks(merge(released, Signatures.stable(Runnable.class))));
+  }
+
+  private static String breaks(String pins) {
+    return byType(pins).entrySet().stream()
+        .flatMap(it -> breaks(it.getKey(), it.getValue()).stream())
+        .collect(joining("\n"));
   }
 
   private static List<String> breaks(String name, Set<String> pinned) {
