@@ -66,9 +66,14 @@ record ChoiceParameters(
         || !(command.arguments().getLast() instanceof Str)) {
       return List.of();
     }
+    var last = signature.parameters().getLast();
+    var alternative =
+        last.equals("result")
+            ? "give it the type of that choice"
+            : "call %s \"result\" in the spec if it is one".formatted(last);
     return List.of(
-        "%s receives %s, although its parameter is named after a choice: rename it, or call %2$s \"result\" in the spec if it is one."
-            .formatted(command.method().getName(), signature.parameters().getLast()));
+        "%s receives %s, although its parameter is named after a choice: rename it, or %s."
+            .formatted(command.method().getName(), last, alternative));
   }
 
   /// Whether a method has the name of a choice at the position of the action's last parameter.

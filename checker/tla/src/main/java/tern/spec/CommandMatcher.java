@@ -13,6 +13,7 @@ import tern.checker.engine.Text;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.NamedStep;
 import tern.checker.value.Value;
+import tern.checker.value.ValueJson;
 import tern.spec.DriverClass.Command;
 import tern.tla.UserError;
 import tern.tla.support.Suggestions;
@@ -114,8 +115,13 @@ final class CommandMatcher {
       return bind(best); // throws, and says why the method does not fit
     }
     var command = choices.command(type);
-    var unused = methods.arguments(command.method(), command.arguments()); // throws on a misfit
-    return command;
+    try {
+      var unused = methods.arguments(command.method(), command.arguments());
+      return command;
+    } catch (UserError misfit) {
+      // A parameter may have the name of a choice by chance, and be meant for the last argument.
+      return Optional.ofNullable(bindIfTypesFit(best)).orElseThrow(() -> misfit);
+    }
   }
 
   private List<String> choiceNames(ActionCall call) {
@@ -164,7 +170,7 @@ final class CommandMatcher {
     if (command == null) {
       var method = method(call);
       command = source == Spec.Source.QUINT_TRACE ? byName(method, call) : byPosition(method, call);
-      var unused = methods.arguments(method, command.call().parameters()); // throws on a misfit
+      var unused = methods.arguments(method, command.arguments()); // throws on a misfit
       if (cache.size() >= MAX_CACHED_CALLS) {
         cache.clear();
       }
@@ -206,21 +212,30 @@ final class CommandMatcher {
     return new Command(type, method, call, null);
   }
 
-  /// Passes the values that Quint has picked to the parameters of the same names.
+  /// Passes the values that Quint has picked to the parameters of the same names. A name that the
+  /// trace declares, but this step does not pick, is null.
   private Command byName(Method method, ActionCall call) {
     var picks = call.parameters().getFirst();
     var names = Fields.names(picks);
-    var inputs = new ArrayList<Value>();
+    var inputs = new ArrayList<@Nullable Value>();
     for (var parameter : method.getParameters()) {
       boolean only = names.size() == 1 && method.getParameterCount() == 1;
       var name = only ? names.iterator().next() : parameter.getName();
-      inputs.add(
-          Fields.get(picks, name)
-              .orElseThrow(() ->
-                  methods.misfit(
-                      "has %s with the parameter %s, but the step picks %s: use these names, and compile with -parameters"
-                          .formatted(method.getName(), name, names))));
+      var picked = Fields.get(picks, name);
+      if (picked.isEmpty() && !graph.declaredPicks.contains(name)) {
+        throw methods.misfit(
+            "has %s with the parameter %s, but the step picks %s: use these names, and compile with -parameters"
+                .formatted(method.getName(), name, names));
+      }
+      inputs.add(picked.orElse(null));
     }
-    return new Command(type, method, new ActionCall(call.name(), inputs), null);
+    var shown = inputs.stream().map(it -> Objects.requireNonNullElse(it, ValueJson.NULL)).toList();
+    return new Command(
+        type,
+        method,
+        new ActionCall(call.name(), shown),
+        inputs,
+        /* result= */ null,
+        /* takesChoices= */ false);
   }
 }

@@ -356,4 +356,32 @@ final class ChoicesTest {
       assertTrue(error.toString().contains("no value for a, so it must allow"), error::toString);
     }
   }
+
+  @Test
+  @Tag("exhaustive")
+  @SuppressWarnings("unused") // the methods are found by reflection
+  void aParameterWithTheNameButNotTheTypeOfAChoiceTakesTheArgument(@TempDir Path own)
+      throws IOException {
+    class Job {
+      private String last = "none";
+
+      void finish(String r) {
+        last = r;
+      }
+
+      Map<String, ?> observe() {
+        return Map.of("last", last);
+      }
+    }
+    var spec =
+        SmallSpecs.of(
+            own,
+            """
+            VARIABLE last
+            Init == last = "none"
+            Finish(result) == \\E r \\in 1..2 : last' = result
+            Next == \\E x \\in {"won", "lost"} : Finish(x)
+            """);
+    assertEquals(6, spec.cover(Job::new, 1).requireComplete().edges());
+  }
 }

@@ -2,12 +2,15 @@ package tern.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -150,5 +153,34 @@ final class StoredBehavioursTest {
     quint("{'tag': 'Shut', 'value': {'#tup': []}}", "{'tag': 'Open', 'value': {'#tup': []}}")
         .replayOn(door);
     assertEquals(Mode.Open, door.v);
+  }
+
+  @Test
+  @SuppressWarnings("unused") // the methods are found by reflection
+  void aPickThatAStepOfQuintLacksIsNullUnlessTheTraceNeverDeclaresIt() throws IOException {
+    class Tank {
+      final List<String> fills = new ArrayList<>();
+
+      void fill(Integer litres) {
+        fills.add(String.valueOf(litres));
+      }
+
+      Map<String, ?> observe() {
+        return Map.of("n", fills.size());
+      }
+    }
+    var trace =
+        """
+        {'vars': ['n'], 'states': [
+          {'n': 0, 'mbt::actionTaken': 'init', 'mbt::nondetPicks': {}},
+          {'n': 1, 'mbt::actionTaken': 'fill', 'mbt::nondetPicks': {'litres': {'tag': 'None', 'value': {'#tup': []}}}},
+          {'n': 2, 'mbt::actionTaken': 'fill', 'mbt::nondetPicks': {'litres': {'tag': 'Some', 'value': 3}}}]}
+        """;
+    var tank = new Tank();
+    Behaviour.read(write(trace)).replayOn(tank);
+    assertEquals(List.of("null", "3"), tank.fills);
+    var misspelt = Behaviour.read(write(trace.replace("litres", "liters")));
+    var error = assertThrows(UserError.class, () -> misspelt.replayOn(new Tank()));
+    assertTrue(error.toString().contains("has fill with the parameter litres"), error::toString);
   }
 }

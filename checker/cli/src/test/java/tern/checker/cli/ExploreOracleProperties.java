@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -116,8 +115,9 @@ class ExploreOracleProperties {
     return MachineSpec.set(machine.states().stream().filter(it -> it != missing).toList());
   }
 
-  /// Runs TLC as a user would, without any of Tern's code, and returns its exit code.
-  private static int tlc(Path module, String... options) throws IOException, InterruptedException {
+  /// Runs TLC as a user would, without any of Tern's code, and returns its exit code. Its output
+  /// goes to `tlc.log` beside the module.
+  static int tlc(Path module, String... options) throws IOException, InterruptedException {
     var scratch = Files.createTempDirectory(module.getParent(), "tlc");
     var command =
         new ArrayList<>(
@@ -134,11 +134,11 @@ class ExploreOracleProperties {
                 "-metadir",
                 scratch.toString()));
     command.addAll(List.of(options));
-    command.add("Root");
+    command.add(String.valueOf(module.getFileName()));
     return new ProcessBuilder(command)
         .directory(module.resolveSibling(".").toFile())
         .redirectErrorStream(true)
-        .redirectOutput(Redirect.DISCARD)
+        .redirectOutput(module.resolveSibling("tlc.log").toFile())
         .start()
         .waitFor();
   }

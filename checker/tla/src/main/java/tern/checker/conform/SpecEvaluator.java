@@ -59,7 +59,7 @@ public final class SpecEvaluator implements AutoCloseable {
     var file = config == null ? Constants.beside(module) : config;
     if (config == null && !Files.exists(file)) {
       throw new UserError(
-          "%s has no configuration: write %s, with INIT Init NEXT Next and the constants"
+          "%s has no configuration: write %s, with SPECIFICATION Spec and the constants, or name another file with --config"
               .formatted(module.getFileName(), file));
     }
     return new SpecEvaluator(module, Constants.read(file), library, tlc);

@@ -81,7 +81,7 @@ final class StepNamer {
     int direct = calls.size() + chain.direct();
     calls.addAll(chain.calls());
     int named = namingIndex(calls.subList(0, direct), main);
-    boolean stutters = chain.written() == null && isGroup(calls.get(named)) && to.equals(from);
+    boolean stutters = chain.written() == null && isGroup(calls, named) && to.equals(from);
     return new NamedStep(
         calls,
         named,
@@ -96,8 +96,12 @@ final class StepNamer {
   }
 
   /// Whether an operator only lists actions, so that no step is named after it.
-  private boolean isGroup(ActionCall call) {
-    var role = roles.getOrDefault(call.name(), OperatorRole.ACTION);
+  private boolean isGroup(List<ActionCall> calls, int index) {
+    var call = calls.get(index);
+    var before = index == 0 ? "" : calls.get(index - 1).name();
+    // The role of I!Next also applies to its spelling for Java, which follows it.
+    boolean isRespelt = !roles.containsKey(call.name()) && before.endsWith("!" + call.name());
+    var role = roles.getOrDefault(isRespelt ? before : call.name(), OperatorRole.ACTION);
     return role == OperatorRole.GROUP
         || (role == OperatorRole.GROUP_WITH_STEPS && !stepNames.contains(call.name()));
   }

@@ -3,6 +3,7 @@ package tern.tla.trace;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Fn;
@@ -25,7 +26,8 @@ final class ToolVariables {
       return step;
     }
     var call = action.text().isEmpty() ? null : new NamedCall(action.text(), parameters(picks));
-    return new RecordedStep(step.line(), call, Value.function(variables));
+    Set<String> declared = picks instanceof Fn record ? Fields.names(record) : Set.of();
+    return new RecordedStep(step.line(), call, Value.function(variables), declared);
   }
 
   /// Returns the values that a step has picked. Each field of `picks` is an option, which is `None`

@@ -18,6 +18,7 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
+import tern.checker.tlc.wire.Doubt;
 import tern.harness.Paper;
 import tern.harness.Property;
 import tern.harness.Result;
@@ -115,6 +116,12 @@ final class SpecCheck implements RunningCheck<Object, Object> {
       answers.forEach(SpecCheck::requireNoError);
     }
     binding.doubts().forEach(it -> warnings.add(it.text()));
+    for (var doubt : machine.spec().doubts().others()) {
+      if (doubt.kind() == Doubt.Kind.CONSTRAINED_LIVENESS
+          && answers.get(doubt.subject()) instanceof Answer.Violated) {
+        warnings.remove(doubt.text());
+      }
+    }
     if (deadlocks) {
       warnings.add(
           "TLC would fail with this deadlock; say CHECK_DEADLOCK TRUE or FALSE in the .cfg file");

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tern.checker.binding.userclass.Examples;
 import tern.checker.ceph.codec.CodecException;
@@ -54,6 +55,7 @@ public record ModelFile(
     List<Dependency> dependencies) {
   private static final String SUFFIX = ".cfg";
   private static final String REPAIRS = "Repairs";
+  private static final Pattern MENTIONS_SHAPE = Pattern.compile("\\bShape\\b");
 
   /// The line number of an error that concerns no particular line.
   private static final int WHOLE_FILE = 0;
@@ -80,6 +82,27 @@ public record ModelFile(
   private static ModelFile read(
       Path path, Path spec, BiFunction<ModelNames, ConfigFile, SpecProperties> resolver) {
     String text = ModelText.read(path);
+    try {
+      return parse(path, text, spec, resolver);
+    } catch (UserError e) {
+      throw MENTIONS_SHAPE.matcher(text).find()
+          ? e
+          : new UserError(e.getMessage() + adviceOnOwnSpec(path), e);
+    }
+  }
+
+  /// Returns the end of an error about a file without `Shape`, which may configure another spec.
+  private static String adviceOnOwnSpec(Path path) {
+    var module = path.toString().replaceFirst("(?i)\\.cfg$", "") + ".tla";
+    var arguments = Files.exists(Path.of(module)) ? module : "FILE.tla --config " + path;
+    return "; if this is not a model of Ceph, name your spec, as in tern explore " + arguments;
+  }
+
+  private static ModelFile parse(
+      Path path,
+      String text,
+      Path spec,
+      BiFunction<ModelNames, ConfigFile, SpecProperties> resolver) {
     String file = String.valueOf(path.getFileName());
     String name = isConfig(file) ? file.substring(0, file.length() - SUFFIX.length()) : file;
     IntFunction<String> place = line -> path + (line == WHOLE_FILE ? "" : ":" + line);
@@ -155,11 +178,12 @@ public record ModelFile(
     try {
       return ModelCodec.decode(ofSpec);
     } catch (CodecException e) {
-      throw new UserError(
+      var message =
           changed.constants().containsKey(e.rootOfPath())
               ? place(e.rootOfPath(), changed) + ": " + e.getMessage()
-              : missingConstant(e.rootOfPath()),
-          e);
+              : missingConstant(e.rootOfPath());
+      throw new UserError(
+          ofSpec.containsKey("Shape") ? message : message + adviceOnOwnSpec(path), e);
     }
   }
 

@@ -39,12 +39,12 @@ final class ConditionWatch {
   }
 
   /// Has TLC evaluate the invariant in a masked state.
-  Value evaluate(SpecService tlc, Value state) {
+  SpecService.Probed evaluate(SpecService tlc, Value state) {
     var answer = tlc.valueInPartial(invariant, state, isOpen ? modules : Set.of());
     if (isOpen && answer.value().equals(Bool.TRUE)) {
       add(answer.conditions());
     }
-    return answer.value();
+    return answer;
   }
 
   private synchronized void add(Map<Condition, Boolean> conditions) {

@@ -1,5 +1,6 @@
 package tern.checker.ceph.own;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -54,13 +55,16 @@ final class InvariantQuery {
     statesInWindow.increment();
   }
 
-  private void countEvaluation() {
+  private void countEvaluation(List<String> overrides) {
     if (evaluations.incrementAndGet() % window == 0
         && statesInWindow.sumThenReset() < (long) window * MIN_STATES_PER_EVALUATION
         && !hasWarned.getAndSet(true)) {
-      notes.accept(
-          "%s: %s reads so much of the state that TLC must evaluate it in many states, which is slow; if you can, split it or read fewer fields"
-              .formatted(named.place(), named.name()));
+      var reason =
+          overrides.isEmpty()
+              ? "reads so much of the state that TLC must evaluate it in many states, which is slow; if you can, split it or read fewer fields"
+              : "uses the Java override of %s, so TLC must evaluate it in every state, which is slow; if you can, do without that"
+                  .formatted(String.join(", ", overrides));
+      notes.accept("%s: %s %s".formatted(named.place(), named.name(), reason));
     }
   }
 
@@ -80,12 +84,12 @@ final class InvariantQuery {
   ///
   /// @throws UnevaluableException if TLC fails on the formula
   Value evaluate(Value state) {
-    countEvaluation();
     try {
       var service = tlc.get();
-      var value = conditions.evaluate(service, state);
+      var answer = conditions.evaluate(service, state);
+      countEvaluation(answer.overrides());
       service.doubts().others().forEach(it -> notes.accept("warning: " + it.text()));
-      return value;
+      return answer.value();
     } catch (TlcException e) {
       var fault = e.fault();
       if (fault.kind() == Fault.Kind.SYSTEM) {

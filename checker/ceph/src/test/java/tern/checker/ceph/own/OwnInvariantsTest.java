@@ -205,4 +205,26 @@ final class OwnInvariantsTest {
       assertEquals(1, slow.size());
     }
   }
+
+  @Test
+  void dropKeepsTheCacheButAnOverrideThatNeedsTheWholeStateIsNamed() throws IOException {
+    var formulas = new LinkedHashMap<String, String>();
+    formulas.put("Dropping", "\\A r \\in Ranks : Drop(mds[r].exports, {\"/a\"}) = Empty");
+    formulas.put("Copying", "TLCEval([r \\in Ranks |-> TLCEval(mds[r])])[0].exports = Empty");
+    formulas.put("Asserting", "Assert(mds[0].lastTid >= 0, \"negative\")");
+    try (var own = new OwnModel("handover", formulas, directory)) {
+      var limits = new OwnInvariant.Tuning(/* maxBytes= */ 10_000_000, /* window= */ 100);
+      var slow = new ArrayList<String>();
+      for (var named : own.file.properties().invariants()) {
+        var test = new OwnInvariant(named, Set.of(), own::tlc, slow::add, limits);
+        var graph =
+            own.explore(List.of(Question.ofState(named.name(), Question.Kind.INVARIANT, test)));
+        var whole = states(graph).stream().map(ClusterCodec.remembering()::encode).toList();
+        assertEquals(uncached(own.tlc(), named.name(), whole), truths(graph, 0));
+      }
+      assertEquals(1, slow.size(), slow::toString);
+      assertTrue(
+          slow.getFirst().contains("Asserting uses the Java override of Assert,"), slow::toString);
+    }
+  }
 }

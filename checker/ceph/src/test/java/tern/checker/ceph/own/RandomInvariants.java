@@ -122,7 +122,8 @@ final class RandomInvariants {
     int size = value instanceof Fn function ? function.size() : ((Tuple) value).size();
     return switch (random.nextInt(5)) {
       case 0 -> "Cardinality(DOMAIN %s) = %s".formatted(it, size);
-      case 1 -> "Len(ToString(%s)) %% 2 = 0".formatted(it);
+      case 1 ->
+          "Len(ToString(%s)) %% 2 = 0".formatted(random.nextBoolean() ? it : "TLCEval(" + it + ")");
       case 2 -> "%s \\in {%s}".formatted(it, value);
       case 3 -> "DOMAIN %s = DOMAIN (%s)".formatted(it, value);
       default -> "%s = (%s)".formatted(it, value);

@@ -125,7 +125,7 @@ public record Machine(
   }
 
   /// Returns the edges of the reachable states.
-  Set<Edge> reachable() {
+  public Set<Edge> reachable() {
     var found = new LinkedHashSet<>(edgesFrom(0));
     for (var _ : states()) {
       List.copyOf(found).forEach(it -> found.addAll(edgesFrom(outcome(it).to)));

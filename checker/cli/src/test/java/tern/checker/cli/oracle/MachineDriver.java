@@ -3,8 +3,8 @@ package tern.checker.cli.oracle;
 import tern.checker.cli.oracle.Machine.Action;
 
 /// A driver that behaves as a [Machine] does.
-class MachineDriver extends PartialDriver {
-  MachineDriver(Machine machine) {
+public class MachineDriver extends PartialDriver {
+  public MachineDriver(Machine machine) {
     super(machine);
   }
 

@@ -77,6 +77,20 @@ public final class MachineSpec implements AutoCloseable {
     return this;
   }
 
+  /// Whether the configuration replaces an action, which it cannot do inside an instance.
+  public boolean replacesActions() {
+    return !replacements.isEmpty();
+  }
+
+  /// Writes the spec in another form, with its configuration, and returns the new root module.
+  public Path inForm(SpecForm form, boolean usesSpecification) throws IOException {
+    Files.writeString(
+        directory.resolve("Middle.tla"), "---- MODULE Middle ----\n" + SpecForm.MIDDLE + "====\n");
+    Files.writeString(directory.resolve("Top.cfg"), form.config(usesSpecification));
+    return Files.writeString(
+        directory.resolve("Top.tla"), "---- MODULE Top ----\n" + form.text + "====\n");
+  }
+
   ActionStyle style(Action action) {
     return Objects.requireNonNull(styles.get(action));
   }

@@ -49,8 +49,19 @@ final class Console extends PrintStream {
     var warning = WARNING.matcher(String.valueOf(message));
     if (warning.matches() && !IGNORED.contains(Messages.takeLastCode())) {
       String text = warning.group(1).replaceAll("\\s+", " ");
-      WARNINGS.add(text.replace(" filename since ", " have changed since ")); // a slip in TLC
+      WARNINGS.add(reword(text));
     }
+  }
+
+  /// Corrects TLC's claim that an algorithm has changed: later translators compute other checksums.
+  private static String reword(String warning) {
+    return warning
+        .replaceFirst(
+            "(algorithm in module \\S+) has changed since its last translation",
+            "$1 does not match its checksum, so its translation is outdated, or comes from a newer translator")
+        .replaceFirst(
+            "filename since the last translation",
+            "do not match their checksums, so both were edited, or come from a newer translator");
   }
 
   /// Returns the warnings since the last call. TLC prints each only once.

@@ -43,6 +43,9 @@ final class Messages {
     if (code == EC.TLC_UNCHANGED_VARIABLE_CHANGED) {
       return; // TLC reports this in every state, and the Console keeps it once
     }
+    if (code == EC.TLC_EXCEPT_APPLIED_TO_UNKNOWN_FIELD && has(code)) {
+      return; // this may also recur in every state
+    }
     List<Object> present = new ArrayList<>();
     if (parameters != null) {
       for (Object each : parameters) {

@@ -28,7 +28,7 @@ final class OmittedValues {
       Set.of("Naturals", "Integers", "Sequences", "FiniteSets");
 
   /// The overrides of the module `TLC` that do so.
-  private static final Set<String> SAFE_IN_TLC = Set.of(":>", "@@", "ToString");
+  private static final Set<String> SAFE_IN_TLC = Set.of(":>", "@@", "ToString", "TLCEval");
 
   private final boolean needsAll;
 
@@ -42,8 +42,8 @@ final class OmittedValues {
     this.needsAll = needsAll;
   }
 
-  /// Whether an operator uses a Java override that may read an omitted value unnoticed.
-  static boolean needsAll(ITool tool, OpDefNode operator) {
+  /// Returns the Java overrides by which an operator may read an omitted value unnoticed.
+  static List<String> unsafeOverrides(ITool tool, OpDefNode operator) {
     var tree = new SpecTree(tool, List.of(operator.getBody()));
     return tree.nodes()
         .flatMap(node ->
@@ -52,7 +52,11 @@ final class OmittedValues {
               case OpArgNode argument -> Stream.of(argument.getOp());
               default -> Stream.empty();
             })
-        .anyMatch(it -> tree.isNative(it) && !(it instanceof OpDefNode used && isSafe(used)));
+        .filter(it -> tree.isNative(it) && !(it instanceof OpDefNode used && isSafe(used)))
+        .map(it -> it.getName().toString())
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   private static boolean isSafe(OpDefNode override) {
