@@ -76,6 +76,15 @@ final class ActorBudgets {
     return Optional.ofNullable(ofTimers.get(timer));
   }
 
+  /// Returns the actions of the faults that have a budget, even one of 0.
+  List<String> faultActions() {
+    var byBudget = new HashMap<>(Map.of(LOSSES, "Lose", DUPLICATES, "Duplicate"));
+    crashes.forEach(
+        it -> byBudget.put(it.budget(), it.status() == Status.RESTARTING ? "Restart" : "Crash"));
+    byBudget.keySet().retainAll(sizes.keySet());
+    return List.copyOf(byBudget.values());
+  }
+
   /// Whether a budget is declared, with at least one unit.
   boolean allowsAny(String name) {
     return size(name) > 0;

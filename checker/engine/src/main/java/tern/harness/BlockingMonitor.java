@@ -86,14 +86,15 @@ final class BlockingMonitor {
       }
       var walk = delays;
       boolean isDelayed = walk != null && walk.hasDelayed();
-      boolean mayTimeOut = state == Thread.State.TIMED_WAITING && awaitsFuture();
+      boolean mayTimeOut =
+          state == Thread.State.TIMED_WAITING && LockSupport.getBlocker(watched) != null;
       if (isDelayed && waitingMillis > millisUntilRelease(warnings, mayTimeOut, patience)) {
         release(before);
       }
-      if (state == Thread.State.TIMED_WAITING && !isDelayed) {
+      if (state == Thread.State.TIMED_WAITING && (walk == null || !walk.isAbandoned())) {
         boolean counts = isSameStep || !warnings.hasCoroutine;
         long total = warnings.timedWaitMillis.addAndGet(counts ? POLL_MILLIS : 0);
-        if (mayTimeOut || total > patience / 5) {
+        if ((awaitsFuture() && !isDelayed) || total > patience / 5) {
           warn(warnings);
         }
       } else if (waitingMillis > patience) {
@@ -107,8 +108,8 @@ final class BlockingMonitor {
     if (warnings.hasCoroutine) {
       return patience / 2;
     }
-    boolean isKnownToWait = warnings.allowedDelays() != WalkDelays.Level.ALL;
-    return mayTimeOut || isKnownToWait ? POLL_MILLIS : patience / 10;
+    boolean isKnownToWait = warnings.allowedDelays != WalkDelays.Level.ALL;
+    return mayTimeOut || isKnownToWait ? 0 : patience / 10;
   }
 
   /// Releases the step with this number, unless it has ended.

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.Watchdog;
 
 /// The settings and the scheduler of the calm phase; see [Fuzz#afterCalm]. The phase always takes
@@ -69,23 +70,33 @@ final class CalmPhase<S> {
     return copy;
   }
 
+  /// Returns a copy that also has warnings of its own.
+  CalmPhase<S> separate() {
+    var copy = copy();
+    copy.seen = ConcurrentHashMap.newKeySet();
+    return copy;
+  }
+
   /// Returns a warning if the phases since the last call have left a goal undecided or untested.
-  Optional<String> takeWarning() {
+  Optional<Warning> takeWarning() {
     var all = Set.copyOf(seen);
     seen.clear();
     if (all.contains(Seen.UNDECIDED)) {
       return Optional.of(
-          "a calm phase reached its limit after a wait, so its goals were not decided; call Simulator.waits to make that a violation");
+          Warning.of(
+              "a calm phase reached its limit after a wait, so its goals were not decided; call Simulator.waits to make that a violation"));
     } else if (all.contains(Seen.CATCHING_UP)) {
       return Optional.of(
-          "a calm phase ended while a task at a fixed rate made up missed runs, so its goals were not decided; raise calmSteps");
+          Warning.of(
+              "a calm phase ended while a task at a fixed rate made up missed runs, so its goals were not decided; raise calmSteps"));
     } else if (goals.isEmpty() || all.contains(Seen.FALSE_GOAL)) {
       return Optional.empty();
     }
     return Optional.of(
-        all.contains(Seen.BEGUN)
-            ? "each afterCalm property was true whenever a calm phase began, so no recovery was checked"
-            : "no walk reached its calm phase, so no afterCalm property was checked");
+        Warning.ofAbsence(
+            all.contains(Seen.BEGUN)
+                ? "each afterCalm property was true whenever a calm phase began, so no recovery was checked"
+                : "no walk reached its calm phase, so no afterCalm property was checked"));
   }
 
   /// Runs the phase until each goal has been true, and adds the others to `violated`. It also adds

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
@@ -12,7 +11,6 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.CurrentViolations;
@@ -41,8 +39,10 @@ import tern.harness.Property.Kind;
 /// @param <E> an event
 public final class Fuzz<S, E> {
   private static final long DEFAULT_EVENTS = 100_000;
+  static final String BOUND_NOTE =
+      "Walks end at the protocol's bound: no state beyond it was searched.";
 
-  private final SystemUnderTest<S, E> system;
+  final SystemUnderTest<S, E> system;
   private List<Property<S>> properties;
   private @Nullable Duration time;
   private @Nullable Long events;
@@ -236,12 +236,27 @@ public final class Fuzz<S, E> {
     var found = FuzzSearch.run(subject, campaign, settings);
     var notes = new ArrayList<>(found.notes());
     if (system.isBounded()) {
-      notes.add("Walks end at the protocol's bound: no state beyond it was searched.");
+      notes.add(BOUND_NOTE);
     }
     warnings(campaign, !found.violations().isEmpty()).forEach(it -> notes.add(it.sentence()));
-    var unchecked = PropertyLists.names(PropertyLists.liveness(properties));
+    var neverHappened = neverHappened(campaign);
+    if (found.violations().isEmpty()) {
+      DeclaredActions.line(neverHappened).ifPresent(notes::add);
+      campaign.walkCount().line("Fuzz.steps").ifPresent(notes::add);
+    }
     return new FuzzResult<>(
-        seed, campaign.events(), found.violations(), unreached, unchecked, notes);
+        seed, campaign.events(), found.violations(), unreached, unchecked(), notes);
+  }
+
+  /// Returns the declared actions that a campaign on the [#subject] has not taken.
+  @Internal
+  public List<String> neverHappened(Campaign campaign) {
+    return system.takeActions(campaign.summary().actions()).missing();
+  }
+
+  /// Returns the names of the liveness properties, which walks cannot decide.
+  List<String> unchecked() {
+    return PropertyLists.names(PropertyLists.liveness(properties));
   }
 
   private CampaignSettings campaignSettings() {
@@ -260,25 +275,27 @@ public final class Fuzz<S, E> {
     if (campaign.isBroken()) { // the protocol must not run again
       return system.lastingWarnings();
     }
-    return campaign.watch(() -> warnings(campaign.summary(), hasViolation));
+    var warnings = new ArrayList<>(campaign.watch(() -> warnings(campaign.summary())));
+    warnings.addAll(Warning.all(system.takeFailures().missing()));
+    return warnings.stream().filter(it -> !hasViolation || it.outlastsViolation()).toList();
   }
 
   /// Returns the reasons to doubt the result of some walks. This is the one list of warnings for
   /// [#run], for a [Sampler] and for the command line.
-  private List<Warning> warnings(WalkSummary walks, boolean hasViolation) {
+  List<Warning> warnings(WalkSummary walks) {
     var warnings = new ArrayList<Warning>();
     DeterminismCheck.warning(plainReplayer().subject, walks.longest()).ifPresent(warnings::add);
     warnings.addAll(system.warnings());
     warnings.addAll(Warning.all(declarationWarnings()));
     if (system.lacksResults() && !walks.isRemote()) {
-      warnings.add(Warning.of(History.NO_RESULT));
+      warnings.add(Warning.ofAbsence(History.NO_RESULT));
     }
-    system.calmPhase().flatMap(CalmPhase::takeWarning).map(Warning::of).ifPresent(warnings::add);
+    system.calmPhase().flatMap(CalmPhase::takeWarning).ifPresent(warnings::add);
     walks.warning().ifPresent(warnings::add);
-    return warnings.stream().filter(it -> !hasViolation || it.outlastsViolation()).toList();
+    return warnings;
   }
 
-  private List<String> declarationWarnings() {
+  List<String> declarationWarnings() {
     var warnings = new ArrayList<>(system.declarationWarnings(properties));
     if (PropertyLists.withoutLiveness(properties).isEmpty() && calmProperties().isEmpty()) {
       warnings.add("the fuzzer has no property to check, so it finds only exceptions and failures");
@@ -298,7 +315,7 @@ public final class Fuzz<S, E> {
   /// [#reachesGoal].
   @Internal
   public Subject subject() {
-    return replayer(Predicate::negate).subject;
+    return replayer(goal -> goal.test().negate()).subject;
   }
 
   /// Whether a violation of the [#subject] shows that a `sometimes` property is true. If so,
@@ -344,41 +361,34 @@ public final class Fuzz<S, E> {
   /// Returns a sampler that generates random schedules of the protocol one at a time, by this
   /// fuzzer's strategy, and checks its `always` properties on each.
   public Sampler<S, E> sampler() {
-    var reached = new HashSet<Predicate<S>>();
-    // Each goal becomes an invariant that always holds, and that notes when the goal is true.
-    var noting =
-        replayer(goal ->
-            state -> {
-              if (goal.test(state)) {
-                reached.add(goal);
-              }
-              return true;
-            });
-    var ofDeclarations = Warning.all(declarationWarnings());
-    return new Sampler<>(
-        noting,
-        strategy,
-        () -> Stream.concat(ofDeclarations.stream(), system.lastingWarnings().stream()).toList(),
-        this::warnings,
-        () ->
-            ofKind(Kind.SOMETIMES)
-                .filter(it -> !reached.contains(it.test()))
-                .map(Property::name)
-                .toList());
+    var copy = new Fuzz<>(system.separate(), properties).strategy(strategy);
+    return new Sampler<>(copy, strategy);
+  }
+
+  /// Returns a replayer that ticks each `sometimes` property in `goals` when it is true.
+  Replayer<S, E> replayerNoting(Checklist goals) {
+    return replayer(goal -> {
+      goals.expect(goal.name());
+      return state -> {
+        if (goal.test().test(state)) {
+          goals.tick(goal.name());
+        }
+        return true;
+      };
+    });
   }
 
   /// Returns a replayer for which a `sometimes` property is violated only if it throws.
   private Replayer<S, E> plainReplayer() {
-    return replayer(goal -> goal.or(unused -> true)); // runs the test, but ignores its result
+    return replayer(goal -> goal.test().or(unused -> true)); // ignores the test's result
   }
 
   /// Returns a replayer that checks the invariants, deadlock and steps, and for each `sometimes`
-  /// property the invariant that `ofGoal` derives from its test.
-  private Replayer<S, E> replayer(UnaryOperator<Predicate<S>> ofGoal) {
+  /// property the invariant that `ofGoal` derives from it.
+  private Replayer<S, E> replayer(Function<Property<S>, Predicate<S>> ofGoal) {
     var goals =
         ofKind(Kind.SOMETIMES)
-            .map(
-                it -> Property.always(it.name() + CurrentViolations.GOAL, ofGoal.apply(it.test())));
+            .map(it -> Property.always(it.name() + CurrentViolations.GOAL, ofGoal.apply(it)));
     var safety = Stream.of(Kind.ALWAYS, Kind.NO_DEADLOCK, Kind.EVERY_STEP).flatMap(this::ofKind);
     return system.replayer(Stream.concat(safety, goals).toList(), properties);
   }

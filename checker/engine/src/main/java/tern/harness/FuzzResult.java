@@ -2,7 +2,6 @@ package tern.harness;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -16,8 +15,8 @@ import tern.checker.engine.Warning;
 /// @param violations a shrunk schedule for each violated invariant and each failure, by name
 /// @param unreached the `sometimes` properties that no walk satisfied; they may still be reachable
 /// @param unchecked the liveness properties, which only [Check] can decide
-/// @param notes a sentence for each thing that limited the run, such as stale corpus entries or a
-///   simulation that is not deterministic; those that begin with `Warning` are the [#warnings]
+/// @param notes a sentence for each thing that limited the run, such as walks that were cut off, or
+///   a simulation that is not deterministic; those that begin with `Warning` are the [#warnings]
 public record FuzzResult<S, E>(
     long seed,
     long events,
@@ -56,8 +55,9 @@ public record FuzzResult<S, E>(
         .toList();
   }
 
-  /// Returns this result if the run found no violation. Intended for tests. Prints any warnings and
-  /// the [#unreached] properties on standard error, as a test that passes shows nothing else.
+  /// Returns this result if the run found no violation. Intended for tests. Prints the [#notes] and
+  /// the [#unreached] and [#unchecked] properties on standard error, as a test that passes shows
+  /// nothing else.
   ///
   /// @throws AssertionError with a diagram of each violation and the random seed
   public FuzzResult<S, E> requireHolds() {
@@ -65,16 +65,20 @@ public record FuzzResult<S, E>(
       var commands = violations.values().stream().map(Schedule::save).collect(Collectors.joining());
       throw new AssertionError(("\n" + this + "\n" + commands).stripTrailing());
     }
-    Warning.all(warnings()).forEach(FuzzResult::print);
-    unreachedWarning(unreached).ifPresent(FuzzResult::print);
+    notes.forEach(it -> System.err.println(Plain.of(it)));
+    printOpenProperties(unreached, unchecked);
     return this;
   }
 
-  /// Returns a warning that names some `sometimes` properties, unless there are none.
-  static Optional<Warning> unreachedWarning(List<String> names) {
-    return names.isEmpty()
-        ? Optional.empty()
-        : Optional.of(Warning.of("no walk reached " + String.join(", ", names)));
+  /// Prints the properties that a pass has left open.
+  static void printOpenProperties(List<String> unreached, List<String> unchecked) {
+    if (!unchecked.isEmpty()) {
+      System.err.println(
+          Plain.of("Liveness is not checked: " + String.join(", ", unchecked) + "."));
+    }
+    if (!unreached.isEmpty()) {
+      print(Warning.of("no walk reached " + String.join(", ", unreached)));
+    }
   }
 
   /// Prints a warning on standard error, with its invisible characters escaped.

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// A message in flight in a [SimulatedNetwork].
 ///
 /// @param kind the message's [kind][SimulatedNetwork#kinds]
+/// @param fingerprint the content of the message as it was sent, if this walk compares messages
 /// @param due the time at which the message arrives in the calm phase
 /// @param description the message as a diagram shows it, or null while the fuzzer searches
 record Packet<M>(
@@ -13,5 +14,6 @@ record Packet<M>(
     SimulatedNode to,
     M message,
     String kind,
+    long fingerprint,
     Duration due,
     Happening.@Nullable Received description) {}

@@ -74,9 +74,9 @@ public record Result<S, E>(
     return violations.isEmpty() && graph.complete();
   }
 
-  /// Returns this result if every property holds. Intended for tests. Prints any warnings on
-  /// standard error, as a test that passes shows nothing else. Saves each counterexample for `tern
-  /// page`.
+  /// Returns this result if every property holds. Intended for tests. Prints any warnings, and the
+  /// actions that never happened, on standard error, as a test that passes shows nothing else.
+  /// Saves each counterexample for `tern page`.
   ///
   /// @throws AssertionError with a diagram of each violation, or if there was no property to check
   public Result<S, E> requireHolds() {
@@ -87,7 +87,14 @@ public record Result<S, E>(
       throw error;
     }
     Warning.all(warnings).forEach(FuzzResult::print);
+    DeclaredActions.line(neverHappened()).ifPresent(System.err::println);
     return this;
+  }
+
+  /// Returns the declared actions that no step has taken; none unless the check passes.
+  @Internal
+  public List<String> neverHappened() {
+    return violations instanceof ResultBuilder.Traced<?> it ? it.neverHappened : List.of();
   }
 
   /// Returns a diagram of each violation, followed by any warnings, assumed fairness and cuts, and
@@ -140,6 +147,7 @@ public record Result<S, E>(
     long cuts = graph.extent().outside();
     long states = graph.extent().size() - cuts;
     return Warning.sentences(warnings.stream().map(Plain::of).toList())
+        + DeclaredActions.line(neverHappened()).map(it -> it + "\n").orElse("")
         + (fairness.isEmpty() ? "" : "Liveness assumes " + Plain.of(fairness) + ".\n")
         + (cuts == 0
             ? ""

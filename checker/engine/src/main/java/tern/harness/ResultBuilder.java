@@ -91,15 +91,23 @@ final class ResultBuilder<S, E> {
     warnings.addAll(others.ofDeclarations().get());
     graph.mergeWarning(liveness.fairness().isPresent()).ifPresent(warnings::add);
     warnings.addAll(others.ofPurity().get());
+    boolean passes = violations.isEmpty() && graph.complete();
+    if (passes && graph.transitions() == 0) {
+      warnings.add("the search took no step, so only the start was checked");
+    }
     Supplier<String> save = () -> traces.stream().map(it -> it.apply(checked)).collect(joining());
     return new Result<>(
         graph,
         verdictCount,
-        new Traced<>(violations, save),
+        new Traced<>(violations, save, passes ? neverHappened() : List.of()),
         undecided,
         liveness.fairness().orElse(""),
         warnings,
         sample.states);
+  }
+
+  private List<String> neverHappened() {
+    return DeclaredActions.compare(system, graph.actionCounts().keySet()).missing();
   }
 
   /// Adds the fatal failures, the exceptions, and then the verdict of each property and question.
@@ -146,13 +154,15 @@ final class ResultBuilder<S, E> {
     }
   }
 
-  /// A list of violations that can save their traces. A component of [Result] for this purpose
-  /// would break record patterns and equality.
+  /// A list of violations that can save their traces, and that knows the actions which a pass never
+  /// took. Components of [Result] for these purposes would break record patterns and equality.
   static final class Traced<V> extends AbstractList<V> {
     private final List<V> violations;
     final Supplier<String> save;
+    final List<String> neverHappened;
 
-    Traced(List<V> violations, Supplier<String> save) {
+    Traced(List<V> violations, Supplier<String> save, List<String> neverHappened) {
+      this.neverHappened = neverHappened;
       this.violations = List.copyOf(violations);
       this.save = save;
     }

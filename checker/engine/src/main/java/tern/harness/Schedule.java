@@ -28,6 +28,9 @@ public final class Schedule<S, E> {
   private Runnable onSuccess = () -> {};
   private Runnable onFailure = () -> {};
 
+  /// The action that runs when a caller asks for the violations.
+  private Runnable onRead = () -> {};
+
   private boolean hasDiagramAsCause;
 
   /// Whether an error has shown the diagram.
@@ -56,6 +59,12 @@ public final class Schedule<S, E> {
   /// Makes [#requireHolds] run an action if it passes.
   Schedule<S, E> whenItHolds(Runnable action) {
     onSuccess = action;
+    return this;
+  }
+
+  /// Makes [#holds], [#violated] and [#requireHolds] run an action.
+  Schedule<S, E> whenRead(Runnable action) {
+    onRead = action;
     return this;
   }
 
@@ -95,11 +104,18 @@ public final class Schedule<S, E> {
   /// it has one. If there are none, the result of [Fuzz#replay] has those of the first state that
   /// has any.
   public List<String> violated() {
+    onRead.run();
+    return names();
+  }
+
+  /// Like [#violated], but does not count as reading the violations.
+  List<String> names() {
     return violations.stream().map(ThrowSite::without).toList();
   }
 
   /// Whether nothing is [violated][#violated].
   public boolean holds() {
+    onRead.run();
     return violations.isEmpty();
   }
 
@@ -152,7 +168,7 @@ public final class Schedule<S, E> {
 
   private String conclusion() {
     return Plain.of(remarks, "\n\t")
-        + violated().stream()
+        + names().stream()
             .map(name ->
                 "✗ %s, after %s\n".formatted(Plain.of(name), Text.count(run.length(), "step")))
             .collect(joining());
@@ -176,7 +192,7 @@ public final class Schedule<S, E> {
   public String ending() {
     return conclusion()
         + steps.stream().map(Plain::literal).collect(joining(", ", "Again: .replay(", ")"))
-        + (holds() ? "\n" : ".requireHolds()\n");
+        + (violations.isEmpty() ? "\n" : ".requireHolds()\n");
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -50,6 +51,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
   private final class Task<V extends @Nullable Object> extends FutureTask<V>
       implements ScheduledFuture<V> {
     private final Object body;
+    private final boolean isOfFactory = !simulator.hasTakenStep();
     private final Object submittingRun = simulator.currentRun;
 
     /// Whether the task returns a result, so that its caller is likely to see an exception.
@@ -60,6 +62,9 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
 
     /// For a task at a fixed rate, the ticket that all its runs share.
     private @Nullable Long seriesTicket;
+
+    /// The warning that applies unless somebody reads the task's exception.
+    private @Nullable String unreadWarning;
 
     private Duration due = Duration.ZERO;
     private SimulatedNode.@Nullable Alarm alarm;
@@ -109,12 +114,12 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
       if (node.isUp()) {
         waiting.add(this);
         time.noteTimer();
-        simulator.warnings.noteScheduled(body.getClass(), () -> describe(body));
+        simulator.warnings.declared.noteScheduled(body.getClass(), () -> describe(body));
       }
     }
 
     private void expire() {
-      simulator.warnings.noteExpired(body.getClass());
+      simulator.warnings.declared.noteExpired(body.getClass());
       fire();
     }
 
@@ -171,7 +176,22 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
       super.setException(e);
       if (!hasResult || isFatal(e)) {
         failure = e; // a real pool would hide it in a future that is rarely read
+      } else {
+        unreadWarning = simulator.warnings.declared.warningOf(body.getClass(), e);
+        simulator.warnings.declared.failures.expect(unreadWarning);
       }
+    }
+
+    private void noteRead() {
+      if (unreadWarning != null) {
+        simulator.warnings.declared.failures.tick(unreadWarning);
+      }
+    }
+
+    @Override
+    public State state() {
+      noteRead(); // resultNow and exceptionNow call this too
+      return super.state();
     }
 
     /// Whether the task could have ended by now, had the simulator not delayed it.
@@ -181,6 +201,11 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
           && !submittingRun.equals(simulator.currentRun)
           && waiting.contains(this)
           && due.compareTo(time.now()) <= 0;
+    }
+
+    /// Whether only `StayBusy` has kept the task from running before the first step.
+    private boolean isHeldSinceStart() {
+      return isOfFactory && isBacklog;
     }
 
     void withdraw() {
@@ -200,8 +225,13 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
     public V get() throws InterruptedException, ExecutionException {
       runDueTasksWhile(this::isOverdue);
       if (!isDone()) {
+        if (isHeldSinceStart()) {
+          simulator.delays.abandonAfterWaitIn("get");
+          throw new CancellationException("the walk has been abandoned");
+        }
         throw wouldBlock();
       }
+      noteRead();
       return super.get();
     }
 
@@ -410,9 +440,12 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
 
   @Override
   public boolean awaitTermination(long timeout, TimeUnit unit) {
-    runDueTasksWhile(() -> timeout > 0 && isShutdown);
     if (timeout > 0 && (isRunning || !waiting.isEmpty()) && SimulationWarnings.isSimulating()) {
-      noteWait();
+      if (waiting.stream().anyMatch(Task::isHeldSinceStart)) {
+        simulator.delays.abandonAfterWaitIn("awaitTermination");
+      } else {
+        noteWait();
+      }
     }
     return isTerminated(); // as if the time had run out
   }

@@ -11,16 +11,21 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.MutationFingerprint;
+import tern.checker.engine.Warning;
 import tern.harness.Happening.Fate;
 import tern.harness.Simulator.Budget;
 
 /// The network of a [Simulator]. It may delay any message for any time, and has no other fault
-/// unless that is [allowed][#allow]. Messages are not copied, so the sender must not change them.
+/// unless that is [allowed][#allow]. Messages are not copied, so nobody may change one that is in
+/// flight, as a duplicate still is. In a sample of the walks, Tern looks for such changes, and
+/// warns. It does not look inside a part of a message that has no `equals`, such as a callback.
 ///
 /// @param <M> a message
 public final class SimulatedNetwork<M> {
   private final Simulator simulator;
   private final boolean ordered;
+  private final boolean comparesMessages;
 
   /// The messages in flight, by the [key][#channelKey] of their channel.
   private final Map<Long, List<Packet<M>>> channels = new TreeMap<>();
@@ -34,13 +39,17 @@ public final class SimulatedNetwork<M> {
   SimulatedNetwork(Simulator simulator, boolean ordered) {
     this.simulator = simulator;
     this.ordered = ordered;
+    this.comparesMessages = simulator.warnings.samplesNextNetwork();
   }
 
   /// Allows a fault for as long as a budget lasts. [Fault#REORDER] moves the first message of a
   /// channel behind the others, and adds nothing to an unordered network.
   public SimulatedNetwork<M> allow(Fault fault, Budget budget) {
     simulator.noteReplaced(faults.put(fault, requireNonNull(budget, "budget")), "allow()");
-    budget.hasOtherUses = true;
+    budget.attach(/* toDelays= */ false);
+    if (ordered || fault != Fault.REORDER) {
+      simulator.warnings.declared.noteOffered(fault.action());
+    }
     return this;
   }
 
@@ -75,9 +84,14 @@ public final class SimulatedNetwork<M> {
       var due = simulator.time.now().plus(SimulatedTime.LATENCY);
       var description =
           recorder == null ? null : recorder.sent(from, to, () -> texts.apply(message));
-      channel.add(new Packet<>(from, to, message, kind, due, description));
+      channel.add(new Packet<>(from, to, message, kind, fingerprint(message), due, description));
+      simulator.warnings.declared.noteSent(message);
       simulator.timelines.sent(kind);
     }
+  }
+
+  private long fingerprint(M message) {
+    return comparesMessages ? MutationFingerprint.ofMessage(message) : MutationFingerprint.CONSTANT;
   }
 
   boolean isOrdered() {
@@ -164,6 +178,13 @@ public final class SimulatedNetwork<M> {
           "a message arrives at " + OneLine.name(packet.to().name()) + ", which has no handler",
           "set one with listen()");
     }
+    if (fingerprint(packet.message()) != packet.fingerprint()) {
+      simulator.warnings.noteMistake(
+          Warning.lasting(
+              "a message of the kind %s changed in flight, which a real network would not show; send a copy, let the receiver change only a copy, and mark a cache as transient"
+                  .formatted(OneLine.name(packet.kind()))));
+    }
+    simulator.warnings.declared.noteReceived(packet.message());
     recordFate(packet, Fate.DELIVERED);
     listener.accept(packet.from(), packet.message());
   }

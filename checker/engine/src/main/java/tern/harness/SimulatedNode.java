@@ -238,7 +238,7 @@ public final class SimulatedNode implements Executor {
     var alarm = setAlarm(this, timer, due, task);
     if (up) {
       simulator.time.noteTimer();
-      simulator.warnings.noteOffered(timer);
+      simulator.warnings.declared.noteOffered(timer);
     }
     return alarm;
   }
@@ -320,20 +320,22 @@ public final class SimulatedNode implements Executor {
   /// It differs from the JDK's pool in these ways:
   ///
   /// - An `Error` in any task, or an exception in a `Runnable`, is a violation. An exception in a
-  ///   `Callable` or a `FutureTask` goes to its future. Whatever a stage of a `CompletableFuture`
-  ///   throws stays there, as in the JDK, even if it is an `Error`. So it does in a `FutureTask`
-  ///   that has been cancelled, or that another task or the node itself runs.
+  ///   `Callable` or a `FutureTask` goes to its future; for a `Callable`, Tern warns if no walk
+  ///   reads it. Whatever a stage of a `CompletableFuture` throws stays there, as in the JDK, even
+  ///   if it is an `Error`. So it does in a `FutureTask` that has been cancelled, or that another
+  ///   task or the node itself runs.
   /// - If a task is due, and waits for a step of its own, `get` on its future runs the executor's
-  ///   tasks up to it, and so never times out. `awaitTermination` and `close` run such tasks too.
-  ///   They then return, with a warning if a step calls them and tasks are left.
+  ///   tasks up to it, and so never times out.
+  /// - `awaitTermination` and `close` return at once, with a warning if a step calls them while
+  ///   tasks are left.
   /// - `get` on any other task that is not done is refused, even with a timeout. That includes a
   ///   task that the caller has just submitted, and so `invokeAll` and `invokeAny`. If the code
   ///   catches the refusal, Tern warns.
   /// - Any other wait, such as `CompletableFuture.join`, blocks the walk. If a node has been busy,
   ///   Tern runs the delayed tasks on another thread after half a second, abandons the walk, and
   ///   warns. Later walks leave out `StayBusy`, and keep each node's tasks in order. If a step
-  ///   still blocks, they also leave out `Busy`. A shorter timeout may expire first, unless it is
-  ///   that of a future and over 60 ms.
+  ///   still blocks, they also leave out `Busy`. A wait with a timeout is noticed within about 40
+  ///   ms; a shorter timeout may expire first.
   /// - If no delay has caused such a wait, Tern prints a warning after five seconds, but only
   ///   [Fuzz#time] ends the run. Waits with a timeout are noticed by sampling: at once if they are
   ///   for a future, and otherwise when they add up to a second. If the code has coroutines, waits
@@ -350,7 +352,7 @@ public final class SimulatedNode implements Executor {
   ///   every order, and 2 are usually enough. Only the first executor of a node sets this budget.
   ///   If other steps, such as crashes, share it, fewer walks take `StayBusy`.
   public ScheduledExecutorService newExecutor(Budget delays) {
-    Objects.requireNonNull(delays, "delays");
+    Objects.requireNonNull(delays, "delays").attach(/* toDelays= */ true);
     if (executors.isEmpty()) {
       step(BUSY, () -> isBusy = true).when(() -> !isBusy).limitedBy(delays);
       stayBusy = step(STAY_BUSY, this::stayBusy).when(() -> !staysBusy).limitedBy(delays);
@@ -407,11 +409,12 @@ public final class SimulatedNode implements Executor {
     simulator.noteReplaced(crashes, "crashes()");
     crashes = new Crashes(budget, crash, restart);
     noteOtherUse(budget);
+    simulator.warnings.declared.noteOffered("Crash");
   }
 
   private static void noteOtherUse(@Nullable Budget budget) {
     if (budget != null) {
-      budget.hasOtherUses = true;
+      budget.attach(/* toDelays= */ false);
     }
   }
 
@@ -436,7 +439,9 @@ public final class SimulatedNode implements Executor {
       // A budget of zero switches a step off on purpose, so no warning may name that step.
       if (!action.isKnownToWarnings && action.isWithinBudget()) {
         action.isKnownToWarnings = true;
-        simulator.warnings.noteOffered(action.label);
+        if (delaysOf(action.asStep()) == WalkDelays.Level.NONE) {
+          simulator.warnings.declared.noteOffered(action.label);
+        }
       }
       if (up && action.isWithinBudget() && action.guard.getAsBoolean()) {
         steps.add(action.asStep());

@@ -3,14 +3,11 @@ package tern.harness;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Warning;
@@ -34,6 +31,10 @@ final class SimulationWarnings {
   /// The number of stack frames in which the creator of a thread is sought.
   private static final int MAX_FRAMES = 30;
 
+  /// Messages are compared in this many first walks, and then in one of this many. The number is
+  /// prime, since a walk may create several networks as it begins.
+  private static final int SAMPLING_PERIOD = 17;
+
   /// The time that steps have spent in waits with a timeout, as the [BlockingMonitor] has sampled
   /// it.
   final AtomicLong timedWaitMillis = new AtomicLong();
@@ -56,35 +57,25 @@ final class SimulationWarnings {
   /// Whether an operation has completed in such a history.
   private volatile boolean hasResult;
 
-  /// Whether a walk has taken each timer and each step that the code has offered, by its first
-  /// word.
-  private final Map<String, Boolean> taken = new ConcurrentHashMap<>();
+  final SimulationChecklists declared = new SimulationChecklists();
 
-  /// The description of each class of task that an executor has got with a delay.
-  private final Map<Class<?>, String> scheduled = new ConcurrentHashMap<>();
+  private final AtomicLong networks = new AtomicLong();
 
-  /// Those of these classes whose delay has expired in some walk.
-  private final Set<Class<?>> expired = ConcurrentHashMap.newKeySet();
-
-  /// Whether a walk has had a seed, a wait or a calm phase, which need not run any of the code.
-  private volatile boolean hasUnlistedStep;
+  /// Whether a walk has had a step that need not run any of the code, such as a wait or `Busy`.
+  private volatile boolean hasSimulatorsStep;
 
   /// Whether a walk has taken any other step.
-  private volatile boolean hasListedStep;
+  private volatile boolean hasStepOfCode;
 
   /// The mistakes in setting up a simulation, each as a warning.
   private final Set<Warning> mistakes =
       new ConcurrentSkipListSet<>(Comparator.comparing(Warning::text));
 
   /// The delays that walks may still choose.
-  private volatile WalkDelays.Level allowedDelays = WalkDelays.Level.ALL;
-
-  WalkDelays.Level allowedDelays() {
-    return allowedDelays;
-  }
+  volatile WalkDelays.Level allowedDelays = WalkDelays.Level.ALL;
 
   /// Keeps later walks from delays above a level, and adds a warning with the reason.
-  synchronized void limitDelays(WalkDelays.Level level, String reason) {
+  synchronized void limitDelays(WalkDelays.Level level, String reason, String remedy) {
     if (allowedDelays.exceeds(level)) {
       allowedDelays = level;
       var limit =
@@ -93,8 +84,8 @@ final class SimulationWarnings {
               : "left out StayBusy and kept each node's tasks in order";
       noteMistake(
           Warning.lasting(
-              "%s while Tern delayed tasks, so later walks %s, and may have missed races; to test those, use a callback or the Future that submit returns"
-                  .formatted(reason, limit)));
+              "%s while Tern delayed tasks, so later walks %s, and may have missed races; to test those, %s"
+                  .formatted(reason, limit, remedy)));
     }
   }
 
@@ -131,6 +122,11 @@ final class SimulationWarnings {
     return CURRENT.get() != null;
   }
 
+  /// Notes a mistake for the simulation that the current thread runs.
+  static void noteInCurrentStep(Warning warning) {
+    Objects.requireNonNull(CURRENT.get()).noteMistake(warning);
+  }
+
   void noteMistake(Warning warning) {
     mistakes.add(warning);
   }
@@ -159,39 +155,26 @@ final class SimulationWarnings {
     }
   }
 
-  /// Notes that the code has set a timer, or declared a step.
-  void noteOffered(String label) {
-    taken.putIfAbsent(firstWord(label), false);
-  }
-
-  void noteScheduled(Class<?> task, Supplier<String> description) {
-    scheduled.computeIfAbsent(task, unused -> description.get());
-  }
-
-  void noteExpired(Class<?> task) {
-    expired.add(task);
-  }
-
   void noteTaken(EnabledStep step) {
-    if (!hasListedStep) { // spares the threads a shared write in each step
-      hasListedStep = true;
-    }
-    if (step.from() == null && !step.label().isEmpty()) {
-      taken.replace(firstWord(step.label()), /* oldValue= */ false, /* newValue= */ true);
+    declared.noteTaken(step);
+    if (!hasStepOfCode) { // spares the threads a shared write in each step
+      if (step.event() instanceof SimulatedStep.Local
+          && step.node().delaysOf(step) != WalkDelays.Level.NONE) {
+        noteSimulatorsStep();
+      } else {
+        hasStepOfCode = true;
+      }
     }
   }
 
-  void noteUnlistedStep() {
-    hasUnlistedStep = true;
+  void noteSimulatorsStep() {
+    hasSimulatorsStep = true;
   }
 
-  /// Returns a label without any number or parameter, of which there may be many.
-  private static String firstWord(String label) {
-    int end = 0;
-    while (end < label.length() && Character.isLetter(label.charAt(end))) {
-      end++;
-    }
-    return end == 0 ? label : label.substring(0, end);
+  /// Counts a new network, and returns whether it is to look for messages that change in flight.
+  boolean samplesNextNetwork() {
+    long number = networks.getAndIncrement();
+    return number < SAMPLING_PERIOD || number % SAMPLING_PERIOD == 0;
   }
 
   /// Returns the warnings that hold however many walks follow, about threads and waits.
@@ -220,16 +203,11 @@ final class SimulationWarnings {
     var warnings = new ArrayList<>(threadWarning().stream().toList());
     warnings.addAll(mistakes);
     if (hasHistory && !hasResult) {
-      warnings.add(Warning.of(History.NO_RESULT));
+      warnings.add(Warning.ofAbsence(History.NO_RESULT));
     }
-    scheduled.keySet().removeAll(expired);
-    taken.values().removeIf(ran -> ran);
-    var missed = new TreeSet<>(taken.keySet());
-    missed.addAll(scheduled.values());
-    if (hasUnlistedStep && !hasListedStep) {
-      warnings.add(Warning.of("no walk took a step of the code, so only the start was checked"));
-    } else if (hasListedStep && !missed.isEmpty()) {
-      warnings.add(Warning.of("these timers and steps never ran: " + String.join(", ", missed)));
+    if (hasSimulatorsStep && !hasStepOfCode) {
+      warnings.add(
+          Warning.ofAbsence("no walk took a step of the code, so only the start was checked"));
     }
     clear();
     return warnings;
@@ -237,14 +215,12 @@ final class SimulationWarnings {
 
   private void clear() {
     mistakes.clear();
-    taken.clear();
-    scheduled.clear();
-    expired.clear();
+    networks.set(0);
     timedWaitMillis.set(0);
     allowedDelays = WalkDelays.Level.ALL;
     hasBlocked = false;
-    hasUnlistedStep = false;
-    hasListedStep = false;
+    hasSimulatorsStep = false;
+    hasStepOfCode = false;
     foreignThread = null;
     threadSite = null;
     hasHistory = false;

@@ -67,7 +67,7 @@ public final class Simulator {
   private boolean hasTakenStep;
   private boolean calm;
   private boolean isEnded;
-  private boolean usesRandom;
+  boolean usesRandom;
 
   /// A named limit on the number of times that some steps, such as faults, occur in one walk.
   /// Several kinds of step may share a budget.
@@ -79,10 +79,19 @@ public final class Simulator {
     /// Whether other steps than `Busy` and `StayBusy` use the budget.
     boolean hasOtherUses;
 
-    private Budget(String name, int index, int size) {
+    private final SimulationChecklists declared;
+
+    private Budget(String name, int index, int size, SimulationChecklists declared) {
+      this.declared = declared;
       this.name = name;
       this.index = index;
       this.left = size;
+    }
+
+    /// Notes that the budget limits some steps.
+    void attach(boolean toDelays) {
+      hasOtherUses |= !toDelays;
+      declared.noteAttached(name);
     }
 
     /// Returns the number of steps that the budget still allows.
@@ -149,7 +158,10 @@ public final class Simulator {
       throw new InvalidProtocolException(
           "two budgets are called " + OneLine.name(name), "create one, and share it");
     }
-    return new Budget(name, budgets.size() - 1, size);
+    if (size > 0) {
+      warnings.declared.noteBudget(name);
+    }
+    return new Budget(name, budgets.size() - 1, size, warnings.declared);
   }
 
   /// Returns the clock that all nodes share. It starts at the beginning of the year 2000, and moves
@@ -213,7 +225,7 @@ public final class Simulator {
   private boolean warnIfStale() {
     boolean isStale = isEnded && SimulationWarnings.isSimulating();
     if (isStale) {
-      warnings.noteMistake(
+      SimulationWarnings.noteInCurrentStep(
           Warning.lasting(
               "a walk has used a clock or a node of an earlier walk, where time stands still; keep nothing of a simulation in a static field"));
     }
@@ -244,10 +256,6 @@ public final class Simulator {
 
   boolean isUnordered() {
     return network != null && !network.isOrdered();
-  }
-
-  boolean usesRandom() {
-    return usesRandom;
   }
 
   /// Returns a hash of the current state's summary, for coverage.

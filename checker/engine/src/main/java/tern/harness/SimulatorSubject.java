@@ -134,7 +134,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
         recorder.beginAtAllNodes("Seed(" + seed.seed() + ")");
       }
     }
-    usedRandom |= simulator.usesRandom();
+    usedRandom |= simulator.usesRandom;
     end();
     var fresh = new Simulator(seed == null ? FIRST_SEED : seed.seed(), recorder, warnings);
     fresh.busyFromStart.addAll(busyFromStart);
@@ -171,7 +171,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       takeListed(Objects.requireNonNull(avoided.get(requested.name())));
       return;
     }
-    warnings.noteUnlistedStep();
+    warnings.noteSimulatorsStep();
     isAtStart = requested.event() instanceof SimulatedStep.Seed;
     switch (requested.event()) {
       case SimulatedStep.Seed it -> {
@@ -239,7 +239,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   List<Choice> listSteps(S current) {
     enabled = simulator.enabled();
     avoided.clear();
-    var allowed = warnings.allowedDelays();
+    var allowed = warnings.allowedDelays;
     if (allowed != WalkDelays.Level.ALL) {
       enabled.stream()
           .filter(it -> it.node().delaysOf(it).exceeds(allowed))
@@ -379,8 +379,19 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   @Override
   public int seeding(RandomGenerator random) {
-    boolean seedMatters = usedRandom || simulator.usesRandom();
+    boolean seedMatters = usedRandom || simulator.usesRandom;
     return seedMatters ? find("Seed(" + random.nextInt(SEEDS) + ")") : NO_STEP;
+  }
+
+  @Override
+  public void forgetSeeding() {
+    usedRandom = false;
+    simulator.usesRandom = false;
+  }
+
+  @Override
+  public boolean lacksSeeding() {
+    return seed == null && simulator.usesRandom;
   }
 
   /// Lets as many nodes stay busy from the start as the budgets allow. That permits every order,

@@ -20,6 +20,21 @@ sealed interface SystemUnderTest<S, E> {
   /// Returns the warnings that the walks so far have given rise to.
   List<Warning> warnings();
 
+  /// Returns the declared actions, given those that the walks since the last call have taken.
+  default Checklist takeActions(Set<String> taken) {
+    return new Checklist();
+  }
+
+  /// Returns a warning for each failure of a task since the last call, and whether it was read.
+  default Checklist takeFailures() {
+    return new Checklist();
+  }
+
+  /// Returns the same system, for walks whose warnings are kept apart.
+  default SystemUnderTest<S, E> separate() {
+    return this;
+  }
+
   /// Returns the warnings about declarations that have no effect.
   default List<String> declarationWarnings(List<Property<S>> checked) {
     return List.of();
@@ -86,6 +101,11 @@ sealed interface SystemUnderTest<S, E> {
     }
 
     @Override
+    public Checklist takeActions(Set<String> taken) {
+      return DeclaredActions.compare(protocol, taken);
+    }
+
+    @Override
     public boolean isBounded() {
       return !Bounded.of(protocol).isEmpty();
     }
@@ -134,6 +154,21 @@ sealed interface SystemUnderTest<S, E> {
     @Override
     public List<Warning> lastingWarnings() {
       return collected.lastingWarnings();
+    }
+
+    @Override
+    public Checklist takeActions(Set<String> taken) {
+      return collected.declared.takeActions();
+    }
+
+    @Override
+    public Checklist takeFailures() {
+      return collected.declared.failures.take();
+    }
+
+    @Override
+    public SystemUnderTest<S, SimulatedStep> separate() {
+      return new OfSimulator<>(start, calm.separate(), new SimulationWarnings());
     }
 
     @Override

@@ -22,7 +22,18 @@ public final class UnboundedException extends RuntimeException {
                 "the search found no violation up to depth %,d, but is incomplete; raise or remove the limit on depth",
                 graph.depth())
             : Text.format(
-                "the search is incomplete after expanding %,d states (limits: %,d states, %d s and the heap); bound values that keep growing, such as counters and lists, or raise the limits",
-                graph.extent().expanded(), limits.states(), limits.time().toSeconds()));
+                "the search is incomplete after expanding %,d states and reaching %s; bound values that keep growing, such as counters and lists, or raise that limit",
+                graph.extent().expanded(), reachedLimit(graph, limits)));
+  }
+
+  private static String reachedLimit(StateGraph<?, ?> graph, Limits limits) {
+    return switch (graph.stopped().orElse(Stop.STATES)) {
+      case TIME -> Text.format("the time limit of %d s", limits.time().toSeconds());
+      case MEMORY ->
+          Text.format(
+              "the heap's limit of %,d MiB",
+              Math.min(limits.heap(), Runtime.getRuntime().maxMemory()) >> 20);
+      default -> Text.format("the limit of %,d states", limits.states());
+    };
   }
 }

@@ -149,6 +149,15 @@ public final class Unreliable<S, N, M, E>
         : Optional.empty();
   }
 
+  /// Returns the actions of the faults that may occur.
+  Stream<String> faultActions() {
+    return faults.stream()
+        .filter(fault ->
+            times > 0
+                && links.stream().anyMatch(it -> applies(fault, it.kind(), /* holding= */ false)))
+        .map(Fault::action);
+  }
+
   /// Returns the protocol that was given to [#of].
   @Internal
   public NodeSystem<S, N, M, E> wrapped() {

@@ -72,13 +72,19 @@ final class WalkDelays {
   /// such as by calling `listen`. A real mistake is refused again in a later walk.
   void abandonIfRefusal(Throwable thrown) {
     if (delaysFactory && thrown instanceof InvalidProtocolException) {
-      abandon("a step was refused (" + thrown.getMessage() + ")");
+      abandon(
+          "a step was refused (" + thrown.getMessage() + ")",
+          "set the node up in the factory itself");
     }
   }
 
-  private void abandon(String reason) {
+  void abandonAfterWaitIn(String place) {
+    abandon("a step waited in " + place, "use a callback");
+  }
+
+  private void abandon(String reason, String remedy) {
     isAbandoned = true;
-    warnings.limitDelays(used == Level.ALL ? Level.IN_ORDER : Level.NONE, reason);
+    warnings.limitDelays(used == Level.ALL ? Level.IN_ORDER : Level.NONE, reason, remedy);
   }
 
   /// Abandons the walk, and starts a thread that runs the delayed tasks. That thread replaces an
@@ -88,7 +94,7 @@ final class WalkDelays {
     if (earlier != null && earlier.getState() != Thread.State.WAITING) {
       return;
     }
-    abandon("a step waited in " + place);
+    abandonAfterWaitIn(place);
     var thread = Thread.ofPlatform().daemon().name("tern-tasks").unstarted(this::runDelayedTasks);
     substitute = thread;
     thread.start();

@@ -140,7 +140,7 @@ class BoundAndDeadlockTest {
     endless.maxStates(50).maxTime(Duration.ofSeconds(77));
     var message =
         String.valueOf(assertThrows(UnboundedException.class, endless::requireHolds).getMessage());
-    assertTrue(message.contains("50 states, 77 s"), message);
+    assertTrue(message.contains("the limit of 50 states"), message);
   }
 
   @Test

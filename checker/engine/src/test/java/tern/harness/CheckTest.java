@@ -159,7 +159,7 @@ class CheckTest {
     var error = assertThrows(UnboundedException.class, () -> check.within(limits).run());
     assertTrue(
         String.valueOf(error.getMessage())
-            .endsWith("such as counters and lists, or raise the limits"),
+            .endsWith("such as counters and lists, or raise that limit"),
         error.toString());
   }
 

@@ -31,12 +31,13 @@ class FuzzVerdictsTest {
   }
 
   @Test
-  void walksThatAllEndAtTheirLimitGiveAWarning() {
+  void aPassCountsTheWalksThatWereCutOff() {
     var result = counter(21).always("Small", n -> n <= 20).requireHolds();
-    var warning = "every walk ended at the limit on its steps (20), so no later state was checked";
-    assertEquals(List.of(warning), result.warnings());
-    assertTrue(result.toString().startsWith("Warning: " + warning + ".\n"), result::toString);
-    assertEquals(List.of(), counter(20).always("Small", n -> n <= 20).run().warnings());
+    assertEquals(List.of(), result.warnings());
+    assertTrue(
+        result.toString().matches("(?s)Cut off after 20 steps: (\\d+) of \\d+ walks; .*"),
+        result::toString);
+    assertEquals(List.of(), counter(20).always("Small", n -> n <= 20).run().notes());
   }
 
   @Test

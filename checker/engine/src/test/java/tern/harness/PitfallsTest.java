@@ -96,7 +96,8 @@ class PitfallsTest {
   }
 
   private static void assertWarns(String text, Result<?, ?> result) {
-    assertEquals(1, result.warnings().size(), result.toString());
+    int ofNoStep = result.holds() && result.graph().transitions() == 0 ? 1 : 0;
+    assertEquals(1 + ofNoStep, result.warnings().size(), result.toString());
     assertTrue(result.toString().contains("Warning: " + text), result.toString());
   }
 

@@ -348,13 +348,16 @@ final class SimulatedExecutorTest {
   }
 
   @Test
-  void aLambdaWhoseDelayNeverExpiresGivesAWarningAlthoughAnotherRuns() {
+  void aLambdaWhoseDelayNeverExpiresIsNamedAlthoughAnotherRuns() {
     var fuzz =
         simulate((pool, log) -> {
           pool.schedule(() -> {}, 1, SECONDS);
           pool.schedule(() -> {}, 1, SECONDS).cancel(false);
         });
-    assertWarns("the task scheduled at SimulatedExecutorTest.java:", fuzz.events(500));
+    var summary = fuzz.events(500).run().toString();
+    assertTrue(
+        summary.contains("Never happened: the task scheduled at SimulatedExecutorTest.java:"),
+        summary);
   }
 
   @Test

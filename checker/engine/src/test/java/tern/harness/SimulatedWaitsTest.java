@@ -112,14 +112,20 @@ final class SimulatedWaitsTest {
   }
 
   @Test
-  void awaitTerminationRunsTheDelayedTasks() {
-    assertEquals(
-        List.of(),
-        warnings(it -> {
+  void awaitingTerminationOrATaskThatACrashHasDiscardedPassesWithAWarning() {
+    assertWarns(
+        IN_ORDER,
+        it -> {
           it.load();
           it.pool.shutdown();
           it.onRequest(() -> it.pool.awaitTermination(1, SECONDS));
-        }));
+        });
+    assertWarns(
+        IN_ORDER,
+        it -> {
+          it.onRequest(it.pool.submit(() -> true)::get);
+          it.node.crashes(it.sim.budget("crashes", 1), () -> {}, () -> {});
+        });
   }
 
   @Test

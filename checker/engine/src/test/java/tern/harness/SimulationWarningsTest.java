@@ -8,20 +8,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Timer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the warnings about a simulation, from [Fuzz] and from the [Sampler] that jqwik uses.
 @Isolated // reads standard error
@@ -48,16 +53,21 @@ final class SimulationWarningsTest {
 
   /// Returns the warnings about a simulation that passes, which must be the same by both routes.
   private static String printed(Fuzz<?, ?> fuzz) {
-    var ofFuzz = printedBy(fuzz::requireHolds);
-    var ofSchedules = printedBy(() -> sample(fuzz, Schedule::requireHolds));
+    var ofFuzz = withoutCounts(printedBy(fuzz::requireHolds));
+    var ofSchedules = withoutCounts(printedBy(() -> sample(fuzz, Schedule::requireHolds)));
     assertEquals(ofFuzz.lines().sorted().toList(), ofSchedules.lines().sorted().toList());
     return ofFuzz;
   }
 
+  private static String withoutCounts(String text) {
+    return text.replaceAll("(?i).*cut off.*\n?", "").strip();
+  }
+
   private static void sample(Fuzz<?, ?> fuzz, Consumer<Schedule<?, ?>> property) {
     var sampler = fuzz.sampler();
-    new Random(1).longs(100).forEach(seed -> property.accept(sampler.draw(seed, STEPS)));
-    sampler.printWarnings();
+    var run = new PropertyRun();
+    new Random(1).longs(100).forEach(seed -> property.accept(run.draw(sampler, seed, STEPS)));
+    run.close();
   }
 
   private static String printedBy(Runnable test) {
@@ -179,7 +189,7 @@ final class SimulationWarningsTest {
           int walk = walks.incrementAndGet();
           sim.outline(() -> "walk " + walk);
         });
-    var ofSchedules = printedBy(() -> sample(fuzz, schedule -> {}));
+    var ofSchedules = printedBy(() -> sample(fuzz, Schedule::violated));
     for (var warnings : List.of(String.join("\n", fuzz.run().warnings()), ofSchedules)) {
       assertEquals(2, warnings.lines().count(), warnings);
       assertTrue(warnings.contains("has created a thread"), warnings);
@@ -204,8 +214,9 @@ final class SimulationWarningsTest {
     var expected = "a calm phase reached its limit after a wait";
     assertTrue(printedBy(fuzz::requireHolds).contains(expected));
     var sampler = fuzz.sampler();
-    new Random(1).longs(2_000).forEach(seed -> sampler.draw(seed, STEPS).requireHolds());
-    assertTrue(printedBy(sampler::printWarnings).contains(expected));
+    var run = new PropertyRun();
+    new Random(1).longs(2_000).forEach(seed -> run.draw(sampler, seed, STEPS).requireHolds());
+    assertTrue(printedBy(run::close).contains(expected));
   }
 
   @Test
@@ -310,7 +321,7 @@ final class SimulationWarningsTest {
           node.step("Write", () -> {}).when(() -> false);
           node.step("Wipe", () -> {}).costs(sim.budget("wipes", 0));
         });
-    assertEquals("Warning: these timers and steps never ran: Compact, Write.", printed(fuzz));
+    assertEquals("Never happened: Compact, Write.", printed(fuzz));
   }
 
   private static void beat(SimulatedNode node) {
@@ -318,11 +329,89 @@ final class SimulationWarningsTest {
   }
 
   @Test
-  void walksThatAPeriodicTimerKeepsGoingGiveNoWarning() {
-    assertEquals("", printed(simulate((sim, it) -> beat(sim.node("a")))));
-    var finite =
-        simulate((sim, it) -> sim.node("a").step("Go", () -> {}).costs(sim.budget("goes", 21)));
-    assertTrue(printed(finite).startsWith("Warning: every walk ended at the limit"));
+  void walksThatAPeriodicTimerKeepsGoingAreCountedWithoutAWarning() {
+    assertEquals(
+        "Cut off after 20 steps: 10 of 10 walks; for longer ones, raise Fuzz.steps.",
+        printedBy(simulate((sim, it) -> beat(sim.node("a")))::requireHolds));
+  }
+
+  private static ScheduledExecutorService pool(Simulator sim) {
+    return sim.node("pool").newExecutor(sim.budget("delays", 2));
+  }
+
+  @Test
+  void beingBusyIsNoStepOfTheCode() {
+    assertTrue(
+        printed(simulate((sim, it) -> pool(sim))).contains("no walk took a step of the code"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theExceptionOfACallableGivesAWarningUnlessItIsRead(boolean reads) {
+    var printed =
+        printed(
+            simulate((sim, it) -> {
+              var result = pool(sim).submit(() -> Integer.parseInt("one"));
+              sim.node("a")
+                  .step(
+                      "Look",
+                      () -> it.count = reads ? result.exceptionNow().toString().length() : 0)
+                  .when(result::isDone);
+            }));
+    assertEquals(!reads, printed.contains("a task threw NumberFormatException at "), printed);
+  }
+
+  private sealed interface Message {}
+
+  private record Append(List<Integer> entries, State sender) implements Message {}
+
+  record Ack() implements Message {}
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aListThatChangesInFlightGivesAWarningButAReferenceToTheSenderDoesNot(boolean copies) {
+    var printed =
+        printed(
+            simulate((sim, it) -> {
+              var node = sim.node("a");
+              var log = new ArrayList<Integer>();
+              SimulatedNetwork<Message> network = sim.orderedNetwork();
+              network.listen(node, (from, message) -> {});
+              node.step(
+                  "Write",
+                  () -> {
+                    log.add(it.count++);
+                    network.send(node, node, new Append(copies ? new ArrayList<>(log) : log, it));
+                  });
+            }));
+    assertEquals(!copies, printed.contains("changed in flight"), printed);
+    assertTrue(printed.endsWith("Never happened: Deliver Ack."), printed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void drainingABufferGivesAWarningOnlyIfItHasADuplicate(int duplicates) {
+    var printed =
+        printed(
+            simulate((sim, it) -> {
+              var node = sim.node("a");
+              SimulatedNetwork<ByteBuffer> network = sim.orderedNetwork();
+              network.allow(Fault.DUPLICATION, sim.budget("duplicates", duplicates));
+              network.listen(node, (from, bytes) -> bytes.position(bytes.limit()));
+              network.send(node, node, ByteBuffer.allocate(1));
+            }));
+    assertEquals(duplicates > 0, printed.contains("changed in flight"), printed);
+  }
+
+  @Test
+  void aFaultThatNeverStruckAndABudgetThatLimitsNothingAreNamed() {
+    var fuzz =
+        simulate((sim, it) -> {
+          sim.orderedNetwork().allow(Fault.LOSS, sim.budget("losses", 1));
+          var unused = sim.budget("resets", 1);
+          sim.node("a").crashes(sim.budget("crashes", 1), () -> {}, () -> {});
+        });
+    assertEquals("Never happened: Lose, a use of the budget resets.", printed(fuzz));
   }
 
   @Test

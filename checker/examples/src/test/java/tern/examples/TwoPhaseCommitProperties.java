@@ -6,13 +6,14 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import tern.examples.TwoPhaseCommit.Event;
 import tern.examples.TwoPhaseCommit.State;
+import tern.harness.Fuzz;
 import tern.harness.Schedule;
 import tern.jqwik.Schedules;
 
 class TwoPhaseCommitProperties {
   @Provide
   Arbitrary<Schedule<State, Event>> schedules() {
-    return Schedules.of(new TwoPhaseCommit(4));
+    return Schedules.of(Fuzz.of(new TwoPhaseCommit(4)), 400);
   }
 
   @Property(tries = 200)

@@ -27,9 +27,6 @@ import tern.spec.TraceSeries;
 /// }
 /// ```
 public final class Behaviours {
-  /// The class by which jqwik runs a property. Outside it, jqwik never closes a [Store].
-  private static final String RUNNER = "net.jqwik.engine.execution.PropertyMethodExecutor";
-
   private Behaviours() {}
 
   /// Returns a generator of behaviours of up to `steps` steps. Each has new weights for the
@@ -50,10 +47,7 @@ public final class Behaviours {
   }
 
   private static Traces begin(Spec spec) {
-    boolean isInProperty =
-        StackWalker.getInstance()
-            .walk(calls -> calls.anyMatch(it -> it.getClassName().equals(RUNNER)));
-    return new Traces(isInProperty ? spec.series() : spec.series().warningAtOnce());
+    return new Traces(CurrentProperty.exists() ? spec.series() : spec.series().warningAtOnce());
   }
 
   /// The traces of one property.

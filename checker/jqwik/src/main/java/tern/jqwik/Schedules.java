@@ -1,5 +1,7 @@
 package tern.jqwik;
 
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -10,6 +12,7 @@ import net.jqwik.api.lifecycle.Lifespan;
 import net.jqwik.api.lifecycle.Store;
 import tern.checker.engine.NodeSystem;
 import tern.harness.Fuzz;
+import tern.harness.PropertyRun;
 import tern.harness.Sampler;
 import tern.harness.Schedule;
 
@@ -20,7 +23,7 @@ import tern.harness.Schedule;
 /// ```java
 /// @Provide
 /// Arbitrary<Schedule<State, Event>> schedules() {
-///   return Schedules.of(new TwoPhaseCommit(5));
+///   return Schedules.of(Fuzz.of(new TwoPhaseCommit(5)), 400);
 /// }
 /// ```
 public final class Schedules {
@@ -36,11 +39,11 @@ public final class Schedules {
 
   /// Returns a generator of schedules of up to `steps` steps, for the protocol and the invariants
   /// of `fuzz`. A schedule ends early if it violates an invariant. When the property ends, a
-  /// warning names each `sometimes` property that no walk has reached.
+  /// summary names what never happened, and counts the schedules that were cut off. A warning names
+  /// each violation that the property has not read, and each `sometimes` property that was not
+  /// reached.
   ///
-  /// Each try is one walk of the fuzzer's [strategy][Fuzz#strategy]. By default, it may therefore
-  /// continue from a novel state of an earlier try of the same property. Every schedule still has
-  /// all steps from the initial state.
+  /// Each try is one walk of the fuzzer's [strategy][Fuzz#strategy], and depends only on its seed.
   ///
   /// @throws IllegalArgumentException if `steps` is less than 1
   public static <S, E> Arbitrary<Schedule<S, E>> of(Fuzz<S, E> fuzz, int steps) {
@@ -48,36 +51,44 @@ public final class Schedules {
       throw new IllegalArgumentException("steps must be at least 1: " + steps);
     }
     var sampler = fuzz.sampler();
-    return Arbitraries.fromGenerator(
-        random -> new Sample<>(sampler, draw(sampler, random.nextLong(), steps)));
+    return Arbitraries.fromGenerator(random -> draw(sampler, random.nextLong(), steps));
   }
 
-  private static <S, E> Schedule<S, E> draw(Sampler<S, E> sampler, long seed, int steps) {
-    Store<Search<S, E>> store;
+  private static <S, E> Sample<S, E> draw(Sampler<S, E> sampler, long seed, int steps) {
+    return currentRun()
+        .map(
+            run -> new Sample<>(run.copyOf(sampler), run.draw(sampler, seed, steps), run::isClosed))
+        .orElseGet(() -> new Sample<>(sampler, sampler.draw(seed, steps), () -> false));
+  }
+
+  private static Optional<PropertyRun> currentRun() {
     try {
-      store =
-          Store.getOrCreate(
-              sampler, Lifespan.PROPERTY, () -> new Search<>(sampler, sampler.series(steps)));
+      return Store.getOrCreate(Schedules.class, Lifespan.PROPERTY, StoredRun::begin).get().run();
     } catch (JqwikException outsideOfAProperty) {
-      return sampler.draw(seed, steps);
+      return Optional.empty();
     }
-    return store.get().series().next(seed);
   }
 
-  /// The search of one property, which prints its warnings at the end.
-  private record Search<S, E>(Sampler<S, E> sampler, Sampler<S, E>.Series series)
-      implements Store.CloseOnReset {
+  /// The run of the current property, if there is one.
+  private record StoredRun(Optional<PropertyRun> run) implements Store.CloseOnReset {
+    static StoredRun begin() {
+      return new StoredRun(
+          CurrentProperty.exists() ? Optional.of(new PropertyRun()) : Optional.empty());
+    }
+
     @Override
     public void close() {
-      sampler.printWarnings();
+      run.ifPresent(PropertyRun::close);
     }
   }
 
-  private record Sample<S, E>(Sampler<S, E> sampler, Schedule<S, E> value)
+  private record Sample<S, E>(Sampler<S, E> sampler, Schedule<S, E> value, BooleanSupplier isOver)
       implements Shrinkable<Schedule<S, E>> {
     @Override
     public Stream<Shrinkable<Schedule<S, E>>> shrink() {
-      return sampler.shorterCheapestFirst(value).map(shorter -> new Sample<>(sampler, shorter));
+      return sampler
+          .shorterCheapestFirst(value, isOver)
+          .map(shorter -> new Sample<>(sampler, shorter, isOver));
     }
 
     @Override

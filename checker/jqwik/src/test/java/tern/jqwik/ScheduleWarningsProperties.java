@@ -36,10 +36,14 @@ class ScheduleWarningsProperties {
     System.setErr(STANDARD);
     assertEquals(
         List.of(
-            "Warning: these timers and steps never ran: Down.",
-            "Warning: every walk ended at the limit on its steps (5), so no later state was checked.",
+            "Never happened: Down.",
+            "Cut off after 5 steps: 10 of 10 walks; for longer ones, raise steps in Schedules.of(fuzz, steps).",
             "Warning: no walk reached Negative."),
-        PRINTED.toString(UTF_8).lines().filter(line -> line.startsWith("Warning")).toList());
+        PRINTED
+            .toString(UTF_8)
+            .lines()
+            .filter(line -> line.matches("(Warning|Never|Cut).*"))
+            .toList());
   }
 
   private static AtomicInteger counter(Simulator sim) {

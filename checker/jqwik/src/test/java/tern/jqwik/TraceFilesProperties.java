@@ -19,6 +19,7 @@ import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import tern.checker.engine.Step;
 import tern.harness.Fuzz;
 import tern.harness.Schedule;
+import tern.harness.Scheduling;
 import tern.harness.StateMachine;
 
 /// Lets two properties of one protocol fail, and checks the trace files that they leave.
@@ -53,7 +54,8 @@ class TraceFilesProperties {
 
   @Provide
   Arbitrary<Schedule<Integer, String>> schedules() {
-    return Schedules.of(Fuzz.of(new Sum()).always("Small", n -> n < 5), 200);
+    return Schedules.of(
+        Fuzz.of(new Sum()).always("Small", n -> n < 5).strategy(Scheduling.UNIFORM), 200);
   }
 
   @Property(seed = "1")

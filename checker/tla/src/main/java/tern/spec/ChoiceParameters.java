@@ -58,10 +58,35 @@ record ChoiceParameters(
             || signature.parameters().getLast().equals("result"));
   }
 
-  /// Returns a warning if a command passes a string that may be a result to such a parameter.
+  /// Returns a warning if a command may pass a value to the wrong parameter.
   static List<String> doubts(Command command, ActionSignature signature) {
-    if (command.takesChoices()
-        || command.isGeneral()
+    return command.takesChoices()
+        ? doubtsOfOrder(command, signature)
+        : doubtsOfResult(command, signature);
+  }
+
+  /// Returns a warning if only their positions tell several choices apart.
+  private static List<String> doubtsOfOrder(Command command, ActionSignature signature) {
+    int inputs = Math.max(0, signature.parameters().size() - (command.result() == null ? 0 : 1));
+    var choices = signature.choices();
+    return Stream.of(command.method().getParameters())
+        .skip(inputs)
+        .filter(it -> choices.stream().distinct().count() > 1 && !choices.contains(it.getName()))
+        .limit(1)
+        .map(it ->
+            "%s receives its choices by position, in the order %s: %s."
+                .formatted(
+                    command.method().getName(),
+                    String.join(", ", choices),
+                    it.isNamePresent()
+                        ? "give its parameters these names"
+                        : "compile the driver with -parameters"))
+        .toList();
+  }
+
+  /// Returns a warning if a parameter with the name of a choice gets a string that may be a result.
+  private static List<String> doubtsOfResult(Command command, ActionSignature signature) {
+    if (command.isGeneral()
         || !namesChoiceAtLastParameter(command.method(), signature)
         || !(command.arguments().getLast() instanceof Str)) {
       return List.of();

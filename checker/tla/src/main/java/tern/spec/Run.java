@@ -383,7 +383,13 @@ final class Run {
     for (; path.edge != null && path.before != null; path = path.before) {
       edges.addFirst(path.edge);
     }
+    var doubts =
+        edges.stream()
+            .map(driverClass::command)
+            .flatMap(it -> ChoiceParameters.doubts(it, graph.signature(it.call().name())).stream())
+            .distinct();
+    var lines = Stream.concat(problems.stream(), doubts).toList();
     return Divergence.of(
-        new Behaviour(series, path.end, List.copyOf(edges)), driverClass, place, problems, cause);
+        new Behaviour(series, path.end, List.copyOf(edges)), driverClass, place, lines, cause);
   }
 }

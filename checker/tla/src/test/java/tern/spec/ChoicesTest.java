@@ -384,4 +384,43 @@ final class ChoicesTest {
             """);
     assertEquals(6, spec.cover(Job::new, 1).requireComplete().edges());
   }
+
+  @Test
+  @Tag("exhaustive")
+  @SuppressWarnings("unused") // the methods are found by reflection
+  void choicesThatAreMatchedByPositionAreNamedInAPassAndInAFailure(@TempDir Path own)
+      throws IOException {
+    class Bank {
+      int last;
+
+      void pay(int one, int other) {
+        last = one;
+      }
+
+      Map<String, ?> observe() {
+        return Map.of("last", last);
+      }
+    }
+    class Backwards extends Bank {
+      @Override
+      void pay(int one, int other) {
+        last = other;
+      }
+    }
+    var spec =
+        SmallSpecs.of(
+            own,
+            """
+            VARIABLE last
+            Init == last = 0
+            Pay == \\E payer \\in 1..2 : \\E payee \\in 1..2 : last' = payer
+            Next == Pay
+            """);
+    var doubt = "pay receives its choices by position, in the order payer, payee";
+    assertTrue(spec.cover(Bank::new, 1).toString().contains(doubt));
+    assertTrue(
+        assertThrows(AssertionError.class, () -> spec.cover(Backwards::new, 1))
+            .toString()
+            .contains(doubt));
+  }
 }

@@ -10,6 +10,7 @@ import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.ShrunkViolation;
 import tern.checker.engine.fuzz.Triage;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A protocol that is prepared for one run of the fuzzer.
@@ -44,6 +45,11 @@ public interface FuzzTarget {
   ///
   /// @param early whether the run stopped at its first violation
   Coverage coverage(Campaign campaign, boolean early);
+
+  /// Returns the declarations that a passing campaign has not used, unless its coverage has them.
+  default Coverage unused(Campaign campaign) {
+    return new Coverage(List.of(), JsonNodeFactory.instance.objectNode());
+  }
 
   /// Returns the reasons to doubt the result of a campaign.
   default List<Warning> warnings(Campaign campaign, boolean hasViolation) {

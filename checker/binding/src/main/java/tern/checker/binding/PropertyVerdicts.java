@@ -148,6 +148,7 @@ public record PropertyVerdicts<S, E>(
       json.put("symmetrySample", result.symmetrySample());
     }
     ResultJson.addIfAny(json, "warnings", result.warnings());
+    ResultJson.addIfAny(json, "neverHappened", result.neverHappened());
     ResultJson.addIfAny(json, "notChecked", unchecked());
     ResultJson.addIfAny(json, "leftOut", binding.leftOut());
     var violations = json.putArray("violations");

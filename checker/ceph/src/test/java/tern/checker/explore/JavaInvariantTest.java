@@ -52,7 +52,7 @@ final class JavaInvariantTest {
 
   @Provide
   Arbitrary<Schedule<Cluster, Event>> orders() {
-    return Schedules.of(Fuzz.of(system).always("Paired", cluster -> isPaired(cluster)), 100);
+    return Schedules.of(Fuzz.of(system).always("Paired", cluster -> isPaired(cluster)), 400);
   }
 
   @Test

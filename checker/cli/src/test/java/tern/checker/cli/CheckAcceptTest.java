@@ -70,7 +70,7 @@ final class CheckAcceptTest {
   }
 
   @Test
-  void anEmptyHashStaysEmpty() throws IOException {
+  void anEmptyHashStaysEmptyWithoutTlc() throws IOException {
     outdate(right, "");
     check(1, "keep their hashes", "--kernel-only", "--accept");
     assertEquals(right.replaceFirst(HASH, "${key}"), Files.readString(manifest));
@@ -116,9 +116,11 @@ final class CheckAcceptTest {
   @Test
   @Tag("exhaustive")
   void anAgreementWithTheSpecIsAcceptedAndADisagreementIsNot() throws IOException {
-    outdate(right, "0".repeat(32));
-    check(0, "Accepted 1 case", "--accept");
-    assertEquals(right, Files.readString(manifest));
+    for (var hash : List.of("0".repeat(32), "")) {
+      outdate(right, hash);
+      check(0, "Accepted 1 case", "--accept");
+      assertEquals(right, Files.readString(manifest));
+    }
     var outdated = outdate(right, "0".repeat(32));
     home.replace("spec/Dispatching.tla", "t.mds.lastTid + 1", "t.mds.lastTid + 2");
     check(1, "spec and kernel differ.*Nothing was accepted", "--accept");

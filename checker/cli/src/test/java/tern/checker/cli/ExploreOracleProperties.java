@@ -73,8 +73,11 @@ class ExploreOracleProperties {
       assertTrue(verdict == 0 || verdict == DEADLOCK || VIOLATED.contains(verdict), context);
       assertEquals(verdict == 0 ? 0 : 1, tern.status(), context);
       if (status == 0 || warns) {
-        // TLC itself warns of liveness under a constraint.
-        var warnings = tern.out().lines().filter(it -> !it.contains("may hold merely because"));
+        // TLC itself warns of liveness under a constraint, which may also leave no step.
+        var warnings =
+            tern.out()
+                .lines()
+                .filter(it -> !it.matches(".*(may hold merely because|took no step).*"));
         assertEquals(warns, warnings.anyMatch(it -> it.contains("Warning")), context);
         assertEquals(warns, tern.out().contains("deadlock"), context);
       }

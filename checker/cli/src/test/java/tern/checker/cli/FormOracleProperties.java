@@ -81,7 +81,10 @@ class FormOracleProperties {
         tlc.contains(" " + json.findValue("distinct") + " distinct states found, 0 states"),
         context);
     return List.of(
-            json.findValue("transitions"), json.findValue("depth"), json.findValue("actions"))
+            json.findValue("transitions"),
+            json.findValue("depth"),
+            json.findValue("actions"),
+            json.path("neverHappened"))
         + "\n";
   }
 

@@ -47,8 +47,8 @@ final class FuzzCommandTest {
   @Test
   void walksThatAllEndAtTheirLimitGiveAWarning() {
     var command = "fuzz two-phase-commit --steps 2 --events 20 --random-seed 1";
-    says("\nWarning: every walk ended at the limit on its steps (2)", 0, command);
-    says("\"warnings\":[\"every walk ended", 0, command + " --json");
+    says("\nCut off after 2 steps: ", 0, command);
+    says("\"walksCutOff\":", 0, command + " --json");
   }
 
   @Test

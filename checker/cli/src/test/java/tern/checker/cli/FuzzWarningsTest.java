@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.engine.Warning;
 import tern.harness.Fuzz;
+import tern.harness.PropertyRun;
 
 /// Tests that `tern fuzz`, [Fuzz] and the sampler that jqwik uses give the same warnings about a
 /// protocol. The command takes no simulation.
@@ -25,7 +26,6 @@ final class FuzzWarningsTest {
   @ParameterizedTest
   @CsvSource({
     "NO_STEP, no walk took a step",
-    "ENDLESS, every walk ended at the limit",
     "NO_PROPERTY, the fuzzer has no property to check",
     "UNUSED_START, initial() is ignored"
   })
@@ -38,6 +38,7 @@ final class FuzzWarningsTest {
   @Test
   void noRouteWarnsWithoutAReason() {
     assertEquals(List.of(), warningsOf(Doubt.NONE));
+    assertEquals(List.of(), warningsOf(Doubt.ENDLESS));
   }
 
   @Test
@@ -87,9 +88,9 @@ final class FuzzWarningsTest {
     var standard = System.err;
     System.setErr(new PrintStream(printed, true, UTF_8));
     try {
-      var sampler = fuzz.sampler();
-      sampler.draw(1, steps).requireHolds();
-      sampler.printWarnings();
+      var run = new PropertyRun();
+      run.draw(fuzz.sampler(), 1, steps).requireHolds();
+      run.close();
     } finally {
       System.setErr(standard);
     }

@@ -325,4 +325,35 @@ final class OwnInvariantTest {
     checking("");
     assertContains(tern(2, resume).err(), "the invariant OneExportInv has been removed");
   }
+
+  @Test
+  @Tag("exhaustive")
+  void aMisspeltStringGivesAWarningInAnyFormAndAForbiddenPartDoesNot() throws IOException {
+    Files.writeString(
+        directory.resolve("Forms.tla"),
+        """
+        ---- MODULE Forms ----
+        EXTENDS Liveness
+        Ex(s) == "/a" \\in DOMAIN mds[0].exports /\\ mds[0].exports["/a"].state = s
+        Acking == "/a" \\in DOMAIN mds[1].imports /\\ mds[1].imports["/a"].state = "ACKING"
+        Sent == \\E i \\in DOMAIN net[0][1] : net[0][1][i].type = "MExportDir" /\\ net[0][1][i].dir = "/a"
+        Implied == Ex("PREPPING") => ~Sent
+        Either == ~Ex("PREPPING") \\/ ~Sent
+        OwnWords == (IF Acking THEN "at work" ELSE "at ease") \\in {"at work", "at ease"}
+        TypoLast == ~(Acking /\\ Ex("LOGGING_FINISH"))
+        TypoStep == [][Ex("LOGGING_FINISH") => mds' = mds]_vars
+        ====
+        """);
+    Files.writeString(
+        directory.resolve("Forms.cfg"),
+        """
+        SPECIFICATION Spec CONSTANTS Shape = "one" MaxExports = 1
+        INVARIANT Implied Either OwnWords TypoLast PROPERTY TypoStep
+        """);
+    var json =
+        JsonMapper.shared().readTree(tern(0, "check TMP/Forms.cfg --protocol sound --json").out());
+    assertEquals(
+        List.of("TypoLast", "TypoStep"),
+        json.required("established").required("vacuous").findValuesAsString("invariant"));
+  }
 }

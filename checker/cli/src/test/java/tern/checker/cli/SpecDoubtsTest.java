@@ -44,7 +44,7 @@ final class SpecDoubtsTest {
       Twice(i) == i
       Lazy == LET f[i \\in 1..2] == IF i = 1 THEN n ELSE f[i - 1] IN Head([f EXCEPT ![2] = 9])
       Forced == [TLCEval(<<n, n>>) EXCEPT ![1] = n][1]
-      Flip == n' = 1 - Twice(Lazy + Forced - RandomElement({n})) /\\ UNCHANGED k
+      Flip == n' = 1 - Twice(Lazy + Forced - RandomElement({n})) /\\ k' = CHOOSE i \\in {k} : TRUE
       Slip == n' = n + 2 /\\ UNCHANGED <<n, k>>
       Spec == Init /\\ [][Flip \\/ Slip]_<<n, k>> /\\ WF_n(Flip)
       Bound == n < 2
@@ -66,6 +66,7 @@ final class SpecDoubtsTest {
           new Row(Kind.KNOWN_BUG, "Doubtful", "Doubtful.tla:10: this TLC can be wrong about"),
           new Row(Kind.FORCED_UPDATE, "Doubtful", "Doubtful.tla:11: EXCEPT can update the wrong"),
           new Row(Kind.RANDOM, "Doubtful", "Doubtful.tla:12: TLC tries only some results"),
+          new Row(Kind.FIXED_CHOICE, "Doubtful", "Doubtful.tla:12: CHOOSE always takes the same"),
           new Row(Kind.DROPPED_OVERRIDE, "Doubtful", "the library's Java override of Twice"),
           new Row(Kind.CONSTRAINED_LIVENESS, "Doubtful", "Returns may hold merely because"),
           new Row(Kind.STATE_PROPERTY, "Doubtful", "Bound is a state predicate"),

@@ -98,4 +98,24 @@ final class SpecMessagesTest {
             """);
     require(0, "is outdated, or comes from a newer translator", "explore", spec);
   }
+
+  @Test
+  @Tag("exhaustive")
+  void aPassNamesUnusedFormulasAndAnActionThatATypoDisables() throws IOException {
+    write("Own.cfg", "INIT Init NEXT Next INVARIANT Safe CHECK_DEADLOCK FALSE");
+    var spec =
+        module(
+            """
+            VARIABLE phase
+            Init == phase = "working"
+            Prepare == phase = "working" /\\ phase' = "prepared"
+            Commit == phase = "Prepared" /\\ phase' = "committed"
+            Abort == phase' = "aborted"
+            Busy == phase = "working"
+            Next == Prepare \\/ Commit
+            Safe == phase # "committed"
+            """);
+    require(0, "Defined, but not used: Abort, Busy.\nNever happened: Commit.\n", "explore", spec);
+    require(0, "\"neverHappened\":[\"Commit\"]", "fuzz", spec, "--events", "50", "--json");
+  }
 }

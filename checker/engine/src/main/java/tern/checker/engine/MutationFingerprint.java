@@ -36,7 +36,9 @@ public final class MutationFingerprint {
   /// The parts of an object that are hashed.
   private enum Scope {
     FIELDS,
-    FIELDS_AND_CAPTURED_VARIABLES
+    FIELDS_AND_CAPTURED_VARIABLES,
+    /// The fields, but not those of an inner object without `equals`.
+    DATA
   }
 
   private MutationFingerprint(Scope scope) {
@@ -48,6 +50,22 @@ public final class MutationFingerprint {
   public static long ofCode(Object owner) {
     try {
       return new MutationFingerprint(Scope.FIELDS_AND_CAPTURED_VARIABLES).hash(owner);
+    } catch (RuntimeException | StackOverflowError ignored) {
+      return 0;
+    }
+  }
+
+  /// Returns a hash of a simulated message, or 0 if it cannot be read. An inner object without
+  /// `equals` may be a node or a callback, whose state is no part of the message.
+  public static long ofMessage(Object message) {
+    try {
+      var fingerprint = new MutationFingerprint(Scope.DATA);
+      var type = ValueType.of(message);
+      boolean hasFields =
+          type.kind() == ValueType.Kind.OBJECT
+              && type.byIdentity()
+              && !message.getClass().isHidden();
+      return hasFields ? fingerprint.fields(type, message) : fingerprint.hash(message);
     } catch (RuntimeException | StackOverflowError ignored) {
       return 0;
     }
@@ -92,6 +110,9 @@ public final class MutationFingerprint {
       return value instanceof Long number ? number : value.hashCode();
     }
     var type = ValueType.of(value);
+    if (scope == Scope.DATA && isReference(type, value)) {
+      return type.hashCode();
+    }
     flags |= type.byIdentity() ? BY_IDENTITY : 0;
     return switch (type.kind()) {
       case RECORD -> fields(type, value);
@@ -101,6 +122,11 @@ public final class MutationFingerprint {
       case OBJECT -> HashMixer.mix(value.hashCode(), visit(value) ? fields(type, value) : 0);
       case OPAQUE -> type.byIdentity() ? value.toString().hashCode() : value.hashCode();
     };
+  }
+
+  private static boolean isReference(ValueType type, Object value) {
+    boolean isObject = type.kind() == ValueType.Kind.OBJECT || type.kind() == ValueType.Kind.OPAQUE;
+    return isObject && type.byIdentity() && !(value instanceof CharSequence);
   }
 
   private long fields(ValueType type, Object value) {

@@ -58,6 +58,14 @@ public interface Subject {
     return NO_STEP;
   }
 
+  /// Makes [#seeding] independent of the walks so far.
+  default void forgetSeeding() {}
+
+  /// Whether the walk began without a [#seeding], but has turned out to use random numbers.
+  default boolean lacksSeeding() {
+    return false;
+  }
+
   /// Returns the names of listed steps with which some walks should begin, after any seeding,
   /// because they have their full effect only there and together.
   ///

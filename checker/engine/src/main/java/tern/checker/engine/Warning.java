@@ -9,13 +9,18 @@ import java.util.stream.Collectors;
 /// @param text a sentence without its full stop
 /// @param outlastsViolation whether the warning matters even if a violation was found. It does if
 ///   the violation may be false or may not repeat, for example because of threads.
+/// @param isOfAbsence whether it says that no walk did something, which further walks may refute
 @Internal
-public record Warning(String text, boolean outlastsViolation) {
+public record Warning(String text, boolean outlastsViolation, boolean isOfAbsence) {
   private static final String PREFIX = "Warning: ";
 
   /// Returns a reason why a check may have missed a violation.
   public static Warning of(String text) {
-    return new Warning(text, /* outlastsViolation= */ false);
+    return new Warning(text, /* outlastsViolation= */ false, /* isOfAbsence= */ false);
+  }
+
+  public static Warning ofAbsence(String text) {
+    return new Warning(text, /* outlastsViolation= */ false, /* isOfAbsence= */ true);
   }
 
   public static List<Warning> all(List<String> texts) {
@@ -24,7 +29,7 @@ public record Warning(String text, boolean outlastsViolation) {
 
   /// Returns a warning that also casts doubt on a violation.
   public static Warning lasting(String text) {
-    return new Warning(text, /* outlastsViolation= */ true);
+    return new Warning(text, /* outlastsViolation= */ true, /* isOfAbsence= */ false);
   }
 
   /// Returns the warning as it stands among other lines of text.

@@ -3,10 +3,15 @@ package tern.checker.conform;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
+import tern.checker.tlc.Levels;
+import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.wire.Doubt;
 import tern.tla.config.ConfigFile;
+import tern.tla.syntax.Declaration;
 import tern.tla.syntax.ParsedSpec;
 
 /// Lists the parts of a spec and of its configuration that Tern does not check.
@@ -36,6 +41,23 @@ public record LeftOutParts(SpecEvaluator spec) {
         .names(Set.of("ACTION_CONSTRAINT", "ACTION_CONSTRAINTS"))
         .forEach(it -> parts.add("the steps that violate " + it));
     return parts;
+  }
+
+  /// Returns the actions and the parameterless state formulas that neither the spec nor its
+  /// configuration uses, such as an action that `Next` lacks, or an invariant that is not listed.
+  public List<String> unusedFormulas() {
+    var operators = spec.service().outline().operators();
+    return spec.parsed().unused().stream()
+        .filter(it -> Objects.equals(it.file().getParent(), spec.module().getParent()))
+        .filter(it -> !it.body().startsWith("<<")) // the tuple of all variables
+        .map(Declaration::name)
+        .filter(name -> !spec.config().mentions(name) && isActionOrOfState(operators.get(name)))
+        .toList();
+  }
+
+  private static boolean isActionOrOfState(SpecOutline.@Nullable Operator it) {
+    return it != null
+        && (it.level() == Levels.ACTION || (it.level() == Levels.STATE && it.arity() == 0));
   }
 
   private List<String> entries(Set<String> keywords) {

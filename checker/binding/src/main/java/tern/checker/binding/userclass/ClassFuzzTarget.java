@@ -25,6 +25,7 @@ import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.ShrunkViolation;
 import tern.checker.engine.fuzz.Triage;
+import tern.harness.DeclaredActions;
 import tern.harness.Fault;
 import tern.harness.Fuzz;
 import tern.harness.Property;
@@ -198,6 +199,18 @@ final class ClassFuzzTarget implements FuzzTarget {
   public List<Warning> warnings(Campaign campaign, boolean hasViolation) {
     return Stream.concat(fuzz.warnings(campaign, hasViolation).stream(), binding.doubts().stream())
         .toList();
+  }
+
+  @Override
+  public Coverage unused(Campaign campaign) {
+    var formulas =
+        binding.machine().map(it -> new LeftOutParts(it.spec()).unusedFormulas()).orElse(List.of());
+    var actions = fuzz.neverHappened(campaign);
+    var json = JsonNodeFactory.instance.objectNode();
+    ResultJson.addIfAny(json, "unused", formulas);
+    ResultJson.addIfAny(json, "neverHappened", actions);
+    var lines = Stream.of(DeclaredActions.lineOfUnused(formulas), DeclaredActions.line(actions));
+    return new Coverage(lines.flatMap(Optional::stream).toList(), json);
   }
 
   @Override

@@ -12,6 +12,8 @@ import tern.checker.binding.Detail;
 import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.RunningCheck;
 import tern.checker.binding.TraceView;
+import tern.checker.binding.report.ResultJson;
+import tern.checker.conform.LeftOutParts;
 import tern.checker.conform.TemporalCheck;
 import tern.checker.conform.TemporalCheck.Answer;
 import tern.checker.engine.Limits;
@@ -19,6 +21,7 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
 import tern.checker.tlc.wire.Doubt;
+import tern.harness.DeclaredActions;
 import tern.harness.Paper;
 import tern.harness.Property;
 import tern.harness.Result;
@@ -76,7 +79,10 @@ final class SpecCheck implements RunningCheck<Object, Object> {
             .map(it ->
                 binding.explainPath(
                     graph.path(it), deadlockLine(graph.path(it).length()), List.of()));
-    return new Verdicts(merge(searched, answers, deadlock.isPresent()), answers, deadlock);
+    var merged = merge(searched, answers, deadlock.isPresent());
+    List<String> unused =
+        merged.result().holds() ? new LeftOutParts(machine.spec()).unusedFormulas() : List.of();
+    return new Verdicts(merged, answers, deadlock, unused);
   }
 
   private static void requireNoError(String property, Answer answer) {
@@ -130,7 +136,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
         new Result<>(
             result.graph(),
             checked.size(),
-            violations,
+            views.isEmpty() ? result.violations() : violations, // keeps the result's neverHappened
             result.undecided(),
             /* fairness= */ "",
             warnings,
@@ -149,11 +155,12 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     temporal.close();
   }
 
-  /// The verdicts, with the trace to a deadlock of which they warn.
+  /// The verdicts, with the trace to a deadlock of which they warn, and the unused formulas.
   private record Verdicts(
       PropertyVerdicts<Object, Object> verdicts,
       Map<String, Answer> answers,
-      Optional<TraceView> deadlock)
+      Optional<TraceView> deadlock,
+      List<String> unused)
       implements CommandResult {
     @Override
     public boolean holds() {
@@ -164,6 +171,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     public String text(Paper paper, Detail detail, Set<String> printed) {
       return verdicts.violations(paper, printed)
           + deadlock.map(it -> it.diagram(paper, detail)).orElse("")
+          + DeclaredActions.lineOfUnused(unused).map(it -> it + "\n").orElse("")
           + verdicts.summary();
     }
 
@@ -180,6 +188,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
           .filter(it -> answers.containsKey(it.path("name").asString()))
           .forEach(it -> ((ObjectNode) it).put("kind", "temporal"));
       json.put("livenessChecked", !answers.isEmpty() && !json.has("notChecked"));
+      ResultJson.addIfAny(json, "unused", unused);
       deadlock.ifPresent(it ->
           json.putObject("deadlock")
               .put("steps", it.length())

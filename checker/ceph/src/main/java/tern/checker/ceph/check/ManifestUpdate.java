@@ -68,7 +68,7 @@ public final class ManifestUpdate {
     var former = Objects.requireNonNull(report.work().expected()).graphHash();
     if (hash.isEmpty() || hash.equals(former)) {
       return true;
-    } else if (former.isEmpty() || !(report.equal() || kernelOnly)) {
+    } else if (!report.equal() && (former.isEmpty() || !kernelOnly)) {
       keptHashes.add(name(report));
       return false;
     }
@@ -129,7 +129,7 @@ public final class ManifestUpdate {
     }
     if (!keptHashes.isEmpty()) {
       sentences.add(
-          "These cases keep their hashes, which are empty or need --large: %s."
+          "These cases keep their hashes, until TLC confirms the new ones, for a large model with --large: %s."
               .formatted(names(keptHashes, maxNames)));
     }
     var left = casesLeft();

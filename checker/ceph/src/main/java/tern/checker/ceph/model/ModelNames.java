@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.model.SpecProperties.Named;
+import tern.checker.tlc.wire.Condition;
 import tern.checker.value.Value;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
@@ -136,14 +137,14 @@ final class ModelNames {
     var all = new ArrayList<Named>();
     var aliases = new HashMap<String, String>();
     for (var token : file.after("INVARIANT", "INVARIANTS")) {
-      var invariant = property(token, /* invariant= */ true);
+      var invariant = property(token, /* invariant= */ true, file);
       addIfNew(all, invariant);
       if (!token.is(invariant.name())) {
         aliases.put(token.text(), invariant.name());
       }
     }
     for (var token : file.after("PROPERTY", "PROPERTIES")) {
-      addIfNew(all, property(token, /* invariant= */ false));
+      addIfNew(all, property(token, /* invariant= */ false, file));
     }
     var ofKernel = all.stream().map(Named::name).filter(KERNEL_PROPERTIES::contains).toList();
     all.removeIf(it -> ofKernel.contains(it.name()));
@@ -176,14 +177,18 @@ final class ModelNames {
         /* module= */ null);
   }
 
-  private Named property(ConfigToken token, boolean invariant) {
+  private Named property(ConfigToken token, boolean invariant, ConfigFile file) {
     requireOneMeaning(token);
     var at = place.apply(token.line());
     if (KERNEL_PROPERTIES.contains(token.text())) {
       return new Named(token.text(), invariant, at, /* formula= */ "");
     }
     var name = resolve(token);
-    return new Named(name, invariant, at, requireNonNull(definition(name)).body());
+    List<Condition> unknown =
+        specModules().operator(name) == null
+            ? companion.modules().unknownStrings(name, specModules(), file.text())
+            : List.of();
+    return new Named(name, invariant, at, requireNonNull(definition(name)).body(), unknown);
   }
 
   /// Returns the operator with this name in the spec, or else in the module beside the model file.

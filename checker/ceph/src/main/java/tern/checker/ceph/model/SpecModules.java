@@ -7,9 +7,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.wire.Condition;
+import tern.checker.tlc.wire.Fault;
 import tern.tla.support.Sha256;
+import tern.tla.syntax.ComparedStrings;
 import tern.tla.syntax.Declaration;
 import tern.tla.syntax.Declaration.Kind;
 import tern.tla.syntax.ParsedSpec;
@@ -55,6 +60,31 @@ public record SpecModules(ParsedSpec parsed) {
   /// Returns a hash of the definition of an operator, and of all definitions that it uses.
   String hash(String name) {
     return HexFormat.of().formatHex(Sha256.create().digest(parsed.meaning(name).getBytes(UTF_8)));
+  }
+
+  /// Returns the strings that a user's operator compares, although they are no strings of the
+  /// `spec` or of a configuration, and no names of fields.
+  List<Condition> unknownStrings(String operator, SpecModules spec, String config) {
+    var own =
+        Stream.concat(Stream.of(operator), parsed.usedBy(operator).stream().sorted())
+            .flatMap(it -> parsed.declarations(it).stream())
+            .filter(it -> spec.parsed.declarations(it.name()).stream().noneMatch(it::isLike))
+            .toList();
+    var known = config + String.join("", spec.parsed.texts());
+    var fields = known + String.join("", parsed.texts());
+    return ComparedStrings.in(parsed, own).stream()
+        .filter(it -> !known.contains(it.text()) && !hasField(fields, it.text().replace("\"", "")))
+        .map(it ->
+            new Condition(
+                Condition.Kind.KNOWN_STRING,
+                new Fault.Spot(name(it.definition().file()), it.line(), it.column()),
+                it.text(),
+                List.of()))
+        .toList();
+  }
+
+  private static boolean hasField(String text, String name) {
+    return Pattern.compile("\\b" + Pattern.quote(name) + "\\s*\\|->").matcher(text).find();
   }
 
   /// Whether two operators are equivalent: they are the same operator, the first is an alias of the

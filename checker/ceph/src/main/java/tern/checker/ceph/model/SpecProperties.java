@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.wire.Condition;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours;
 import tern.tla.support.Excerpt;
@@ -45,8 +46,18 @@ public record SpecProperties(
   /// @param invariant true for an invariant, false for a temporal property
   /// @param place the position of the name, as `file:line`
   /// @param formula the body of its definition; empty for one of the kernel's properties
-  public record Named(String name, boolean invariant, String place, String formula) {
+  /// @param unknownStrings the strings that it compares, and that neither the spec nor the file has
+  public record Named(
+      String name,
+      boolean invariant,
+      String place,
+      String formula,
+      List<Condition> unknownStrings) {
     private static final int MAX_EXCERPT_LENGTH = 1_000;
+
+    public Named(String name, boolean invariant, String place, String formula) {
+      this(name, invariant, place, formula, List.of());
+    }
 
     /// Returns the formula, cut off if it is very long.
     public String excerpt() {

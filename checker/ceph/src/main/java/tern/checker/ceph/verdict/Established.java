@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.ResultJson;
+import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.model.SpecProperties;
 import tern.checker.ceph.reduce.KernelViolation;
@@ -84,7 +85,18 @@ public record Established(
         Sides.KERNEL,
         byName,
         own.all().stream().map(SpecProperties.Named::name).toList(),
-        List.of());
+        unknownStrings(head, model, own));
+  }
+
+  /// Returns the unknown strings of a file's properties, unless an option or an operator has put
+  /// them into the model.
+  private static List<Vacuity> unknownStrings(TraceHeader head, Model model, SpecProperties own) {
+    return own.all().stream()
+        .flatMap(named -> named.unknownStrings().stream().map(it -> new Vacuity(named.name(), it)))
+        .filter(it ->
+            !(head.set() + " " + ModelCodec.topologyAndBounds(model))
+                .contains(it.condition().text()))
+        .toList();
   }
 
   public Established on(Sides examined) {
@@ -93,7 +105,10 @@ public record Established(
   }
 
   public Established withVacuities(List<Vacuity> found) {
-    return new Established(head, protocol, bounds, isSelectable, sides, byName, listed, found);
+    var others =
+        vacuities.stream().filter(known -> found.stream().noneMatch(it -> it.covers(known)));
+    var all = Stream.concat(found.stream(), others).toList();
+    return new Established(head, protocol, bounds, isSelectable, sides, byName, listed, all);
   }
 
   /// Returns the vacuities of the invariants that were true wherever the run has looked.

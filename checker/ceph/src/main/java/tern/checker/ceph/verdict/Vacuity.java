@@ -20,14 +20,26 @@ public record Vacuity(String invariant, Condition condition) {
               "the set "
                   + text
                   + (decided ? " was always empty" : " was not seen to have an element");
+          case KNOWN_STRING ->
+              "it compares the string " + text + ", which neither the spec nor the model has";
           case FALSE -> text + (decided ? " was never false" : " was not seen to be false");
           case TRUE, UNREMARKABLE ->
               "the condition " + text + (decided ? " never arose" : " was not seen");
         };
     var calls = Excerpt.of(String.join(" and ", condition.calls()), MAX_TEXT_LENGTH);
-    var claim = invariant + (decided ? " is vacuous" : " may be vacuous");
+    var claim =
+        invariant
+            + (decided && condition.kind() != Condition.Kind.KNOWN_STRING
+                ? " is vacuous"
+                : " may be vacuous");
     var where = calls.isEmpty() ? "at this place" : "at this place in " + calls;
     return "%s: a part of %s: %s, %s".formatted(condition.spot(), claim, where, finding);
+  }
+
+  /// Whether this warning already shows the text of another about the same invariant.
+  boolean covers(Vacuity other) {
+    return invariant.equals(other.invariant)
+        && (condition.text() + condition.calls()).contains(other.condition.text());
   }
 
   void addTo(ObjectNode json, boolean decided) {

@@ -251,6 +251,13 @@ final class FuzzRun {
     var coverage = target.coverage(campaign, isDone());
     fields.setAll(coverage.json());
     var notes = new ArrayList<>(coverage.lines());
+    if (traces.isEmpty()) {
+      var unused = target.unused(campaign);
+      notes.addAll(unused.lines());
+      fields.setAll(unused.json());
+      campaign.walkCount().line("--steps").ifPresent(notes::add);
+      fields.put("walksCutOff", campaign.walkCount().cutOff());
+    }
     for (var warning : warnings) {
       notes.add(warning.sentence());
       fields.withArray("warnings").add(warning.text());

@@ -3,6 +3,7 @@ package tern.checker.engine.fuzz;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -218,8 +219,14 @@ public final class Campaign {
 
   /// Returns the facts on which the warnings about the walks so far depend.
   public WalkSummary summary() {
-    boolean hasEnded = fuzzers.stream().anyMatch(it -> it.hasEnded);
-    return new WalkSummary(events() > 0, longest(), settings.steps(), hasEnded, isRemote());
+    var actions = new HashSet<String>();
+    fuzzers.forEach(it -> actions.addAll(it.actions));
+    return new WalkSummary(events() > 0, longest(), actions, isRemote());
+  }
+
+  public WalkCount walkCount() {
+    return new WalkCount(
+        walks(), fuzzers.stream().mapToLong(it -> it.walksCutOff).sum(), settings.steps());
   }
 
   /// Fuzzes until a violation satisfies `wanted`, and returns it. Empty if a limit is reached

@@ -80,8 +80,8 @@ final class Fuzzer {
   long events;
   long walks;
 
-  /// Whether a walk has run out of steps rather than into a limit, or no limit would let it end.
-  boolean hasEnded;
+  /// See [WalkCount].
+  long walksCutOff;
 
   /// Whether the last scheduled walk has run out of steps, so that the next one probably will.
   private boolean lastWalkRanOut;
@@ -186,6 +186,8 @@ final class Fuzzer {
       if (isSampling) { // a user's property may expect a schedule to go on while it can
         scheduler.begin(kind.scheduling(random));
         finishWalk();
+      } else {
+        countIfCutOff();
       }
     } else {
       scheduledWalk(kind.scheduling(random), /* fromCorpus= */ kind == WalkKind.NOVEL);
@@ -223,13 +225,16 @@ final class Fuzzer {
         longest = prefix;
       }
     }
-    if (!hasEnded) {
-      boolean ranOutOfSteps = subject.steps() == 0 || canContinue(); // any steps left are barred
-      hasEnded = ranOutOfSteps || WalkSummary.hasPeriodicTimer(subject, prefix.schedule());
-    }
+    countIfCutOff();
     lastWalkRanOut = subject.steps() == 0;
     scheduler.end(subject);
     endInCalm();
+  }
+
+  private void countIfCutOff() {
+    if (prefix.length >= settings.steps() && !isStopped && subject.steps() > 0) {
+      walksCutOff++;
+    }
   }
 
   /// Goes to the state from which a walk sets out: the initial state, or one from the corpus.
@@ -263,7 +268,7 @@ final class Fuzzer {
   void addStatistics(RemoteBatch.Result result) {
     events += result.events();
     walks += result.walks();
-    hasEnded |= result.hasEnded();
+    walksCutOff += result.walksCutOff();
     actions.addAll(result.actions());
   }
 

@@ -44,7 +44,7 @@ public record RemoteBatch(CampaignSettings settings, List<Line> starts) implemen
       List<RawViolation> violations,
       long events,
       long walks,
-      boolean hasEnded,
+      long walksCutOff,
       Set<String> actions,
       List<String> longest)
       implements Serializable {}
@@ -69,7 +69,7 @@ public record RemoteBatch(CampaignSettings settings, List<Line> starts) implemen
         select(fuzzer.violations),
         fuzzer.events,
         fuzzer.walks,
-        fuzzer.hasEnded,
+        fuzzer.walksCutOff,
         fuzzer.actions,
         fuzzer.longest.schedule());
   }

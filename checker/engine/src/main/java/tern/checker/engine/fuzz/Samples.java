@@ -1,6 +1,7 @@
 package tern.checker.engine.fuzz;
 
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
@@ -18,12 +19,14 @@ public final class Samples {
         new CampaignSettings(
             seed, Long.MAX_VALUE, Limits.NONE.time(), /* threads= */ 1, steps, strategy);
     this.subject = subject;
+    subject.forgetSeeding();
     this.fuzzer = new Fuzzer(subject, settings, settings.events(), new SplittableRandom(seed));
   }
 
   /// Takes a walk, leaves the subject in its last state, and returns all steps to that state.
   public List<String> next() {
     subject.tidy();
+    fuzzer.walksCutOff = 0;
     return fuzzer.sample().schedule();
   }
 
@@ -32,9 +35,14 @@ public final class Samples {
     return fuzzer.isShort();
   }
 
-  /// See [WalkSummary#hasEnded].
-  public boolean hasEnded() {
-    return fuzzer.hasEnded;
+  /// Whether the limit on its steps has cut off the last walk.
+  public boolean isCutOff() {
+    return fuzzer.walksCutOff > 0;
+  }
+
+  /// Returns the actions that any walk has taken.
+  public Set<String> actions() {
+    return fuzzer.actions;
   }
 
   /// Returns the steps of the longest walk, without its calm phase.

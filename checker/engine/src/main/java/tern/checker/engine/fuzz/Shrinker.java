@@ -46,6 +46,7 @@ public final class Shrinker {
   private final String property;
   private final Predicate<List<String>> hasSameCause;
   private List<String> best;
+  private BooleanSupplier isOver = Watchdog::isOverdue;
 
   /// A random change of a schedule.
   private enum Mutation {
@@ -78,6 +79,12 @@ public final class Shrinker {
     this.hasSameCause = hasSameCause;
   }
 
+  /// Makes each phase also end as soon as a condition is true.
+  public Shrinker until(BooleanSupplier condition) {
+    isOver = () -> Watchdog.isOverdue() || condition.getAsBoolean();
+    return this;
+  }
+
   /// Returns the shortest violating schedule found so far.
   public List<String> schedule() {
     return best;
@@ -105,7 +112,7 @@ public final class Shrinker {
     Cut.minimise(
         () -> best.size(),
         cut -> {
-          if (!Watchdog.isOverdue()) {
+          if (!isOver.getAsBoolean()) {
             violating(cut.apply(best), best.size() - 1).ifPresent(this::adopt);
           }
         });
@@ -181,7 +188,7 @@ public final class Shrinker {
     var random = new SplittableRandom(0);
     var current = best;
     int wasted = 0; // the effort since the last improvement, in mutations
-    while (wasted < MAX_MUTATIONS && best.size() > 1 && !Watchdog.isOverdue()) {
+    while (wasted < MAX_MUTATIONS && best.size() > 1 && !isOver.getAsBoolean()) {
       current = violating(mutate(current, random), best.size()).orElse(current);
       wasted += subject.work() / best.size(); // a long calm phase costs as much as many replays
       if (current.size() < best.size()) {
@@ -260,7 +267,7 @@ public final class Shrinker {
                     snapshot(), SchedulePrefix.START, budget == null ? List.of() : budget)));
     int refused = 0;
     while (!queue.isEmpty() && queue.element().prefix.length + 1 < best.size()) {
-      if (seen.size() > maxStates || refused > MAX_REFUSALS || Watchdog.isOverdue()) {
+      if (seen.size() > maxStates || refused > MAX_REFUSALS || isOver.getAsBoolean()) {
         return false;
       }
       var from = queue.remove();

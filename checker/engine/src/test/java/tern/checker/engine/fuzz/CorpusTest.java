@@ -147,9 +147,10 @@ class CorpusTest {
   void theRestOfALargeCorpusIsReplayedBetweenTheWalks() throws IOException {
     assertEquals(
         List.of(
-            "Dropped 2,000 of 2,001 corpus entries, because their steps no longer lead to the same states.",
-            "Warning: every walk ended at the limit on its steps (400), so no later state was checked."),
-        largeCorpus().events(150_000).run().notes());
+            "Dropped 2,000 of 2,001 corpus entries, because their steps no longer lead to the same states."),
+        largeCorpus().events(150_000).run().notes().stream()
+            .filter(it -> !it.startsWith("Cut off"))
+            .toList());
   }
 
   @Test

@@ -13,7 +13,7 @@ import tern.jqwik.Schedules;
 class OrdersTest {
   @Provide
   Arbitrary<Schedule<Group, SimulatedStep>> schedules() {
-    return Schedules.of(Group.fuzz(budgets()), 200);
+    return Schedules.of(Group.fuzz(budgets()), 400);
   }
 
   @Property(tries = 300)

@@ -46,7 +46,7 @@ final class ConditionProbe {
   private final TLCState state;
   private final Map<Site, Boolean> met = new LinkedHashMap<>();
 
-  private record Site(Kind kind, SemanticNode node, List<OpApplNode> calls) {}
+  private record Site(Kind kind, SemanticNode node, List<OpApplNode> calls, boolean wanted) {}
 
   /// The surroundings of a formula.
   ///
@@ -98,7 +98,7 @@ final class ConditionProbe {
 
   /// Notes whether a condition arises, and returns that.
   private boolean note(Kind kind, SemanticNode node, Scope scope, boolean arises) {
-    met.merge(new Site(kind, node, scope.calls()), arises, Boolean::logicalOr);
+    met.merge(new Site(kind, node, scope.calls(), scope.wanted()), arises, Boolean::logicalOr);
     return arises;
   }
 
@@ -172,6 +172,8 @@ final class ConditionProbe {
             noteOnItsOwn(probe -> probe.note(Kind.TRUE, part, scope, isTrue(part, scope)));
           }
           noteOnItsOwn(probe -> probe.follow(operands.getLast(), scope));
+        } else if (isPremise) {
+          operands.subList(i + 1, last + 1).forEach(part -> noteForbiddenParts(part, scope));
         }
         return decisive;
       }
@@ -190,6 +192,17 @@ final class ConditionProbe {
     }
     probe.met.entrySet().removeIf(it -> !it.getValue() || it.getKey().kind() == Kind.UNREMARKABLE);
     met.putAll(probe.met);
+  }
+
+  /// Does the same for the negated parts of a formula whose guard is false, as in `P => ~Q`.
+  private void noteForbiddenParts(SemanticNode guarded, Scope scope) {
+    noteOnItsOwn(probe -> {
+      try {
+        probe.follow(guarded, scope);
+      } finally {
+        probe.met.keySet().removeIf(Site::wanted);
+      }
+    });
   }
 
   private static Stream<SemanticNode> operands(SemanticNode node, int opcode) {
@@ -229,6 +242,9 @@ final class ConditionProbe {
   private boolean followIf(SemanticNode test, SemanticNode then, SemanticNode other, Scope scope) {
     boolean value = passes(test, then, scope);
     note(guarding(other, Kind.FALSE), test, scope, !value);
+    if (value) {
+      noteForbiddenParts(other, scope);
+    }
     return follow(value ? then : other, scope);
   }
 
@@ -245,7 +261,11 @@ final class ConditionProbe {
 
   /// Notes whether the test before a formula is true, and returns that.
   private boolean passes(SemanticNode test, SemanticNode guarded, Scope scope) {
-    return note(guarding(guarded, Kind.TRUE), test, scope, isTrue(test, scope));
+    boolean passes = note(guarding(guarded, Kind.TRUE), test, scope, isTrue(test, scope));
+    if (!passes) {
+      noteForbiddenParts(guarded, scope);
+    }
+    return passes;
   }
 
   /// Returns the kind of the condition before a formula. If that is just `TRUE` or `FALSE`, it has

@@ -119,6 +119,7 @@ final class DoubtFinder {
   private List<Doubt> doubts() {
     findForcedUpdates();
     findRandomOperators();
+    findFixedChoices();
     findDroppedOverrides();
     config.ifPresent(this::findWeakProperties);
     if (tool.getNextStateSpec() != null && tool.getActions().length == 0) {
@@ -146,6 +147,21 @@ final class DoubtFinder {
           operator,
           "TLC tries only some results of %s, so the spec may have steps that were not checked: use \\E");
     }
+  }
+
+  /// Looks for `CHOOSE x \in S : TRUE` in an action, where `S` names a variable. That leaves out a
+  /// helper such as a sum, whose set is a parameter.
+  private void findFixedChoices() {
+    var next = Stream.ofNullable(tool.getNextStateSpec()).map(it -> it.pred).toList();
+    addAtFirst(
+        new SpecTree(tool, next)
+            .callsOf(ToolGlobals.OPCODE_bc)
+            .filter(it ->
+                it.getLevel() > LevelConstants.ConstantLevel
+                    && Formulas.source(it.getArgs()[0]).equals("TRUE")),
+        Kind.FIXED_CHOICE,
+        "CHOOSE",
+        "%s always takes the same element of a set, so no step takes another: if any may be taken, use \\E");
   }
 
   private void findDroppedOverrides() {

@@ -21,6 +21,8 @@ public record Condition(Kind kind, Fault.Spot spot, String text, List<String> ca
     FALSE,
     /// The set has an element.
     ELEMENT,
+    /// The string, which is compared, also occurs in the spec or the model.
+    KNOWN_STRING,
     /// Evaluation goes on. It is no mistake if it never does, as after the `A` of `A \/ B`.
     UNREMARKABLE
   }

@@ -18,6 +18,8 @@ public record Doubt(Kind kind, String subject, String text) {
     FORCED_UPDATE,
     /// The spec uses an operator whose result TLC draws at random.
     RANDOM,
+    /// An action uses `CHOOSE` as if it could give any element of a set.
+    FIXED_CHOICE,
     /// The spec uses an operator whose Java override TLC has not loaded.
     DROPPED_OVERRIDE,
     /// A liveness property is checked under a constraint.

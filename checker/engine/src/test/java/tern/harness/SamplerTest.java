@@ -1,37 +1,21 @@
 package tern.harness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.engine.Step;
 import tern.checker.engine.Strategy;
 
-/// Tests the series of schedules that a jqwik property receives.
-final class SamplerSeriesTest {
-  /// A lock with ten phases. In each, one of five keys leads on, and the others end the walk.
-  private record Lock() implements StateMachine<String, Integer> {
-    @Override
-    public String initial() {
-      return "a";
-    }
-
-    @Override
-    public List<Step<String, Integer>> steps(String phase) {
-      char at = phase.charAt(0);
-      return IntStream.range(0, at < 'k' ? 5 : 0)
-          .mapToObj(key -> new Step<>(key, key == at * 3 % 5 ? "" + (char) (at + 1) : "z"))
-          .toList();
-    }
-  }
-
+/// Tests the schedules that a jqwik property receives.
+final class SamplerTest {
   /// Sends three messages to its peer, and can always take a step that changes nothing.
   private record Sender() implements Actor<Integer, Integer> {
     @Override
@@ -80,29 +64,42 @@ final class SamplerSeriesTest {
     }
   }
 
-  private static <S, E> List<Schedule<S, E>> tries(Sampler<S, E>.Series series, int count) {
-    return new Random(1).longs(count).mapToObj(series::next).toList();
+  private static <S, E> List<Schedule<S, E>> tries(Supplier<Sampler<S, E>> samplers) {
+    return new Random(1).longs(200).mapToObj(seed -> samplers.get().draw(seed, 100)).toList();
+  }
+
+  private static <S, E> void assertIndependent(Fuzz<S, E> fuzz) {
+    var shared = fuzz.sampler();
+    assertEquals(tries(fuzz::sampler), tries(() -> shared));
   }
 
   @Test
-  void theDefaultContinuesFromNovelStatesButUniformChoiceDoesNot() {
-    var fuzz = Fuzz.of(new Lock()).always("Shut", it -> !it.equals("k"));
-    assertFalse(tries(fuzz.sampler().series(100), 2_000).stream().allMatch(Schedule::holds));
-
-    var uniform = fuzz.strategy(Strategy.UNIFORM);
-    assertTrue(tries(uniform.sampler().series(100), 2_000).stream().allMatch(Schedule::holds));
+  void aScheduleDependsOnlyOnItsSeed() {
+    assertIndependent(Fuzz.of(new Pair()));
+    assertIndependent(Fuzz.of(new Ladder()));
   }
 
-  /// After a failure, jqwik generates the values up to that one, and then starts over.
-  @ParameterizedTest
-  @ValueSource(ints = {10, 150})
-  void theSameSeedsRepeatASeriesEvenAfterEarlierTries(int earlier) {
-    var fuzz = Fuzz.of(new Pair());
-    var expected = tries(fuzz.sampler().series(100), 200);
-    var series = fuzz.sampler().series(100);
+  @Test
+  void randomNumbersThatOnlyAStepAsksForVaryWithTheSeedAlone() {
+    var fuzz =
+        Fuzz.simulate(sim -> {
+          var rolls = new ArrayList<Integer>();
+          sim.node("a").step("Roll", () -> rolls.add(sim.random().nextInt()));
+          return rolls;
+        });
+    assertIndependent(fuzz);
+    assertTrue(tries(fuzz::sampler).stream().map(Schedule::states).distinct().count() > 50);
+  }
 
-    assertEquals(expected.subList(0, earlier), tries(series, earlier));
-    assertEquals(expected, tries(series, 200));
+  @Test
+  void shrinkingEndsWithItsProperty() {
+    var fuzz = Fuzz.of(new Ladder()).always("Low", n -> n < 2);
+    var sampler = fuzz.sampler();
+    var run = new PropertyRun();
+    assertNotSame(new PropertyRun().copyOf(sampler), run.copyOf(sampler));
+    var candidates =
+        sampler.shorterCheapestFirst(fuzz.replay("Up", "Down", "Up", "Up"), run::isClosed);
+    assertEquals(1, candidates.peek(unused -> run.close()).toList().size());
   }
 
   @ParameterizedTest
@@ -110,7 +107,7 @@ final class SamplerSeriesTest {
   void eachScheduleRunsToTheEndWithoutIdleStepsAndReplaysAlone(Strategy strategy) {
     var fuzz = Fuzz.of(new Pair()).strategy(strategy);
 
-    for (var schedule : tries(fuzz.sampler().series(100), 200)) {
+    for (var schedule : tries(fuzz::sampler)) {
       assertEquals(12, schedule.steps().size(), schedule::toString);
       assertEquals(schedule.steps(), fuzz.replay(schedule.steps()).steps());
     }
@@ -124,7 +121,11 @@ final class SamplerSeriesTest {
 
     assertEquals(
         List.of(7, 6, 1),
-        sampler.shorterCheapestFirst(found).limit(3).map(it -> it.steps().size()).toList());
+        sampler
+            .shorterCheapestFirst(found, () -> false)
+            .limit(3)
+            .map(it -> it.steps().size())
+            .toList());
     assertEquals(List.of("Vault"), sampler.shorter(found).findFirst().orElseThrow().steps());
   }
 }

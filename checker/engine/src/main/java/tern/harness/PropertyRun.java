@@ -1,0 +1,152 @@
+package tern.harness;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.TreeSet;
+import tern.checker.engine.Internal;
+import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
+import tern.checker.engine.fuzz.WalkCount;
+
+/// The schedules of one jqwik property, which [#close] sums up. They may come from many samplers:
+/// under `flatMap`, each has its own.
+@Internal
+public final class PropertyRun {
+  /// The number of samplers, and of recent seeds, that are kept.
+  private static final int KEPT = 32;
+
+  /// This property's copy of each recent sampler.
+  private final SequencedMap<Sampler<?, ?>, Sampler<?, ?>> copies = new LinkedHashMap<>();
+
+  /// The recent seeds. jqwik may draw the schedule of one try several times.
+  private final SequencedSet<Long> seeds = new LinkedHashSet<>();
+
+  private final Checklist actions = new Checklist();
+  private final Checklist goals = new Checklist();
+  private final Checklist failures = new Checklist();
+
+  /// The violations that were drawn. One is ticked once it has been read in any schedule.
+  private final Checklist violations = new Checklist();
+
+  private final Set<String> unchecked = new TreeSet<>();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
+  private final Set<Warning> printed = new HashSet<>();
+
+  /// For each warning that a single schedule cannot justify, the number of samplers that gave it.
+  private final Map<Warning, Long> ofSingleSchedules = new HashMap<>();
+
+  private long samplers;
+  private boolean isBounded;
+  private WalkDelays.Level allowedDelays = WalkDelays.Level.ALL;
+  private WalkCount count = WalkCount.NONE;
+  private volatile boolean isClosed;
+
+  /// Returns this property's copy of a sampler. jqwik may go on shrinking a failure after its time
+  /// limit, so two properties must not share one.
+  @SuppressWarnings("unchecked") // a copy has the types of its original
+  public synchronized <S, E> Sampler<S, E> copyOf(Sampler<S, E> original) {
+    var copy = copies.computeIfAbsent(original, it -> it.fuzz.sampler());
+    copies.putLast(original, copy);
+    if (copies.size() > KEPT) {
+      collect(copies.pollFirstEntry().getValue());
+    }
+    return (Sampler<S, E>) copy;
+  }
+
+  /// Draws a schedule from the [copy][#copyOf] of a sampler.
+  public synchronized <S, E> Schedule<S, E> draw(Sampler<S, E> original, long seed, int steps) {
+    var sampler = copyOf(original);
+    var schedule = drawWithinDelays(sampler, seed, steps);
+    if (seeds.add(seed)) {
+      count = count.plus(sampler.isCutOff, steps);
+    }
+    if (seeds.size() > KEPT) {
+      seeds.removeFirst();
+    }
+    var names = schedule.names();
+    names.forEach(violations::expect);
+    return schedule
+        .whenRead(() -> names.forEach(violations::tick))
+        .whenItHolds(() -> sampler.earlyWarnings().forEach(this::printOnce))
+        .withDiagramAsCause();
+  }
+
+  /// Passes the limit on a simulation's delays on, since each sampler would block to learn it.
+  private <S, E> Schedule<S, E> drawWithinDelays(Sampler<S, E> sampler, long seed, int steps) {
+    SystemUnderTest<?, ?> system = sampler.fuzz.system;
+    if (!(system instanceof SystemUnderTest.OfSimulator<?> simulation)) {
+      return sampler.draw(seed, steps);
+    }
+    simulation.collected().allowedDelays = allowedDelays;
+    var schedule = sampler.draw(seed, steps);
+    allowedDelays = simulation.collected().allowedDelays;
+    return schedule;
+  }
+
+  private void collect(Sampler<?, ?> sampler) {
+    var walks = sampler.summary();
+    samplers++;
+    isBounded |= sampler.fuzz.system.isBounded();
+    goals.addAll(sampler.goals);
+    unchecked.addAll(sampler.fuzz.unchecked());
+    for (var warning : sampler.fuzz.warnings(walks)) {
+      if (warning.isOfAbsence() && sampler.draws <= 1) {
+        ofSingleSchedules.merge(warning, 1L, Long::sum);
+      } else {
+        warnings.add(warning);
+      }
+    }
+    actions.addAll(sampler.fuzz.system.takeActions(walks.actions()));
+    failures.addAll(sampler.fuzz.system.takeFailures());
+  }
+
+  private synchronized void printOnce(Warning warning) {
+    if (printed.add(warning)) {
+      FuzzResult.print(warning);
+    }
+  }
+
+  public boolean isClosed() {
+    return isClosed;
+  }
+
+  /// Ends the property, and prints its summary on standard error. If the property has read a
+  /// violation, prints only the warnings that cast doubt on that.
+  public synchronized void close() {
+    isClosed = true;
+    if (count.walks() == 0) {
+      return;
+    }
+    copies.values().forEach(this::collect);
+    copies.clear();
+    ofSingleSchedules.values().removeIf(it -> it < samplers);
+    warnings.addAll(ofSingleSchedules.keySet());
+    warnings.addAll(Warning.all(failures.missing()));
+    for (var name : violations.missing()) {
+      warnings.add(
+          Warning.lasting(
+              "a schedule ended in the violation \"%s\", which the property never read; call requireHolds() on every schedule, before any filter or assumption"
+                  .formatted(name)));
+    }
+    boolean passes = !violations.hasTicks();
+    warnings.stream().filter(it -> passes || it.outlastsViolation()).forEach(this::printOnce);
+    if (passes) {
+      if (isBounded) {
+        System.err.println(Fuzz.BOUND_NOTE);
+      }
+      DeclaredActions.line(actions.missing()).ifPresent(System.err::println);
+      System.err.println(
+          count
+              .line("steps in Schedules.of(fuzz, steps)")
+              .orElse(Text.count(count.walks(), "walk") + " ran, and none was cut off."));
+      FuzzResult.printOpenProperties(goals.missing(), List.copyOf(unchecked));
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package tern.harness;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import tern.checker.engine.reflect.TypeCases;
+import tern.checker.engine.usercode.ThrowSite;
+
+/// Notes which steps, timers, faults and types of message a simulation has, and which of them any
+/// walk has seen. Thread-safe.
+final class SimulationChecklists {
+  private static final String DELIVER = "Deliver ";
+  private static final String USE_OF_BUDGET = "a use of the budget ";
+
+  /// A warning for each way in which a task has failed. It is ticked once any walk reads the
+  /// result.
+  final Checklist failures = new Checklist();
+
+  private final Checklist actions = new Checklist();
+
+  /// The description of each class of task that an executor has got with a delay.
+  private final Map<Class<?>, String> tasks = new ConcurrentHashMap<>();
+
+  private final Map<List<Class<?>>, String> warnings = new ConcurrentHashMap<>();
+  private final Set<Class<?>> sent = ConcurrentHashMap.newKeySet();
+
+  /// The classes and enum constants of the messages that a handler has received.
+  private final Set<Object> received = ConcurrentHashMap.newKeySet();
+
+  /// Notes that the code has set a timer, declared a step, or allowed a fault.
+  void noteOffered(String label) {
+    actions.expect(firstWord(label));
+  }
+
+  void noteBudget(String name) {
+    actions.expect(USE_OF_BUDGET + name);
+  }
+
+  void noteAttached(String budget) {
+    actions.tick(USE_OF_BUDGET + budget);
+  }
+
+  void noteTaken(EnabledStep step) {
+    boolean isLabelled = step.from() == null && !step.label().isEmpty();
+    actions.tick(isLabelled ? firstWord(step.label()) : step.verb());
+  }
+
+  /// Returns a label without any number or parameter, of which there may be many.
+  private static String firstWord(String label) {
+    int end = 0;
+    while (end < label.length() && Character.isLetter(label.charAt(end))) {
+      end++;
+    }
+    return end == 0 ? label : label.substring(0, end);
+  }
+
+  void noteScheduled(Class<?> task, Supplier<String> description) {
+    actions.expect(tasks.computeIfAbsent(task, unused -> description.get()));
+  }
+
+  void noteExpired(Class<?> task) {
+    actions.tick(tasks.getOrDefault(task, ""));
+  }
+
+  /// Returns the warning about a task's exception. It names the first place that threw, since
+  /// compiled code may throw without a stack trace.
+  String warningOf(Class<?> task, Throwable thrown) {
+    return warnings.computeIfAbsent(
+        List.of(task, thrown.getClass()),
+        unused ->
+            "a task threw %s%s, and nobody read its Future; read it, or submit a Runnable, whose exception is a violation"
+                .formatted(
+                    thrown.getClass().getSimpleName(),
+                    ThrowSite.frames(thrown).stream()
+                        .findFirst()
+                        .map(it -> " at " + it)
+                        .orElse("")));
+  }
+
+  void noteSent(Object message) {
+    var type = message instanceof Enum<?> it ? it.getDeclaringClass() : message.getClass();
+    if (!sent.contains(type)) {
+      sent.add(type);
+    }
+  }
+
+  void noteReceived(Object message) {
+    var kind = message instanceof Enum ? message : message.getClass();
+    if (!received.contains(kind)) {
+      received.add(kind);
+    }
+  }
+
+  /// Returns all that has been noted since the last call, apart from the `failures`.
+  Checklist takeActions() {
+    sent.stream()
+        .filter(it -> it.isRecord() || it.isEnum())
+        .flatMap(TypeCases::withSiblings)
+        .forEach(it -> actions.expect(DELIVER + it));
+    received.forEach(
+        it -> actions.tick(DELIVER + (it instanceof Class<?> type ? type.getSimpleName() : it)));
+    sent.clear();
+    received.clear();
+    return actions.take();
+  }
+}

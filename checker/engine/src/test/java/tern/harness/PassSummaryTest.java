@@ -1,0 +1,165 @@
+package tern.harness;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Step;
+
+/// Tests what [Check], [Fuzz] and a jqwik property print when they pass.
+@Isolated // reads standard error
+final class PassSummaryTest {
+  enum Message {
+    Prepare,
+    Vote,
+    Commit
+  }
+
+  /// Sends itself the first few kinds of message, one after the other.
+  private record Chain(int length) implements Actor<Integer, Message> {
+    @Override
+    public Integer start(Context<Message> me) {
+      return next(0, me);
+    }
+
+    @Override
+    public Integer receive(Integer received, Address from, Message message, Context<Message> me) {
+      return next(received + 1, me);
+    }
+
+    private int next(int received, Context<Message> me) {
+      if (received < length) {
+        me.send(me.self(), Message.values()[received]);
+      }
+      return received;
+    }
+  }
+
+  private static ActorSystem<Message> chain(int length) {
+    return system -> {
+      var actor = system.add("a", new Chain(length));
+      system.loses(1);
+      system.always("Few", world -> world.state(actor) <= length);
+    };
+  }
+
+  sealed interface Event {}
+
+  record Open() implements Event {}
+
+  record Close() implements Event {}
+
+  private record Door(boolean renames) implements StateMachine<Boolean, Event>, Promises<Boolean> {
+    @Override
+    public Boolean initial() {
+      return false;
+    }
+
+    @Override
+    public List<Step<Boolean, Event>> steps(Boolean isOpen) {
+      return isOpen ? List.of() : List.of(new Step<>(new Open(), true));
+    }
+
+    @Override
+    public String action(Event event) {
+      return renames ? "Move" : StateMachine.super.action(event);
+    }
+
+    @Override
+    public List<Property<Boolean>> properties() {
+      return List.of(Property.sometimes("Opens", it -> it));
+    }
+  }
+
+  private static String printedBy(Runnable test) {
+    var printed = new ByteArrayOutputStream();
+    var standard = System.err;
+    System.setErr(new PrintStream(printed, true, UTF_8));
+    try {
+      test.run();
+    } finally {
+      System.setErr(standard);
+    }
+    return printed.toString(UTF_8);
+  }
+
+  /// Runs a property whose tries each have their own sampler, as under `flatMap`.
+  private static String ofProperty(
+      IntFunction<Fuzz<?, ?>> fuzz, Consumer<Schedule<?, ?>> property) {
+    return printedBy(() -> {
+      var run = new PropertyRun();
+      for (int seed = 0; seed < 50; seed++) {
+        property.accept(run.draw(fuzz.apply(seed).sampler(), seed, 100));
+      }
+      run.close();
+    });
+  }
+
+  private static void assertNeverHappened(String names, NodeSystem<?, ?, ?, ?> system) {
+    var expected = names.isEmpty() ? List.of() : List.of("Never happened: " + names + ".");
+    for (var text :
+        List.of(
+            printedBy(Check.of(system)::requireHolds),
+            printedBy(Fuzz.of(system).seed(1).events(300)::requireHolds),
+            ofProperty(unused -> Fuzz.of(system), Schedule::requireHolds))) {
+      assertEquals(expected, text.lines().filter(it -> it.startsWith("Never")).toList());
+      assertEquals(names.contains("Prepare"), text.contains("only the start was checked"), text);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 'Lose, ReceiveCommit, ReceivePrepare, ReceiveVote'",
+    "1, 'ReceiveCommit, ReceiveVote'",
+    "3, ''"
+  })
+  void everyRouteNamesTheMessagesAndFaultsThatNeverHappened(int length, String names) {
+    assertNeverHappened(names, chain(length));
+  }
+
+  @Test
+  void eventsAreNamedUnlessTheProtocolHasOtherNamesForThem() {
+    assertNeverHappened("Close", new Door(/* renames= */ false));
+    assertNeverHappened("", new Door(/* renames= */ true));
+  }
+
+  @Test
+  void walksNameTheLivenessPropertiesThatTheyCannotCheck() {
+    var fuzz = Fuzz.of(chain(3)).check(Property.inevitably("Never", world -> false)).events(100);
+    var line = "Liveness is not checked: Never.";
+    assertTrue(printedBy(fuzz::requireHolds).contains(line));
+    assertTrue(ofProperty(unused -> fuzz, Schedule::requireHolds).contains(line));
+  }
+
+  @Test
+  void theSamplersOfOnePropertyShareOneSummary() {
+    assertEquals(
+        "50 walks ran, and none was cut off.\n",
+        ofProperty(
+            seed ->
+                Fuzz.of(chain(seed % 4))
+                    .sometimes("Done", world -> world.states(Integer.class).contains(3)),
+            Schedule::requireHolds));
+  }
+
+  @Test
+  void aViolationGivesAWarningUnlessThePropertyReadsIt() {
+    var throwing = Fuzz.of(chain(4));
+    var warning = "\"throws ArrayIndexOutOfBoundsException\", which the property never read";
+    assertTrue(
+        ofProperty(unused -> throwing, it -> assertFalse(it.toString().isEmpty()))
+            .contains(warning));
+    assertEquals("", ofProperty(unused -> throwing, it -> assertTrue(it.violated().size() < 2)));
+  }
+}
