@@ -21,7 +21,7 @@ LOCAL BoundsInDoubt(m, d) ==
 LOCAL DirAuthAfterReplay(m, d) ==
     LET own(x) == x \in DOMAIN m.durable
         inner == d # Root /\ own(Parent[d])
-    IN CASE d \in m.durableImports -> <<m.rank, m.rank>>
+    IN CASE own(d) /\ d \in m.durableImports -> <<m.rank, m.rank>>
          [] own(d) -> IF inner /\ m.durable[d] = m.durable[Parent[d]] THEN Inherit ELSE Sole(m.rank)
          [] OTHER -> IF d = Root \/ inner THEN Undef ELSE Inherit
 

@@ -29,8 +29,7 @@ LOCAL Answered(t, from, reply) ==
         request == [base |-> reply.base, wantsBaseDir |-> reply.wantsBaseDir, want |-> reply.want]
         same == {i \in DOMAIN asked : asked[i] = request}
         i == CHOOSE i \in same : \A j \in same : i <= j
-    IN IF same = {} THEN t
-       ELSE WithAskedOf(t, from, SubSeq(asked, 1, i - 1) \o SubSeq(asked, i + 1, Len(asked)))
+    IN WithAskedOf(t, from, IF same = {} THEN asked ELSE SubSeq(asked, 1, i - 1) \o SubSeq(asked, i + 1, Len(asked)))
 
 (* Asks rank `to` for a replica of d (MDCache::discover_dir_frag). *)
 DiscoverDirFrag(t, to, d) == Ask(t, to, d, TRUE, NoDir)

@@ -34,7 +34,7 @@ PublishFailed(r) ==
 PublishReplay(r) ==
     /\ Spend("standbys")
     /\ monitor.map.state[r] = "failed"
-    /\ mds[r].halted
+    /\ mds[r].halted /\ ~Unbooted(r)
     /\ Alive
     /\ PublishTo({q \in Ranks : Member(q)} \cup {r},
                  [monitor.map EXCEPT !.state[r] = "replay", !.incarnation[r] = @ + 1])

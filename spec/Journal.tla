@@ -14,7 +14,7 @@
 EXTENDS Step
 
 LOCAL Covered(dir, bounds) ==
-    {x \in {dir} \cup Below[dir] : bounds \cap Path[x] = {}}
+    LET subtree == {dir} \cup Below[dir] IN {x \in subtree : bounds \cap subtree \cap Path[x] = {}}
 
 LOCAL Set(durable, S, what) ==
     TLCEval([x \in DOMAIN durable \cup S |-> IF x \in S THEN what ELSE durable[x]])

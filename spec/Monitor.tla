@@ -15,7 +15,8 @@ Member(r) == monitor.map.state[r] \notin {"stopped", "failed"}
 (* cannot repeat its request.                                              *)
 PublishTo(ranks, map) ==
     LET next == [map EXCEPT !.epoch = @ + 1]
-        over == {r \in Ranks : map.state[r] # monitor.map.state[r] \/ map.state[r] = "failed" \/ mds[r].halted}
+        over == {r \in Ranks : \/ map.state[r] # monitor.map.state[r] \/ map.state[r] = "failed"
+                               \/ mds[r].halted /\ ~Unbooted(r)}
     IN /\ monitor' = [map |-> next, asked |-> Drop(monitor.asked, over)]
        /\ maps' = TLCEval([r \in Ranks |-> IF r \in ranks THEN Append(maps[r], next) ELSE maps[r]])
 
@@ -78,7 +79,7 @@ PublishStarting(r) ==
     IN /\ Spend("restarts")
        /\ map.state[r] = "stopped"
        /\ \A q \in Ranks : map.state[q] \in {"active", "stopped"}
-       /\ When(mds[r].halted \/ State(mds[r]) = "stopped")
+       /\ When(mds[r].halted \/ State(mds[r]) = "stopped") /\ ~Unbooted(r)
        /\ Alive
        /\ PublishTo({q \in Ranks : Member(q)} \cup {r},
                     [map EXCEPT !.state[r] = "starting", !.incarnation[r] = @ + 1])

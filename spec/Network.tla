@@ -47,7 +47,7 @@ LoseCalls(k, r) == TLCEval([c \in Clients |-> [k[c] EXCEPT ![r].up = <<>>]])
 HasCap(k, d, r) == d \in DOMAIN k.caps /\ r \in DOMAIN k.caps[d]
 
 (* Whether rank r runs, and has yet to see the monitor's newest map.       *)
-Behind(r) == ~mds[r].halted /\ mds[r].map.epoch < monitor.map.epoch
+Behind(r) == ~mds[r].halted /\ State(mds[r]) # "stopped" /\ mds[r].map.epoch < monitor.map.epoch
 
 (* The monitor's state `now` after rank r has halted. The rank's last      *)
 (* beacon may still arrive, but counts only if it names the newest map.    *)
@@ -146,7 +146,8 @@ Stale(r, p) ==
         known == m.map.incarnation[p]
         over == head.sender < known \/ (head.sender = known /\ ~IsUp(m, p))
     IN /\ net[p][r] # <<>> /\ ~m.halted
-       /\ IF State(m) = "stopped" THEN head.receiver <= m.incarnation ELSE ~m.draining /\ (over \/ head.receiver # m.incarnation)
+       /\ head.receiver <= m.incarnation
+       /\ State(m) = "stopped" \/ (~m.draining /\ (over \/ head.receiver < m.incarnation))
 
 DropStale(r, p) ==
     /\ When(Stale(r, p))

@@ -14,9 +14,11 @@ OwesMessage(r, p) ==
     \/ /\ net[p][r] # <<>> /\ Idle(r)
        /\ Head(net[p][r]).epoch <= mds[r].map.epoch
        /\ Head(net[p][r]).sender <= mds[r].map.incarnation[p]
+       /\ Head(net[p][r]).receiver <= mds[r].incarnation
        /\ Head(net[p][r]).type = "MMDSCacheRejoin" => ~AwaitsReversal(mds[r])
 OwesJournal(r) == mds[r].journal # <<>> /\ Idle(r)
-OwesMap(r) == maps[r] # <<>> /\ (Idle(r) \/ (Unbooted(r) /\ Alive))
+OwesMap(r) ==
+    \E k \in DOMAIN maps[r] : Idle(r) \/ (Alive /\ ~Runs(r) /\ maps[r][k].incarnation[r] > mds[r].incarnation)
 OwesFlush(r) == mds[r].flushes # {} /\ Idle(r)
 OwesRequest(r) ==
     /\ Idle(r)
@@ -55,20 +57,29 @@ OwesClient(r) ==
            \/ Lapses(r, c) /\ MayFindIdle(mds[r], c)
            \/ StaysAway(r, c) /\ MayKill(mds[r], c)
 
-(* Whether a message is in flight to client c, or it has a session with a  *)
-(* stopped rank. The client handles that, or the messenger drops the       *)
-(* message if the client is gone.                                          *)
+(* Whether client k leaves a message unread, as in Awaits of module        *)
+(* Clients.                                                                *)
+LOCAL LeavesUnread(k, message) ==
+    /\ AwaitInstance /\ ~k.gone /\ message.type = "CapExport"
+    /\ message.peer.capId # 0
+    /\ message.peer.instance > OptionalField(k.instances, message.peer.rank, 1)
+
+(* Whether client c can read a message, or has a session with a stopped    *)
+(* rank. The client handles that, or the messenger drops the message if    *)
+(* the client is gone.                                                     *)
 OwesCall(c) ==
     /\ Alive
-    /\ \E r \in Ranks : calls[c][r].down # <<>> \/ (monitor.map.state[r] = "stopped" /\ r \in DOMAIN clients[c].sessions)
+    /\ \E r \in Ranks :
+           IF calls[c][r].down # <<>> THEN ~LeavesUnread(clients[c], Head(calls[c][r].down))
+           ELSE monitor.map.state[r] = "stopped" /\ r \in DOMAIN clients[c].sessions
 
 OwesPublishing ==
     /\ Alive
     /\ \/ \E r \in Ranks : MayStop(r) \/ MayGoOn(r)
        \/ \E r \in Ranks : Member(r) /\ mds[r].halted /\ ~Unbooted(r)
-       \/ budget.standbys > 0 /\ \E r \in Ranks : monitor.map.state[r] = "failed" /\ mds[r].halted
+       \/ budget.standbys > 0 /\ \E r \in Ranks : monitor.map.state[r] = "failed" /\ mds[r].halted /\ ~Unbooted(r)
        \/ \E r \in Ranks :
-              monitor.map.state[r] \in Serving /\ Cardinality(monitor.map.targets[r]) < Tree.ranks - 1
+              monitor.map.state[r] \in Serving /\ Ranks \ ({r} \cup monitor.map.targets[r]) # {}
 
 (* Whether rank r is marked as failed and has yet to halt. *)
 OwesHalt(r) == monitor.map.state[r] = "failed" /\ ~mds[r].halted /\ Alive

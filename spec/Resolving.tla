@@ -32,7 +32,7 @@ DisambiguateMyImports(t) ==
 LOCAL RecalcAuthBits(t) ==
     LET m == t.mds
         own == {d \in Held(m) : AuthorityOf(m, d)[1] = m.rank}
-        inside == {d \in Held(m) \ {Root} : Parent[d] \in own}
+        inside == {d \in Dirs \ {Root} : Parent[d] \in own}
         kept == inside \cup UNION {Path[d] : d \in own}
         gone == Dirs \ kept
     IN [t EXCEPT !.mds.cache = TLCEval([d \in DOMAIN @ \ gone |-> [@[d] EXCEPT !.auth = d \in own]]),
@@ -58,7 +58,7 @@ MaybeResolveFinish(t) ==
 (***************************************************************************)
 LOCAL Claimed(m, d, subtrees) ==
     \E base \in DOMAIN subtrees \cap Held(m) :
-        base \in Path[d] /\ subtrees[base] \cap Path[d] \cap Below[base] = {}
+        base \in Path[d] /\ subtrees[base] \cap Path[d] = {}
 
 (* Asserts that a resolve claims all of an import or none of it, since the *)
 (* import's root decides for all of it (repair KeepOwnSubtrees).           *)

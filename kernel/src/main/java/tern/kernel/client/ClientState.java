@@ -141,7 +141,7 @@ public record ClientState(
   /// Returns a copy in which the number of cap messages received from rank `r` is `count`. Changes
   /// nothing if this client does not count cap messages. TLA+: `WithPushes`.
   ClientState withPushesOf(Rank r, int count) {
-    return pushes.isEmpty() ? this : withPushes(pushes.put(r, count));
+    return pushes.containsKey(r) ? withPushes(pushes.put(r, count)) : this;
   }
 
   /// Returns a copy without the record of a failed assertion.

@@ -399,7 +399,7 @@ public final class Enabled {
     if (rules.reef() && !m.sessionMap().blacklist().isEmpty()) {
       all = all.append(new Event.HandleOsdMap(r));
     }
-    if (m.incarnation() > 1 && !m.sessionMap().caps().isEmpty()) {
+    if (!m.sessionMap().caps().isEmpty()) {
       all = all.append(new Event.ReissueCaps(r));
     }
     if (budget.snapshots() > 0) {

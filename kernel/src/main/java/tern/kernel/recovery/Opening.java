@@ -88,7 +88,10 @@ public final class Opening {
   public static Step handleOpenInoReply(Step t, Rank from, Message.MMDSOpenInoReply message) {
     var m = t.mds();
     var d = message.dir();
-    if (!m.recovery().openInos().get(d).exists(info -> info.checking().equals(from))) {
+    if (!m.recovery()
+        .openInos()
+        .get(d)
+        .exists(info -> !info.owner().isSomebody() && info.checking().equals(from))) {
       return t;
     }
     if (message.found()) {

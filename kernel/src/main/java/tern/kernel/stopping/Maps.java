@@ -36,8 +36,9 @@ public final class Maps {
     };
   }
 
-  /// Installs a new MDS map and reacts to it. A rank in `STARTING` or `REPLAY` only stores the map.
-  /// A rank that the map marks as stopped takes no further part. TLA+: `SeeMap`.
+  /// Installs a new MDS map and reacts to it. A rank in `STARTING` or `REPLAY` only stores the map,
+  /// and wakes its waiters. A rank that the map marks as stopped takes no further part. TLA+:
+  /// `SeeMap`.
   public static Step seeMap(Step t, MdsMap map) {
     var before = t.mds().map();
     var seen = Departures.forget(t.with(x -> x.withMap(map)), before);
@@ -45,7 +46,6 @@ public final class Maps {
       return seen.die(Assertion.HandleMdsMapStopping);
     }
     return switch (map.stateOf(t.mds().rank())) {
-      case STARTING, REPLAY -> seen;
       case RESOLVE, RECONNECT, REJOIN, ACTIVE, STOPPING ->
           handleChanges(seen, before)
               .then(x -> StoppedPeers.dropStopped(x, before))
@@ -53,7 +53,7 @@ public final class Maps {
               .then(x -> resumeQueue(x, before))
               .then(Maps::sendDeferred)
               .wakeAll(On.Map);
-      case STOPPED, FAILED -> seen.wakeAll(On.Map);
+      case STARTING, REPLAY, STOPPED, FAILED -> seen.wakeAll(On.Map);
     };
   }
 
