@@ -19,10 +19,19 @@ final class Mismatch extends AssertionError {
   /// The states of the path, from the first that both sides have had.
   final transient List<TraceStep> trace;
 
+  /// Whether both sides have given an answer, rather than an error.
+  boolean isEvaluated = true;
+
   Mismatch(String message, String subject, ReplayPath path, List<TraceStep> trace) {
     super(message);
     this.subject = subject;
     this.path = path;
     this.trace = List.copyOf(trace);
+  }
+
+  /// Marks this as an error of one side.
+  Mismatch asError() {
+    isEvaluated = false;
+    return this;
   }
 }

@@ -1,9 +1,11 @@
 package tern.checker.ceph.replay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static tern.checker.ceph.replay.SharedTlc.TLC;
 
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.replay.SplicedCase.Result;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
@@ -41,6 +44,7 @@ final class Replay implements AroundPropertyHook {
   private static final class Run {
     final Queue<KernelDriver> drivers = new ConcurrentLinkedQueue<>();
     final Set<String> actions = new TreeSet<>();
+    final Map<Result, Long> spliced = new EnumMap<>(Result.class);
     long traces;
     long steps;
     long walked;
@@ -67,6 +71,29 @@ final class Replay implements AroundPropertyHook {
       missing.removeAll(run.actions);
       assertEquals(Set.of(), missing, "Add a path for each action that never ran.");
     }
+  }
+
+  /// Prints the counts of the spliced cases, and fails unless enough were compared.
+  static final class MostCasesAreCompared implements PerProperty.Lifecycle {
+    @Override
+    public void onSuccess() {
+      long compared = run.spliced.getOrDefault(Result.COMPARED, 0L);
+      long excluded = run.spliced.getOrDefault(Result.EXCLUDED, 0L);
+      long failed = run.spliced.getOrDefault(Result.NOT_EVALUABLE, 0L);
+      var line =
+          Text.format(
+              "Spec and kernel agree in %,d spliced states; %,d more were excluded, and %,d were not evaluable.",
+              compared, excluded, failed);
+      assertTrue(
+          compared >= 0.8 * (compared + excluded + failed), "Under 80 % were compared. " + line);
+      System.out.println(line);
+    }
+  }
+
+  /// Compares spec and kernel in some spliced states.
+  static void compare(SplicedCases.Batch batch) {
+    var codec = ClusterCodec.remembering();
+    batch.cases().forEach(it -> run.spliced.merge(it.compare(codec), 1L, Long::sum));
   }
 
   /// Compares spec and kernel on a path.
@@ -160,8 +187,14 @@ final class Replay implements AroundPropertyHook {
   private static AssertionError report(Throwable failure, PropertyLifecycleContext context) {
     var method = context.targetMethod().getName();
     var test = context.containerClass().getSimpleName() + "#" + method;
+    var sizes =
+        System.getProperties().stringPropertyNames().stream()
+            .filter(it -> it.startsWith("replay.") || it.equals("surefire.timeout"))
+            .sorted()
+            .map(it -> " -D" + it + "=" + System.getProperty(it));
     var repeat =
-        "Repeat it: mvn -Preplay -Dquick test -Dtest='%s' %s".formatted(test, TestSeed.OPTION);
+        "Repeat it: mvn -Preplay -Dquick test -Dtest='%s' %s%s"
+            .formatted(test, TestSeed.OPTION, String.join("", sizes.toList()));
     var mismatch = failure instanceof Mismatch it ? Optional.of(it) : mismatchOfDrivers();
     if (mismatch.isEmpty()) {
       return new AssertionError(failure.getMessage() + "\n" + repeat, failure);

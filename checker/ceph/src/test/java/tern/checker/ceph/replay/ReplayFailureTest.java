@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.codec.EventCodec;
 import tern.checker.ceph.codec.SmallModel;
 import tern.checker.ceph.fuzz.LazyWalk;
@@ -168,5 +169,28 @@ final class ReplayFailureTest {
       assertTrue(Places.inSpec(outline, name).contains(".tla:"), name);
       assertFalse(Places.inKernel(name).isEmpty(), name);
     }
+  }
+
+  @Test
+  void aDifferenceInASplicedStateShrinksToThePartThatItNeeds() {
+    var model = start(CANCEL.kernel().repairedBy(TreeSet.of(Repair.IgnoreUnknownCancel))).model();
+    var finding = SmallModel.SPEC.resolve("findings/unknown-cancel.ndjson");
+    var path = Counterexamples.read(finding, Protocol.SEED, Kind.STRICT);
+    var last = newStep(path, path.steps().size() - 1);
+    var initial = Cluster.initial(model.kernel());
+    var harmless =
+        new SplicedCase(model, initial, last.event(), SplicedCase.Extent.STEP)
+            .with(it -> ((Cluster) it).withMds(initial.mds().mapValues(m -> m.withLastTid(7))));
+    var codec = ClusterCodec.remembering();
+    assertEquals(SplicedCase.Result.COMPARED, harmless.compare(codec));
+
+    var failing = harmless.with(it -> ((Cluster) it).withNet(last.before().net()));
+
+    var report = assertThrows(AssertionError.class, () -> failing.compare(codec)).toString();
+    assertTrue(
+        report.matches(
+            "(?s).*HandleExportCancel.*may be unreachable.* 1 replaced part.*net\\[0].*"),
+        report);
+    assertFalse(report.contains("lastTid"), report);
   }
 }

@@ -106,7 +106,7 @@ final class SideBySide {
       successors = TLC.successors(model, state(), call);
       outcome = compare(event, successors);
     } catch (TlcException e) {
-      throw inStep(event, "cannot be evaluated in the spec:\n  " + e.getMessage(), null);
+      throw inStep(event, "cannot be evaluated in the spec:\n  " + e.getMessage(), null).asError();
     }
     if (outcome instanceof Outcome.Happened(var next)) {
       taken.add(event);
@@ -127,7 +127,7 @@ final class SideBySide {
       outcome = cluster().apply(model.kernel(), event);
     } catch (RuntimeException e) {
       var first = successors.get().stream().findFirst().orElse(null);
-      throw inStep(event, "throws in the kernel:" + Differences.of(e), first);
+      throw inStep(event, "throws in the kernel:" + Differences.of(e), first).asError();
     }
     switch (outcome) {
       case Outcome.Happened(var next) -> compareStates(event, codec.encode(next), successors.get());
@@ -191,6 +191,12 @@ final class SideBySide {
       boolean truth = truths.next().equals(Value.of(true));
       compareTruth(property, truth, () -> property.holds(kernel, cluster()));
     }
+    compareStepProperties();
+  }
+
+  /// Compares every step property in the last step, if there is one.
+  void compareStepProperties() {
+    var kernel = model.kernel();
     int previous = inSpec.size() - 2;
     if (previous >= 0) {
       var before = inSpec.get(previous).state();
@@ -213,7 +219,8 @@ final class SideBySide {
         throw inLastState(property.name(), text);
       }
     } catch (RuntimeException e) {
-      throw inLastState(property.name(), subject + " throws in the kernel:" + Differences.of(e));
+      throw inLastState(property.name(), subject + " throws in the kernel:" + Differences.of(e))
+          .asError();
     }
   }
 
@@ -223,8 +230,10 @@ final class SideBySide {
       return request.get();
     } catch (TlcException e) {
       throw inLastState(
-          Mismatch.NO_SUBJECT,
-          "After step %d, the spec cannot be evaluated:\n  %s".formatted(steps(), e.getMessage()));
+              Mismatch.NO_SUBJECT,
+              "After step %d, the spec cannot be evaluated:\n  %s"
+                  .formatted(steps(), e.getMessage()))
+          .asError();
     }
   }
 

@@ -43,6 +43,14 @@ class TraceReplayProperties {
     Replay.compare(walks);
   }
 
+  /// [SplicedCase] shrinks a failure.
+  @Property(shrinking = OFF)
+  @AddLifecycleHook(SplicedCases.Tries.class)
+  @PerProperty(Replay.MostCasesAreCompared.class)
+  void specAndKernelAgreeInSplicedStates(@ForAll("splices") SplicedCases.Batch batch) {
+    Replay.compare(batch);
+  }
+
   @Property(tries = 10, shrinking = FULL)
   void theKernelReplaysBehavioursOfARandomModel(@ForAll("behaviours") Behaviour behaviour) {
     behaviour.replayOn(Replay.driver(RANDOM_MODEL));
@@ -61,8 +69,16 @@ class TraceReplayProperties {
 
   @Provide
   Arbitrary<Walks> walks() {
-    var stored = Stream.concat(CORPUS.stream(), Counterexamples.all().stream()).toList();
-    return Arbitraries.randomValue(new Walker(stored)::next);
+    return Arbitraries.randomValue(new Walker(pathsAndCounterexamples())::next);
+  }
+
+  @Provide
+  Arbitrary<SplicedCases.Batch> splices() {
+    return Arbitraries.randomValue(new SplicedCases(pathsAndCounterexamples())::next);
+  }
+
+  private static List<ReplayPath> pathsAndCounterexamples() {
+    return Stream.concat(CORPUS.stream(), Counterexamples.all().stream()).toList();
   }
 
   @Provide

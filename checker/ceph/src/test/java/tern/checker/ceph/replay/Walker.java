@@ -97,6 +97,7 @@ final class Walker {
         var earlier = events;
         var event = walk.events().getLast();
         var after = walk.state();
+        Assumption.require(model, after);
         var next = facts.after(after);
         events = events.append(event);
         left--;

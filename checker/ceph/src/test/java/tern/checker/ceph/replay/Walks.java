@@ -24,7 +24,7 @@ record Walks(List<NewStep> newSteps) {
 
   /// Gives a property as many tries as `-Dreplay.steps=COUNT` or its tier asks for.
   static final class Tries implements AroundPropertyHook {
-    private static final boolean EXHAUSTIVE = System.getProperty("excludedGroups", "").isEmpty();
+    static final boolean EXHAUSTIVE = System.getProperty("excludedGroups", "").isEmpty();
 
     @Override
     public PropertyExecutionResult aroundProperty(
