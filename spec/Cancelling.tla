@@ -49,7 +49,7 @@ LOCAL Thaw(t, d) == TrySubtreeMerge(UnfreezeTree(t, d), d)
 LOCAL ExportReverse(t, d) ==
     LET r == t.mds.rank
         notified == ExportNotifyAbort(UnpinBounds(Cancelling(t, d), d), d)
-        mine == AdjustSubtreeAuth(notified, d, <<r, r>>)
+        mine == IF t.mds.exports[d].state = "WARNING" THEN notified ELSE AdjustSubtreeAuth(notified, d, <<r, r>>)
     IN Thaw(ProcessDelayedExpire(mine, d), d)
 
 LOCAL Revert(t, d, state) ==
