@@ -76,7 +76,7 @@ TrySubtreeMerge(t, d) ==
 AdjustBoundedSubtreeAuth(t, d, bounds, auth) ==
     LET m == t.mds
         kept == TLCEval([b \in bounds |-> AuthorityOf(m, b)])
-        beyond(x) == \E b \in bounds : b \in Path[x]
+        beyond(x) == \E b \in bounds \cap Below[d] : b \in Path[x]
         extra == {x \in Below[d] \cap Held(m) : IsSubtreeRoot(m, x) /\ ~beyond(x)}
         stuck == {x \in extra : IsAmbiguous(auth) \/ m.cache[x].state \cap {"EXPORTBOUND", "AUXSUBTREE"} # {}}
         bind(x, b) ==

@@ -22,7 +22,8 @@ OwesMap(r) ==
 OwesFlush(r) == mds[r].flushes # {} /\ Idle(r)
 OwesRequest(r) ==
     /\ Idle(r)
-    /\ \/ mds[r].clientPins # {} \/ mds[r].uncommitted # {} \/ Scatters(mds[r]) # Empty
+    /\ \/ mds[r].clientPins # {} \/ mds[r].uncommitted # {}
+       \/ \E d \in DOMAIN Scatters(mds[r]) : Unanswered(mds[r], d) # {}
        \/ \E d \in DOMAIN mds[r].locked : RevocationEnds(d)
 
 OwesTick(r) ==
@@ -82,7 +83,7 @@ OwesPublishing ==
               monitor.map.state[r] \in Serving /\ Ranks \ ({r} \cup monitor.map.targets[r]) # {}
 
 (* Whether rank r is marked as failed and has yet to halt. *)
-OwesHalt(r) == monitor.map.state[r] = "failed" /\ ~mds[r].halted /\ Alive
+OwesHalt(r) == monitor.map.state[r] = "failed" /\ Runs(r)
 
 Owes ==
     \/ \E r \in Ranks, p \in Ranks : OwesMessage(r, p)

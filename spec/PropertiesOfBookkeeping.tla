@@ -106,7 +106,8 @@ ReferencesInv ==
            /\ DiscoverBases(m) \subseteq DOMAIN m.inodes
            /\ \A d \in ExportsOf(m, {"LOCKING", "DISCOVERING"}) :
                   m.exports[d].remote.asked \subseteq DOMAIN m.inodes
-           /\ \A d \in ExportsOf(m, Late) : \A x \in m.exports[d].pins : d \notin Path[x]
+           /\ \A d \in ExportsOf(m, Late \cup {"FREEZING", "CANCELLING"}) :
+                  \A x \in m.exports[d].pins : d \notin Path[x]
            /\ \A d \in DOMAIN q.parents :
                   q.parents[d] \in DOMAIN q.splits => q.splits[q.parents[d]].dir \in Path[d]
 

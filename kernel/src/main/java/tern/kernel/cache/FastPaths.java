@@ -22,7 +22,11 @@ public final class FastPaths {
   /// Whether `x` is in the subtree whose root is `root`. Looks upwards from `x` instead of listing
   /// the subtree.
   public static boolean isInSubtree(Tree tree, Mds m, Dir root, Dir x) {
-    return m.holds(x) && Authority.subtreeRoot(tree, m, x).equals(root);
+    var y = x;
+    while (!y.equals(root) && m.cache().get(y).exists(f -> !f.isSubtreeRoot())) {
+      y = tree.parentOf(y);
+    }
+    return y.equals(root);
   }
 
   /// Creates or replaces the cache entry of each dirfrag in `dirs`. Consecutive dirfrags share one

@@ -67,7 +67,8 @@ final class ImportLoss {
       case Import.Discovering _, Import.Discovered _ -> t;
       case Import.Aborting e when e.bystanders().contains(who) ->
           dirIsHere(t, d).then(x -> Abort.withoutBystander(x, d, e, who));
-      case Import.Announcing e -> Announce.withoutBystander(t, d, e, who);
+      case Import.Announcing e when e.bystanders().contains(who) ->
+          Announce.withoutBystander(t, d, e, who);
       case Import.Named e ->
           t.with(m -> m.withImport(d, e.withBystanders(e.bystanders().remove(who))));
     };

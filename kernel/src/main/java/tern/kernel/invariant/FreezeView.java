@@ -18,13 +18,13 @@ import tern.kernel.exporting.Export;
 /// @param rootsFrozen whether the root of each such export is cached, and is the root of a
 ///   completed freeze
 /// @param region the dirfrags of those subtrees
-/// @param handedOver the part of `region` whose export is durable and only waits for the bystanders
+/// @param undecided the part of `region` whose export is not durable yet
 /// @param pinned the dirfrags that client requests have auth-pinned
 /// @param failed the ranks that are failed in this rank's map
 record FreezeView(
     boolean rootsFrozen,
     TreeSet<Dir> region,
-    TreeSet<Dir> handedOver,
+    TreeSet<Dir> undecided,
     TreeSet<Dir> pinned,
     TreeSet<Rank> failed) {
   private static final FreezeView NOTHING =
@@ -45,7 +45,7 @@ record FreezeView(
         rootsFrozen,
         rootsFrozen ? regions(model, m, late) : TreeSet.empty(),
         rootsFrozen
-            ? regions(model, m, late.filterValues(Export.Notifying.class::isInstance))
+            ? regions(model, m, late.rejectValues(Export.Notifying.class::isInstance))
             : TreeSet.empty(),
         TreeSet.ofAll(m.clientPins()),
         TreeSet.ofAll(m.map().state().filterValues(MdsMap.State.FAILED::equals).keySet()));
@@ -62,8 +62,7 @@ record FreezeView(
   /// for export. `exporter` is the view of `r`. If this rank's MDS map shows `r` as failed, exports
   /// that `r` has durably committed are exempt, since `r` can only finish them or halt.
   boolean runsNoRequestIn(FreezeView exporter, Rank r) {
-    var frozen =
-        failed.contains(r) ? exporter.region().diff(exporter.handedOver()) : exporter.region();
+    var frozen = failed.contains(r) ? exporter.undecided() : exporter.region();
     return pinned.intersect(frozen).isEmpty();
   }
 }

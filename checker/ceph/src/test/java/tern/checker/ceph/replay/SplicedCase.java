@@ -107,6 +107,8 @@ record SplicedCase(
             .formatted(Text.count(splices.size(), "replaced part")));
     Diff.between(codec.encode(reached), codec.encode(state))
         .forEach(it -> text.append("\n  " + it));
-    return text + "\nThe model, whose repairs may also have been replaced: " + String.join(" ", model.assignments());
+    return text
+        + "\nThe model, whose repairs may also have been replaced: "
+        + String.join(" ", model.assignments());
   }
 }
