@@ -87,15 +87,16 @@ public record ModelFile(
     } catch (UserError e) {
       throw MENTIONS_SHAPE.matcher(text).find()
           ? e
-          : new UserError(e.getMessage() + adviceOnOwnSpec(path), e);
+          : new UserError(withAdviceOnOwnSpec(e.getMessage(), path), e);
     }
   }
 
-  /// Returns the end of an error about a file without `Shape`, which may configure another spec.
-  private static String adviceOnOwnSpec(Path path) {
+  /// Adds advice to an error about a file without `Shape`, which may configure another spec.
+  private static String withAdviceOnOwnSpec(String error, Path path) {
     var module = path.toString().replaceFirst("(?i)\\.cfg$", "") + ".tla";
     var arguments = Files.exists(Path.of(module)) ? module : "FILE.tla --config " + path;
-    return "; if this is not a model of Ceph, name your spec, as in tern explore " + arguments;
+    var advice = " this is not a model of Ceph, name your spec, as in tern explore " + arguments;
+    return error + (error.endsWith("?") ? " If" : "; if") + advice;
   }
 
   private static ModelFile parse(
@@ -183,7 +184,7 @@ public record ModelFile(
               ? place(e.rootOfPath(), changed) + ": " + e.getMessage()
               : missingConstant(e.rootOfPath());
       throw new UserError(
-          ofSpec.containsKey("Shape") ? message : message + adviceOnOwnSpec(path), e);
+          ofSpec.containsKey("Shape") ? message : withAdviceOnOwnSpec(message, path), e);
     }
   }
 

@@ -105,7 +105,21 @@ final class ModelFileTest {
     return ModelFile.read(file, spec());
   }
 
+  /// Returns the error about a file that mentions `Shape`, as every model of Ceph does.
   private String refused(String text) {
+    return error(text + "\n\\* Shape");
+  }
+
+  @Test
+  void anErrorInAFileWithoutAShapeSuggestsNamingTheSpec() {
+    assertEquals(
+        "own.cfg:1: own.tla does not exist, and the spec does not define Sped, did you mean Spec?"
+            + " If this is not a model of Ceph, name your spec, as in"
+            + " tern explore FILE.tla --config own.cfg",
+        error("SPECIFICATION Sped"));
+  }
+
+  private String error(String text) {
     var message = assertThrows(UserError.class, () -> model(text)).getMessage();
     return String.valueOf(message).replace(directory + "/", "");
   }
