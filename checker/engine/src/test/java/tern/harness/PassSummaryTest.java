@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -40,7 +41,7 @@ final class PassSummaryTest {
 
     private int next(int received, Context<Message> me) {
       if (received < length) {
-        me.send(me.self(), Message.values()[received]);
+        me.send(me.self(), Arrays.asList(Message.values()).get(received));
       }
       return received;
     }

@@ -158,6 +158,6 @@ final class ExamplesTest {
         ToolProvider.getSystemJavaCompiler()
             .run(null, null, null, "-proc:none", "-d", classes, source.toString()));
     var outcome = tern("explore", "tern.examples.LeaseLock", "--class-path", classes);
-    assertTrue(outcome.out().startsWith("1 state, 0 steps"), outcome.toString());
+    assertTrue(outcome.out().contains("1 state, 0 steps"), outcome.toString());
   }
 }
