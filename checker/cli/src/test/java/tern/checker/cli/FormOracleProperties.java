@@ -49,7 +49,7 @@ class FormOracleProperties {
       var results = new ArrayList<String>();
       var differences = new StringBuilder();
       for (var form : SpecForm.values()) {
-        var module = files.inForm(form, (seed + form.ordinal()) % 2 == 0);
+        var module = files.inForm(form, (seed + results.size()) % 2 == 0);
         results.add(explore(module) + coverAndValidate(machine, module));
         if (!results.getLast().equals(results.getFirst())) {
           differences.append(form + ": " + results.getLast() + "\n");

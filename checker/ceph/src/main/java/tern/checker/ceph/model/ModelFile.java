@@ -87,7 +87,7 @@ public record ModelFile(
     } catch (UserError e) {
       throw MENTIONS_SHAPE.matcher(text).find()
           ? e
-          : new UserError(withAdviceOnOwnSpec(e.getMessage(), path), e);
+          : new UserError(withAdviceOnOwnSpec(String.valueOf(e.getMessage()), path), e);
     }
   }
 
