@@ -361,7 +361,7 @@ final class SimulationWarningsTest {
     assertEquals(!reads, printed.contains("a task threw NumberFormatException at "), printed);
   }
 
-  private sealed interface Message {}
+  sealed interface Message {}
 
   private record Append(List<Integer> entries, State sender) implements Message {}
 
