@@ -3,6 +3,7 @@ package tern.checker.ceph.liveness;
 import io.vavr.collection.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -92,6 +93,7 @@ record EndingWords(Model model, Set<FairSource> without) {
     }
     if (steps == 0) {
       lines.add(enabledSteps("Enabled here, but not under weak fairness", path.last()));
+      lines.addAll(exemptions(endless, path.last()));
     } else {
       lines.add(where(path.length(), steps) + " " + FAIR);
     }
@@ -100,6 +102,24 @@ record EndingWords(Model model, Set<FairSource> without) {
           Vector.ofAll(without).sorted().mkString("Fairness is not assumed for: ", ", ", "."));
     }
     return lines;
+  }
+
+  /// Returns sentences that name the exempt wait of the tasks in `endless`, and the tasks that it
+  /// does not explain. Returns none if it explains no task.
+  private List<String> exemptions(List<Obligation> endless, Cluster last) {
+    var others = new ArrayList<Obligation>();
+    var sentences = new LinkedHashSet<String>();
+    for (var task : endless) {
+      Exemption.of(model, last, task)
+          .ifPresentOrElse(it -> sentences.add(it.sentence()), () -> others.add(task));
+    }
+    if (sentences.isEmpty()) {
+      return List.of();
+    }
+    if (!others.isEmpty()) {
+      sentences.add("That does not explain why " + neverEnd(others) + ".");
+    }
+    return List.of(String.join(" ", sentences) + " " + Exemption.CAVEAT);
   }
 
   /// Returns sentences that explain why a trace violates no liveness property, although the tasks

@@ -100,7 +100,22 @@ public record LivenessReport(
     if (reports.stream().anyMatch(report -> report.has(LivenessAnswer.UNLESS_FAILED))) {
       lines.add("* " + words(LivenessAnswer.UNLESS_FAILED));
     }
+    reports.forEach(report -> lines.addAll(report.exemptWaits()));
     lines.addAll(Summary.of(reports.stream().map(it -> it.established).toList(), Paper.LEAST));
+    return lines;
+  }
+
+  /// Returns a note below the table for each counterexample that ends in an exempt wait.
+  private List<String> exemptWaits() {
+    var lines = new ArrayList<String>();
+    for (var ends : liveness.ends()) {
+      ends.lasso()
+          .flatMap(story::exemptWait)
+          .map(it ->
+              "%s %s, %s: %s %s"
+                  .formatted(model, protocol(), ends.property(), it, Exemption.CAVEAT))
+          .ifPresent(it -> lines.addAll(Paper.wrap(it, Paper.LEAST, 2)));
+    }
     return lines;
   }
 
@@ -198,7 +213,7 @@ public record LivenessReport(
     if (established.note(termination.property()).equals(VACUOUS)) {
       return "None begins in this model.";
     }
-    var lasso = termination.lasso().map(LivenessReport::lassoSentence);
+    var lasso = termination.lasso().map(this::lassoSentence);
     var ends =
         "one ends"
             + established.exemption(termination.property()).map(it -> ", " + it).orElse("")
@@ -211,15 +226,16 @@ public record LivenessReport(
         termination.failed(), lasso.orElse("Otherwise each " + ends));
   }
 
-  private static String lassoSentence(Lasso<Cluster, Event> lasso) {
+  private String lassoSentence(Lasso<Cluster, Event> lasso) {
     int steps = lasso.stem().length();
-    return "After %s %s stays in progress forever, %s."
+    return "After %s %s stays in progress forever, %s.%s"
         .formatted(
             Text.count(steps, "step"),
             lasso.obligation().what(),
             lasso.cycle().isEmpty()
                 ? "because no fair action is enabled"
-                : "in a cycle of %s steps".formatted(lasso.cycle().size()));
+                : "in a cycle of %s steps".formatted(lasso.cycle().size()),
+            story.exemptWait(lasso).map(it -> " " + it + " " + Exemption.CAVEAT).orElse(""));
   }
 
   /// Returns this report as a JSON object.
@@ -251,6 +267,7 @@ public record LivenessReport(
         .lasso()
         .ifPresent(lasso -> {
           json.put("task", lasso.obligation().what());
+          story.exemptWait(lasso).ifPresent(it -> json.put("exemptWait", it));
           putSteps(json, "stem", story.behaviour(lasso.stem()));
           putSteps(json, "cycle", story.cycle(lasso));
         });

@@ -57,6 +57,11 @@ public record LivenessStory(Model model, Set<FairSource> without) {
     return counterexamples;
   }
 
+  /// Returns a sentence that names the exempt wait in which a counterexample ends, if it does.
+  Optional<String> exemptWait(Lasso<Cluster, Event> lasso) {
+    return Exemption.of(model, lasso.stem().last(), lasso.obligation()).map(Exemption::sentence);
+  }
+
   ValuePath behaviour(Path<Cluster, Event> path) {
     return new KernelMachine(model).behaviour(path);
   }

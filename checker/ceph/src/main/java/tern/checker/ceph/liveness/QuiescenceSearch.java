@@ -3,6 +3,8 @@ package tern.checker.ceph.liveness;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Set;
+import tern.checker.ceph.describe.SpentBudget;
+import tern.checker.engine.liveness.Obligation;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
@@ -16,7 +18,7 @@ final class QuiescenceSearch {
   /// The maximum number of states to visit.
   private static final int MAX_STATES = 5_000;
 
-  private static final Property AT_REST =
+  static final Property AT_REST =
       Invariants.mustHold().find(property -> property.name().equals("RestInv")).get();
 
   /// The result of a search for a quiescent state.
@@ -43,6 +45,25 @@ final class QuiescenceSearch {
     var search = new QuiescenceSearch(model);
     search.add(cluster);
     return search.run();
+  }
+
+  /// Whether the steps that must eventually happen can end a task without an assertion failure.
+  /// Returns false if the search reaches its limit.
+  static boolean canEnd(Model model, Cluster start, Obligation task) {
+    var search = new QuiescenceSearch(model);
+    search.add(start);
+    while (!search.stack.isEmpty() && search.seen.size() <= MAX_STATES) {
+      var cluster = search.stack.pop();
+      // A stop is no longer a task once its budget is spent, but it has not ended.
+      if (!LivenessProperties.tasks(model, SpentBudget.refilled(cluster)).contains(task)) {
+        return true;
+      }
+      cluster
+          .steps(model)
+          .filter(step -> cluster.isOwed(step.event()) && step.next().isAlive())
+          .forEach(step -> search.add(step.next()));
+    }
+    return false;
   }
 
   private Found run() {

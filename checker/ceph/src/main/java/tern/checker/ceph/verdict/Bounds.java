@@ -119,21 +119,21 @@ public record Bounds(Model model, List<Fault> network, int networkFaults) {
             || (stops && allowCrash());
     boolean isRest = property.equals("RestInv");
     boolean isStop = stops && (property.equals("StopEndsInv") || property.equals("StopEndsProp"));
-    var waits = new ArrayList<String>();
+    var waits = new ArrayList<ExemptWait>();
     if (isRest && model.rules().freezesGoStale()) {
-      waits.add("a freeze that can time out");
+      waits.add(ExemptWait.FREEZE);
     }
     if (isStop) {
-      waits.add("a stop that needs more exports than allowed");
+      waits.add(ExemptWait.DRAINS);
     }
     if ((isRest || isStop || property.equals("RestReachable")) && lacksStandby) {
-      waits.add("a wait for a standby when none is left");
+      waits.add(ExemptWait.STANDBY);
     }
     if ((isRest || property.equals("RestReachable"))
         && model.shape().settings().injectSessionRace()) {
-      waits.add("a wait for a client to connect");
+      waits.add(ExemptWait.CLIENT);
     }
-    return waits;
+    return waits.stream().map(ExemptWait::toString).toList();
   }
 
   /// Returns the size of the topology, the budgets that are not 0, and the other faults.

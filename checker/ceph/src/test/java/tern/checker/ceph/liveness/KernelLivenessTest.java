@@ -48,7 +48,7 @@ class KernelLivenessTest {
     return ModelCodec.decode(file.config().with("Repairs", Value.set(names)).constants());
   }
 
-  private static LivenessReport check(String name, List<Repair> repairs, FairSource... without) {
+  static LivenessReport check(String name, List<Repair> repairs, FairSource... without) {
     var run =
         new LivenessRun(
             Set.of(without), Deadline.in(Duration.ofHours(1)), 2, LivenessRun.Progress.NONE);
