@@ -1,5 +1,6 @@
 package tern.checker.lab.plans;
 
+import static tern.checker.lab.cluster.LabCluster.WATCH;
 import static tern.checker.lab.plans.Delay.journal;
 import static tern.checker.lab.plans.Recipes.exportUntil;
 import static tern.checker.lab.plans.Recipes.exportUntilAck;
@@ -46,8 +47,13 @@ final class OwnerPlans {
     exportUntilAck(ceph);
     var journal = ceph.holdAll("b", "osd");
     ceph.replace(0);
-    ceph.awaitState(0, "active");
     journal.await();
+    // With the repair AwaitReversal, the recovery waits for the reversal. The plan then goes on, so
+    // that its failures test the repair.
+    if (!ceph.within(WATCH, () -> ceph.isIn(0, "active"))) {
+      journal.release();
+    }
+    ceph.awaitState(0, "active");
     ceph.settle();
     releaseInControl(ceph, journal);
     ceph.client("c1").call("save", "/a", "saved");
