@@ -143,9 +143,11 @@ final class BoundsPlans {
         .or(() -> ceph.abortsIn(name, "rejoin_send_rejoins"));
   }
 
-  /// Whether rank 2 owns `/a/b`, and a new client finds the saved file there.
+  /// Whether one rank serves `/a/b`, and a new client finds the saved file there. That need not be
+  /// rank 2, which gives the subtree away after a restart if it has cached none of its entries.
   static boolean hasRegainedSubtree(LabCluster ceph) {
-    return ceph.holder(2).owns("/a/b") && hasSavedFile(ceph, "/a/b");
+    long owners = IntStream.range(0, 3).filter(rank -> ceph.holder(rank).serves("/a/b")).count();
+    return owners == 1 && hasSavedFile(ceph, "/a/b");
   }
 
   private static Optional<String> twoOwners(LabCluster ceph) {
