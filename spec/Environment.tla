@@ -166,7 +166,7 @@ ForceReadonly(r) ==
     /\ Spend("errors")
     /\ ServesClients(r)
     /\ ~mds[r].readonly
-    /\ Act(r, Begin([mds[r] EXCEPT !.readonly = TRUE]))
+    /\ LET m == [mds[r] EXCEPT !.readonly = TRUE] IN Act(r, [Begin(m) EXCEPT !.killed = HindersStop(m)])
 
 (***************************************************************************)
 (* RemoteWaiter(r, d)      WHO: another rank's request                     *)

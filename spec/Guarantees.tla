@@ -5,12 +5,18 @@
 (* bookkeeping. A model that extends this module can name them under       *)
 (* PROPERTIES. A test compares them with the kernel's class Guarantee.     *)
 (*                                                                         *)
-(* A property exempts a case only if Ceph recovers from it by itself. The  *)
-(* comments below list these exemptions.                                   *)
+(* The comments below list every exemption of these properties. A property *)
+(* of quiescent states says nothing while a rank is failed or recovering,  *)
+(* so it is never checked behind a failure for which the model has no      *)
+(* standby.                                                                *)
 (***************************************************************************)
 EXTENDS Properties
 
-(* Every directory has exactly one owner, also after any crash. *)
+(* Every directory has exactly one owner, also after any crash.            *)
+(*                                                                         *)
+(* SingleOwnerInv and SingleWriterInv exempt a rank that does not serve,   *)
+(* since it answers no request. AuthBitInv exempts an export that is       *)
+(* finishing, whose subtree is still frozen.                               *)
 OneOwner ==
     /\ []SingleOwnerInv
     /\ []SingleWriterInv
@@ -28,9 +34,20 @@ OneOwner ==
 (* condition is one owner: a directory's updates are lost with its owner,  *)
 (* and a second owner overwrites them.                                     *)
 (*                                                                         *)
-(* FrozenUntouchedInv exempts an importer that finishes before a failed    *)
-(* exporter does, since the export is durable by then. FencingInv exempts  *)
-(* a session whose end the rank announces: the client drops its caps.      *)
+(* JournalAuthInv exempts a rank that does not serve. FrozenUntouchedInv   *)
+(* exempts an importer that finishes before a failed exporter does, since  *)
+(* the export is durable by then. FencingInv exempts a session whose end   *)
+(* the rank announces: the client drops its caps. With the repair          *)
+(* SpareForcedSessions, the end of a session that the client denies having *)
+(* counts as fencing, and not as an eviction. In both cases, KnownCapInv   *)
+(* checks that the client loses no auth cap.                               *)
+(*                                                                         *)
+(* KnownCapInv exempts a client that is unmounting or blacklisted. A       *)
+(* blacklisted client does lose its cached updates. So does a live client  *)
+(* that EvictUnresponsive evicts, by design; that client is not among the  *)
+(* model's clients. EvictionInv assumes that a live client reconnects in   *)
+(* time, and that no session times out during an import, during a          *)
+(* recovery, or while a cap waits in it for the client to connect.         *)
 NoLostUpdate ==
     /\ OneOwner
     /\ []JournalAuthInv
@@ -38,6 +55,7 @@ NoLostUpdate ==
     /\ []CommittedExportInv
     /\ []FencingInv
     /\ []EvictionInv
+    /\ []KnownCapInv
 
 (* No rank and no client fails an assertion. *)
 NoAbort ==
@@ -46,23 +64,45 @@ NoAbort ==
 
 (* No request, migration, recovery, stop or unmount waits forever.         *)
 (*                                                                         *)
+(* These properties find a state in which work is left and no fair action  *)
+(* is enabled. They do not find steps that go on forever: a split export   *)
+(* whose parts are empty can send them back and forth without end. Nor do  *)
+(* they check that a starting rank becomes active, or that a request's     *)
+(* demand for a pin at another rank is answered if that rank has no waiter *)
+(* for it.                                                                 *)
+(*                                                                         *)
 (* RestInv exempts a failed rank without a standby, and an import that a   *)
 (* test option delays: Ceph continues when a daemon or client arrives.     *)
-(* StopEndsInv exempts a rank whose next pass exports a subtree.           *)
-(* SessionOpensInv and UnmountInv exempt a rank that is not active: a Ceph *)
-(* client gives up that session when the rank stops. UnmountInv exempts a  *)
-(* blacklisted client, which gives up all sessions when it learns of that. *)
-(* QueueMovesInv exempts a queue that the end of a recovery resumes, and   *)
-(* QuietRecoveryInv a discover that is repeated when a starting rank is    *)
-(* active, and a rank's own rejoin ack, which a serving rank never needs.  *)
+(* Another hang in such a state shows only after that arrival. StopEndsInv *)
+(* exempts a rank whose next pass can queue an export, and StopCanEndInv   *)
+(* checks that the importer does not refuse it forever.                    *)
+(*                                                                         *)
+(* StopEndsInv and QueueMovesInv exempt a queue whose size limit admits no *)
+(* export. Its exports, and so a stop, wait until an operator raises the   *)
+(* limit. QueueMovesInv also exempts a queue that the end of a recovery    *)
+(* resumes.                                                                *)
+(*                                                                         *)
+(* SessionOpensInv and UnmountInv exempt a rank with pending journal       *)
+(* entries, and a stopping rank: the client gives up that session when the *)
+(* stop ends. Both exempt a blacklisted client. Its request to open a      *)
+(* session and its unmount may never end in the model, whereas Ceph's      *)
+(* client gives up all sessions when it learns of the blacklisting.        *)
+(* BlacklistInv exempts a session that an import marks, which lasts while  *)
+(* a failed exporter has no standby.                                       *)
+(*                                                                         *)
+(* QuietRecoveryInv exempts a discover that is repeated when a starting    *)
+(* rank is active, and a rank's own rejoin ack, which a serving rank never *)
+(* needs.                                                                  *)
 (*                                                                         *)
 (* ExportMovesInv and ExportSucceedsProp concern only an export with which *)
-(* nothing interferes; the balancer repeats any other. The state does not  *)
-(* record a lock or a request that has ended, so ExportMovesInv applies    *)
-(* only to models that have none.                                          *)
+(* nothing interferes, not even a second export. The balancer repeats any  *)
+(* other, but no property requires that a repeated export succeeds. The    *)
+(* state does not record a lock or a request that has ended, so            *)
+(* ExportMovesInv applies only to models that have none.                   *)
 NoHang ==
     /\ []RestInv
     /\ []StopEndsInv
+    /\ []StopCanEndInv
     /\ []WaitersInv
     /\ []StoppedReplicasInv
     /\ []SessionOpensInv

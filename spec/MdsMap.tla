@@ -291,6 +291,11 @@ LOCAL ForgetDepartures(t, old) ==
 (* respawn. The model treats each case as an assertion failure.            *)
 LOCAL SkipsActive(m, map) == map.state[m.rank] = "stopping" /\ State(m) \notin Serving
 
+(* Whether the repair RespawnReadonlyImporter halts this rank.             *)
+HindersStop(m) ==
+    /\ "RespawnReadonlyImporter" \in Repairs
+    /\ m.readonly /\ State(m) = "active" /\ SomeIn(m.map, {"stopping"})
+
 (***************************************************************************)
 (* HandleMdsMap(r, k)      WHO: any rank                                   *)
 (* CEPH: MDSRank::handle_mds_map                                           *)
@@ -316,6 +321,7 @@ SeeMap(t, map) ==
         stopped == SeeStopped(OpenRoot(SeeActive(SeePeers(SeeRecovered(rejoining, old), old), old), old), old)
         handled == ResumeQueue(FailDiscovers(DropStopped(stopped, old)), old)
     IN IF SkipsActive(t.mds, map) /\ ~PassThroughActive THEN Check(seen, FALSE, "HandleMdsMapStopping")
+       ELSE IF HindersStop(seen.mds) THEN [seen EXCEPT !.killed = TRUE]
        ELSE WakeAll(IF map.state[t.mds.rank] \in AtLeastResolve THEN SendDeferred(handled) ELSE seen, "Map")
 
 HandleMdsMap(r, k) ==

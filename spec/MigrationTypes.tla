@@ -36,7 +36,8 @@ LOCAL MdsMaps ==
 
 LOCAL IsMessageField(type, name, x) ==
     CASE name = "type" -> x \in STRING
-      [] name \in {"epoch", "sender", "receiver", "tid", "nonce", "seq", "mseq", "capId", "instance"} ->
+      [] name = "seq" -> x \in Int
+      [] name \in {"epoch", "sender", "receiver", "tid", "nonce", "mseq", "capId", "instance"} ->
              x \in Nat
       [] name \in {"success", "wantsAck", "last", "wouldblock", "readonly", "wantsBaseDir", "error", "found",
                    "strong", "release"} -> x \in BOOLEAN
@@ -179,7 +180,7 @@ LOCAL IsSession(s) ==
     /\ HasFields(s, DOMAIN NewSession, {"closeDeferred"})
     /\ s.state \in {"opening", "open", "stale", "closing", "killing"}
     /\ {s.stateSeq, s.importing, s.pushSeq} \subseteq Nat /\ s.connected \in BOOLEAN
-    /\ IsSeq(s.outbox, IsMessage) /\ s.flushes \subseteq [seq : Nat, dir : Dirs, tid : Nat]
+    /\ IsSeq(s.outbox, IsMessage) /\ s.flushes \subseteq [seq : Int, dir : Dirs \cup {NoDir}, tid : Nat]
 
 LOCAL IsSessionMap(x) ==
     /\ HasFields(x, DOMAIN NoSessions, {"blacklist"})

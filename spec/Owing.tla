@@ -52,11 +52,11 @@ OwesReconnect(r) ==
            \/ IsBlacklisted(clients[c]) /\ MayApplyBlacklist(mds[r], c)
 
 OwesClient(r) ==
-    /\ ServesClients(r)
-    /\ \E c \in Clients :
-           \/ calls[c][r].up # <<>>
+    \E c \in Clients :
+        /\ Idle(r) /\ State(mds[r]) \in SessionStates(r, c)
+        /\ \/ calls[c][r].up # <<>>
            \/ Lapses(r, c) /\ MayFindIdle(mds[r], c)
-           \/ StaysAway(r, c) /\ MayKill(mds[r], c)
+           \/ ServesClients(r) /\ StaysAway(r, c) /\ MayKill(mds[r], c)
 
 (* Whether client k leaves a message unread, as in Awaits of module        *)
 (* Clients.                                                                *)

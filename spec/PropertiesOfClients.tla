@@ -9,13 +9,6 @@ LOCAL INSTANCE PropertyPhases
 (* state.                                                                  *)
 LOCAL OnReplica(d) == {r \in Ranks : \E c \in Clients : d \in Elsewhere(c, r)}
 
-(* Whether m is active, and still has the session that c began with: it is *)
-(* open since the initial state or the last replay, and no import has      *)
-(* opened it.                                                              *)
-LOCAL HasFirstSession(m, c) ==
-    /\ ~m.halted /\ State(m) = "active" /\ HasSession(m, c)
-    /\ Sessions(m)[c].state = "open" /\ Sessions(m)[c].stateSeq = 1 /\ ~m.sessionMap.durable[c]
-
 (* Whether m is journaling caps on d that a replica holder has exported,   *)
 (* and so has yet to answer.                                               *)
 LOCAL LogsCapsOn(m, d) == \E i \in DOMAIN m.journal : m.journal[i].kind = "ESessions" /\ m.journal[i].dir = d
@@ -44,11 +37,20 @@ CapsInv ==
                        /\ mds[r].cache[d].auth \/ r \in OnReplica(d)
                        /\ cap.capId = known[r].capId /\ cap.mseq = known[r].mseq
             IN /\ Cardinality(issuers \ OnReplica(d)) <= 1
-               /\ issuers = {} => \/ d \in clients[c].unheard
-                                 \/ \E r \in Ranks : d \in Elsewhere(c, r) /\ ~HasFirstSession(mds[r], c)
+               /\ issuers = {} => d \in clients[c].unheard
                /\ issuers \ OnReplica(d) # {} /\ d \in Tree.clients[c].caps => d \in DOMAIN clients[c].authCap
                /\ DOMAIN known = issuers
                /\ \A r \in issuers : agrees(r)
+
+(* A rank that may change a file knows the cap of every mounted client     *)
+(* that has an auth cap on the file, or began with one. No client of the   *)
+(* model gives up an auth cap by itself.                                   *)
+(* Without it: one client's cached writes are lost, or overwrite those of  *)
+(* another client.                                                         *)
+KnownCapInv ==
+    \A c \in {c \in Clients : IsMounted(clients[c])} :
+        \A d \in Tree.clients[c].caps \cup DOMAIN clients[c].authCap : \A r \in Servers(mds) :
+            d \in Held(mds[r]) /\ CanAuthPin(mds[r], d) => c \in DOMAIN CapsOn(mds[r], d)
 
 (* Whether every client with a cap in d began with an auth cap. A cap that *)
 (* was gathered from a replica holder need not become one.                 *)

@@ -6,32 +6,35 @@
 EXTENDS Owing
 LOCAL INSTANCE PropertyPhases
 
-(* Whether no rank is halted, failed, recovering or waiting to boot. *)
+(* Whether rank r has halted at the end of its stop. It counts as stopped, *)
+(* since no standby replaces it, and it reads no more messages or maps.    *)
+LOCAL HaltedInStop(r) == mds[r].halted /\ monitor.map.state[r] = "stopped"
+
+(* Whether every rank runs or has stopped, and none is recovering. *)
 LOCAL Whole ==
     \A r \in Ranks :
-        ~mds[r].halted /\ ~Unbooted(r) /\ monitor.map.state[r] \notin {"failed"} \cup Recovering
+        /\ mds[r].halted => HaltedInStop(r)
+        /\ ~Unbooted(r) /\ monitor.map.state[r] \notin {"failed"} \cup Recovering
 
 (* Whether the state is quiescent: no rank is down or recovering, except   *)
-(* for cleanly stopped ranks, and nothing is in progress or in flight.     *)
-(* Only client messages to a stopped rank may remain, since no rank will   *)
-(* handle them. A client that has a session with such a rank has yet to    *)
-(* see its stop.                                                           *)
+(* for stopped ranks, and nothing is in progress or in flight. Only        *)
+(* messages that a stopped rank will never handle may remain. A client     *)
+(* that has a session with such a rank has yet to see its stop.            *)
 Quiet ==
-    /\ \A p \in Ranks, q \in Ranks : net[p][q] = <<>>
-    /\ \A r \in Ranks : maps[r] = <<>>
+    /\ \A p \in Ranks, q \in Ranks : net[p][q] = <<>> \/ HaltedInStop(q)
+    /\ \A r \in Ranks : maps[r] = <<>> \/ HaltedInStop(r)
     /\ Whole
     /\ \A r \in Ranks \ Servers(mds) : mds[r].assertion = ""
     /\ \A r \in Servers(mds) : mds[r].exports = Empty /\ mds[r].imports = Empty /\ mds[r].contexts = <<>>
     /\ \A r \in Servers(mds) : mds[r].remoteRequests = NoRequests
     /\ \A c \in Clients, r \in Ranks :
-           /\ calls[c][r].down = <<>> /\ (calls[c][r].up = <<>> \/ State(mds[r]) = "stopped")
+           /\ calls[c][r].down = <<>>
+           /\ calls[c][r].up = <<>> \/ State(mds[r]) = "stopped" \/ HaltedInStop(r)
            /\ r \in DOMAIN clients[c].sessions => monitor.map.state[r] # "stopped"
 
-(* Whether a rank has failed or halted permanently, and the other ranks    *)
-(* wait only for that rank.                                                *)
+(* Whether a rank has failed, and the other ranks wait only for that rank. *)
 LOCAL Stranded ==
-    /\ \E r \in Ranks : (mds[r].halted /\ ~Unbooted(r)) \/ monitor.map.state[r] = "failed"
-    /\ SomeIn(monitor.map, Recovering) => SomeIn(monitor.map, {"failed"})
+    /\ SomeIn(monitor.map, {"failed"})
     /\ \A r \in Servers(mds) :
            mds[r].exports = Empty /\ DOMAIN mds[r].imports \subseteq DOMAIN mds[r].ambiguousImports
 
@@ -44,10 +47,10 @@ LOCAL Injected ==
 (* When no fair action is enabled, the system is quiescent: no migration,  *)
 (* recovery or request of an export is in progress. There are two          *)
 (* exceptions, which Ceph ends when a daemon or client arrives. If a       *)
-(* failed rank has no standby, or has halted at the end of its stop, an    *)
-(* import may wait for its resolve and a recovery may wait for that rank,  *)
-(* but no export remains. An import that mds_inject_migrator_session_race  *)
-(* delays may wait for a client to connect.                                *)
+(* failed rank has no standby, an import may wait for its resolve and a    *)
+(* recovery may wait for that rank, but no export remains. An import that  *)
+(* mds_inject_migrator_session_race delays may wait for a client to        *)
+(* connect.                                                                *)
 (* Without it: a subtree stays frozen forever, or can never freeze.        *)
 RestInv == (Alive /\ ~Owes) => (Quiet \/ Stranded \/ Injected)
 
@@ -59,6 +62,15 @@ StopEndsInv ==
     \A r \in Servers(mds) :
         (State(mds[r]) = "stopping" /\ Quiet /\ Alive /\ ~Owes) =>
             \E d \in Held(mds[r]) : MayDrain(mds[r], d) \/ MayTrimEmptyImport(mds[r], d)
+
+(* In a quiescent state, no stopping rank has a subtree whose inode        *)
+(* belongs to another rank that is read-only. Every pass exports the       *)
+(* subtree to that rank, which refuses it.                                 *)
+(* Without it: a rank never stops.                                         *)
+StopCanEndInv ==
+    \A r \in Servers(mds), q \in Servers(mds) :
+        (r # q /\ State(mds[r]) = "stopping" /\ mds[q].readonly /\ Quiet) =>
+            \A d \in Held(mds[r]) \ {Root} : mds[r].cache[d].auth => InodeAuthority(mds[r], d)[1] # q
 
 (* In a quiescent state, every dirfrag has an owner, and no dirfrag is     *)
 (* frozen or freezing.                                                     *)
@@ -155,7 +167,7 @@ LOCAL IsOnlyExporter(r) ==
     /\ MaxLocks + MaxWaiters + MaxRequests + MaxLapses = 0 /\ Tree.untargeted = {}
     /\ \A q \in Ranks :
            /\ mds[q].lastTid = (IF q = r THEN 1 ELSE 0)
-           /\ mds[q].incarnation = 1 /\ ~mds[q].readonly
+           /\ mds[q].incarnation = 1 /\ ~mds[q].halted /\ ~mds[q].readonly
            /\ q = r \/ State(mds[q]) = "active"
 
 (* In a quiescent state after a single export, whether requested or part   *)

@@ -225,7 +225,7 @@ ExportRejoinedCaps(t, to, imported) ==
     LET reconnected == t.mds.sessionMap.reconnected
         peer(i) == [capId |-> i.capId, seq |-> i.issueSeq, mseq |-> i.mseq,
                     rank |-> IF i.capId = 0 THEN NoRank ELSE to, instance |-> i.instance]
-        tell(x, d, c) == TellCounted(x, c, Msg!CapExport(d, reconnected[d][c], 0, peer(imported[d][c])))
+        tell(x, d, c) == TellCapMoved(x, c, Msg!CapExport(d, reconnected[d][c], 0, peer(imported[d][c])))
         one(x, d) == LET next(y, c) == tell(y, d, c)
                      IN ForgetReconnected(FoldClients(next, x, DOMAIN imported[d]), d)
         sent(d) == d \in DOMAIN reconnected /\ DOMAIN imported[d] = DOMAIN reconnected[d]

@@ -21,17 +21,25 @@ LOCAL ClaimBounds(m, d) ==
 LOCAL Resolve(m) ==
     Msg!MMDSResolve(TLCEval([d \in ClaimRoots(m) |-> ClaimBounds(m, d)]), m.ambiguousImports)
 
+(* The clients that have yet to confirm a notice that a cap has moved      *)
+(* (repair FlushCapNotices). The flush of a notice belongs to no export.   *)
+UnconfirmedClients(m) ==
+    LET sessions == m.sessionMap.sessions
+    IN {c \in DOMAIN sessions : \E f \in sessions[c].flushes : f.dir = NoDir}
+
 (***************************************************************************)
 (* Sends the resolves, or delays them during a migration                   *)
 (* (MDCache::send_subtree_resolves). A rank in resolve sends to all other  *)
 (* ranks. Any other rank sends only to the ranks in resolve, because       *)
-(* survivors learn of a migration from MExportDirNotify.                   *)
+(* survivors learn of a migration from MExportDirNotify. A successor asks  *)
+(* its clients to reconnect only when it has all resolves, so with the     *)
+(* repair FlushCapNotices they know by then which caps have moved to it.   *)
 (***************************************************************************)
 SendSubtreeResolves(t) ==
     LET m == t.mds
         set == m.recovery.recoverySet
         to == IF State(m) = "resolve" THEN set ELSE {q \in set : m.map.state[q] = "resolve"}
-    IN IF m.exports # Empty \/ m.imports # Empty
+    IN IF m.exports # Empty \/ m.imports # Empty \/ UnconfirmedClients(m) # {}
        THEN [t EXCEPT !.mds.recovery.resolvesPending = TRUE]
        ELSE SendAll([t EXCEPT !.mds.recovery.resolvesPending = FALSE], to, Resolve(m))
 

@@ -72,6 +72,7 @@ ShutdownTrimEmptyImport(r, d) ==
 MayTerminate(m) ==
     /\ \A d \in Held(m) : ~m.cache[d].auth
     /\ \E c \in DOMAIN Sessions(m) : Sessions(m)[c].state \in {"opening", "open", "stale"}
+    /\ UnconfirmedClients(m) = {}
     /\ AwaitImportedSessions =>
            m.imports = Empty /\ \A c \in DOMAIN Sessions(m) : Sessions(m)[c].importing = 0
     /\ "AwaitCapExports" \in Repairs =>

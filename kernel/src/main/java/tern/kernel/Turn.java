@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
+import tern.kernel.session.Sessions;
 
 /// An attempt to perform one event at one rank. It checks the event's guards, and runs the event's
 /// handler if they all hold.
@@ -120,12 +121,12 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
     };
   }
 
-  /// Whether the rank's state allows it to handle this event. A recovering rank handles only
-  /// reconnects and their time-outs.
+  /// Whether the rank's state allows it to handle this event. A recovering rank handles reconnects
+  /// and their time-outs, but as a rule nothing else.
   private static boolean mayReceive(Event.Hearing e, Mds m) {
     return switch (e) {
       case Event.HandleClientSession _, Event.HandleAccept _, Event.HandleCapRelease _ ->
-          m.map().isActiveOrStopping(m.rank());
+          Sessions.handlesSession(m, e.c());
       case Event.HandleClientReconnect _, Event.ReconnectTick _ ->
           m.state() == MdsMap.State.RECONNECT
               || m.state() == MdsMap.State.REJOIN

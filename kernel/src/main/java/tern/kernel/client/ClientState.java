@@ -21,8 +21,9 @@ import tern.kernel.session.Cap;
 /// @param caps the client's caps on the file in each dirfrag, by the rank that issued them
 /// @param authCap for each dirfrag, the rank whose cap is the authoritative one (the auth cap)
 /// @param instances for each rank, the latest incarnation that has asked the client to reconnect
-/// @param unheard the dirfrags for which the client has given up its cap and not yet received a new
-///   one. It gives up a cap that has moved to an incarnation that no longer exists
+/// @param unheard the dirfrags on which the client was told that its cap has ended, and has not
+///   received a new one. A cap ends with an incarnation that no longer exists, or with the client's
+///   session at a replica holder
 /// @param gone whether the client has disappeared for good
 /// @param pushes how many cap messages the client has received in its session with each rank; empty
 ///   in models without unmounts, which need no count
@@ -202,10 +203,16 @@ public record ClientState(
     return counts(d, r) ? left.withAuthCap(authCap.remove(d)) : left;
   }
 
-  /// Returns a copy that has given up its cap from rank `r` on the file in dirfrag `d`. A client
-  /// does this when the cap has migrated to a rank that has since restarted.
+  /// Returns a copy that has given up its cap from rank `r` on the file in dirfrag `d`, because it
+  /// was told that the cap has ended.
   ClientState giveUp(Dir d, Rank r) {
     return remove(d, r).withUnheard(unheard.add(d));
+  }
+
+  /// Returns a copy without a cap that has ended with the client's session at rank `r`. The copy
+  /// records that if it was the client's only cap on the file, and not an auth cap. TLA+: `EndCap`.
+  ClientState endCap(Dir d, Rank r) {
+    return caps.get(d).get().size() == 1 && !authCap.containsKey(d) ? giveUp(d, r) : remove(d, r);
   }
 
   /// Returns a copy that treats its cap from rank `r` as the authoritative one (the auth cap) for
@@ -240,7 +247,7 @@ public record ClientState(
     var left =
         caps.filterValues(from -> from.containsKey(r))
             .keySet()
-            .foldLeft(this, (k, d) -> k.remove(d, r));
+            .foldLeft(this, (k, d) -> k.endCap(d, r));
     return left.withSessions(sessions.remove(r)).withPushesOf(r, 0);
   }
 

@@ -10,6 +10,7 @@ import tern.kernel.Assertion;
 import tern.kernel.Effect;
 import tern.kernel.Event;
 import tern.kernel.Input;
+import tern.kernel.Internal;
 import tern.kernel.Kernel;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
@@ -157,8 +158,19 @@ public record Cluster(
   public boolean isWhole() {
     return !monitor.map().isDegraded()
         && instances()
-            .valuesIterator()
-            .forAll(instance -> instance == Instance.RUNS || instance == Instance.STOPPED);
+            .forAll(it ->
+                switch (it._2) {
+                  case RUNS, STOPPED -> true;
+                  case HALTED -> hasHaltedInStop(it._1);
+                  case UNBOOTED -> false;
+                });
+  }
+
+  /// Whether a rank has crashed at the end of its stop. It counts as stopped, since no standby
+  /// replaces it, and it reads no more messages or maps. TLA+: `HaltedInStop`.
+  @Internal
+  public boolean hasHaltedInStop(Rank r) {
+    return rank(r).halted() && monitor.map().stateOf(r) == MdsMap.State.STOPPED;
   }
 
   /// Returns the blacklisted clients, including those whose blacklisting no rank has learnt of yet.

@@ -16,6 +16,7 @@ import tern.kernel.exporting.Dispatch;
 import tern.kernel.exporting.EmptyImport;
 import tern.kernel.exporting.Queueing;
 import tern.kernel.exporting.Refusals;
+import tern.kernel.stopping.Shutdown;
 
 /// The optional actions of the balancer and the administrator, and cache trimming.
 public final class Wishes {
@@ -103,7 +104,10 @@ public final class Wishes {
   public static Transition forceReadonly(Turn turn) {
     return turn.serving()
         .when("~mds[r].readonly", m -> !m.readonly())
-        .act(t -> t.with(m -> m.withReadonly(true)));
+        .act(t -> {
+          var readonly = t.with(m -> m.withReadonly(true));
+          return Shutdown.hindersStop(t.rules(), readonly.mds()) ? readonly.halt() : readonly;
+        });
   }
 
   /// Drops an unused replica of a subtree root. TLA+: `TrimDirfrag`. Ceph: `MDCache::trim`.

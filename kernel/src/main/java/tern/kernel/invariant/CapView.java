@@ -5,7 +5,6 @@ import io.vavr.collection.TreeSet;
 import io.vavr.control.Option;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
-import tern.kernel.MdsMap;
 import tern.kernel.cluster.Model;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Cap;
@@ -15,7 +14,6 @@ import tern.kernel.session.Session;
 /// The part of a rank's state that the invariant `CapsInv` reads.
 ///
 /// @param up whether the rank is active or stopping
-/// @param first the clients that still have their first session with the rank, if that is active
 /// @param caps the caps that the rank has issued
 /// @param held the cached dirfrags in which the rank has issued caps
 /// @param auth the dirfrags in `held` of which the rank has the authoritative copy
@@ -23,7 +21,6 @@ import tern.kernel.session.Session;
 /// @param logging the dirfrags whose caps from a replica holder the rank is journaling
 record CapView(
     boolean up,
-    TreeSet<Client> first,
     TreeMap<Dir, TreeMap<Client, Cap>> caps,
     TreeSet<Dir> held,
     TreeSet<Dir> auth,
@@ -34,7 +31,6 @@ record CapView(
     var held = TreeSet.ofAll(caps.keySet().filter(m::holds));
     return new CapView(
         ServingRanks.isUp(m),
-        TreeSet.ofAll(m.sessionMap().sessions().keysIterator().filter(c -> hasFirstSession(m, c))),
         caps,
         held,
         held.filter(d -> m.dirfrag(d).auth()),
@@ -44,16 +40,6 @@ record CapView(
 
   private static Option<Dir> gathered(Entry entry) {
     return entry instanceof Entry.ESessions it ? Option.of(it.dir()) : Option.none();
-  }
-
-  /// Whether the rank is active, and its session with `c` is open since the initial state or the
-  /// last replay, and was not opened by an import. TLA+: `HasFirstSession`.
-  private static boolean hasFirstSession(Mds m, Client c) {
-    var session = m.sessionMap().sessions().get(c).get();
-    return m.state() == MdsMap.State.ACTIVE
-        && session.state() == Session.State.OPEN
-        && session.stateSeq() == 1
-        && !m.sessionMap().durable().getOrElse(c, false);
   }
 
   private static boolean isPending(Session session) {

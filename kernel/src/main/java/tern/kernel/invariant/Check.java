@@ -54,6 +54,17 @@ public sealed interface Check {
     }
   }
 
+  /// A test of all ranks and clients together that applies in every state.
+  ///
+  /// @param ofRank extracts from a rank the view that the test reads
+  /// @param test decides the property from the views and the clients' states
+  record OfRanksAndClients<V>(BiFunction<Model, Mds, V> ofRank, ClientTest<V> test)
+      implements Check {
+    boolean holds(Model model, Cluster cluster) {
+      return test.test(model, views(model, cluster, ofRank), cluster.clients());
+    }
+  }
+
   /// A predicate on a projection (view) of each rank's state, and on the state of each client.
   @FunctionalInterface
   interface ClientTest<V> {

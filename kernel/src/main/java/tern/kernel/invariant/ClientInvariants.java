@@ -1,10 +1,13 @@
 package tern.kernel.invariant;
 
+import io.vavr.Tuple;
 import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
+import tern.kernel.cache.Freezing;
 import tern.kernel.client.ClientState;
 import tern.kernel.client.ClientState.Held;
 import tern.kernel.client.ClientState.Standing;
@@ -44,17 +47,11 @@ public final class ClientInvariants {
     var known = k.caps().getOrElse(d, TreeMap.empty());
     var issuers = ranks.filterValues(issuer -> issuer.issues(c, d));
     var initial = model.shape().clients().get(c).get();
-    boolean lost =
-        k.unheard().contains(d)
-            || initial
-                .elsewhere()
-                .keysIterator()
-                .exists(r -> initial.isElsewhere(r, d) && !ranks.get(r).get().first().contains(c));
     int owners = issuers.keysIterator().count(r -> !replicaIssuers.contains(r));
     boolean hadAuthCap = initial.caps().contains(d);
     return owners <= 1
         && (owners == 0 || !hadAuthCap || k.authCap().containsKey(d))
-        && (!issuers.isEmpty() || lost)
+        && (!issuers.isEmpty() || k.unheard().contains(d))
         && known.keySet().equals(issuers.keySet())
         && issuers.keysIterator().forAll(r -> isImportingOnlyWhileLogged(ranks, r, c, d))
         && issuers
@@ -78,6 +75,33 @@ public final class ClientInvariants {
         && (issuer.auth().contains(d) || elsewhere)
         && cap.capId() == known.capId()
         && cap.mseq() == known.mseq();
+  }
+
+  /// Returns, for each file that a rank may change, the clients to which it has issued a cap. The
+  /// result is empty in a model without clients.
+  static TreeMap<Dir, TreeSet<Client>> writableCaps(Model model, Mds m) {
+    if (model.shape().clients().isEmpty() || !ServingRanks.isUp(m)) {
+      return TreeMap.empty();
+    }
+    return m.cache()
+        .filterKeys(d -> Freezing.canAuthPin(m, d))
+        .map((d, _) -> Tuple.of(d, TreeSet.ofAll(m.sessionMap().capsOn(d).keySet())));
+  }
+
+  static boolean knownCapInv(
+      Model model,
+      TreeMap<Rank, TreeMap<Dir, TreeSet<Client>>> ranks,
+      TreeMap<Client, ClientState> clients) {
+    return clients
+        .filterValues(ClientState::isMounted)
+        .forAll(client -> {
+          var c = client._1;
+          var files =
+              model.shape().clients().get(c).get().caps().addAll(client._2.authCap().keySet());
+          return ranks
+              .valuesIterator()
+              .forAll(known -> files.forAll(d -> known.get(d).forAll(it -> it.contains(c))));
+        });
   }
 
   static boolean sessionsAgreeInv(

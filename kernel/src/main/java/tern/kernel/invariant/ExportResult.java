@@ -27,6 +27,7 @@ record ExportResult(boolean exporter, boolean idle, TreeSet<Rank> firstOwners) {
             || !model.shape().untargeted().isEmpty()
             || m.lastTid() > 1
             || m.incarnation() > 1
+            || m.halted()
             || m.readonly();
     if (disturbed) {
       return DISTURBED;

@@ -191,6 +191,14 @@ public final class Invariants {
               "a client writes with a cap that no rank knows, or cannot write.",
               new Check.OfClients<>(CapView::of, ClientInvariants::capsInv)),
           inv(
+              "KnownCapInv",
+              "A rank that may change a file knows the cap of every mounted client that has"
+                  + " an auth cap on the file, or began with one. No client of the model gives up"
+                  + " an auth cap by itself.",
+              "one client's cached writes are lost, or overwrite those of another client.",
+              new Check.OfRanksAndClients<>(
+                  ClientInvariants::writableCaps, ClientInvariants::knownCapInv)),
+          inv(
               "SessionsAgreeInv",
               "In a quiescent state, a session that is open at a rank is also open at its "
                   + "mounted client, and has no queued messages. A session is exempt while an "
@@ -246,10 +254,9 @@ public final class Invariants {
               "When no fair action is enabled, the system is quiescent: no migration, "
                   + "recovery or request of an export is in progress. There are two exceptions, "
                   + "which Ceph ends when a daemon or client arrives. If a failed rank has no "
-                  + "standby, or has halted at the end of its stop, an import may wait for its "
-                  + "resolve and a recovery may wait for that rank, but no export remains. An "
-                  + "import that mds_inject_migrator_session_race delays may wait for a client to"
-                  + " connect.",
+                  + "standby, an import may wait for its resolve and a recovery may wait for "
+                  + "that rank, but no export remains. An import that "
+                  + "mds_inject_migrator_session_race delays may wait for a client to connect.",
               "a subtree stays frozen forever, or can never freeze.",
               new Check.AtRest(RestInvariants::restInv)),
           inv(
@@ -259,6 +266,13 @@ public final class Invariants {
                   + "next pass, of which the model has only a few.",
               "a rank never stops.",
               new Check.OfRankAtRest(RestInvariants::stopEndsInv)),
+          inv(
+              "StopCanEndInv",
+              "In a quiescent state, no stopping rank has a subtree whose inode belongs to "
+                  + "another rank that is read-only. Every pass exports the subtree to that rank,"
+                  + " which refuses it.",
+              "a rank never stops.",
+              whenQuiet(StopView::of, StopView::stopCanEndInv)),
           inv(
               "WaitersInv",
               "When no fair action is enabled and the system is quiescent, no serving rank "

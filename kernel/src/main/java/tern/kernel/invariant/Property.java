@@ -41,6 +41,7 @@ public record Property(String name, Kind kind, String sentence, String withoutIt
       case Check.OfClient(var test) ->
           cluster.clients().valuesIterator().forAll(k -> test.test(model, k));
       case Check.OfClients<?> clients -> clients.holds(model, cluster);
+      case Check.OfRanksAndClients<?> all -> all.holds(model, cluster);
       case Check.AtRest(var test) -> test.test(model, cluster);
       case Check.OfRankAtRest rank -> rank.holds(model, cluster);
       case Check.OfSteps<?> steps -> steps.holds(model, cluster);
@@ -57,6 +58,7 @@ public record Property(String name, Kind kind, String sentence, String withoutIt
           Check.WhenQuiet<?> _,
           Check.OfClient _,
           Check.OfClients<?> _,
+          Check.OfRanksAndClients<?> _,
           Check.AtRest _,
           Check.OfRankAtRest _ ->
           true;

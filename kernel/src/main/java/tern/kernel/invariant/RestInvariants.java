@@ -8,7 +8,6 @@ import tern.kernel.Waiter;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Enabled;
-import tern.kernel.cluster.Instance;
 import tern.kernel.cluster.Model;
 import tern.kernel.importing.Import;
 import tern.kernel.stopping.Shutdown;
@@ -33,12 +32,9 @@ public final class RestInvariants {
         || Shutdown.mayGiveAway(model.rules(), m);
   }
 
-  /// Whether some rank is failed, or has crashed at the end of its shutdown. In a state with no
-  /// weakly fair action enabled, such a rank is lost for good.
+  /// Whether some rank is failed. If no weakly fair action is enabled, it has no standby.
   private static boolean hasLost(Cluster cluster) {
-    var map = cluster.monitor().map();
-    return map.state().containsValue(State.FAILED)
-        || (!map.isDegraded() && cluster.instances().containsValue(Instance.HALTED));
+    return cluster.monitor().map().state().containsValue(State.FAILED);
   }
 
   /// Whether a rank has no export, and each of its imports only waits to learn its outcome from a

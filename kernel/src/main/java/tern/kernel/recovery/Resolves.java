@@ -18,14 +18,18 @@ import tern.kernel.cache.Tree;
 public final class Resolves {
   private Resolves() {}
 
-  /// Sends resolve messages, or puts that off until this rank has no migration in progress. A
-  /// recovering rank sends them to all ranks that take part in the recovery. A rank that did not
-  /// fail sends them only to the ranks in the state `RESOLVE`. TLA+: `SendSubtreeResolves`. Ceph:
+  /// Sends resolve messages, or puts that off until this rank has no migration in progress, and its
+  /// clients have confirmed its notices of caps that moved (repair `FlushCapNotices`). A recovering
+  /// rank sends them to all ranks that take part in the recovery. A rank that did not fail sends
+  /// them only to the ranks in the state `RESOLVE`. TLA+: `SendSubtreeResolves`. Ceph:
   /// `MDCache::send_subtree_resolves`.
   public static Step sendSubtreeResolves(Step t) {
     return t.then(x -> {
       var m = x.mds();
-      boolean pending = !m.exports().isEmpty() || !m.imports().isEmpty();
+      boolean pending =
+          !m.exports().isEmpty()
+              || !m.imports().isEmpty()
+              || !m.sessionMap().unconfirmed().isEmpty();
       var noted = x.with(y -> y.withRecovery(y.recovery().withResolvesPending(pending)));
       return pending
           ? noted

@@ -155,6 +155,6 @@ public final class Caps {
     }
     var imported = given.get(c).get();
     var peer = imported.peer(imported.capId() == 0 ? Rank.NONE : to);
-    return tellCounted(t, c, new Call.CapExport(d, cap.capId(), cap.mseq(), peer));
+    return Flushing.tellCapMoved(t, c, new Call.CapExport(d, cap.capId(), cap.mseq(), peer));
   }
 }

@@ -245,6 +245,6 @@ public final class RejoinedCaps {
 
   private static Step export(Step t, Rank to, Dir d, Client c, int capId, Imported given) {
     var peer = given.peer(given.capId() == 0 ? Rank.NONE : to);
-    return tellCounted(t, c, new Call.CapExport(d, capId, /* mseq= */ 0, peer));
+    return Flushing.tellCapMoved(t, c, new Call.CapExport(d, capId, /* mseq= */ 0, peer));
   }
 }

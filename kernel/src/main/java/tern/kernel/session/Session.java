@@ -7,6 +7,7 @@ import io.vavr.collection.Vector;
 import lombok.With;
 import tern.kernel.Dir;
 import tern.kernel.Flush;
+import tern.kernel.Internal;
 
 /// A client's session at a rank.
 ///
@@ -85,13 +86,19 @@ public record Session(
     }
   }
 
-  /// An export's wait for this session to be flushed. The wait ends when the client acknowledges
-  /// the flush message `seq`.
+  /// A wait for this session to be flushed, which ends when the client acknowledges the flush
+  /// message `seq`. It belongs to attempt `tid` to export `dir`, unless `dir` is [Dir#NONE].
   public record Waiting(int seq, Dir dir, int tid) implements Comparable<Waiting> {
     @Override
     public int compareTo(Waiting other) {
       int bySeq = Integer.compare(seq, other.seq);
       return bySeq != 0 ? bySeq : flush().compareTo(other.flush());
+    }
+
+    /// Whether the flush follows a notice that a cap has moved, and so belongs to no export.
+    @Internal
+    public boolean isOfNotice() {
+      return dir.equals(Dir.NONE);
     }
 
     /// Returns the [Flush] that identifies the waiting export attempt.

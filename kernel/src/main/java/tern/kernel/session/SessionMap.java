@@ -3,11 +3,13 @@ package tern.kernel.session;
 import static lombok.AccessLevel.PACKAGE;
 import static lombok.AccessLevel.PRIVATE;
 
+import io.vavr.collection.Set;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import java.util.function.UnaryOperator;
 import lombok.With;
 import tern.kernel.Dir;
+import tern.kernel.Internal;
 import tern.kernel.Rank;
 import tern.kernel.journal.Entry;
 
@@ -137,6 +139,13 @@ public record SessionMap(
   /// Whether a client has yet to acknowledge a flush for the export of `d`. TLA+: `IsAwaited`.
   public boolean owesFlush(Dir d) {
     return sessions.values().exists(s -> s.flushes().exists(f -> f.dir().equals(d)));
+  }
+
+  /// Returns the clients that have yet to confirm a notice that a cap has moved (repair
+  /// `FlushCapNotices`). TLA+: `UnconfirmedClients`.
+  @Internal
+  public Set<Client> unconfirmed() {
+    return sessions.filterValues(s -> s.flushes().exists(Session.Waiting::isOfNotice)).keySet();
   }
 
   /// Returns a copy with a session added or replaced. TLA+: `WithSession`.

@@ -45,6 +45,9 @@ public final class Maps {
     if (skipsActive(t.mds(), map) && !t.rules().repairs(Repair.PassThroughActive)) {
       return seen.die(Assertion.HandleMdsMapStopping);
     }
+    if (Shutdown.hindersStop(t.rules(), seen.mds())) {
+      return seen.halt();
+    }
     return switch (map.stateOf(t.mds().rank())) {
       case RESOLVE, RECONNECT, REJOIN, ACTIVE, STOPPING ->
           handleChanges(seen, before)

@@ -4,6 +4,7 @@ import io.vavr.collection.TreeSet;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Effect;
+import tern.kernel.Internal;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
@@ -84,6 +85,7 @@ public final class Shutdown {
   private static boolean mayTerminate(Rules rules, Mds m) {
     return !m.cache().exists(held -> held._2.auth())
         && !Sessions.opens(m).isEmpty()
+        && m.sessionMap().unconfirmed().isEmpty()
         && !(rules.repairs(Repair.AwaitImportedSessions)
             && (!m.imports().isEmpty() || Sessions.isMarked(m)))
         && !(rules.repairs(Repair.AwaitCapExports)
@@ -110,6 +112,16 @@ public final class Shutdown {
     return rules.repairs(Repair.RespawnReadonly)
         && m.readonly()
         && m.cache().exists(held -> held._2.auth());
+  }
+
+  /// Whether the repair `RespawnReadonlyImporter` halts the rank, because it cannot import the
+  /// subtrees of a stopping rank. TLA+: `HindersStop`.
+  @Internal
+  public static boolean hindersStop(Rules rules, Mds m) {
+    return m.readonly()
+        && rules.repairs(Repair.RespawnReadonlyImporter)
+        && m.state() == State.ACTIVE
+        && m.map().state().containsValue(State.STOPPING);
   }
 
   /// Whether `d` is the root of a subtree that this rank owns alone and may export now. TLA+:

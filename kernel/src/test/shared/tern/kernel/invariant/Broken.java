@@ -446,6 +446,13 @@ public record Broken(String invariant, String how, Model model, Cluster cluster)
                     .withSessionMap(
                         new SessionMap(
                             TreeMap.empty(), TreeMap.empty(), 0, TreeMap.of(Dir.ROOT, 1)))),
+        new Broken(
+            "StopCanEndInv",
+            "the importer of a stopping rank's subtree is read-only",
+            edit(
+                edit(START, 0, m -> m.withReadonly(true)),
+                2,
+                m -> m.withMap(m.map().withState(rank(2), MdsMap.State.STOPPING)))),
         broken(
             "StopEndsInv",
             "a stopping rank is read-only",

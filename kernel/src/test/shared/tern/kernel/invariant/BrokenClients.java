@@ -44,6 +44,14 @@ final class BrokenClients {
             knowing(
                 Broken.edit(START, 0, m -> m.withSessionMap(caps(TreeMap.empty()))),
                 ClientState.NEW.withFirstSessions(TreeSet.of(Broken.rank(0))))),
+        atRank("KnownCapInv", "the owner does not know of a cap", 0, _ -> caps(TreeMap.empty())),
+        new Broken(
+            "KnownCapInv",
+            "both the client and the owner have lost an auth cap",
+            MODEL,
+            knowing(
+                Broken.edit(START, 0, m -> m.withSessionMap(caps(TreeMap.empty()))),
+                ClientState.NEW.withFirstSessions(TreeSet.of(Broken.rank(0))))),
         atRank(
             "EvictionInv",
             "a client that is there is evicted",

@@ -64,6 +64,7 @@ public final class ClusterQuestions {
           new Question.OfNode<>(member ->
               member instanceof Member.AtClient at ? test.test(model, at.state()) : ifIgnored);
       case Check.OfClients<?> clients -> new Question.WhenQuiet<>(clientsView(clients));
+      case Check.OfRanksAndClients<?> all -> new Question.OfNodes<>(clientsView(all));
       case Check.AtRest _ -> new Question.AtRest<>();
       case Check.OfRankAtRest(var test) ->
           new Question.OfNodeAtRest<>(
@@ -78,6 +79,10 @@ public final class ClusterQuestions {
   }
 
   private <V> Question.View<Member, Boolean> clientsView(Check.OfClients<V> check) {
+    return clientsView(new Check.OfRanksAndClients<>(check.ofRank(), check.test()));
+  }
+
+  private <V> Question.View<Member, Boolean> clientsView(Check.OfRanksAndClients<V> check) {
     return new Question.View<>(
         member ->
             member instanceof Member.AtClient at

@@ -416,7 +416,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   @Override
   public boolean isQuiet(Member value) {
     return switch (value) {
-      case Member.AtRank at -> !at.mds().halted() && QuietInvariants.isQuiet(at.mds());
+      case Member.AtRank at ->
+          (!at.mds().halted() || hasHaltedInStop(at)) && QuietInvariants.isQuiet(at.mds());
       case Member.AtMonitor at -> !at.monitor().map().isDegraded();
       case Member.AtClient _ -> true;
       case Member.AtWatchingClient at ->
@@ -424,25 +425,24 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     };
   }
 
-  /// Whether the channel leads from a client to a stopped rank, which reads no messages from
-  /// clients.
-  @Override
-  public boolean ignores(int link, Member value) {
-    return isClient(links.get(link).from())
-        && value instanceof Member.AtRank at
-        && at.mds().state() == MdsMap.State.STOPPED;
+  private static boolean hasHaltedInStop(Member.AtRank at) {
+    return at.mds().halted() && at.standing() == MdsMap.State.STOPPED;
   }
 
-  /// Whether the node shows that a rank is down: the node is a halted rank, or it is the monitor
-  /// and its map has a failed rank. If no weakly fair step is enabled in such a state, the rank
-  /// never recovers.
+  /// Whether the channel leads to a stopped rank that never reads it. Such a rank reads no messages
+  /// from clients, and nothing at all if it has crashed.
+  @Override
+  public boolean ignores(int link, Member value) {
+    return value instanceof Member.AtRank at
+        && (hasHaltedInStop(at)
+            || (isClient(links.get(link).from()) && at.mds().state() == MdsMap.State.STOPPED));
+  }
+
+  /// Whether the node is the monitor, and its map has a failed rank. If no weakly fair step is
+  /// enabled in such a state, the rank never recovers.
   @Override
   public boolean isDown(Member value) {
-    return switch (value) {
-      case Member.AtRank at -> at.mds().halted();
-      case Member.AtMonitor at -> hasFailed(at.monitor().map());
-      case Member.AtClient _, Member.AtWatchingClient _ -> false;
-    };
+    return value instanceof Member.AtMonitor at && hasFailed(at.monitor().map());
   }
 
   private static boolean hasFailed(MdsMap map) {

@@ -91,7 +91,7 @@ final class OwnInvariantTest {
     assertContains(
         outcome.out(),
         "PairedInv, in 4 steps",
-        "✗ PairedInv is violated.\nOneExportInv holds in every state.\nAll 46 built-in",
+        "✗ PairedInv is violated.\nOneExportInv holds in every state.\nAll 48 built-in",
         "Not checked: EndsProp. Only TLC can check that:",
         "'PairedInv fails'");
     assertEquals("", outcome.err());
@@ -136,7 +136,7 @@ final class OwnInvariantTest {
         out,
         "✗ PairedInv is violated.",
         "✗ PairedInv: 4 steps (shortest)",
-        "46 properties, OneExportInv at every step");
+        "48 properties, OneExportInv at every step");
     assertFalse(out.contains("no single repair"), out);
   }
 

@@ -427,6 +427,26 @@ public enum Correction {
           && model.repairs().contains(Repair.MatchCapExport)
           && (model.bounds().failures() > 1 || !model.kills().isEmpty());
     }
+  },
+
+  ENDED_CAP(
+      /* revision= */ 6,
+      "A client records that its cap has ended with its session at a replica holder, and CapsInv exempts the cap only then.",
+      Footprint.changing("unheard", "CapsInv")) {
+    @Override
+    boolean concerns(Model model) {
+      return model.shape().clients().values().exists(it -> !it.elsewhere().isEmpty());
+    }
+  },
+
+  HALTED_STOP(
+      /* revision= */ 6,
+      "A rank that has crashed at the end of its stop counts as stopped, so a state can be quiescent without it.",
+      Footprint.changing("RestInv")) {
+    @Override
+    boolean concerns(Model model) {
+      return false; // changes only properties, and no step
+    }
   };
 
   private final int revision;

@@ -82,7 +82,11 @@ final class WhyStuck extends Paragraph {
       say("r%s waits for the snapshot table from r0.", rank);
     }
     if (recovery.resolvesPending()) {
-      say("r%s delays its resolves until its migrations end.", rank);
+      var until =
+          mds.sessionMap().unconfirmed().isEmpty()
+              ? "its migrations end"
+              : "its clients confirm that their caps have moved";
+      say("r%s delays its resolves until %s.", rank, until);
     }
   }
 

@@ -28,7 +28,8 @@ public sealed interface Bug permits Finding, Unmodelled {
   String seen();
 
   default boolean losesData() {
-    return production().effect() == Symptom.LOST_FILE;
+    var effect = production().effect();
+    return effect == Symptom.LOST_FILE || effect == Symptom.LOST_WRITE;
   }
 
   /// Returns any reading of the sources after Reef, and any upstream report or fix; or an empty

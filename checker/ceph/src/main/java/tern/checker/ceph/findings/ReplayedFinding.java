@@ -97,10 +97,7 @@ public record ReplayedFinding(
       return false;
     }
     var model = model(spec, finding, need.otherRepairs());
-    var trace = TraceFile.read(trace(spec.resolve("findings"), finding));
-    return TraceReplay.run(trace, new KernelMachine(model))
-            instanceof TraceReplay.Agreement(var repaired)
-        && violates(finding, repaired, model);
+    return RepairedRun.violates(model, finding, steps.stream().map(Step::event).toList());
   }
 
   /// Returns the number of steps of the trace.

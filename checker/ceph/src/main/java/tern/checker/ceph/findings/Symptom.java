@@ -46,6 +46,9 @@ public enum Symptom {
   STALE_CAP(
       "a client has a stale cap",
       "A client uses a file with a cap that no rank tracks: it may read stale data. If that is its auth cap, its changes to the file's metadata are dropped."),
+  LOST_WRITE(
+      "an fsynced write is lost",
+      "Two clients write one file, and the rank knows of only one. The other's older, buffered write later overwrites data that were fsynced, and no call returns an error."),
   STALE_REPLICA(
       "a rank has a stale replica",
       "A rank keeps a replica that its authority does not list. No lock reaches that replica, so the rank may answer from outdated metadata."),

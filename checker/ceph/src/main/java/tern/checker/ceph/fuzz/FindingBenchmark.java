@@ -9,16 +9,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import tern.checker.ceph.findings.Finding;
 import tern.checker.ceph.findings.Findings;
+import tern.checker.ceph.findings.RepairedRun;
 import tern.checker.ceph.findings.ReplayedFinding;
 import tern.checker.ceph.model.ModelFile;
-import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.engine.Step;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.kernel.Event;
-import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
 /// A benchmark of how quickly the fuzzer rediscovers one known bug ([Finding]), with one run for
@@ -68,25 +67,12 @@ public record FindingBenchmark(String finding, int pinned, List<Run> runs) {
         var model = file.model(file.changed(finding.changes(), need.otherRepairs()));
         boolean isWitness =
             need.model().equals(finding.model()) && need.property().equals(finding.property());
-        if (isWitness || endsInViolation(model, trace, finding.property())) {
+        if (isWitness || RepairedRun.violates(model, finding, trace)) {
           return Optional.of(model);
         }
       }
     }
     return Optional.empty();
-  }
-
-  private static boolean endsInViolation(Model model, List<Event> trace, String property) {
-    var before = Cluster.initial(model);
-    var state = before;
-    for (var event : trace) {
-      if (!(state.apply(model, event) instanceof Cluster.Outcome.Happened(var next))) {
-        return false;
-      }
-      before = state;
-      state = next;
-    }
-    return KernelViolation.named(property).orElseThrow().isIn(model, before, state);
   }
 
   private static Optional<Run> run(

@@ -45,10 +45,11 @@ public record Bounds(Model model, List<Fault> network, int networkFaults) {
     if (!model.kills().isEmpty()) {
       ways.add("crashes at " + Text.count(model.kills().size(), "kill point"));
     }
-    if (model.repairs().contains(Repair.RespawnReadonly)
-        && budget(Kind.ERRORS) > 0
-        && budget(Kind.STOPS) > 0) {
-      ways.add("the crash of a read-only rank that must stop");
+    boolean respawns =
+        model.repairs().contains(Repair.RespawnReadonly)
+            || model.repairs().contains(Repair.RespawnReadonlyImporter);
+    if (respawns && budget(Kind.ERRORS) > 0 && budget(Kind.STOPS) > 0) {
+      ways.add("the crash of a read-only rank that hinders a stop");
     }
     return ways;
   }
@@ -114,9 +115,7 @@ public record Bounds(Model model, List<Fault> network, int networkFaults) {
   List<String> exemptWaits(String property) {
     boolean stops = budget(Kind.STOPS) > 0;
     boolean lacksStandby =
-        budget(Kind.FAILURES) > budget(Kind.STANDBYS)
-            || !crashesWithoutBudget().isEmpty()
-            || (stops && allowCrash());
+        budget(Kind.FAILURES) > budget(Kind.STANDBYS) || !crashesWithoutBudget().isEmpty();
     boolean isRest = property.equals("RestInv");
     boolean isStop = stops && (property.equals("StopEndsInv") || property.equals("StopEndsProp"));
     var waits = new ArrayList<ExemptWait>();

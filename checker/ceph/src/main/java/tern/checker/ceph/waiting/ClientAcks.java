@@ -16,6 +16,7 @@ import tern.kernel.cluster.Enabled;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 import tern.kernel.session.Flushing;
+import tern.kernel.session.Session;
 
 /// Describes the acks and other messages that rank `r` is waiting for from its clients.
 record ClientAcks(ClusterView view, Rank r) {
@@ -39,12 +40,24 @@ record ClientAcks(ClusterView view, Rank r) {
         : acks;
   }
 
-  /// Returns an export's wait for one client to ack a session flush. The wait is not tied to one
-  /// phase of the export, because it begins in `PREPPING` and can continue in `WARNING`.
-  private Wait ack(Activity export, Client c, int seq) {
+  /// Returns one [Wait] for each client that has yet to confirm a notice that a cap has moved.
+  List<Wait> notices(Activity activity) {
+    var acks = new ArrayList<Wait>();
+    var sessions = view.mds(r).sessionMap().sessions();
+    sessions.forEach((client, session) ->
+        session
+            .flushes()
+            .find(Session.Waiting::isOfNotice)
+            .forEach(flush -> acks.add(ack(activity, client, flush.seq()))));
+    return acks;
+  }
+
+  /// Returns a wait for one client to ack a session flush. The wait is not tied to one phase of the
+  /// activity, because an export's begins in `PREPPING` and can continue in `WARNING`.
+  private Wait ack(Activity activity, Client c, int seq) {
     IntPredicate answers = ack -> Flushing.answers(view.model().rules(), ack, seq);
     return new Wait(
-        export.inAnyPhase(),
+        activity.inAnyPhase(),
         c + " to ack the flush of its session",
         () ->
             fromClient(

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
@@ -162,10 +163,11 @@ record RecoveryMessages(ClusterView view) {
     if (m.recovery().snapTable().resolves()) {
       return new PendingActivity(activity, List.of(snapTable(activity)));
     }
-    var waits =
+    var migrations =
         PendingActivities.migrations(view, q).stream()
-            .map(it -> Wait.forEnd(activity, it.activity().title(), it))
-            .toList();
+            .map(it -> Wait.forEnd(activity, it.activity().title(), it));
+    var waits =
+        Stream.concat(migrations, new ClientAcks(view, q).notices(activity).stream()).toList();
     return waits.isEmpty()
         ? PendingActivity.of(
             activity,

@@ -106,6 +106,7 @@ record StopWaits(ClusterView view, Rank r) {
     return view.step(new Event.ShutdownSessions(r))
         .or(() -> Blocker.behind(new SubtreesToDrain(this).waits()))
         .or(() -> Blocker.behind(migrations(_ -> true)))
+        .or(() -> Blocker.behind(new ClientAcks(view, r).notices(activity())))
         .or(() -> view.journalWrite(r, _ -> true));
   }
 }

@@ -1,5 +1,6 @@
 package tern.checker.ceph.waiting;
 
+import static tern.kernel.cache.Authority.inodeAuthority;
 import static tern.kernel.cache.Authority.subtreeRoot;
 
 import java.util.List;
@@ -32,12 +33,16 @@ record SubtreesToDrain(StopWaits stop) {
         stop.activity(),
         d + ", for which it has authority, to be exported",
         () -> blocker(d),
-        reason());
+        reason(d));
   }
 
-  private String reason() {
+  private String reason(Dir d) {
     if (stop.mds().readonly()) {
       return "the rank is read-only, and cannot export";
+    }
+    var importer = inodeAuthority(stop.view().tree(), stop.mds(), d).first();
+    if (importer.isSomebody() && stop.view().mds(importer).readonly()) {
+      return "r%s is read-only, and refuses every import".formatted(importer);
     }
     return mayDrain()
         ? "the rank may not export this subtree"

@@ -21,6 +21,7 @@ import tern.kernel.session.Call;
 import tern.kernel.session.Cap;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
+import tern.kernel.session.Sessions;
 
 /// Says why each wait that a repair adds ends, as a condition on the rank `m` in every state:
 /// whatever it could wait for is under way. A condition fails as soon as its reason is gone, even
@@ -32,6 +33,7 @@ record WaitReasons(Cluster cluster, Mds m) {
   static final Map<Repair, Predicate<WaitReasons>> ALL =
       Map.ofEntries(
           Map.entry(Repair.FlushUnconnected, WaitReasons::clientsWillConnect),
+          Map.entry(Repair.FlushCapNotices, WaitReasons::noticesWillBeConfirmed),
           Map.entry(Repair.AwaitInstance, WaitReasons::clientsWillLearnOfIncarnation),
           Map.entry(Repair.OpenWhenUp, WaitReasons::sessionsWillOpen),
           Map.entry(Repair.AwaitCapExports, WaitReasons::exportedCapsWillBeAnswered),
@@ -91,6 +93,31 @@ record WaitReasons(Cluster cluster, Mds m) {
             || willAskToReconnect(p)
             || mds(p).sessionMap().reconnectGather().contains(c);
     return reports && underWay;
+  }
+
+  /// The flush of each notice, or its answer, is in flight, unless the client is gone. This rank
+  /// can handle the answer and the time-out, and delays its resolves only for such a flush or a
+  /// migration.
+  private boolean noticesWillBeConfirmed() {
+    var waiting = m.sessionMap().unconfirmed();
+    boolean hasReason = !waiting.isEmpty() || !m.exports().isEmpty() || !m.imports().isEmpty();
+    return (hasReason || !m.recovery().resolvesPending())
+        && waiting.forAll(c -> Sessions.handlesSession(m, c) && willConfirm(c));
+  }
+
+  /// Whether a client will answer each flush of a notice. If its connection has broken, the rank
+  /// repeats the flush.
+  private boolean willConfirm(Client c) {
+    var session = m.sessionMap().sessions().get(c).get();
+    var line = line(c, m.rank());
+    Predicate<Session.Waiting> isUnderWay =
+        flush ->
+            line.down().contains(new Call.FlushMsg(flush.seq()))
+                || line.up().contains(new Call.FlushMsgAck(flush.seq()))
+                || line.up().contains(new Call.Accept());
+    return session.state() == Session.State.OPEN
+        && (cluster.clients().get(c).get().gone()
+            || session.flushes().filter(Session.Waiting::isOfNotice).forAll(isUnderWay));
   }
 
   /// A client that is sent to this incarnation knows of it, or is about to be asked to reconnect.

@@ -44,16 +44,17 @@ final class FindingsTest {
 
   /// The violations that are a second symptom of a finding. The reused id of `reused-cap` can also
   /// leave the client without an auth cap, and the denial of `denied-cap` also leaves the rank with
-  /// a session that the client has closed. The second reply of `answered-twice` can also lack only
-  /// its dirfrag, and the abort loses the replica that the reply carries. Two candidates are the
-  /// first sign of `no-owner`. The clients of `late-cap` and `denied-cap` can also wait forever for
-  /// a session. A stopped rank also leaves a survivor without its rejoin ack, and the discover of
-  /// `stopped-owner` stays pending.
+  /// a session that the client has closed, and without the client's cap. The second reply of
+  /// `answered-twice` can also lack only its dirfrag, and the abort loses the replica that the
+  /// reply carries. Two candidates are the first sign of `no-owner`. The clients of `late-cap` and
+  /// `denied-cap` can also wait forever for a session. A stopped rank also leaves a survivor
+  /// without its rejoin ack, and the discover of `stopped-owner` stays pending.
   private static final Set<String> SECOND_SYMPTOMS =
       Set.of(
           "AwaitReversal SingleCandidateInv",
           "MatchCapExport SessionOpensInv",
           "MatchCapImport ClientCapsInv",
+          "AwaitInstance KnownCapInv",
           "AwaitInstance SessionsAgreeInv",
           "AwaitInstance SessionOpensInv",
           "IgnoreRepeatedReply HandleDiscoverReplyDir",

@@ -13,13 +13,17 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.reduce.KernelViolation;
+import tern.kernel.Dir;
+import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.invariant.Guarantee;
+import tern.kernel.invariant.Invariants;
 import tern.tla.trace.TraceReplay;
 
 /// Pins the violations that the repaired protocol still has at larger bounds. Repairing one makes
@@ -48,6 +52,16 @@ final class OpenViolationsTest {
     }
   }
 
+  /// One requested export causes twenty attempts, and its directory has not moved.
+  @Test
+  void aSplitExportSendsItsEmptyPartsAgainAndAgain() {
+    var trace = TraceFile.read(StoredTraces.TESTS.resolve("endless-split.ndjson"));
+    var replay = TraceReplay.run(trace, new KernelMachine(StoredTraces.model(trace.head())));
+    var exporter = KernelMachine.path(replay.behaviour()).last().rank(Rank.ROOT);
+    assertEquals(20, exporter.lastTid());
+    assertTrue(exporter.dirfrag(new Dir("/a")).auth());
+  }
+
   /// Follows a trace that once violated the repaired protocol for as long as its steps are allowed.
   /// [ContinuationTest] goes on from there.
   @ParameterizedTest
@@ -58,6 +72,27 @@ final class OpenViolationsTest {
     var model = StoredTraces.model(trace.head());
     var allowed = TraceReplay.run(trace, new KernelMachine(model)).behaviour();
     assertEquals(List.of(), KernelViolation.at(model, KernelMachine.path(allowed)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "readonly-importer, StopCanEndInv, RespawnReadonlyImporter",
+    "holder-auth, KnownCapInv, FlushCapNotices"
+  })
+  void aTraceViolatesItsGuaranteeWithoutItsRepair(String name, String property, Repair repair) {
+    var trace = TraceFile.read(StoredTraces.TESTS.resolve("repaired/" + name + ".ndjson"));
+    var model = StoredTraces.model(trace.head(), repair);
+    var last =
+        KernelMachine.path(TraceReplay.run(trace, new KernelMachine(model)).behaviour()).last();
+    assertFalse(Invariants.named(property).holds(model, last));
+  }
+
+  /// A replica holder's cap ends with a stop. The rank starts again, readmits the client, and
+  /// fails.
+  @Test
+  void aCapThatEndedWithAnEarlierSessionIsNoViolation() {
+    assertFalse(
+        violates(StoredTraces.TESTS.resolve("second-session.ndjson"), Repair.FlushCapNotices));
   }
 
   /// Two reversed imports share a session: the first opened it, and the second will close it. The

@@ -27,6 +27,8 @@ import static tern.checker.lab.relay.MessageType.EXPORT_FINISH;
 
 import java.util.List;
 import java.util.Optional;
+import tern.checker.lab.cluster.ClientProcess;
+import tern.checker.lab.cluster.HoldHandle;
 import tern.checker.lab.cluster.LabCluster;
 import tern.checker.lab.cluster.PlanBlockedException;
 import tools.jackson.databind.JsonNode;
@@ -72,6 +74,13 @@ final class CapPlans {
                 "The exporter's message about a cap reaches a client after the importer has failed and recovered.")
             .control("That message arrives before the importer fails.")
             .delays(capDelivery(CAPS_EXPORT, 0)),
+        Plan.of("unknown-cap", CapPlans::unknownCap)
+            .order(
+                "A client has buffered a write. The exporter's message about its cap arrives only after the importer has failed and recovered, and a second client has read and written the file.")
+            .control("That message arrives before the importer fails.")
+            .delays(capDelivery(CAPS_EXPORT, 0))
+            .otherMeans(
+                "The client already has a session with the importer, whose successor would otherwise evict it, as in untold-session."),
         Plan.of("denied-cap", CapPlans::deniedCap)
             .order(
                 "A client learns of a rank's recovery only during that rank's next import, and its reconnect is denied.")
@@ -225,6 +234,45 @@ final class CapPlans {
   private static Optional<String> lateCap(LabCluster ceph) {
     startWithSessionsAtBothRanks(ceph);
     long file = ceph.client("c1").stat("/a/f");
+    recoverBeforeCapExport(ceph).release();
+    return hasUnknownCap(ceph, "c", file);
+  }
+
+  private static Optional<String> unknownCap(LabCluster ceph) {
+    // However slow the machine is, only a revocation or an fsync writes the buffer back.
+    ceph.configure("client_oc_max_dirty_age", 3600);
+    startWithSessionsAtBothRanks(ceph);
+    var first = ceph.client("c1");
+    var second = ceph.client("c2");
+    second.mount();
+    long file = first.stat("/a/f");
+    int buffered = first.call("open", "/a/f", "r+").asInt();
+    first.call("write", buffered, "old");
+    var news = recoverBeforeCapExport(ceph);
+    boolean unknown =
+        cached(ceph, file).has("auth_cap")
+            && !countsCap(ceph, "c", file)
+            && ceph.mds("c").session(first).isPresent();
+    var before = read(ceph, second);
+    int synced = second.call("open", "/a/f", "r+").asInt();
+    second.call("write", synced, "new");
+    second.call("fsync", synced);
+    second.call("unmount");
+    news.release();
+    ceph.settle();
+    // This writes the buffer back without a flush of the cap, which rank 1 does not know.
+    first.call("fdatasync", buffered);
+    second.mount();
+    var after = read(ceph, second);
+    return symptomIf(
+        unknown && before.isEmpty() && after.equals("old"),
+        "rank 1 does not know a live client's cap: a second client misses the first one's"
+            + " buffered write, which later overwrites the second one's fsynced write");
+  }
+
+  /// Exports `/a` to rank 1, which then fails and recovers. Returns the hold on the exporter's
+  /// message about the caps of `c1`, which the control has released before the failure.
+  private static HoldHandle recoverBeforeCapExport(LabCluster ceph) {
     ceph.hold("b", "c1", CAPS_IMPORT);
     var news = ceph.hold("a", "c1", CAPS_EXPORT);
     ceph.mds("a").move("/a", 1);
@@ -233,8 +281,14 @@ final class CapPlans {
     ceph.replace(1);
     ceph.awaitState(1, "active");
     ceph.settle();
-    news.release();
-    return hasUnknownCap(ceph, "c", file);
+    return news;
+  }
+
+  /// Returns the text that a client finds in `/a/f`.
+  private static String read(LabCluster ceph, ClientProcess client) {
+    var text = client.call("read", "/a/f").asString();
+    ceph.step("/a/f reads '%s'".formatted(text));
+    return text;
   }
 
   /// Has rank 1 recover and import `/a`, in which `c1` has a file open. The client gets the map of

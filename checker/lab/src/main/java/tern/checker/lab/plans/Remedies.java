@@ -31,6 +31,7 @@ public final class Remedies {
           restart(0, "the rank that is stuck in up:resolve");
       case "unanswered-rejoin" -> restart(1, "the rank that is stuck in up:rejoin");
       case "endless-stop", "readonly-stop" -> restart(1, "the rank that is stuck in up:stopping");
+      case "readonly-importer" -> restart(0, "the read-only rank");
       case "cancelled-other" ->
           new Remedy(
               restart(0, "the exporter").advice(),

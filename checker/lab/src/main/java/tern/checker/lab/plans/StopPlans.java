@@ -27,6 +27,13 @@ import tern.checker.lab.cluster.LabCluster;
 
 /// Plans in which a rank stops during a migration, a look-up or a recovery.
 final class StopPlans {
+  /// The lines in which a read-only rank refuses an export's auth pin, or its prep.
+  private static final String REFUSES_EXPORT =
+      "server +read-only FS|couldn't acquire all needed locks, failing.* /a/ ";
+
+  private static final String FORCED =
+      "The command force_readonly makes the rank read-only, not a failed write.";
+
   private StopPlans() {}
 
   static List<Plan> all() {
@@ -71,8 +78,13 @@ final class StopPlans {
         Plan.of("readonly-stop", StopPlans::readonlyStop)
             .order("A read-only rank that owns a subtree is told to stop.")
             .control("The rank is not read-only.")
+            .otherMeans(FORCED),
+        Plan.of("readonly-importer", StopPlans::readonlyImporter)
+            .order("Rank 1 owns a subtree, and is told to stop while rank 0 is read-only.")
+            .control("Rank 0 is not read-only.")
             .otherMeans(
-                "The command force_readonly makes the rank read-only, not a failed write."));
+                FORCED
+                    + " Rank 0 refuses each export at its auth pin on /a, before the prep that it refuses in the trace."));
   }
 
   private static Optional<String> aloneInDoubt(LabCluster ceph) {
@@ -223,18 +235,32 @@ final class StopPlans {
         "rank 1 waits for the stopped rank 2 to answer a look-up, so a rename does not end");
   }
 
-  private static Optional<String> readonlyStop(LabCluster ceph) {
+  /// Tells rank 1, which owns `/a`, to stop. Except in the control, a daemon is read-only by then.
+  private static void stopWithReadOnly(LabCluster ceph, String daemon) {
     ceph.start(/* ranks= */ 2, /* clients= */ 0, "/a/f");
     ceph.mds("a").move("/a", 1);
     if (!ceph.isControl()) {
-      ceph.mds("b").forceReadOnly();
+      ceph.mds(daemon).forceReadOnly();
     }
     ceph.set("max_mds", 1);
     ceph.until("the stop of rank 1", () -> !ceph.state(1).equals("active"));
+  }
+
+  private static Optional<String> readonlyStop(LabCluster ceph) {
+    stopWithReadOnly(ceph, "b");
     return hangs(
         ceph,
         () -> ceph.state(1).equals(NONE),
         () -> ceph.mds("b").hasLogged("read-only FS, no exports"),
         "the read-only rank 1 does not export /a, and stays in the state stopping");
+  }
+
+  private static Optional<String> readonlyImporter(LabCluster ceph) {
+    stopWithReadOnly(ceph, "a");
+    return hangs(
+        ceph,
+        () -> ceph.state(1).equals(NONE),
+        () -> ceph.mds("a").log(REFUSES_EXPORT).size() > 1,
+        "the read-only rank 0 refuses each export of /a, so rank 1 stays in the state stopping");
   }
 }

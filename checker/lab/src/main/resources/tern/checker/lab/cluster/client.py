@@ -51,8 +51,20 @@ class Client:
     def open(self, path, mode):
         return self.fs.open(path, mode, 0o644)
 
-    def write(self, descriptor):
-        self.fs.write(descriptor, b"x", 0)
+    def write(self, descriptor, text="x"):
+        self.fs.write(descriptor, text.encode(), 0)
+
+    def read(self, path):
+        descriptor = self.fs.open(path, "r")
+        text = self.fs.read(descriptor, 0, 4096).decode()
+        self.fs.close(descriptor)
+        return text
+
+    def fsync(self, descriptor):
+        self.fs.fsync(descriptor, 0)
+
+    def fdatasync(self, descriptor):
+        self.fs.fsync(descriptor, 1)
 
     def stat(self, path):
         return self.fs.stat(path).st_ino
