@@ -59,9 +59,6 @@ final class SplicedCases {
         PropertyLifecycleContext context, PropertyExecutor property) {
       int cases = Integer.getInteger("replay.splices", Walks.Tries.EXHAUSTIVE ? 25_000 : 3_000);
       context.attributes().setTries(Math.ceilDiv(cases, BATCH));
-      if (System.getProperty("replay.splices") == null) {
-        context.attributes().setSeed("1");
-      }
       return property.execute();
     }
   }
