@@ -115,7 +115,7 @@ final class SleepTracker {
     if (links != 0 && !trigger.hasMessage()) {
       asleep |= commutingLinks(links, cells, trigger, packed[offset + PackedMoves.CLASS]);
     }
-    return asleep | CommutationTest.among(ofSameNode & ~links, trigger, packed, offset);
+    return asleep | Commutation.among(ofSameNode & ~links, trigger, packed, offset);
   }
 
   /// Returns the channels whose next delivery commutes with a given move of their receiver, as a
@@ -148,7 +148,7 @@ final class SleepTracker {
   private boolean allCommute(int[] receipts, int transitionClass) {
     for (int offset = 0; offset < receipts.length; offset = PackedMoves.end(receipts, offset)) {
       if (PackedMoves.isLocal(receipts, offset)
-          && CommutationTest.among(1L << transitionClass, delivery, receipts, offset) == 0) {
+          && Commutation.among(1L << transitionClass, delivery, receipts, offset) == 0) {
         return false;
       }
     }

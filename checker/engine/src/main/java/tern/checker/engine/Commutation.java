@@ -9,8 +9,8 @@ import tern.checker.engine.PackedMoves.PackedMove;
 /// To decide this, the class must know which moves are enabled after each of the two. It postpones
 /// the decision until the exploration has computed and cached those moves. The result is stored in
 /// the [PackedMoves].
-final class CommutationTest {
-  private CommutationTest() {}
+final class Commutation {
+  private Commutation() {}
 
   /// Returns the subset of `classes` whose moves are known to commute with a given move. The given
   /// move must be local: it only changes its own node, sends messages and uses budget.
