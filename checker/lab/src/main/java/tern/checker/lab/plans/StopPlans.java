@@ -28,8 +28,7 @@ import tern.checker.lab.cluster.LabCluster;
 /// Plans in which a rank stops during a migration, a look-up or a recovery.
 final class StopPlans {
   /// The lines in which a read-only rank refuses an export's auth pin, or its prep.
-  private static final String REFUSES_EXPORT =
-      "server +read-only FS|couldn't acquire all needed locks, failing.* /a/ ";
+  private static final String REFUSES_EXPORT = "server +read-only FS|locks, failing.* /a/ ";
 
   private static final String FORCED =
       "The command force_readonly makes the rank read-only, not a failed write.";
