@@ -86,15 +86,11 @@ public final class FormatOptions {
     }
   }
 
-  /// Runs [#check()] and, if `json` is true, also [#checkJson()]. For `--format html`, makes sure
-  /// that the page is there before a search begins.
+  /// Runs [#check()] and, if `json` is true, also [#checkJson()].
   public void check(boolean json) {
     check();
     if (json) {
       checkJson();
-    }
-    if (format == TraceFormat.HTML) {
-      var _ = PageFile.lessons();
     }
   }
 

@@ -1,5 +1,6 @@
 package tern.checker.cli.verify;
 
+import io.vavr.Lazy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -55,24 +56,24 @@ final class DerivedFiles {
     queuedPages.add(new Page(ViolationFiles.page(traceFile), trace));
   }
 
-  /// Writes the queued pages, after building the page's code if necessary.
+  /// Writes the queued pages. The first trace of Ceph's model builds the page's code if necessary.
   void writeQueuedPages() {
-    if (queuedPages.isEmpty() || !writesPages) {
-      return;
-    }
-    Path built;
-    try {
-      built = BuiltPage.directory();
-    } catch (UserError e) {
-      writesPages = false;
-      notes.accept("tern: cannot write the HTML pages: " + e.getMessage());
-      return;
-    }
-    while (!queuedPages.isEmpty()) {
+    var built = Lazy.of(this::builtPage);
+    while (writesPages && !queuedPages.isEmpty()) {
       var page = queuedPages.remove();
       attempt(
           page.file(),
-          () -> OutputFile.write(page.file(), PageFile.of(page.trace().page(), () -> built)));
+          () -> OutputFile.write(page.file(), PageFile.of(page.trace().page(), built)));
+    }
+  }
+
+  /// Returns the directory of the built page. A failed build is not repeated for further pages.
+  private Path builtPage() {
+    try {
+      return BuiltPage.directory();
+    } catch (UserError e) {
+      writesPages = false;
+      throw new UserError("cannot write the HTML pages: " + e.getMessage(), e);
     }
   }
 
