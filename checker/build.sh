@@ -22,8 +22,8 @@ build() {
     page)
       stamp=$home/checker/page/target/page/tern.html outputs=("$home"/checker/page/target/{classes,page})
       inputs=("$home"/{spec,docs/glossary.md,checker/page/{pom.xml,src/main}} -type f)
-      goals=(-Pdistribution -pl checker/page "${partial[@]}" process-classes)
-      title='the page' note='first use; a few minutes' subject='the build of the page'
+      goals=(-Pdistribution -Dpage.minify=false -pl checker/page "${partial[@]}" process-classes)
+      title='the page' note='this can take minutes' subject='the build of the page'
       ;;
     spark)
       stamp=$spark/.built outputs=("$spark"/{.built,classes,home/jars})

@@ -15,6 +15,8 @@
 
   <properties>
     <teavm.version>0.16.0</teavm.version>
+    <!-- Whether Closure Compiler minifies the kernel. The launcher switches this off, to build the page sooner. -->
+    <page.minify>true</page.minify>
   </properties>
 
   <dependencies>
@@ -110,6 +112,7 @@
               <arguments>
                 <argument>-XX:+UseParallelGC</argument>
                 <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-Dtern.page.minify=${page.minify}</argument>
                 <argument>-Dtern.home=${maven.multiModuleProjectDirectory}</argument>
                 <argument>-cp</argument>
                 <classpath/>

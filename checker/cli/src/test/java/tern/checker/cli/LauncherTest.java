@@ -218,9 +218,10 @@ final class LauncherTest {
     }
     run();
     var page = home().resolve("checker/page/target/page/tern.html");
-    script("bin/mvn", "mkdir -p '%s'; touch '%s'".formatted(page.getParent(), page));
-    var built = new Outcome(0, "", "building the page (first use; a few minutes) ...\n");
+    script("bin/mvn", "mkdir -p '%s'; echo \"$*\" >'%s'".formatted(page.getParent(), page));
+    var built = new Outcome(0, "", "building the page (this can take minutes) ...\n");
     assertEquals(built, outcome(start("--build-page")));
+    assertTrue(Files.readString(page).contains(" -Dpage.minify=false "));
     assertEquals(new Outcome(0, "", ""), outcome(start("--build-page")));
     replaceKeepingTime(home().resolve("spec/findings.json"));
     assertEquals(built, outcome(start("--build-page")));

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import tern.checker.ceph.findings.Finding;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.findings.ReplayedFinding;
+import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.play.HintSearch;
@@ -54,18 +55,17 @@ record ExerciseBuilder(Path spec, Findings findings) {
   /// Returns one exercise for each repair. The groups are sorted by their mean level, and their
   /// exercises by difficulty. If a repair fixes several findings, the exercise uses the first.
   List<Exercise> build(Path file) {
-    var unlisted = new HashMap<String, ReplayedFinding>();
-    ReplayedFinding.all(spec, findings)
-        .forEach(it -> unlisted.putIfAbsent(it.finding().repair().toString(), it));
+    var unlisted = new HashMap<String, Finding>();
+    findings.all().forEach(it -> unlisted.putIfAbsent(it.repair().toString(), it));
     var groups = new ArrayList<List<Exercise>>();
     for (var group : JsonMapper.shared().readTree(TextFiles.read(file)).properties()) {
       var tasks = new ArrayList<RatedTask>();
       for (var repair : group.getValue().propertyNames()) {
-        var counterexample = unlisted.remove(repair);
-        if (counterexample == null) {
+        var finding = unlisted.remove(repair);
+        if (finding == null) {
           throw new UserError(file + ": " + repair + " is no repair, or is listed twice");
         }
-        tasks.add(task(counterexample));
+        tasks.add(task(finding));
       }
       tasks.sort(comparingInt(RatedTask::states));
       groups.add(tasks.stream().map(it -> exercise(it, group.getKey(), group.getValue())).toList());
@@ -78,12 +78,12 @@ record ExerciseBuilder(Path spec, Findings findings) {
   }
 
   /// Returns the task of finding the last steps of a counterexample, solved by the page's search.
-  private RatedTask task(ReplayedFinding counterexample) {
-    var finding = counterexample.finding();
+  private RatedTask task(Finding finding) {
+    var trace = TraceFile.read(ReplayedFinding.trace(spec.resolve("findings"), finding));
     var begin =
-        counterexample.behaviour().moves().stream()
-            .limit(Math.max(0, counterexample.length() - STEPS_LEFT))
-            .map(move -> String.valueOf(move.call()))
+        trace.steps().stream()
+            .limit(Math.max(0, trace.steps().size() - STEPS_LEFT))
+            .map(step -> String.valueOf(step.call()))
             .toList();
     var set = String.join("\n", finding.changes());
     var alsoOff = finding.without().stream().map(it -> " -" + it).collect(joining());

@@ -26,8 +26,8 @@ final class KernelScript {
 
   private KernelScript() {}
 
-  /// Returns a script that defines the global `ternKernel`. The compiler writes its output to
-  /// `directory`.
+  /// Returns a script that defines the global `ternKernel`, minified if the system property
+  /// `tern.page.minify` is true. The compiler writes its output to `directory`.
   static String compile(Path directory) throws IOException, TeaVMToolException {
     var tool = new TeaVMTool();
     tool.setMainClass(PageApi.class.getName());
@@ -48,9 +48,10 @@ final class KernelScript {
       throw new TeaVMToolException(
           "the page's Java code uses classes or methods that TeaVM does not support");
     }
-    var script = Files.readString(directory.resolve(FILE));
-    return minify(
-        "var ternKernel=(function(){var exports={};%s%nreturn exports;})();%n".formatted(script));
+    var script =
+        "var ternKernel=(function(){var exports={};%s%nreturn exports;})();%n"
+            .formatted(Files.readString(directory.resolve(FILE)));
+    return Boolean.getBoolean("tern.page.minify") ? minify(script) : script;
   }
 
   /// Minifies a script without renaming any property, so that its callers keep working.
