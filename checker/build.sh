@@ -16,7 +16,8 @@ build() {
   local partial=(-am -Dmaven.compiler.useIncrementalCompilation=false)
   case $target in
     tern)
-      stamp=$home/checker/target/.built inputs=("${parts[@]/%//pom.xml}") goals=(compile)
+      # Tern runs without its jars, but `mvn verify` would take new jars for a change, and compile everything again.
+      stamp=$home/checker/target/.built inputs=("${parts[@]/%//pom.xml}") goals=(-Dmaven.source.skip package)
       title=Tern subject='the build' log=$home/checker/target/build.log
       ;;
     page)
@@ -153,15 +154,18 @@ reason() {
 
 # Maven takes what is there for good: half a class or jar, and jars of another version, must not stay behind.
 discard_tern() {
-  local file
+  local file module
   note_sources
   if is_whole && ! has_foreign_classes; then
     changed_sources | while IFS= read -r file; do
-      [[ $file != */src/main/* ]] || rm -rf "$home/${file%%/src/main/*}/target/classes"
+      [[ $file != */src/main/* ]] || rm -rf "$home/${file%%/src/main/*}"/target/{classes,*.jar}
       [[ $file != *pom.xml ]] || rm -rf "$home/checker/target/lib"
     done
   else
-    rm -rf "${parts[@]/%//target/classes}" "$home/checker/target/lib"
+    for module in "${parts[@]}" "$home"/checker/{jqwik,assignments}; do
+      rm -rf "$module"/target/{classes,*.jar}
+    done
+    rm -rf "$home/checker/target/lib"
   fi
   rm -rf "$stamp" "$home/checker/target/processors"
 }

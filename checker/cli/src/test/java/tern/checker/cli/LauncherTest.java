@@ -350,6 +350,24 @@ final class LauncherTest {
   }
 
   @Test
+  void theBuildWritesJarsAndDiscardsThoseOfAKilledBuild() throws Exception {
+    script(
+        "bin/mvn",
+        """
+        [[ ${@: -1} == package ]] || exit 1
+        cd '%s' && mkdir -p checker/{cli,jqwik}/target && touch checker/{cli,jqwik}/target/half.jar
+        kill -9 $PPID\
+        """
+            .formatted(home()));
+    assertEquals(137, run().status());
+    Files.delete(directory.resolve("bin/mvn")); // the running stub keeps its text
+    script("bin/mvn", "");
+    assertEquals(0, run().status());
+    assertFalse(Files.exists(home().resolve("checker/cli/target/half.jar")));
+    assertFalse(Files.exists(home().resolve("checker/jqwik/target/half.jar")));
+  }
+
+  @Test
   void requestingMoreMemoryThanTheMachineHasIsBadInput() throws Exception {
     script(
         "jdk/bin/java",
