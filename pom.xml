@@ -191,6 +191,19 @@
             <archive><manifestEntries><Automatic-Module-Name>tern.${project.artifactId}</Automatic-Module-Name></manifestEntries></archive>
           </configuration>
         </plugin>
+        <!-- Finds an installed JDK for the compiler and the tests. The execution's id is what the error shows.
+             It is not marked thread-safe, but the root module discovers the JDKs before the others start; .mvn/maven.config hides that warning. -->
+        <plugin>
+          <artifactId>maven-toolchains-plugin</artifactId>
+          <version>3.2.0</version>
+          <executions>
+            <execution>
+              <id>requires-jdk-25</id>
+              <goals><goal>select-jdk-toolchain</goal></goals>
+              <configuration><version>[25,)</version></configuration>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -211,19 +224,6 @@
                 </bannedDependencies>
               </rules>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Maven may run on Java 17: this finds an installed JDK for the compiler and the tests. Its id is what the error shows.
-           It is not marked thread-safe, but the root module discovers the JDKs before the others start; .mvn/maven.config hides that warning. -->
-      <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
-        <executions>
-          <execution>
-            <id>Tern needs a JDK 25 or later, please install one or set JAVA_HOME to it</id>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,)</version></configuration>
           </execution>
         </executions>
       </plugin>
@@ -408,6 +408,16 @@
   </build>
 
   <profiles>
+    <!-- Lets Maven itself run on an older JDK. `-P-find-jdk` switches this off, to build engine, tla and jqwik with JDK 21 alone. -->
+    <profile>
+      <id>find-jdk</id>
+      <activation><jdk>(,25)</jdk></activation>
+      <build>
+        <plugins>
+          <plugin><artifactId>maven-toolchains-plugin</artifactId></plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- `mvn verify -Pfull` runs everything. One profile cannot activate another, so it repeats the next five. -->
     <profile>
       <id>full</id>
