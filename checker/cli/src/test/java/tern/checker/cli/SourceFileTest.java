@@ -97,10 +97,19 @@ class SourceFileTest {
   }
 
   @Test
-  void aTraceReopensIfThePathOfItsModelHasAQuotationMark() throws IOException {
-    var counter = write("the \"lab\"/Counter.java", COUNTER.replace("Limit.VALUE", "1"));
+  void aTraceReopensIfThePathOfItsModelHasAQuotationMarkAndABackslash() throws IOException {
+    var counter = write("the \"l\\ab\"/Counter.java", COUNTER.replace("Limit.VALUE", "1"));
     var trace = directory.resolve("trace.ndjson").toString();
     tern("explore", counter, "--format", "ndjson", "--output", trace);
+
+    assertTrue(tern("explain", trace).out().contains("Small does not hold"));
+  }
+
+  @Test
+  void aTraceFromWindowsFindsItsSource() throws IOException {
+    var counter = write("lab/Counter.java", COUNTER.replace("Limit.VALUE", "1"));
+    var written = tern("explore", counter, "--format", "ndjson").out();
+    var trace = write("trace.ndjson", written.replace("/", "\\\\"));
 
     assertTrue(tern("explain", trace).out().contains("Small does not hold"));
   }

@@ -87,6 +87,22 @@ final class WrittenTraceTest {
   }
 
   @Test
+  void aTraceFromWindowsFindsItsModel() throws IOException {
+    model("mine/own.cfg");
+    var trace = Files.readString(Installation.spec().resolve("findings/unknown-cancel.ndjson"));
+    write("out/trace", trace.replace("\"cancel\"", "\"..\\\\mine\\\\own.cfg\""));
+    assertEquals("", tern(0, "replay TMP/out/trace").err());
+  }
+
+  @Test
+  void aBackslashInTheNameOfAModelIsKept() throws IOException {
+    var model = model("a\\own.cfg").toString();
+    write("a/own.cfg", "no model");
+    MainTest.tern("find", model, "any died", "--trace", directory.resolve("trace").toString());
+    assertEquals("", tern(0, "replay TMP/trace").err());
+  }
+
+  @Test
   void aCheckpointFindsItsModelAfterBothWereMoved() throws IOException {
     model("old/own.cfg");
     tern(0, "explore TMP/old/own.cfg --protocol sound --max-states 50 --checkpoint TMP/old/saved");

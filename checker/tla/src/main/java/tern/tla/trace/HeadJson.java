@@ -106,7 +106,8 @@ public final class HeadJson {
   /// Adds the keys of a header, without the format's version, to `json`, and returns `json`.
   public static ObjectNode addTo(ObjectNode json, TraceHeader head) {
     if (head.model() != null) {
-      json.put("model", head.model());
+      // Every system accepts a path with slashes.
+      json.put("model", head.model().replace(System.getProperty("file.separator"), "/"));
     }
     if (head.protocol() != null) {
       json.put("protocol", head.protocol());

@@ -1,5 +1,6 @@
 package tern.checker.ceph.model;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -49,28 +50,39 @@ public final class ModelPath {
   ///
   /// Tries the path from the directory of `file`, and then from the working directory, to which
   /// earlier releases made it relative. After that, looks for ever shorter ends of the path in the
-  /// directory of `file` and in the directories above it.
+  /// directory of `file` and in the directories above it. If all that fails, tries the same with
+  /// the path [in this system's form][#local].
   ///
   /// @param note receives a sentence if the model was found only by that search
   public static String resolve(String model, Path file, Consumer<String> note) {
+    return locate(model, file, note).or(() -> locate(local(model), file, note)).orElse(model);
+  }
+
+  /// Returns a stored path with slashes in place of the backslashes that earlier releases wrote on
+  /// Windows. The path of an existing file stays as it is, since Unix allows a backslash in a name.
+  public static String local(String model) {
+    return new File(model).exists() ? model : model.replace('\\', '/');
+  }
+
+  private static Optional<String> locate(String model, Path file, Consumer<String> note) {
     if (!ModelFile.isPath(model)) {
-      return model;
+      return Optional.empty();
     }
     try {
       var given = Path.of(model);
       var directory = directory(file);
       if (Files.isRegularFile(directory.resolve(given))) {
-        return shown(directory.resolve(given));
+        return Optional.of(shown(directory.resolve(given)));
       }
       if (ModelFile.isThere(Installation.models(), model)) {
-        return model;
+        return Optional.of(model);
       }
       var found = search(given, directory).map(ModelPath::shown);
       found.ifPresent(
           it -> note.accept("%s names the model %s; using %s".formatted(file, model, it)));
-      return found.orElse(model);
+      return found;
     } catch (IOException | InvalidPathException _) {
-      return model; // choosing the model will report the problem
+      return Optional.empty(); // choosing the model will report the problem
     }
   }
 

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.binding.userclass.ForeignTrace;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.generated.ClusterSize;
+import tern.checker.ceph.model.ModelPath;
 import tern.checker.cli.command.BindingCommand;
 import tern.checker.cli.command.ModelOptions;
 import tern.checker.cli.command.StepsFile;
@@ -57,7 +58,7 @@ public record TraceOpener(BindingCommand command, ModelOptions models, @Nullable
   /// Parses the text twice: for the settings of the class, and then with the loaded class.
   private OpenTrace openForClass(Path file, String text, String name) {
     var head = TraceReader.parse(file.toString(), text, new TraceSpec(Map.of(), _ -> false)).head();
-    var unescapedName = model == null && head.model() != null ? head.model() : name;
+    var unescapedName = model == null && head.model() != null ? ModelPath.local(head.model()) : name;
     var binding = command.load(unescapedName, models.set.over(head.set()));
     return new OpenTrace.Bound(binding.parse(file.toString(), text), binding);
   }
