@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Shell;
 
 /// Writes the traces of failed tests, as files that `tern page` opens. If the class path has a
 /// [#VIEWER], as in an assignment, it also writes each trace as a page of its own.
@@ -70,8 +71,7 @@ public final class TraceFiles {
         var page = write(stem + ".html", page(viewer, name, graph));
         return "To see every step, open this file in a browser:\n" + page + "\n";
       }
-      var word = file.matches("[\\w/.:-]+") ? file : "'" + file.replace("'", "'\\''") + "'";
-      return "To step through the trace in a browser: tern page " + word + "\n";
+      return "To step through the trace in a browser: tern page " + Shell.quoted(file) + "\n";
     } catch (IOException | RuntimeException | VirtualMachineError | AssertionError e) {
       return "The trace was not saved for tern page: " + OneLine.of(e.toString()) + "\n";
     }

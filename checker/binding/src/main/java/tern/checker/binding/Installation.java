@@ -7,16 +7,11 @@ import java.util.Optional;
 
 /// The clone or the unpacked distribution that Tern runs from.
 public final class Installation {
-  /// The system property that overrides [#COMMAND].
+  /// The system property that sets [#COMMAND]. The launcher and `tern.jar` both supply it.
   public static final String COMMAND_PROPERTY = "tern.command";
 
-  /// The words that start Tern, for messages that suggest a command.
-  public static final String COMMAND =
-      System.getProperty(
-          COMMAND_PROPERTY,
-          System.getProperty("tern.launcher", "").endsWith("/bin/tern")
-              ? "bin/tern"
-              : "checker/tern");
+  /// The words that have started Tern, for messages that suggest a command.
+  public static final String COMMAND = System.getProperty(COMMAND_PROPERTY, "checker/tern");
 
   private Installation() {}
 

@@ -2,6 +2,7 @@ package tern.checker.cli;
 
 import java.nio.file.Path;
 import tern.checker.binding.Installation;
+import tern.checker.engine.Shell;
 
 /// The entry point of `java -jar tern.jar`. It sets the system properties that the script
 /// `checker/tern` otherwise passes, unless the user has set them.
@@ -15,7 +16,7 @@ public final class JarMain {
     var properties = System.getProperties();
     var jar = System.getProperty("java.class.path");
     properties.putIfAbsent(
-        Installation.COMMAND_PROPERTY, "java -jar " + (jar.contains(" ") ? '"' + jar + '"' : jar));
+        Installation.COMMAND_PROPERTY, "java -jar " + Shell.quoted(jar));
     properties.putIfAbsent("tern.cache", cache().toString());
     if (Main.isInteractive() && !"dumb".equals(System.getenv("TERM"))) {
       properties.putIfAbsent("tern.columns", COLUMNS);

@@ -69,7 +69,7 @@ class ExploreCheckpointTest {
             .out()
             .matches(
                 "(?s).*\nStopped by --max-states\\. \\S+a checkpoint holds 40\\d states\\."
-                    + " To continue: tern explore --resume '\\S+a checkpoint'\n"
+                    + " To continue: checker/tern explore --resume '\\S+a checkpoint'\n"
                     + "The search is INCOMPLETE .*"),
         stopped.out());
     var resumed = MainTest.tern("explore", "--resume", file(), "--verbose");
@@ -204,7 +204,7 @@ class ExploreCheckpointTest {
       assertEquals("", out.readAllAsString());
       var form =
           "tern: interrupted\\. \\S+a checkpoint holds [\\d,]+ states\\."
-              + " To continue: tern explore --resume '\\S+a checkpoint'\n";
+              + " To continue: checker/tern explore --resume '\\S+a checkpoint'\n";
       assertTrue(line.matches(form), line);
       var states = line.replaceFirst("(?s).* holds ([\\d,]+) states.*", "$1");
       var resumed = MainTest.tern("explore", "--resume", file(), "--max-states", "1", "--verbose");
@@ -228,7 +228,7 @@ class ExploreCheckpointTest {
           text.matches(
               "(?s)bound-all sound: [\\d,]+ states.* stopped: complete to depth \\d+, .*\n"
                   + "Stopped by a full heap\\. \\S+a checkpoint holds [\\d,]+ states\\."
-                  + " To continue: tern explore --resume '\\S+a checkpoint' --max-memory \\d+m\n"
+                  + " To continue: checker/tern explore --resume '\\S+a checkpoint' --max-memory \\d+m\n"
                   + "The search is INCOMPLETE .*"),
           text);
       assertFalse(text.contains("holds 1 states"));
@@ -243,7 +243,7 @@ class ExploreCheckpointTest {
       assertTrue(
           line.matches(
               "tern: out of memory\\. \\S+a checkpoint is unchanged\\."
-                  + " To continue: tern explore --resume '\\S+a checkpoint' --max-memory \\d+m\n"),
+                  + " To continue: checker/tern explore --resume '\\S+a checkpoint' --max-memory \\d+m\n"),
           line);
     }
   }

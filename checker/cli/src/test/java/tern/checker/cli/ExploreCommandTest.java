@@ -65,7 +65,7 @@ class ExploreCommandTest {
   @Tag("exhaustive")
   void aStoppedExplorationNamesTheLimitAndHowToRaiseIt() {
     assertContains(
-        "\nStopped by --max-states. To explore further: tern explore late --protocol sound"
+        "\nStopped by --max-states. To explore further: checker/tern explore late --protocol sound"
             + " --repair MatchCancel --set MaxPins=1 --max-states 200\n",
         MainTest.tern(
             "explore",
@@ -79,7 +79,7 @@ class ExploreCommandTest {
             "--max-states",
             "100"));
     assertContains(
-        "\nStopped by --time. To explore further: tern explore waits-all --protocol seed --time 2s\n",
+        "\nStopped by --time. To explore further: checker/tern explore waits-all --protocol seed --time 2s\n",
         MainTest.tern("explore", "waits-all", "--time", "0s"));
     var json = JSON.readTree(MainTest.tern("explore", "late", "--max-states", "9", "--json").out());
     assertEquals("states", json.at("/stopped").stringValue());

@@ -501,6 +501,18 @@ final class LauncherTest {
 
   @ParameterizedTest
   @CsvSource({
+    "checker/tern, checker/tern",
+    "cd checker; bash tern, ./tern",
+    "PATH=$PWD/checker:$PATH tern, tern",
+    "mv checker/tern 'checker/my tern'; checker/my*, checker/my\\ tern",
+  })
+  void suggestedCommandsNameTheLauncherAsItWasCalled(String call, String name) throws Exception {
+    script("jdk/bin/java", "printf '%s\\n' \"$@\" | grep tern.command");
+    assertEquals("-Dtern.command=" + name + "\n", shell(call + " version").out());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "cp checker/tern ../bin; tern, link to the launcher instead of copying it",
     "cp -r . ../a:b; ../a:b/checker/tern, the path has a colon",
     "echo exit 1 >../jdk/bin/java; checker/tern, cannot start Tern",

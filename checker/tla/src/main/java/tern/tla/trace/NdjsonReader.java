@@ -14,10 +14,10 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Shell;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
 import tern.tla.json.JsonTokens;
-import tern.tla.support.Shell;
 import tools.jackson.core.JsonToken;
 
 /// Reads [Tern's own trace format][NdjsonTrace], as a whole trace or step by step.

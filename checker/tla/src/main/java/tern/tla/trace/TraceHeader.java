@@ -6,9 +6,9 @@ import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Shell;
 import tern.tla.UserError;
 import tern.tla.support.ReadOnly;
-import tern.tla.support.Shell;
 
 /// The header of a trace: the model and the settings that produced it.
 ///

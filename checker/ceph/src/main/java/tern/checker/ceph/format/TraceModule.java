@@ -3,10 +3,10 @@ package tern.checker.ceph.format;
 import java.util.List;
 import java.util.stream.Collectors;
 import tern.checker.ceph.codec.ModelCodec;
+import tern.checker.engine.Shell;
 import tern.checker.value.Value;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours.Specification;
-import tern.tla.support.Shell;
 import tern.tla.trace.NamedCall;
 import tern.tla.trace.ValuePath;
 

@@ -15,12 +15,12 @@ import tern.checker.binding.Detail;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.verdict.PropertyStatus.Origin;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
+import tern.checker.engine.Shell;
 import tern.checker.engine.Text;
 import tern.checker.engine.Warning;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.kernel.invariant.Guarantee;
-import tern.tla.support.Shell;
 
 /// States the limits of a verdict: its bounds, its exemptions, and the parts that were sampled or
 /// left out. A line that ends in a command is not wrapped, so that the command can be copied.

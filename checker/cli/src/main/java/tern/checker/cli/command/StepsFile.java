@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import tern.checker.binding.CommandResult;
+import tern.checker.binding.Installation;
 import tern.checker.ceph.model.ModelPath;
+import tern.checker.engine.Shell;
 import tern.harness.Fault;
 import tern.harness.Plain;
 import tern.tla.UserError;
-import tern.tla.support.Shell;
 import tern.tla.support.TextFiles;
 import tern.tla.trace.HeadJson;
 import tern.tla.trace.TraceFormatException;
@@ -72,9 +73,9 @@ public record StepsFile(
     if (header
         || (file.toString().endsWith(SUFFIX) && !start.isEmpty() && !start.startsWith("{"))) {
       throw new UserError(
-          "%s is a list of steps with network faults, not a trace; use tern fuzz %s--replay %s"
+          "%s is a list of steps with network faults, not a trace; use %s fuzz %s--replay %s"
               .formatted(
-                  file, header ? "" : "MODEL --network FAULT ", Shell.quoted(file.toString())));
+                  file, Installation.COMMAND, header ? "" : "MODEL --network FAULT ", Shell.quoted(file.toString())));
     }
   }
 

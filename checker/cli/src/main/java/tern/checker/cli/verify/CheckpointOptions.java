@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.binding.Binding;
 import tern.checker.binding.Capabilities;
+import tern.checker.binding.Installation;
 import tern.checker.ceph.CephBinding;
 import tern.checker.cli.command.AppliesTo;
 import tern.checker.cli.command.AppliesTo.ProtocolKind;
@@ -25,13 +26,13 @@ import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Question;
+import tern.checker.engine.Shell;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
 import tern.tla.UserError;
 import tern.tla.support.Cleanup;
 import tern.tla.support.FilesInUse;
 import tern.tla.support.OutputFile;
-import tern.tla.support.Shell;
 
 /// The options of `tern explore` that save an exploration to a checkpoint file and resume it.
 ///
@@ -177,7 +178,7 @@ final class CheckpointOptions {
         .map(saved ->
             path()
                 + describeContents(saved.states())
-                + ". To continue: tern explore --resume "
+                + ". To continue: %s explore --resume ".formatted(Installation.COMMAND)
                 + Shell.quoted(path().toString()));
   }
 

@@ -10,6 +10,7 @@ import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
+import tern.checker.binding.Installation;
 import tern.checker.binding.RunningCheck;
 import tern.checker.binding.report.Units;
 import tern.checker.cli.command.FormatOptions;
@@ -254,6 +255,6 @@ public final class ExploreCommand extends ProtocolCommand {
     return checkpointOptions
         .endEarly()
         .map(command -> why == Stop.MEMORY ? command + raisedLimit : command)
-        .orElse("To explore further: tern explore " + binding.arguments() + raisedLimit);
+        .orElse("To explore further: %s explore %s%s".formatted(Installation.COMMAND, binding.arguments(), raisedLimit));
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tern.checker.binding.Installation;
 import tern.checker.ceph.findings.Finding;
 import tern.checker.ceph.findings.ReplayedFinding;
 import tern.checker.lab.plans.Plans;
@@ -43,7 +44,7 @@ public final class FindingsText {
     var means = Plans.otherMeans(name).map(_ -> " The plan uses other means than this trace.");
     lines.add("Evidence: %s.%s".formatted(finding.evidence().summary(), means.orElse("")));
     remedy(finding).ifPresent(lines::add);
-    Plans.of(name).ifPresent(_ -> lines.add("To run it on real Ceph: tern ceph reproduce " + name));
+    Plans.of(name).ifPresent(_ -> lines.add("To run it on real Ceph: " + Installation.COMMAND + " ceph reproduce " + name));
     return lines;
   }
 
