@@ -14,8 +14,13 @@ import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;
 import tern.tla.support.StatusLine;
 
-/// Checks several `Case`s in parallel. Each processor core runs one case at a time.
-public record Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, StatusLine progress) {
+/// Checks several `Case`s in parallel. Each processor core runs one case at a time, as far as the
+/// memory holds a TLC process for each.
+///
+/// @param memory the machine's memory in bytes
+public record Checker(
+    TlcJar tlc, TlcUse use, int cores, long memory, Deadline deadline, StatusLine progress) {
+  private static final long BYTES_PER_TLC = 1L << 30;
 
   /// The results of a finished case.
   ///
@@ -34,8 +39,8 @@ public record Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, Stat
     var reports = new ArrayList<CaseReport>();
     var workers =
         Executors.newFixedThreadPool(
-            cores, Thread.ofPlatform().daemon().name("check-", 1).factory());
-    try (var pool = SpecJob.pool(tlc, cases, cores)) {
+            parallel(), Thread.ofPlatform().daemon().name("check-", 1).factory());
+    try (var pool = SpecJob.pool(tlc, cases, parallel())) {
       var jobs = submit(cases, pool, workers, progressLine);
       // The cache is keyed by the jar, so this is also the version of a cached result.
       var version = tlc.version();
@@ -81,8 +86,13 @@ public record Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, Stat
     return jobs;
   }
 
+  /// Returns the number of cases that may run at the same time.
+  int parallel() {
+    return use instanceof TlcUse.Never ? cores : Math.clamp(memory / BYTES_PER_TLC, 1, cores);
+  }
+
   /// Returns the number of threads that a job may use when `jobs` jobs are unfinished.
   private int threads(int jobs) {
-    return Math.max(1, cores / Math.max(1, Math.min(cores, jobs)));
+    return Math.max(1, cores / Math.max(1, Math.min(parallel(), jobs)));
   }
 }

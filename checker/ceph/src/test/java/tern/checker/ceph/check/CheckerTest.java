@@ -49,7 +49,7 @@ class CheckerTest {
 
   private static CaseReport check(Case work, TlcUse use, Duration time) {
     try (var progress = new StatusLine()) {
-      return new Checker(TlcJar.bundled(), use, 1, Deadline.in(time), progress)
+      return new Checker(TlcJar.bundled(), use, 1, Long.MAX_VALUE, Deadline.in(time), progress)
           .check(List.of(work), _ -> {}, _ -> {})
           .getFirst();
     }
@@ -90,6 +90,21 @@ class CheckerTest {
     assertFalse(report.cached());
     assertNotNull(report.mismatch());
     assertTrue(check(work, use, hour).cached());
+  }
+
+  private static int parallel(TlcUse use, long mebibytes) {
+    try (var progress = new StatusLine()) {
+      var deadline = Deadline.in(Duration.ZERO);
+      return new Checker(TlcJar.bundled(), use, 16, mebibytes << 20, deadline, progress).parallel();
+    }
+  }
+
+  @Test
+  void eachCaseThatRunsTlcNeedsACoreAndOneGibibyte() {
+    assertEquals(1, parallel(new TlcUse.Uncached(), 512));
+    assertEquals(4, parallel(new TlcUse.Uncached(), 4_500));
+    assertEquals(16, parallel(new TlcUse.Uncached(), 64_000));
+    assertEquals(16, parallel(new TlcUse.Never(), 512));
   }
 
   @Test

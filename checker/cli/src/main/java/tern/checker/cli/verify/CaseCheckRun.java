@@ -1,5 +1,7 @@
 package tern.checker.cli.verify;
 
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -81,8 +83,9 @@ record CaseCheckRun(
   /// Checks the cases, and passes on each report as [Checker#check] does.
   private List<CaseReport> check(Consumer<CaseReport> whenReady, Consumer<CaseReport> inOrder) {
     List<CaseReport> reports;
+    long memory = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     try (var progress = new StatusLine()) {
-      var checker = new Checker(jar, tlcUse, Subcommand.CORES, deadline, progress);
+      var checker = new Checker(jar, tlcUse, Subcommand.CORES, memory, deadline, progress);
       reports = checker.check(cases, whenReady, inOrder);
     }
     if (tlcUse instanceof TlcUse.Cached(var cache, _)) {
