@@ -64,7 +64,7 @@ class CheckCommandTest {
     assertContains("steps  in the spec only", outcome);
     assertContains("●", outcome);
     assertContains(" is violated.\n", outcome);
-    assertContains("\"no lost update\" fails (in the spec only): JournalAuthInv", outcome);
+    assertContains("no lost update  sound: JournalAuthInv fails (in the spec only)", outcome);
     assertFalse(outcome.out().contains("tern find"), outcome.out());
   }
 
@@ -77,7 +77,7 @@ class CheckCommandTest {
     var outcome = MainTest.tern("check", "tiny", "--protocol", "seed");
     assertEquals(1, outcome.status());
     assertContains("of module PropertiesOfOwnership  1 step", outcome);
-    assertFalse(outcome.out().contains("the conditions hold"), outcome.out());
+    assertFalse(outcome.out().contains(": holds"), outcome.out());
   }
 
   @Test
@@ -92,7 +92,7 @@ class CheckCommandTest {
     home.replace(
         "spec/Liveness.tla", "\\notin DOMAIN mds[r].imports", "\\in DOMAIN mds[r].imports");
     var outcome = MainTest.tern("check", "tiny", "--protocol", "seed");
-    assertContains("other properties that are violated: ImportEndsProp\n", outcome);
+    assertContains("other properties that fail under seed: ImportEndsProp\n", outcome);
   }
 
   @Test

@@ -36,10 +36,7 @@ final class ExamplesTest {
   @Test
   void checkNamesTheGuaranteesAndListsThePropertiesOnlyOnRequest() {
     var brief = tern("check", "cancel", "--kernel-only").out();
-    assertTrue(brief.contains("\"no abort\" fails: NoAssertionInv\n"), brief);
-    assertTrue(brief.contains("\"no hang\" fails: StoppedReplicasInv\n\"sound\""), brief);
-    assertTrue(
-        brief.contains("hold for \"one owner\", \"no lost update\", \"no abort\", \"no"), brief);
+    assertTrue(brief.contains("no abort        seed: NoAssertionInv fails; sound: holds\n"), brief);
     assertFalse(brief.contains("SingleOwnerInv") || brief.contains("agree"), brief);
     var full = tern("check", "cancel", "--kernel-only", "--verbose").out();
     assertTrue(full.contains("SingleOwnerInv"), full);
@@ -49,8 +46,8 @@ final class ExamplesTest {
   @Test
   void aModelThatViolatesOneOwnerAlsoViolatesNoLostUpdate() {
     var brief = tern("check", "recovers-again", "--protocol", "seed", "--kernel-only").out();
-    assertTrue(brief.contains("\"one owner\" fail: DurableOwnerInv"), brief);
-    assertTrue(brief.contains("\"no lost update\" fail: DurableOwnerInv"), brief);
+    assertTrue(brief.contains("one owner       seed: DurableOwnerInv"), brief);
+    assertTrue(brief.contains("no lost update  seed: DurableOwnerInv"), brief);
   }
 
   @Test

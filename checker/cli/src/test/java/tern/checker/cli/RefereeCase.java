@@ -196,10 +196,10 @@ final class RefereeCase {
 
   /// Returns the guarantees in those lines of the summary of `check` that contain `status`.
   List<String> guarantees(String status) {
-    var text = run("check").out().replace("\n    ", " ");
+    var text = run("check").out().replaceAll("\n {4,}", " ");
     var lines = text.lines().filter(it -> it.contains(status)).toList();
     return Stream.of("one owner", "no lost update", "no abort", "no hang")
-        .filter(name -> lines.stream().anyMatch(it -> it.contains('"' + name + '"')))
+        .filter(name -> lines.stream().anyMatch(it -> it.startsWith("  " + name + "  ")))
         .toList();
   }
 

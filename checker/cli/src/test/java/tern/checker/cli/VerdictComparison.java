@@ -76,8 +76,8 @@ record VerdictComparison(RefereeCase drawn) {
     for (var command : List.of("check", "explore", "liveness")) {
       assertEquals(drawn.run(command).status(), drawn.run(command, "--json").status(), command);
     }
-    boolean holdsAnyway = !drawn.guarantees("hold for").isEmpty();
-    assertEquals(aborts() && holdsAnyway, text("check").contains("trace early"), "check's aborts");
+    boolean holdsAnyway = !drawn.guarantees(": holds").isEmpty();
+    assertEquals(aborts() && holdsAnyway, text("check").contains("after an abort"), "check's aborts");
     assertEquals(aborts(), text("explore").contains("traces early"), "explore's aborts");
   }
 
@@ -137,10 +137,10 @@ record VerdictComparison(RefereeCase drawn) {
     assertTrue(aborts() || !answers.contains("unless a rank dies"), "no rank aborts in check");
     var violated = names(drawn.json("check"));
     assertFalse(violated.contains("RestInv") && answers.equals(Set.of("holds")), "RestInv");
-    if (drawn.guarantees("hold for").contains("no hang")) {
+    if (drawn.guarantees(": holds").contains("no hang")) {
       assertFalse(violated.contains("ExportEndsProp"), "no hang holds beside a hang");
       assertTrue(
-          !answers.contains("VIOLATED") || text("check").contains("(with exemptions)"),
+          !answers.contains("VIOLATED") || text("check").contains("with exemptions"),
           "no hang holds without an exemption, but liveness fails");
     }
     if (liveness.at("/properties/4/answer").asString().equals("holds")
@@ -180,9 +180,9 @@ record VerdictComparison(RefereeCase drawn) {
 
   private void theSummaryAgreesWithTheJson() {
     var established = drawn.json("check").path("established");
-    assertEquals(guarantees(established, "holds", "exempted"), drawn.guarantees("hold for"));
+    assertEquals(guarantees(established, "holds", "exempted"), drawn.guarantees(": holds"));
     assertEquals(guarantees(established, "violated"), drawn.guarantees(" fail"));
-    assertEquals(guarantees(established, "left out"), drawn.guarantees("are not established"));
+    assertEquals(guarantees(established, "left out"), drawn.guarantees("not established"));
     assertEquals(drawn.needsTlc ? 2 : 1, established.path("sides").size());
     assertEquals(drawn.needsTlc, text("check").contains("spec and the Java code agree"));
     var bounds = drawn.binding().model().bounds();

@@ -43,12 +43,12 @@ class VerdictsTest {
         Only the Java code was checked, and not the TLA+ spec.
         Bounds: 2 ranks, 2 directories, no client, no crash; at most 1 requested export, 1 lock taken, 1
           remote waiter, 1 stop; other budgets are 0.
-        "seed" is the model of Ceph 14 (Nautilus), with its bugs. Within these bounds:
-          the conditions hold for "one owner", "no lost update", until an abort ends a trace early
-          a condition of "no abort" fails: NoAssertionInv
-          a condition of "no hang" fails: StoppedReplicasInv
-        "sound" is the model of Ceph 14 (Nautilus) with all of Tern's repairs. Within these bounds:
-          the conditions hold for "one owner", "no lost update", "no abort", "no hang" (with exemptions)
+        "seed" is the model of Ceph 14 (Nautilus), with its bugs. "sound" is the model of Ceph 14 (Nautilus)
+          with all of Tern's repairs. Properties test each guarantee indirectly. Within these bounds:
+          one owner       seed: holds (not checked after an abort); sound: holds
+          no lost update  seed: holds (not checked after an abort); sound: holds
+          no abort        seed: NoAssertionInv fails; sound: holds
+          no hang         seed: StoppedReplicasInv fails; sound: holds with exemptions
         Not checked: liveness. To check liveness: checker/tern liveness cancel --protocol sound
         For a diagram: checker/tern find cancel --protocol seed 'any aborted on HandleExportCancelUnknown'
         """,
@@ -253,7 +253,7 @@ class VerdictsTest {
         "SPECIFICATION FairSpec CONSTANTS Shape = \"clientRace\" MaxExports = 1 PROPERTY ExportEndsProp");
     var text = text(1, "check TMP/Race.cfg --protocol sound");
     assertContains("from here on, nothing more happens. ✗ ExportEndsProp is violated.", text);
-    assertContains("not established: \"no hang\" (because of ExportEndsProp)", text);
+    assertContains("not established (because of ExportEndsProp)", text.substring(text.indexOf("no hang")));
     assertFalse(text.contains("\"no abort\", \"no hang\""), text);
   }
 

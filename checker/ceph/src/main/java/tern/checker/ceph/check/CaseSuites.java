@@ -183,7 +183,7 @@ public final class CaseSuites {
   private static String summary(CaseReport report) {
     var lines = Summary.ofGuarantees(List.of(report.established()), Integer.MAX_VALUE, Detail.FULL);
     return lines.stream()
-        .map(it -> it.strip() + (it.startsWith(" ") ? "." : ""))
+        .map(it -> it.strip().replaceFirst(" {2,}", ", ") + (it.startsWith(" ") ? "." : ""))
         .collect(Collectors.joining(" "));
   }
 }

@@ -50,11 +50,11 @@ public final class ReportText {
     var found = new ArrayList<String>();
     for (var report : reports) {
       if (!report.violations().isEmpty()) {
-        found.add("  " + report.work());
+        found.add("Violations in " + report.work());
         found.addAll(violationRows(report));
       }
     }
-    addSection("Violations", found);
+    addParagraph(found);
   }
 
   /// Adds a section with a diagram of each violation that only TLC has found.
@@ -74,7 +74,7 @@ public final class ReportText {
     for (var violation : report.violations()) {
       var repair = report.repair(violation);
       table.add(
-          "    " + violation.property(),
+          "  " + violation.property(),
           Text.count(violation.steps(), "step"),
           repair.isEmpty() ? report.established().note(violation.property()) : "repair " + repair);
     }

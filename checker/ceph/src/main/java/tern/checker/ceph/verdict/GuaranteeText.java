@@ -11,6 +11,9 @@ import tern.kernel.invariant.Guarantee;
 
 /// Says in sentences what the results of `tern check` mean, for a reader who does not know Tern.
 final class GuaranteeText {
+  /// The width of the column in which the [#statuses] name the guarantees.
+  static final int NAME_WIDTH = 16;
+
   private GuaranteeText() {}
 
   /// Returns a sentence for each outcome that the comparison of spec and kernel has in some run.
@@ -37,41 +40,48 @@ final class GuaranteeText {
     };
   }
 
-  /// Returns the sentence that introduces the [#statuses] of a protocol.
-  static String heading(EnabledRepairs protocol) {
-    return "\"%s\" is %s. Within these bounds:".formatted(protocol.word(), subject(protocol));
+  /// Returns the sentences that introduce the [#statuses].
+  static String heading(List<List<Established>> byProtocol) {
+    return byProtocol.stream()
+            .map(runs -> runs.getFirst().protocol())
+            .map(it -> "\"%s\" is %s. ".formatted(it.word(), subject(it)))
+            .collect(joining())
+        + "Properties test each guarantee indirectly. Within these bounds:";
   }
 
-  /// Returns the status of the guarantees in some runs of one protocol, as the items of a list.
-  static List<String> statuses(List<Established> runs) {
+  /// Returns a line for each guarantee with its status under each protocol, and then a line for
+  /// each protocol that violates other properties.
+  static List<String> statuses(List<List<Established>> byProtocol) {
     var lines = new ArrayList<String>();
-    var holding = new ArrayList<String>();
-    var failing = new ArrayList<String>();
-    var open = new ArrayList<String>();
     for (var guarantee : Guarantee.values()) {
-      var name = "\"" + guarantee + "\"";
-      switch (weakest(guarantee, runs)) {
-        case HOLDS -> holding.add(name);
-        case EXEMPTED -> holding.add(name + " (with exemptions)");
-        case VIOLATED -> failing.add(failure(guarantee, runs));
-        case SAMPLED, LEFT_OUT -> open.add(name + doubt(guarantee, runs));
+      var name = guarantee.toString();
+      lines.add(
+          byProtocol.stream()
+              .map(runs -> protocol(runs) + ": " + status(guarantee, runs))
+              .collect(joining("; ", name + " ".repeat(NAME_WIDTH - name.length()), "")));
+    }
+    for (var runs : byProtocol) {
+      var others = String.join(", ", otherViolations(runs));
+      if (!others.isEmpty()) {
+        lines.add("other properties that fail under %s: %s".formatted(protocol(runs), others));
       }
     }
-    if (!holding.isEmpty()) {
-      boolean aborts = runs.stream().anyMatch(Established::aborts);
-      var until = aborts ? ", until an abort ends a trace early" : "";
-      lines.add("the conditions hold for " + String.join(", ", holding) + until);
-    }
-    lines.addAll(failing);
-    addIfAny(lines, "guarantees that are not established", open);
-    addIfAny(lines, "other properties that are violated", otherViolations(runs));
     return lines;
   }
 
-  private static void addIfAny(List<String> lines, String heading, List<String> names) {
-    if (!names.isEmpty()) {
-      lines.add(heading + ": " + String.join(", ", names));
-    }
+  private static String protocol(List<Established> runs) {
+    return runs.getFirst().protocol().word();
+  }
+
+  /// Returns the status of a guarantee in some runs of one protocol.
+  private static String status(Guarantee guarantee, List<Established> runs) {
+    var scope = runs.stream().anyMatch(Established::aborts) ? " (not checked after an abort)" : "";
+    return switch (weakest(guarantee, runs)) {
+      case HOLDS -> "holds" + scope;
+      case EXEMPTED -> "holds with exemptions" + scope;
+      case VIOLATED -> failure(guarantee, runs);
+      case SAMPLED, LEFT_OUT -> "not established" + doubt(guarantee, runs);
+    };
   }
 
   private static String subject(EnabledRepairs protocol) {
@@ -89,7 +99,7 @@ final class GuaranteeText {
         .orElseThrow();
   }
 
-  /// Returns the line that names the violated properties of a guarantee.
+  /// Names the violated properties of a guarantee.
   private static String failure(Guarantee guarantee, List<Established> runs) {
     var violated =
         runs.stream()
@@ -99,9 +109,7 @@ final class GuaranteeText {
     var names = violated.stream().map(PropertyStatus::name).distinct().toList();
     boolean isSpecOnly = violated.stream().allMatch(it -> it.note().equals(Established.SPEC_ONLY));
     var side = isSpecOnly ? " (" + Established.SPEC_ONLY + ")" : "";
-    return names.size() == 1
-        ? "a condition of \"%s\" fails%s: %s".formatted(guarantee, side, names.getFirst())
-        : "conditions of \"%s\" fail%s: %s".formatted(guarantee, side, String.join(", ", names));
+    return String.join(", ", names) + (names.size() == 1 ? " fails" : " fail") + side;
   }
 
   /// Names the violations that speak against a guarantee, in brackets; empty if there are none.

@@ -95,7 +95,7 @@ public final class Summary {
     return join(
         GuaranteeText.comparison(runs).stream().flatMap(summary::wrap),
         summary.bounds(),
-        summary.byProtocol().stream().flatMap(summary::guarantees),
+        summary.guarantees(),
         summary.vacuities(),
         summary.exemptions(it -> detail == Detail.FULL && it.status(Guarantee.NO_HANG).isTrue()),
         summary.builtInLeftOut(List.of()),
@@ -119,12 +119,13 @@ public final class Summary {
     return Paper.wrap(sentence, width, INDENT.length()).stream();
   }
 
-  /// Names the protocol of some runs, and indents the status of its guarantees below that.
-  private Stream<String> guarantees(List<Established> group) {
+  /// Names the protocols, and indents the status of each guarantee below that.
+  private Stream<String> guarantees() {
+    int hang = INDENT.length() + GuaranteeText.NAME_WIDTH;
     return Stream.concat(
-        wrap(GuaranteeText.heading(group.getFirst().protocol())),
-        GuaranteeText.statuses(group).stream()
-            .flatMap(it -> Paper.wrap(INDENT + it, width, 2 * INDENT.length()).stream()));
+        wrap(GuaranteeText.heading(byProtocol())),
+        GuaranteeText.statuses(byProtocol()).stream()
+            .flatMap(it -> Paper.wrap(INDENT + it, width, hang).stream()));
   }
 
   private List<List<Established>> byProtocol() {

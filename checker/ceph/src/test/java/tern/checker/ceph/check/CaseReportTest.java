@@ -179,8 +179,12 @@ class CaseReportTest {
 
         Time ran out before the TLA+ spec and the Java code were compared.
         Bounds: 2 ranks, 2 directories, no client, no crash; every budget is 0.
-        "seed" is the model of Ceph 14 (Nautilus), with its bugs. Within these bounds:
-          guarantees that are not established: "one owner", "no lost update", "no abort", "no hang"
+        "seed" is the model of Ceph 14 (Nautilus), with its bugs. Properties test each guarantee indirectly.
+          Within these bounds:
+          one owner       seed: not established
+          no lost update  seed: not established
+          no abort        seed: not established
+          no hang         seed: not established
         Not checked: liveness.
 
         1 case out of time
@@ -234,8 +238,12 @@ class CaseReportTest {
         Only the Java code was checked, and not the TLA+ spec: the manifest marks the model as large, so
           that needs --large.
         Bounds: 2 ranks, 2 directories, no client, no crash; every budget is 0.
-        "sound" is the model of Ceph 14 (Nautilus) with all of Tern's repairs. Within these bounds:
-          guarantees that are not established: "one owner", "no lost update", "no abort", "no hang"
+        "sound" is the model of Ceph 14 (Nautilus) with all of Tern's repairs. Properties test each
+          guarantee indirectly. Within these bounds:
+          one owner       sound: not established
+          no lost update  sound: not established
+          no abort        sound: not established
+          no hang         sound: not established
         Not checked: whether the invariants hold, liveness.
 
         1 case as expected: the counts are those in spec/models/manifest.json
@@ -261,9 +269,8 @@ class CaseReportTest {
         cancel seed        1,500    2,600     12  yes      3.5  1 known violation
         cancel sound       1,500    2,600     12  no       4.0  different
 
-        Violations
-          cancel seed
-            HandleExportCancelUnknown  1 step  repair IgnoreUnknownCancel
+        Violations in cancel seed
+          HandleExportCancelUnknown  1 step  repair IgnoreUnknownCancel
 
         Unexpected results
           cancel sound: spec and kernel differ, after 7 equal states
@@ -276,11 +283,12 @@ class CaseReportTest {
         The TLA+ spec and the Java code agree in 1 of 2 cases: they have the same states and steps.
         The TLA+ spec and the Java code differ in 1 of 2 cases, in a step or in a property.
         Bounds: 2 ranks, 2 directories, no client, no crash; every budget is 0.
-        "seed" is the model of Ceph 14 (Nautilus), with its bugs. Within these bounds:
-          a condition of "no abort" fails: NoAssertionInv
-          guarantees that are not established: "one owner", "no lost update", "no hang"
-        "sound" is the model of Ceph 14 (Nautilus) with all of Tern's repairs. Within these bounds:
-          guarantees that are not established: "one owner", "no lost update", "no abort", "no hang"
+        "seed" is the model of Ceph 14 (Nautilus), with its bugs. "sound" is the model of Ceph 14 (Nautilus)
+          with all of Tern's repairs. Properties test each guarantee indirectly. Within these bounds:
+          one owner       seed: not established; sound: not established
+          no lost update  seed: not established; sound: not established
+          no abort        seed: NoAssertionInv fails; sound: not established
+          no hang         seed: not established; sound: not established
         Not checked: whether the invariants hold, liveness.
 
         1 case as expected: the counts and 1 known violation are those in spec/models/manifest.json

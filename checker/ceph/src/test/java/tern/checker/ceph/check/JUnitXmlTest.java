@@ -61,9 +61,10 @@ final class JUnitXmlTest {
             <testcase classname="cancel.seed" name="as the manifest says" time="3.500">
               <system-out>1,500 states, 2,600 steps, depth 12. The TLA+ spec and the Java code agree: they have the same states and steps. \
         Bounds: 2 ranks, 2 directories, no client, no crash; every budget is 0. \
-        "seed" is the model of Ceph 14 (Nautilus), with its bugs. Within these bounds: \
-        a condition of "no abort" fails: NoAssertionInv. \
-        guarantees that are not established: "one owner", "no lost update", "no hang". \
+        "seed" is the model of Ceph 14 (Nautilus), with its bugs. \
+        Properties test each guarantee indirectly. Within these bounds: \
+        one owner, seed: not established. no lost update, seed: not established. \
+        no abort, seed: NoAssertionInv fails. no hang, seed: not established. \
         Not checked: whether the invariants hold, liveness.</system-out>
             </testcase>
           </testsuite>
