@@ -59,6 +59,15 @@ class VerdictsTest {
   }
 
   @Test
+  void onlyTheVerboseFuzzerDescribesARepairBeyondItsFirstSentence() {
+    var fuzz = "fuzz cancel --events 2000 --random-seed 1";
+    var brief = text(1, fuzz);
+    assertContains("of that rank may be lost.", brief);
+    assertFalse(brief.contains("serving holder"), brief);
+    assertContains("serving holder", text(1, fuzz + " --verbose"));
+  }
+
+  @Test
   void checkCountsTheCasesOfSeveralModels() {
     var text = text(0, "check client drain --protocol sound --kernel-only");
     assertContains("2 cases as expected", text);

@@ -16,7 +16,7 @@ import tern.tla.trace.TraceReplay;
 /// @param violated the names of the violated assertions and properties
 /// @param fair the assumed fairness conditions, by their names in the module `Liveness`; empty if
 ///   fairness does not matter
-/// @param details those of the `lines` that a [brief][#brief] outcome leaves out
+/// @param details those of the `lines`, and the ends of lines, that a [brief][#brief] outcome leaves out
 public record TraceConclusion(
     boolean bad,
     String headline,
@@ -84,8 +84,16 @@ public record TraceConclusion(
 
   /// Returns a copy without the details.
   public TraceConclusion brief() {
-    var main = lines.stream().filter(it -> !details.contains(it)).toList();
+    var main = lines.stream().filter(it -> !details.contains(it)).map(this::withoutDetail).toList();
     return new TraceConclusion(bad, headline, main, violated, fair, List.of());
+  }
+
+  private String withoutDetail(String line) {
+    return details.stream()
+        .filter(line::endsWith)
+        .findFirst()
+        .map(it -> line.substring(0, line.length() - it.length()))
+        .orElse(line);
   }
 
   /// Merges this outcome with `other`, for a trace that has two violations. The result takes its

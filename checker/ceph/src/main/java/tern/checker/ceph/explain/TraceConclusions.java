@@ -143,6 +143,11 @@ public final class TraceConclusions {
   private void addRepair(String name) {
     var repair =
         Arrays.stream(Repair.values()).filter(it -> it.toString().equals(name)).findFirst();
-    lines.add("Repair " + name + repair.map(it -> ": " + it.sentence()).orElse(""));
+    var line = "Repair " + name + repair.map(it -> ": " + it.sentence()).orElse("");
+    lines.add(line);
+    int end = line.indexOf(". ");
+    if (end >= 0) {
+      details.add(line.substring(end + 1)); // a brief outcome has only the first sentence
+    }
   }
 }
