@@ -49,6 +49,10 @@ import tern.tla.support.TextFiles;
 /// A step is named after the action in `Next`. If the driver has no method of that name, it may
 /// have one for an operator that the action calls, or for a disjunction that lists the action.
 ///
+/// An operator that only lists further actions counts as one action if it shares a branch with
+/// another action, as `Poll == Take \/ Refuse` does if `Remove` also has the branch `Take`. Tern may
+/// then give no warning that one method serves both `Take` and `Refuse`.
+///
 /// Values are converted as [tern.checker.conform.ByName] describes. The code may take any outcome
 /// that the spec allows for a call. A driver that does not fit the spec causes a [UserError], and
 /// so does a missing file.
@@ -174,7 +178,7 @@ public final class Spec {
       try {
         Run.watched(() -> strategy.accept(series, new Random(seed)));
       } catch (Divergence failure) {
-        throw Shortening.minimise(failure, drivers).withNote("Seed: " + seed);
+        throw Shortening.minimise(failure, drivers).withNote("Random seed: " + seed);
       }
       if (series.steps() == 0) {
         series.countFailure();
@@ -183,7 +187,7 @@ public final class Spec {
                 .formatted(graph.name()));
       }
       var coverage = series.coverage();
-      coverage.print(" Seed: " + seed);
+      coverage.print(" Random seed: " + seed);
       return coverage;
     }
   }

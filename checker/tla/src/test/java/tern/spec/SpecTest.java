@@ -138,7 +138,7 @@ final class SpecTest {
     assertTrue(
         lines.contains("  result: \"IllegalStateException\" in the spec, \"ok\" in the code"),
         lines::toString);
-    assertEquals("Seed: 1", lines.getLast());
+    assertEquals("Random seed: 1", lines.getLast());
     var replay = lines.get(lines.size() - 2);
     var steps =
         replay.substring(replay.indexOf('"') + 1, replay.lastIndexOf('"')).translateEscapes();

@@ -48,7 +48,7 @@ class PoolTest {
           numIdle: 0 in the spec, 1 in the code
         Final state of the spec: [idle |-> {}, lent |-> {}, maxIdle |-> 1]
         Replay: SPEC.behaviour("[maxIdle |-> 1], Borrow, Invalidate(1)").replayOn(new PoolDriver());
-        Seed: 1\
+        Random seed: 1\
         """,
         failure.getMessage());
   }

@@ -47,7 +47,7 @@ final class CephRecordCommand extends Subcommand {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Make the scenario's random choices from the seed N (default: 1).")
+      description = "Use N as the random seed of the scenario's choices (default: 1).")
   private long seed = 1;
 
   @Topic(Heading.OUTPUT)

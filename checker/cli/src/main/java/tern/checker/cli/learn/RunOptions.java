@@ -121,7 +121,7 @@ final class RunOptions {
       names = "--random-seed",
       paramLabel = "N",
       description =
-          "Seed the random choices with N; the timing still varies from run to run (default: a random seed).")
+          "Use N as the random seed; the timing still varies from run to run (default: a new random seed).")
   private @Nullable Long seed;
 
   Shape shape() {

@@ -51,8 +51,8 @@ final class FuzzOptions {
       names = "--random-seed",
       paramLabel = "N",
       description =
-          "Seed the random choices with N. Two runs find the same violations if they have the"
-              + " same N, --events, --threads and --corpus contents (default: a random seed, which "
+          "Use N as the random seed. Two runs find the same violations if they have the"
+              + " same N, --events, --threads and --corpus contents (default: a new random seed, which "
               + "is printed).")
   private @Nullable Long seed;
 
