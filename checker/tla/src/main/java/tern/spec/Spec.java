@@ -50,8 +50,8 @@ import tern.tla.support.TextFiles;
 /// have one for an operator that the action calls, or for a disjunction that lists the action.
 ///
 /// An operator that only lists further actions counts as one action if it shares a branch with
-/// another action, as `Poll == Take \/ Refuse` does if `Remove` also has the branch `Take`. Tern may
-/// then give no warning that one method serves both `Take` and `Refuse`.
+/// another action, as `Poll == Take \/ Refuse` does if `Remove` also has the branch `Take`. Tern
+/// may then give no warning that one method serves both `Take` and `Refuse`.
 ///
 /// Values are converted as [tern.checker.conform.ByName] describes. The code may take any outcome
 /// that the spec allows for a call. A driver that does not fit the spec causes a [UserError], and

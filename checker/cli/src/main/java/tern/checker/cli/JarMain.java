@@ -15,8 +15,7 @@ public final class JarMain {
   public static void main(String[] args) {
     var properties = System.getProperties();
     var jar = System.getProperty("java.class.path");
-    properties.putIfAbsent(
-        Installation.COMMAND_PROPERTY, "java -jar " + Shell.quoted(jar));
+    properties.putIfAbsent(Installation.COMMAND_PROPERTY, "java -jar " + Shell.quoted(jar));
     properties.putIfAbsent("tern.cache", cache().toString());
     if (Main.isInteractive() && !"dumb".equals(System.getenv("TERM"))) {
       properties.putIfAbsent("tern.columns", COLUMNS);

@@ -77,7 +77,8 @@ record VerdictComparison(RefereeCase drawn) {
       assertEquals(drawn.run(command).status(), drawn.run(command, "--json").status(), command);
     }
     boolean holdsAnyway = !drawn.guarantees(": holds").isEmpty();
-    assertEquals(aborts() && holdsAnyway, text("check").contains("after an abort"), "check's aborts");
+    assertEquals(
+        aborts() && holdsAnyway, text("check").contains("after an abort"), "check's aborts");
     assertEquals(aborts(), text("explore").contains("traces early"), "explore's aborts");
   }
 

@@ -262,7 +262,8 @@ class VerdictsTest {
         "SPECIFICATION FairSpec CONSTANTS Shape = \"clientRace\" MaxExports = 1 PROPERTY ExportEndsProp");
     var text = text(1, "check TMP/Race.cfg --protocol sound");
     assertContains("from here on, nothing more happens. ✗ ExportEndsProp is violated.", text);
-    assertContains("not established (because of ExportEndsProp)", text.substring(text.indexOf("no hang")));
+    assertContains(
+        "not established (because of ExportEndsProp)", text.substring(text.indexOf("no hang")));
     assertFalse(text.contains("\"no abort\", \"no hang\""), text);
   }
 

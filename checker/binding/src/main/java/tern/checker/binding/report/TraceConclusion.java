@@ -16,7 +16,8 @@ import tern.tla.trace.TraceReplay;
 /// @param violated the names of the violated assertions and properties
 /// @param fair the assumed fairness conditions, by their names in the module `Liveness`; empty if
 ///   fairness does not matter
-/// @param details those of the `lines`, and the ends of lines, that a [brief][#brief] outcome leaves out
+/// @param details those of the `lines`, and the ends of lines, that a [brief][#brief] outcome
+///   leaves out
 public record TraceConclusion(
     boolean bad,
     String headline,

@@ -75,7 +75,10 @@ public record StepsFile(
       throw new UserError(
           "%s is a list of steps with network faults, not a trace; use %s fuzz %s--replay %s"
               .formatted(
-                  file, Installation.COMMAND, header ? "" : "MODEL --network FAULT ", Shell.quoted(file.toString())));
+                  file,
+                  Installation.COMMAND,
+                  header ? "" : "MODEL --network FAULT ",
+                  Shell.quoted(file.toString())));
     }
   }
 

@@ -58,7 +58,8 @@ public record TraceOpener(BindingCommand command, ModelOptions models, @Nullable
   /// Parses the text twice: for the settings of the class, and then with the loaded class.
   private OpenTrace openForClass(Path file, String text, String name) {
     var head = TraceReader.parse(file.toString(), text, new TraceSpec(Map.of(), _ -> false)).head();
-    var unescapedName = model == null && head.model() != null ? ModelPath.local(head.model()) : name;
+    var unescapedName =
+        model == null && head.model() != null ? ModelPath.local(head.model()) : name;
     var binding = command.load(unescapedName, models.set.over(head.set()));
     return new OpenTrace.Bound(binding.parse(file.toString(), text), binding);
   }

@@ -83,7 +83,8 @@ record CaseCheckRun(
   /// Checks the cases, and passes on each report as [Checker#check] does.
   private List<CaseReport> check(Consumer<CaseReport> whenReady, Consumer<CaseReport> inOrder) {
     List<CaseReport> reports;
-    long memory = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    long memory =
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     try (var progress = new StatusLine()) {
       var checker = new Checker(jar, tlcUse, Subcommand.CORES, memory, deadline, progress);
       reports = checker.check(cases, whenReady, inOrder);

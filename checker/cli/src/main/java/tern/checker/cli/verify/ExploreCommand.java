@@ -255,6 +255,8 @@ public final class ExploreCommand extends ProtocolCommand {
     return checkpointOptions
         .endEarly()
         .map(command -> why == Stop.MEMORY ? command + raisedLimit : command)
-        .orElse("To explore further: %s explore %s%s".formatted(Installation.COMMAND, binding.arguments(), raisedLimit));
+        .orElse(
+            "To explore further: %s explore %s%s"
+                .formatted(Installation.COMMAND, binding.arguments(), raisedLimit));
   }
 }

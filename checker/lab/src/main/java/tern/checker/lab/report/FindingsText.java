@@ -44,7 +44,10 @@ public final class FindingsText {
     var means = Plans.otherMeans(name).map(_ -> " The plan uses other means than this trace.");
     lines.add("Evidence: %s.%s".formatted(finding.evidence().summary(), means.orElse("")));
     remedy(finding).ifPresent(lines::add);
-    Plans.of(name).ifPresent(_ -> lines.add("To run it on real Ceph: " + Installation.COMMAND + " ceph reproduce " + name));
+    Plans.of(name)
+        .ifPresent(_ ->
+            lines.add(
+                "To run it on real Ceph: " + Installation.COMMAND + " ceph reproduce " + name));
     return lines;
   }
 
