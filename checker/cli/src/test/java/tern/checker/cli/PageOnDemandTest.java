@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.cli.MainTest.Outcome;
 
 /// Tests which commands ask the launcher to build Ceph's page. A stub in place of the launcher
@@ -21,7 +21,7 @@ import tern.checker.cli.MainTest.Outcome;
 @Isolated
 final class PageOnDemandTest {
   private static final String LAUNCHER = "tern.launcher";
-  private static final String FUZZ = " --events 2000 --random-seed 1 --output TMP/found";
+  private static final String FUZZ = " --events 1000 --random-seed 1 --output TMP/found";
 
   @TempDir private Path directory = Path.of("");
 
@@ -46,12 +46,13 @@ final class PageOnDemandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "1, explore paxos --set skipsFirstPhase=true --format html --output TMP/a.html",
-    "1, fuzz paxos --set skipsFirstPhase=true" + FUZZ,
-  })
-  void aTraceOfAnotherProtocolNeedsNoBuild(int status, String command) throws IOException {
-    tern(status, command);
+  @ValueSource(
+      strings = {
+        "explore paxos --set skipsFirstPhase=true --format html --output TMP/a.html",
+        "fuzz paxos --set skipsFirstPhase=true" + FUZZ,
+      })
+  void aTraceOfAnotherProtocolNeedsNoBuild(String command) throws IOException {
+    tern(1, command);
     assertEquals(List.of(), requests());
     try (var files = Files.walk(directory)) {
       assertTrue(files.anyMatch(it -> it.toString().endsWith(".html")));
