@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -88,6 +89,7 @@ class EarlyStopTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void runGoesOnAfterAViolation() {
     var result = tree().always("Early", n -> n != 5).maxStates(300_000).run();
 

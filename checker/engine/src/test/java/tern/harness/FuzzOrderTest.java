@@ -82,6 +82,7 @@ class FuzzOrderTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void neitherStepsNorOutcomesNorInitialStatesDependOnTheirOrder() {
     assertSameForEverySalt(salt ->
         Fuzz.of(new Tokens(salt)).check(always("Two", it -> it.contains(2) || it.size() > 3)));

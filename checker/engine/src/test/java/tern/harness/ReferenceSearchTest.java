@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Link;
 import tern.checker.engine.StateGraph;
@@ -197,6 +198,7 @@ class ReferenceSearchTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void statesStepsAndVerdictsAreThoseOfANaiveSearch() {
     var verdicts = new HashSet<String>();
     for (int seed = 0; seed < SEEDS; seed++) {

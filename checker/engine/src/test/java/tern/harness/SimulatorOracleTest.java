@@ -184,6 +184,7 @@ final class SimulatorOracleTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aThousandSchedulesReachMostOutcomesAndNoOther() {
     compare(
         CASES,

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -304,6 +305,7 @@ class SymmetryTest {
   }
 
   @Test
+  @Tag("exhaustive")
   @Timeout(30)
   void interchangeablePairsAreNotTriedInEveryOrder() {
     var lobby =

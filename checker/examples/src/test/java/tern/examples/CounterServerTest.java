@@ -88,6 +88,7 @@ class CounterServerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCounterResumesFromTheJournalsOfAReleasedVersion(@TempDir Path home) throws IOException {
     copyReleased(home);
     try {

@@ -31,6 +31,7 @@ class TwoPhaseCommitTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void javaAndTlaHaveTheSameGraph() {
     SameGraph.require(new TwoPhaseCommit(3), Path.of("src/main/tla/TwoPhaseCommit.tla"));
   }

@@ -165,6 +165,7 @@ final class DriverWarningsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aHelperThatTakesOverABranchOfAnActionIsNamed(@TempDir Path directory) throws IOException {
     class Helped extends Bit {
       void offer(int unused) {}
@@ -280,6 +281,7 @@ final class DriverWarningsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void neitherTheEndOfPlusCalNorAnOutcomeBeyondAConstraintMakesACoverIncomplete(
       @TempDir Path directory) throws IOException {
     var unused =

@@ -107,6 +107,7 @@ final class MessagesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aFailureFitsThePageAndShowsTheServerBeforeTheMessages() {
     var behaviour =
         relay.behaviour(

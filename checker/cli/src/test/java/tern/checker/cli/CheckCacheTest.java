@@ -60,6 +60,7 @@ final class CheckCacheTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCachedRowIsMarkedAndOtherwiseEqual() {
     var fresh = json(check(0, "--json", "--fresh"));
     assertFalse(fresh.get("cached").booleanValue());

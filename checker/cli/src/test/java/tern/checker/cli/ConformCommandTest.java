@@ -18,6 +18,7 @@ class ConformCommandTest {
   @TempDir private Path directory;
 
   @Test
+  @Tag("exhaustive")
   void theCertificateHasTheCountsOfBothSides() {
     try (var _ = new TemporaryHome(directory)) {
       var outcome = MainTest.tern("conform", "tiny", "--json");

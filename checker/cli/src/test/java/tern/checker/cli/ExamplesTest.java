@@ -34,6 +34,7 @@ final class ExamplesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void checkNamesTheGuaranteesAndListsThePropertiesOnlyOnRequest() {
     var brief = tern("check", "cancel", "--kernel-only").out();
     assertTrue(brief.contains("no abort        seed: NoAssertionInv fails; sound: holds\n"), brief);
@@ -44,6 +45,7 @@ final class ExamplesTest {
 
   /// `DurabilityTest` shows the lost update on this model.
   @Test
+  @Tag("exhaustive")
   void aModelThatViolatesOneOwnerAlsoViolatesNoLostUpdate() {
     var brief = tern("check", "recovers-again", "--protocol", "seed", "--kernel-only").out();
     assertTrue(brief.contains("one owner       seed: DurableOwnerInv"), brief);

@@ -52,6 +52,7 @@ final class FuzzCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aViolationIsWrittenReplaysAndStaysInTheCorpus() {
     var command = "fuzz cancel --scale 2 --random-seed 1 --corpus TMP/corpus --events ";
     tern(1, command + "5000 --output TMP");
@@ -74,6 +75,7 @@ final class FuzzCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aFaultOfTheNetworkIsDrawnAndReplays() {
     var command = "fuzz handover --protocol sound --network loss ";
     says("RestInv: 2 steps (shortest)", 1, command + "--events 2000 --random-seed 1 --output TMP");

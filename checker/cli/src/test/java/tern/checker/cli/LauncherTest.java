@@ -97,6 +97,7 @@ final class LauncherTest {
     environment.put("PATH", directory.resolve("bin") + ":" + path);
     environment.put("BASH_COMPAT", "3.2");
     environment.put("LC_ALL", "C");
+    environment.remove("TERN_OPTS");
     return builder;
   }
 
@@ -146,6 +147,7 @@ final class LauncherTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aChangedSourceInAnyArtifactTriggersABuild() throws Exception {
     run();
     for (var part : PARTS) {
@@ -290,6 +292,7 @@ final class LauncherTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void withoutFlockOnlyOneOfSeveralLaunchersBuildsAfterAKilledOne() throws Exception {
     hideFlock();
     script("bin/mvn", "kill -9 $PPID");

@@ -246,6 +246,7 @@ final class OwnInvariantTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aTraceIsShownIfItsModuleHasASyntaxError() throws IOException {
     checking("CONSTANT Limit = 1 INVARIANTS PairedInv OneExportInv");
     Files.writeString(

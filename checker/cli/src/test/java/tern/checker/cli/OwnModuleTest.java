@@ -117,6 +117,7 @@ final class OwnModuleTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aTraceCarriesTheTopology() throws IOException {
     home.replace("Home.cfg", "INVARIANT OneFreezeInv", "");
     var file = home.file("K1.tla");

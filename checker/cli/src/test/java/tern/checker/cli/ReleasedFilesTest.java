@@ -225,6 +225,7 @@ final class ReleasedFilesTest {
   }
 
   @ParameterizedTest
+  @Tag("exhaustive")
   @CsvSource({
     "replay @3c3f7c36/trace/recovery.ndjson, 0, 47 steps",
     "replay @3c3f7c36/trace/reef.ndjson, 0, '(reef), 7 steps'",

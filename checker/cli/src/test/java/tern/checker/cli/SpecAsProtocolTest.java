@@ -79,6 +79,7 @@ final class SpecAsProtocolTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anInvariantIsCheckedInAStateThatAConstraintCutsOff() throws IOException {
     configure("SPECIFICATION Spec CONSTRAINT Small INVARIANT Small PROPERTY Ends VIEW Twice");
     assertPrints(

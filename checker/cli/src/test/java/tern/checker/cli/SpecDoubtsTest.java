@@ -126,6 +126,7 @@ final class SpecDoubtsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void exploreReportsTheDoubts() throws IOException {
     writeSpecs();
     requireWarnings(Way.EXPLORE, "Doubtful");

@@ -33,13 +33,16 @@ final class TranscriptTest {
   private static final List<String> SLOW =
       List.of(
           "diff.txt",
+          "failures.txt",
           "killpoints.txt",
           "own-actors.txt",
           "own.txt",
           "own-names.txt",
           "own-spec.txt",
           "own-options.txt",
-          "own-mistakes.txt");
+          "own-mistakes.txt",
+          "reduce.txt",
+          "waiting.txt");
   private static final boolean REWRITE = Boolean.getBoolean("rewrite");
   private static final String PROMPT = "$ tern ";
   private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");

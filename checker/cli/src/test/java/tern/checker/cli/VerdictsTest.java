@@ -59,12 +59,10 @@ class VerdictsTest {
   }
 
   @Test
-  void onlyTheVerboseFuzzerDescribesARepairBeyondItsFirstSentence() {
-    var fuzz = "fuzz cancel --events 2000 --random-seed 1";
-    var brief = text(1, fuzz);
-    assertContains("of that rank may be lost.", brief);
-    assertFalse(brief.contains("serving holder"), brief);
-    assertContains("serving holder", text(1, fuzz + " --verbose"));
+  void aBriefDiagramDescribesARepairInOneSentence() {
+    var find = "find cancel 'StoppedReplicasInv fails'";
+    assertTrue(text(0, find).endsWith("of that rank may be lost. "));
+    assertContains("may be lost. An importer takes over", text(0, find + " --verbose"));
   }
 
   @Test
@@ -138,6 +136,7 @@ class VerdictsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aViolationThatIsNotShrunkStillCounts() {
     var command = "fuzz restarts-twice --until first --random-seed 2 --events 20000";
     assertContains(
@@ -250,8 +249,8 @@ class VerdictsTest {
   @Test
   void noLostUpdateNeedsOneOwner() {
     var text = text(0, "check recovers-again --protocol seed --kernel-only");
-    assertContains("conditions of \"one owner\" fail: DurableOwnerInv, ", text);
-    assertContains("conditions of \"no lost update\" fail: DurableOwnerInv, ", text);
+    assertContains("one owner seed: DurableOwnerInv, ", text);
+    assertContains("no lost update seed: DurableOwnerInv, ", text);
   }
 
   @Test
@@ -279,6 +278,7 @@ class VerdictsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void fuzzingALargeClusterSaysHowManyWalksItChecked() {
     var text =
         text(

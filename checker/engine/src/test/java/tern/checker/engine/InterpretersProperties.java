@@ -18,6 +18,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 import tern.checker.engine.ErraticSystem.Method;
 import tern.checker.engine.ErraticSystem.Shape;
@@ -70,6 +71,7 @@ class InterpretersProperties {
   }
 
   @Property(tries = 20, seed = "1", edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
+  @Tag("exhaustive")
   void allInterpretersFindTheSameStepsFailuresAndDeadEnds(
       @ForAll long seed, @ForAll Method throwing) {
     var base = RandomSystem.varied(seed);

@@ -34,6 +34,7 @@ class TwoPhaseTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void randomWalksFindNothingAndReachTheCommit() {
     var result = Fuzz.of(new TwoPhase(6, 0, false)).seed(1).events(30_000).run().requireHolds();
     assertEquals(List.of(), result.unreached());

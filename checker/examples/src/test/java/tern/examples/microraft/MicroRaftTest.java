@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.examples.microraft.RaftGroup.Hazard;
 
 class MicroRaftTest {
   @Test
+  @Tag("exhaustive")
   void keepsItsGuaranteesApartFromTheKnownHazards() {
     var result =
         RaftGroup.fuzz()

@@ -89,6 +89,7 @@ final class BoundsAndMappingsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void constraintsBoundAClassThatHasNoBound() throws IOException {
     var climb = new Climb(x -> x <= 3 ? List.of(0, 1, 2) : fail("expanded beyond the constraint"));
     var certificate = comparison(climb, LOW + "\nACTION_CONSTRAINT Slow").require();

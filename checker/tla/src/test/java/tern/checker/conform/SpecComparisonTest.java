@@ -119,6 +119,7 @@ final class SpecComparisonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCertificateListsTheComparedAndTheSkippedDefinitions() throws IOException {
     var definitions =
         """

@@ -69,6 +69,7 @@ final class ChildProcessTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCancelledRunLeavesNoProcessOrFile() throws InterruptedException {
     try (TlcRun run = running()) {
       ProcessHandle child = child(ProcessHandle.current());

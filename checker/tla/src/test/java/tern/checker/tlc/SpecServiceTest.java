@@ -199,6 +199,7 @@ final class SpecServiceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void newConstantsChangeDefinitionsActionsAndStepProperties(@TempDir Path directory)
       throws IOException {
     var definitions =

@@ -31,6 +31,7 @@ class LateMessageProperties {
   }
 
   @Property(tries = TRIES)
+  @Tag("exhaustive")
   void aRankOwnsAndWaitsAsTheProofRequires(@ForAll("seeds") long seed) {
     check(seed, STEPS / TRIES, List.of());
   }

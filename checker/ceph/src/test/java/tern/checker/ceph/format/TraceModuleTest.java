@@ -90,6 +90,7 @@ final class TraceModuleTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void tlcConfirmsThatAFairCycleViolatesItsProperty() throws Exception {
     String report = cycle("ExportEndsProp", List.of(), "Start", "Turn", "Turn");
     assertTrue(report.contains("Temporal properties were violated"), report);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
@@ -36,6 +37,7 @@ final class LazyStepsTest {
   private static final ModelFile BASE = ModelFile.find(StoredTraces.MODELS, RandomModel.BASE);
 
   @Test
+  @Tag("exhaustive")
   void aLazyWalkHasTheFairStepsAndViolationsOfTheWholeCluster() {
     var random = new SplittableRandom(TestSeed.VALUE);
     var config = BASE.changed(List.of(), Protocol.SEED, List.of());

@@ -45,6 +45,7 @@ final class OwnModuleUseTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theVerdictsAndTheWarningAreThoseOfTlc() throws IOException {
     var file = read("MaxExports = 1 INVARIANTS Positive Passed NoReplica Within Fewer Misspelt");
     var notes = new ArrayList<String>();

@@ -34,6 +34,7 @@ class RefinementProperties {
   }
 
   @Property(tries = TRIES)
+  @Tag("exhaustive")
   void walksOfRandomModelsRefine(@ForAll("seeds") long seed) {
     walk(seed, false);
   }

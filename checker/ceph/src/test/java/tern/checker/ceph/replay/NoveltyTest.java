@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.kernel.Dir;
@@ -52,6 +53,7 @@ final class NoveltyTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theFactsAfterAStepAreThoseOfTheWholeState() {
     var all = new ArrayList<Facts>();
     for (int seed = 0; seed < 6; seed++) {

@@ -69,6 +69,7 @@ final class DurabilityTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anUpdateOfATreeThatHasBeenSentIsLost() {
     var config = withUpdates(Specs.sound(Specs.model("client")));
     assertViolated(run("Updates", config + "CONSTANT MayUpdate <- DespiteFreeze\n"));

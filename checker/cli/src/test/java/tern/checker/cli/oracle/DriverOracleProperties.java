@@ -50,6 +50,7 @@ class DriverOracleProperties {
   }
 
   @Property
+  @Tag("exhaustive")
   @FromData("seeds")
   void coverTakesExactlyTheEdgesOfTheMachineAndFailsIfAnyIsWrong(@ForAll long seed)
       throws IOException {

@@ -47,6 +47,7 @@ class LogOracleProperties {
   }
 
   @Property
+  @Tag("exhaustive")
   @FromData("seeds")
   void theVerdictOnALogIsThatOfABruteForceSearch(@ForAll long seed) throws IOException {
     var machine = Machine.of(seed);

@@ -64,6 +64,7 @@ final class PlansTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aStepAtOtherRolesOrWronglyCalledPendingIsNotInTheTrace() {
     var ack = Delay.delivery(MessageType.EXPORT_ACK, 0, 1);
     assertTrue(isInTrace("alone-in-doubt", ack));

@@ -123,6 +123,7 @@ final class EvidenceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theReportOnTheLostOwnerHasBothPlansAndTheCause() {
     assertHas(
         report(FINDINGS.named("no-owner")),

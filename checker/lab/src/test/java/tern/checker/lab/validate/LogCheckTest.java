@@ -58,6 +58,7 @@ final class LogCheckTest extends LogCheckCase {
   }
 
   @Test
+  @Tag("exhaustive")
   void aDirectoryThatIsCreatedAmidExportsAndALookUpOfAFileAreDepartures() {
     var json = named("reef-mkdirs").check(directory).json();
     assertEquals("followed", json.path("verdict").asString(), json.toString());
@@ -101,6 +102,7 @@ final class LogCheckTest extends LogCheckCase {
   }
 
   @Test
+  @Tag("exhaustive")
   void aReplayInAnotherOrderIsADeparture() {
     assertSays(FOLLOWED, "journal-order: the replay", named("pacific-replay-order"));
   }

@@ -38,6 +38,7 @@ final class RuleCounterTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aFailureCoversEveryImportPhase() {
     var rows = rowsOf(MODEL);
     for (var phase : List.of("discovered", "prepping", "prepped", "logging-start", "acking")) {
