@@ -134,10 +134,11 @@ public final class StableText<E> implements StepTexts<E> {
     if (type.isArray()) {
       return format(ValueType.elements(value), style, depth - 1);
     }
-    var text = value.toString();
-    boolean hasText = !text.startsWith(type.getName() + "@");
-    if (hasText && (style != Style.CONTENTS || !InstanceFields.areReadable(type))) {
-      return text;
+    if (style != Style.CONTENTS || !InstanceFields.areReadable(type)) {
+      var text = value.toString();
+      if (!text.startsWith(type.getName() + "@")) {
+        return text;
+      }
     }
     var name = type.isHidden() ? "lambda" : type.getSimpleName();
     return depth <= 0

@@ -18,6 +18,10 @@ public final class ForeignCollections {
   /// A container of exactly one value, such as vavr's `Some`.
   public record Single(String type, @Nullable Object value) {}
 
+  /// The simple names of a class and of all its supertypes.
+  private static final ClassValue<List<String>> SUPERTYPES =
+      PerClass.of(type -> supertypes(type).map(Class::getSimpleName).distinct().toList());
+
   private ForeignCollections() {}
 
   /// Converts a container from another library to a JDK map, set or list, or to a [Single]. A tuple
@@ -83,7 +87,7 @@ public final class ForeignCollections {
   }
 
   private static boolean hasSupertype(Object value, String simpleName) {
-    return supertypes(value.getClass()).anyMatch(it -> it.getSimpleName().equals(simpleName));
+    return SUPERTYPES.get(value.getClass()).contains(simpleName);
   }
 
   private static Stream<Class<?>> supertypes(Class<?> type) {
