@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
 
 /// A pool of reusable child JVMs that run TLC. A JVM that has already read a spec and compiled its
 /// hot code is several times faster than a new one.
@@ -16,6 +17,7 @@ public final class TlcPool implements AutoCloseable {
   private final TlcJar jar;
   private final boolean shortRun;
   private final List<Idle> idle = new ArrayList<>();
+  private int spare = Integer.MAX_VALUE;
   private boolean closed;
 
   /// An idle child, with the root module that it has read, its library, and the options of its JVM.
@@ -32,6 +34,13 @@ public final class TlcPool implements AutoCloseable {
   public TlcPool(TlcJar jar, long states) {
     this.jar = jar;
     this.shortRun = JvmOptions.isShortRun(states);
+  }
+
+  /// Makes the pool close all but `spare` of its idle JVMs before it starts another.
+  @Internal
+  public synchronized TlcPool keeping(int spare) {
+    this.spare = spare;
+    return this;
   }
 
   /// Starts TLC like [TlcRun#start], but in a pooled JVM with Java's default heap.
@@ -73,6 +82,9 @@ public final class TlcPool implements AutoCloseable {
           known.child().configure(spec.config());
           return known.child();
         }
+      }
+      while (idle.size() > spare) {
+        idle.removeFirst().child().close();
       }
     }
     return ChildProcess.start(jar, spec, jvm);

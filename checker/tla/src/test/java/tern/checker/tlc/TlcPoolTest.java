@@ -56,6 +56,25 @@ final class TlcPoolTest {
   }
 
   @ParameterizedTest
+  @Tag("exhaustive")
+  @CsvSource({"0, 1", "1, 2"})
+  void idleJvmsBeyondTheSpareOnesAreClosedBeforeAnotherStarts(
+      int spare, int alive, @TempDir Path directory) throws IOException {
+    var module = Files.writeString(directory.resolve("Ring.tla"), RING);
+    var spec = new TlcSpec(module, "SPECIFICATION Spec\n");
+    var others = ProcessHandle.current().children().toList();
+    try (var pool = new TlcPool(Specs.TLC, 0).keeping(spare)) {
+      for (long states : new long[] {2_000, 100_000}) { // each needs another heap
+        try (var run = pool.startSized(spec, states, null)) {
+          assertEquals(new Verdict.Holds(), run.await().verdict());
+        }
+      }
+      assertEquals(
+          alive, ProcessHandle.current().children().filter(it -> !others.contains(it)).count());
+    }
+  }
+
+  @ParameterizedTest
   @CsvSource({"1, 512", "64000, 512", "64001, 1024", "512000, 4096", "512001, 0"})
   void theHeapGrowsWithTheModel(long states, int megabytes) {
     assertEquals(megabytes, JvmOptions.heapFor(states));

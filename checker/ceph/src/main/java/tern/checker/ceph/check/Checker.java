@@ -40,7 +40,8 @@ public record Checker(
     var workers =
         Executors.newFixedThreadPool(
             parallel(), Thread.ofPlatform().daemon().name("check-", 1).factory());
-    try (var pool = SpecJob.pool(tlc, cases, parallel())) {
+    int spare = Math.clamp(memory / BYTES_PER_TLC - parallel(), 0, Integer.MAX_VALUE);
+    try (var pool = SpecJob.pool(tlc, cases, parallel()).keeping(spare)) {
       var jobs = submit(cases, pool, workers, progressLine);
       // The cache is keyed by the jar, so this is also the version of a cached result.
       var version = tlc.version();
