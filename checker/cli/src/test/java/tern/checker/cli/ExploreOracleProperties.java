@@ -113,7 +113,7 @@ class ExploreOracleProperties {
   }
 
   /// Returns the set of all states, or of all but one.
-  private static String mostStates(Machine machine, RandomGenerator random) {
+  static String mostStates(Machine machine, RandomGenerator random) {
     int missing = random.nextInt(machine.states().size() + 2);
     return MachineSpec.set(machine.states().stream().filter(it -> it != missing).toList());
   }

@@ -135,6 +135,26 @@ public interface Subject {
     return null;
   }
 
+  /// Whether it may take milliseconds to list the steps of a state.
+  default boolean isSlow() {
+    return false;
+  }
+
+  /// Returns the system's own random walks, or null unless it has some that check every property.
+  default @Nullable SelfWalking<?> ownWalks() {
+    return null;
+  }
+
+  /// Whether the current state is this state of one of the [#ownWalks].
+  default boolean isIn(Object state) {
+    return false;
+  }
+
+  /// Returns the index of a step that leads to a state of one of the [#ownWalks], or [#NO_STEP].
+  default int findTo(Object state) {
+    return NO_STEP;
+  }
+
   /// Returns a snapshot of the current state, or null if states cannot be copied. Snapshots of
   /// equal states are equal.
   @Nullable Object save();

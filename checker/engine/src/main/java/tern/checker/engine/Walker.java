@@ -200,10 +200,14 @@ public final class Walker<S, N, M, E> implements Subject {
 
   /// Goes to the initial state with the given index.
   private void begin(int start) {
+    arrive(/* before= */ null, initialCells(start), /* lists= */ true);
+  }
+
+  private int[] initialCells(int start) {
     var cache = transitions();
     var cells = new int[cache.tree.places];
     cache.initial(start, cells);
-    arrive(/* before= */ null, cells, /* lists= */ true);
+    return cells;
   }
 
   private TransitionCache<S, N, M, E> transitions() {
@@ -254,6 +258,38 @@ public final class Walker<S, N, M, E> implements Subject {
   @Override
   public @Nullable WalkerView view() {
     return new WalkerView(this);
+  }
+
+  @Override
+  public boolean isSlow() {
+    return transitions().system instanceof SelfWalking;
+  }
+
+  @Override
+  public @Nullable SelfWalking<?> ownWalks() {
+    return transitions().system instanceof SelfWalking<?> system
+            && shared.questions.stream().map(Question::name).allMatch(system::checks)
+        ? system
+        : null;
+  }
+
+  @Override
+  public boolean isIn(Object state) {
+    return hasBegun() && state.equals(transitions().state(current.cells));
+  }
+
+  @Override
+  public int findTo(Object state) {
+    return IntStream.range(0, steps())
+        .filter(step -> state.equals(transitions().state(cellsAfter(step))))
+        .findFirst()
+        .orElse(NO_STEP);
+  }
+
+  private int[] cellsAfter(int step) {
+    return hasBegun()
+        ? step(step).next(transitions(), current.cells)
+        : initialCells(shared.walkCache.starts[step]);
   }
 
   @Override

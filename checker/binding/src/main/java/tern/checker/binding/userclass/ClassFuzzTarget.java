@@ -99,7 +99,8 @@ final class ClassFuzzTarget implements FuzzTarget {
 
   @Override
   public Triage triage() {
-    return new Triage(subject(), Causes.NONE, Shrinker.DEFAULT_STATES);
+    var triage = new Triage(subject(), Causes.NONE, Shrinker.DEFAULT_STATES);
+    return binding.machine().map(it -> triage.within(it.shrinkingWork())).orElse(triage);
   }
 
   @Override

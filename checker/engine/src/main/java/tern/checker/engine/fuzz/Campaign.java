@@ -221,7 +221,9 @@ public final class Campaign {
   public WalkSummary summary() {
     var actions = new HashSet<String>();
     fuzzers.forEach(it -> actions.addAll(it.actions));
-    return new WalkSummary(events() > 0, longest(), actions, isRemote());
+    var longest =
+        Collections.max(fuzzers, Comparator.comparingInt(it -> it.longest.length)).longest;
+    return new WalkSummary(events() > 0, longest.schedule(), actions, isRemote());
   }
 
   public WalkCount walkCount() {
@@ -335,8 +337,7 @@ public final class Campaign {
 
   /// Returns the schedule of the longest walk.
   public List<String> longest() {
-    return Collections.max(fuzzers, Comparator.comparingInt(it -> it.longest.length))
-        .longest
-        .schedule();
+    return Collections.max(
+        fuzzers.stream().map(Fuzzer::longestOfAll).toList(), Comparator.comparingInt(List::size));
   }
 }

@@ -44,6 +44,9 @@ final class Fuzzer {
   /// [HoldSearch] where its steps are cheap.
   private static final double LAZY_STEP_WORK = 1 / 48.0;
 
+  /// The most steps that a round requires of a [slow][Subject#isSlow] subject.
+  private static final int SLOW_ROUND_STEPS = 2_000;
+
   private static final List<WalkKind> KINDS = List.of(WalkKind.values());
 
   private final Subject subject;
@@ -92,6 +95,9 @@ final class Fuzzer {
   /// Null unless the walks are guided, and the system has several nodes.
   private @Nullable HoldSearch holdSearch;
 
+  /// Null unless the walks are guided, and the system can take them itself.
+  private @Nullable OwnWalks ownWalks;
+
   /// Whether the current walk adds its novel states to the corpus.
   private boolean measuresCoverage;
 
@@ -124,16 +130,30 @@ final class Fuzzer {
     if (view != null && view.nodes() > 1) {
       holdSearch = new HoldSearch(this, subject, view, settings.threads(), random);
     }
+    var system = isGuided ? subject.ownWalks() : null;
+    if (system != null) {
+      var series = system.walks(random.nextLong(), settings.steps());
+      ownWalks = new OwnWalks(this, subject, series, quota);
+    }
     this.corpus = new Corpus(random);
   }
 
   /// Runs random walks for one round. The round ends once it has taken at least `minSteps` steps,
-  /// once this thread has used up its quota, or when `isTimeUp` reports that time is up.
+  /// once this thread has used up its quota, or when `isTimeUp` reports that time is up. The round
+  /// of a slow subject is shorter, and also ends with a violation, so that the user sees it soon.
   void round(int minSteps, BooleanSupplier isTimeUp) {
-    long until = Math.min(quota, events + minSteps);
-    while (events < until && !isTimeUp.getAsBoolean()) {
+    boolean isSlow = subject.isSlow();
+    long until =
+        Math.min(quota, events + (isSlow ? Math.min(minSteps, SLOW_ROUND_STEPS) : minSteps));
+    int earlier = violations.size();
+    while (events < until && !isTimeUp.getAsBoolean() && !(isSlow && violations.size() > earlier)) {
       try {
-        walk();
+        if (ownWalks != null && ownWalks.due() > 0) {
+          measuresCoverage = false;
+          ownWalks.advance((int) Math.min(ownWalks.due(), until - events));
+        } else {
+          walk();
+        }
       } finally {
         subject.end();
         recordViolations(NO_FEATURE);
@@ -161,13 +181,18 @@ final class Fuzzer {
   private void walk() {
     walks++;
     maxLength = settings.steps();
+    if (strategy == Strategy.GUIDED) {
+      nameStepsOnError(this::guidedWalk);
+    } else {
+      measuresCoverage = strategy == Strategy.REPLAY;
+      nameStepsOnError(() -> scheduledWalk(strategy, /* fromCorpus= */ measuresCoverage));
+    }
+  }
+
+  /// Runs a walk, and adds its steps so far to the report of a mistake in the protocol.
+  void nameStepsOnError(Runnable walk) {
     try {
-      if (strategy == Strategy.GUIDED) {
-        guidedWalk();
-      } else {
-        measuresCoverage = strategy == Strategy.REPLAY;
-        scheduledWalk(strategy, /* fromCorpus= */ measuresCoverage);
-      }
+      walk.run();
     } catch (InvalidProtocolException e) {
       throw e.after(Subject.written(prefix.toString()));
     }
@@ -198,7 +223,8 @@ final class Fuzzer {
   /// Whether a kind of walk may come next. The first is a plain walk, as it may be the only one.
   private boolean applies(WalkKind kind) {
     return switch (kind) {
-      case PRIORITIES, UNIFORM, NOVEL -> true;
+      case PRIORITIES, NOVEL -> true;
+      case UNIFORM -> ownWalks == null || !ownWalks.isReliable();
       case PARTITIONS, SLOW_NODES -> holdSearch != null;
       case HOLDS -> holdSearch != null && holdSearch.applies() && walks > 1;
     };
@@ -272,6 +298,13 @@ final class Fuzzer {
     actions.addAll(result.actions());
   }
 
+  /// Returns the longest walk. Unlike [#longest], it may be one of the system's own, which has to
+  /// be replayed.
+  List<String> longestOfAll() {
+    List<String> own = ownWalks == null ? List.of() : ownWalks.longest();
+    return own.size() > longest.length ? own : longest.schedule();
+  }
+
   /// Frees the saved states.
   void clear() {
     corpus.clear();
@@ -325,7 +358,7 @@ final class Fuzzer {
     return prefix.length >= maxLength;
   }
 
-  private void reset() {
+  void reset() {
     prefix = SchedulePrefix.START;
     Watchdog.at(prefix);
     subject.reset();

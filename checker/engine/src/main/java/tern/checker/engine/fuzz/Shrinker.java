@@ -46,7 +46,8 @@ public final class Shrinker {
   private final String property;
   private final Predicate<List<String>> hasSameCause;
   private List<String> best;
-  private BooleanSupplier isOver = Watchdog::isOverdue;
+  private BooleanSupplier isStopped = () -> false;
+  private WorkLimit limit;
 
   /// A random change of a schedule.
   private enum Mutation {
@@ -77,12 +78,23 @@ public final class Shrinker {
     this.property = property;
     this.best = schedule;
     this.hasSameCause = hasSameCause;
+    this.limit = new WorkLimit(subject, WorkLimit.NONE);
   }
 
   /// Makes each phase also end as soon as a condition is true.
   public Shrinker until(BooleanSupplier condition) {
-    isOver = () -> Watchdog.isOverdue() || condition.getAsBoolean();
+    isStopped = condition;
     return this;
+  }
+
+  /// Makes each phase also end once it has listed `maxWork` steps in new states.
+  Shrinker within(long maxWork) {
+    limit = new WorkLimit(subject, maxWork);
+    return this;
+  }
+
+  private boolean isOver() {
+    return Watchdog.isOverdue() || limit.isReached() || isStopped.getAsBoolean();
   }
 
   /// Returns the shortest violating schedule found so far.
@@ -107,12 +119,24 @@ public final class Shrinker {
     return taken;
   }
 
+  /// Like [#follow], and counts the work.
+  private List<String> followAndCharge(List<String> schedule, BooleanSupplier done) {
+    return follow(
+        subject,
+        schedule,
+        () -> {
+          limit.charge();
+          return done.getAsBoolean();
+        });
+  }
+
   /// Removes runs of steps, halving the run length each time, until no single step can be removed.
   public void drop() {
+    limit.beginPhase();
     Cut.minimise(
         () -> best.size(),
         cut -> {
-          if (!isOver.getAsBoolean()) {
+          if (!isOver()) {
             violating(cut.apply(best), best.size() - 1).ifPresent(this::adopt);
           }
         });
@@ -123,7 +147,7 @@ public final class Shrinker {
   /// replay continues with weakly fair steps, because some properties are checked only when no such
   /// step is enabled.
   private Optional<List<String>> violating(List<String> schedule, int maxSteps) {
-    var taken = follow(subject, schedule, this::isViolated);
+    var taken = followAndCharge(schedule, this::isViolated);
     if (property.startsWith(Subject.CLOSE)) { // such a violation shows only at the end of a walk
       subject.end();
     }
@@ -135,6 +159,7 @@ public final class Shrinker {
       taken.add(subject.choice(step).name());
       Watchdog.at(taken);
       subject.take(step);
+      limit.charge();
     }
     return isViolated() && taken.size() <= maxSteps ? Optional.of(taken) : Optional.empty();
   }
@@ -185,10 +210,11 @@ public final class Shrinker {
   /// Mutates the schedule at random, keeping variants that still violate the property, until many
   /// mutations in a row have found no shorter one.
   public void reorder() {
+    limit.beginPhase();
     var random = new SplittableRandom(0);
     var current = best;
     int wasted = 0; // the effort since the last improvement, in mutations
-    while (wasted < MAX_MUTATIONS && best.size() > 1 && !isOver.getAsBoolean()) {
+    while (wasted < MAX_MUTATIONS && best.size() > 1 && !isOver()) {
       current = violating(mutate(current, random), best.size()).orElse(current);
       wasted += subject.work() / best.size(); // a long calm phase costs as much as many replays
       if (current.size() < best.size()) {
@@ -222,7 +248,7 @@ public final class Shrinker {
   /// Draws another step that is enabled in place of the one at `index`. It is a step of the same
   /// node, unless the one at `index` is no longer enabled.
   private Optional<String> replacement(List<String> schedule, int index, SplittableRandom random) {
-    follow(subject, schedule.subList(0, index), /* done= */ () -> false);
+    followAndCharge(schedule.subList(0, index), /* done= */ () -> false);
     int old = subject.find(schedule.get(index));
     int[] others =
         IntStream.range(0, subject.steps())
@@ -258,6 +284,7 @@ public final class Shrinker {
   /// @param allowed selects the steps that the schedule may use
   /// @param budget the budget that the schedule may use, or null for no restriction
   private boolean search(Predicate<Choice> allowed, @Nullable List<Integer> budget, int maxStates) {
+    limit.beginPhase();
     subject.reset();
     var seen = new HashSet<>(Set.of(snapshot()));
     var queue =
@@ -267,7 +294,7 @@ public final class Shrinker {
                     snapshot(), SchedulePrefix.START, budget == null ? List.of() : budget)));
     int refused = 0;
     while (!queue.isEmpty() && queue.element().prefix.length + 1 < best.size()) {
-      if (seen.size() > maxStates || refused > MAX_REFUSALS || isOver.getAsBoolean()) {
+      if (seen.size() > maxStates || refused > MAX_REFUSALS || isOver()) {
         return false;
       }
       var from = queue.remove();
@@ -282,6 +309,7 @@ public final class Shrinker {
         var prefix = new SchedulePrefix(from.prefix, choice.name());
         Watchdog.at(prefix);
         subject.take(step);
+        limit.charge();
         if (isViolated()) {
           if (adopt(prefix.schedule())) {
             return refused == 0;

@@ -23,6 +23,7 @@ public final class Triage {
   private final Subject subject;
   private final Causes causes;
   private final int maxStates;
+  private long maxWork = WorkLimit.NONE;
   private final List<ShrunkViolation> found = new ArrayList<>();
 
   /// The units of work that have been spent on each property.
@@ -36,6 +37,12 @@ public final class Triage {
     this.subject = subject;
     this.causes = causes;
     this.maxStates = maxStates;
+  }
+
+  /// Makes each phase of shrinking end once it has listed `maxWork` steps in new states.
+  public Triage within(long maxWork) {
+    this.maxWork = maxWork;
+    return this;
   }
 
   /// Returns the distinct violations, each with its shrunk schedule, in the order in which they
@@ -95,7 +102,8 @@ public final class Triage {
     spent.merge(name, (long) SHRINKING_COST, Long::sum);
     // First shorten the schedule without regard to the violation's cause. Otherwise, steps might be
     // kept only because they avoid a known cause, and a duplicate would look like a new violation.
-    var dropping = new Shrinker(subject, name, violation.schedule(), unused -> true);
+    var dropping =
+        new Shrinker(subject, name, violation.schedule(), unused -> true).within(maxWork);
     dropping.drop();
     var needed = dropping.schedule();
     if (!avoidsKnownCauses.test(needed)
@@ -103,7 +111,7 @@ public final class Triage {
             && knownCauses.contains(causes.of(name, needed)))) {
       return Optional.empty();
     }
-    var shrinker = new Shrinker(subject, name, needed, avoidsKnownCauses);
+    var shrinker = new Shrinker(subject, name, needed, avoidsKnownCauses).within(maxWork);
     boolean shortest = shrinker.shrink(maxStates);
     var cause = causes.of(name, shrinker.schedule());
     return knownCauses.contains(cause)

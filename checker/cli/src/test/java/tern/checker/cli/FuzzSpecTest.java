@@ -1,0 +1,115 @@
+package tern.checker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Tests the walks that `tern fuzz FILE.tla` takes inside TLC's process. In a run of up to 20,000
+/// steps, they take the first half.
+final class FuzzSpecTest {
+  private static final String SPEC =
+      """
+      ---- MODULE Work ----
+      EXTENDS Naturals, FiniteSets, TLC
+      VARIABLES done, spent
+      Init == done = 0 /\\ spent = 0
+      Anywhere == done \\in 0..1 /\\ spent = 0
+      Work == done' = done + 1 /\\ UNCHANGED spent
+      Spend(n) == spent < 2000 /\\ spent' = spent + 1000 /\\ UNCHANGED done
+      Next == (spent < 2000 /\\ Work) \\/ \\E n \\in 1..100 : Spend(n)
+      Slowly == Cardinality({n \\in 1..50000 : n > done}) > 0 /\\ Work
+      Randomly == done' = done + 1 /\\ spent' = RandomElement(1..1000)
+      Mistaken == Assert(done > 0 \\/ spent = 0, "early") /\\ (done = 9 => <<>>[1]) /\\ Next
+      Idle == done < 8
+      Thrifty == spent = 0
+      ====
+      """;
+
+  @TempDir Path directory;
+
+  private MainTest.Outcome fuzz(int status, String config, String options) throws IOException {
+    Files.writeString(directory.resolve("Work.tla"), SPEC);
+    Files.writeString(directory.resolve("Work.cfg"), config);
+    return MainTest.tern(status, "fuzz TMP/Work.tla --random-seed 1 " + options, directory);
+  }
+
+  private JsonNode json(int status, String config, String options) throws IOException {
+    return JsonMapper.shared().readTree(fuzz(status, config, options + " --json").out());
+  }
+
+  @Test
+  void anActionWithManyArgumentsDoesNotCrowdOutAnother() throws IOException {
+    var found = json(1, "INIT Init NEXT Next INVARIANT Idle", "--events 2000 --until first");
+    assertEquals(8, found.at("/violations/0/steps").asInt());
+    assertTrue(found.at("/violations/0/event").asInt() < 1000, found.toString());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void theChoiceOfAnInitialStateCountsTowardsTheLengthOfAWalk() throws IOException {
+    var config = "INIT Anywhere NEXT Work INVARIANT Idle";
+    var passed = json(0, config, "--events 400 --steps 7");
+    assertEquals(400, passed.path("events").asInt());
+    assertTrue(passed.path("walks").asInt() - passed.path("walksCutOff").asInt() <= 2);
+    assertTrue(json(1, config, "--events 400 --steps 8").at("/violations/0/event").asInt() < 200);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void theTimeLimitEndsAWalkWhichIsThenLogged() throws IOException {
+    var passed = json(0, "INIT Init NEXT Slowly", "--time 1s --steps 100000 --log TMP/walk.ndjson");
+    assertEquals(1, passed.path("walks").asInt());
+    int steps = passed.path("events").asInt() - 1;
+    assertTrue(steps > 0 && steps < 2000, passed.toString());
+    var lines = Files.readAllLines(directory.resolve("walk.ndjson"));
+    assertEquals(steps, lines.stream().filter(it -> it.contains("\"action\":\"Slowly\"")).count());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aRandomSeedRepeatsARunWithSeveralThreads() throws IOException {
+    var config = "INIT Anywhere NEXT Next INVARIANTS Idle Thrifty";
+    var options = "--events 6000 --threads 3";
+    assertEquals(json(1, config, options), json(1, config, options));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aPredicateIsTestedFromTheFirstStep() throws IOException {
+    var found = json(1, "INIT Init NEXT Work", "'done = 5' --events 2000");
+    assertEquals(5, found.at("/violations/0/event").asInt());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void ordinaryWalksTakeOverIfAWalkCannotBeReplayed() throws IOException {
+    var found =
+        json(1, "INIT Init NEXT Randomly INVARIANT Idle", "--events 2000 --steps 20 --until first");
+    assertTrue(found.at("/violations/0/event").asInt() < 100, found.toString());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aFalseAssertDoesNotHideAnErrorOfEvaluation() throws IOException {
+    var outcome = fuzz(2, "INIT Init NEXT Mistaken", "--events 4000");
+    assertTrue(outcome.err().matches("(?s).*Work.tla:11:.*, after .*"), outcome.toString());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aCorpusKeepsViolationsAndNovelStates() throws IOException {
+    var config = "INIT Init NEXT Next INVARIANT Idle";
+    assertTrue(json(1, config, "--events 2000 --corpus TMP/corpus").path("corpus").asInt() > 0);
+    var resumed = json(1, config, "--events 1 --corpus TMP/corpus");
+    assertEquals(0, resumed.at("/violations/0/event").asInt(-1));
+    assertTrue(resumed.path("corpus").asInt() > 0);
+  }
+}

@@ -1,0 +1,38 @@
+package tern.checker.engine;
+
+import java.util.List;
+import java.util.Set;
+
+/// A [NodeSystem] that takes random walks much faster than it lists steps, such as one whose steps
+/// another process evaluates.
+///
+/// @param <S> a state
+@Internal
+public interface SelfWalking<S> {
+  /// Whether the system's walks check the property with this name.
+  boolean checks(String property);
+
+  /// Begins an endless series of walks of at most `length` steps each. Equal arguments give equal
+  /// walks, however these are divided into batches.
+  Series<S> walks(long seed, int length);
+
+  /// A series of walks. Not thread-safe.
+  interface Series<T> {
+    /// Takes the next `steps` steps. Stops early after a fraction of a second, or when a walk meets
+    /// a violation or an error whose [cause][Batch#cause] is not `known`.
+    Batch<T> take(int steps, Set<String> known);
+
+    /// Returns the states of the longest walk so far.
+    List<T> longest();
+  }
+
+  /// The result of some steps.
+  ///
+  /// @param walks the number of walks that have begun
+  /// @param cutOff the number of walks that have reached their maximum length with a step enabled
+  /// @param actions the actions that the series has taken for the first time, and perhaps others
+  /// @param suspect the states of the walk that has met a violation or an error, or none
+  /// @param cause a name for what that walk has met, which has a meaning only to the series
+  record Batch<T>(
+      int steps, int walks, int cutOff, List<String> actions, List<T> suspect, String cause) {}
+}

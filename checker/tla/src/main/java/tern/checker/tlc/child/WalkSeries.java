@@ -1,0 +1,237 @@
+package tern.checker.tlc.child;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.child.InnerActions.Steps;
+import tern.checker.tlc.child.WeightedSteps.Answer;
+import tern.checker.tlc.wire.WalkRequest;
+import tlc2.tool.ITool;
+import tlc2.tool.StateVec;
+import tlc2.tool.TLCState;
+
+/// An endless series of random walks, which the parent takes in batches. A walk keeps to the
+/// constraints, and never returns to one of its states. It only suspects a violation or an error:
+/// the parent replays the walk, and so finds out what to report.
+final class WalkSeries {
+  /// The time after which a batch ends, so that the parent can keep its time limit.
+  private static final long BATCH_NANOS = 200_000_000;
+
+  /// One in this many walks starts in an initial state, and the others in one from an archive.
+  private static final int FRESH_ODDS = 4;
+
+  private final ITool tool;
+  private final InnerActions inner;
+  private final WalkRequest settings;
+  private final StateVec starts;
+  private final SplittableRandom random;
+  private final WeightedSteps choices;
+
+  /// The indices of the invariants to check. TLC's list also has some temporal properties.
+  private final int[] invariants;
+
+  /// One archive asks which actions a walk has taken, and the other how often.
+  private final List<WalkArchive> archives =
+      List.of(new WalkArchive(1), new WalkArchive(Integer.MAX_VALUE));
+
+  /// The [InnerActions#callNames] of all steps so far.
+  private final Set<List<String>> called = new HashSet<>();
+
+  /// The longest walk, or null until a walk has taken a step.
+  private @Nullable WalkPrefix longest;
+
+  /// The current walk, or null between walks.
+  private @Nullable WalkPrefix walk;
+
+  /// The fingerprints of its states.
+  private final Set<Long> visited = new HashSet<>();
+
+  /// Whether its last state is known to have a successor, which a constraint may cut off.
+  private boolean isEnabled;
+
+  private Batch batch = new Batch(Set.of());
+
+  /// The result of checking the invariants in a state.
+  private enum Verdict {
+    HOLDS,
+    /// The parent knows that these invariants can be violated.
+    VIOLATED,
+    /// The violation is new, or an invariant cannot be evaluated.
+    ENDS_WALK
+  }
+
+  /// The result of some steps; see `SelfWalking.Batch`.
+  static final class Batch {
+    private final Set<String> known;
+
+    /// The steps whose calls are new, from which the parent learns the actions.
+    final List<Steps> samples = new ArrayList<>();
+
+    int steps;
+    int walks;
+    int cutOff;
+    @Nullable WalkPrefix suspect;
+    String cause = "";
+
+    Batch(Set<String> known) {
+      this.known = known;
+    }
+  }
+
+  WalkSeries(LoadedSpec spec, InnerActions inner, StateVec starts, WalkRequest settings) {
+    this.tool = spec.tool();
+    this.inner = inner;
+    this.settings = settings;
+    this.starts = starts;
+    this.random = new SplittableRandom(settings.seed());
+    this.choices = new WeightedSteps(spec, inner, random);
+    this.invariants =
+        IntStream.range(0, tool.getInvariants().length)
+            .filter(i -> settings.invariants().contains(tool.getInvNames()[i]))
+            .toArray();
+  }
+
+  /// Takes up to `steps` steps, and stops at a violation or an error whose cause is not `known`.
+  Batch take(int steps, Set<String> known) {
+    batch = new Batch(known);
+    long begin = System.nanoTime();
+    while (batch.steps < steps
+        && batch.suspect == null
+        && System.nanoTime() - begin < BATCH_NANOS) {
+      var from = walk;
+      walk = null;
+      if (from == null) {
+        begin();
+      } else {
+        step(from);
+      }
+    }
+    return batch;
+  }
+
+  @Nullable WalkPrefix longest() {
+    return longest;
+  }
+
+  private void begin() {
+    batch.walks++;
+    choices.redraw();
+    var archive = archives.get(random.nextInt(archives.size()));
+    walk = random.nextInt(FRESH_ODDS) == 0 ? null : archive.draw(random);
+    if (walk == null) {
+      walk = drawStart();
+    }
+    var prefixes = walk == null ? List.<WalkPrefix>of() : walk.prefixes();
+    visited.clear();
+    prefixes.forEach(it -> visited.add(it.fingerprint));
+    archives.forEach(it -> it.begin(prefixes));
+  }
+
+  /// Draws and checks an initial state. Returns null if no walk may go on from it.
+  private @Nullable WalkPrefix drawStart() {
+    // A choice is a step. A spec without any step must reach the limit too.
+    batch.steps += starts.size() > 1 || longest == null ? 1 : 0;
+    var state = starts.elementAt(random.nextInt(starts.size()));
+    var start = new WalkPrefix(/* before= */ null, /* action= */ "", state);
+    return check(start) != Verdict.ENDS_WALK && isInModel(start) ? start : null;
+  }
+
+  private boolean isInModel(WalkPrefix start) {
+    try {
+      return tool.isInModel(start.state);
+    } catch (RuntimeException | StackOverflowError failure) {
+      suspect(start, "a constraint", failure);
+      return false;
+    }
+  }
+
+  /// Takes a step, unless the walk ends here.
+  private void step(WalkPrefix from) {
+    isEnabled = false;
+    try {
+      choices.offer(from.state, (piece, to) -> judge(from, piece, to));
+      if (!isEnabled && settings.checksDeadlock()) {
+        suspect(from, "a deadlock");
+      }
+    } catch (RuntimeException | StackOverflowError | LinkageError failure) {
+      suspect(from, "a step", failure);
+    }
+  }
+
+  /// Checks a successor, and goes there if possible. Like the parent, it counts a step that leaves
+  /// a `CONSTRAINT` as taken, and applies no `ACTION_CONSTRAINT` to a step that violates an
+  /// invariant.
+  private Answer judge(WalkPrefix from, Piece piece, TLCState to) {
+    isEnabled = true;
+    if (from.length == settings.length()) {
+      batch.cutOff++;
+      return Answer.ACCEPTED;
+    }
+    var next = new WalkPrefix(from, piece.name(), to); // fails if a variable has no value
+    boolean isInModel = tool.isInModel(to);
+    boolean isAllowed = isInModel && tool.isInActions(from.state, to);
+    boolean isNew = !visited.contains(next.fingerprint);
+    var verdict = isNew || !isAllowed ? check(next) : Verdict.HOLDS;
+    if (verdict == Verdict.ENDS_WALK) {
+      batch.steps++;
+      return Answer.ACCEPTED;
+    }
+    boolean isTaken = isAllowed || !isInModel || verdict == Verdict.VIOLATED;
+    var step = new Steps(from.state, piece, List.of(to));
+    if (isTaken && called.add(inner.callNames(step))) {
+      batch.samples.add(step);
+    }
+    if (!isTaken || !isInModel) {
+      return Answer.CUT_OFF;
+    } else if (!isNew) {
+      return Answer.REFUSED;
+    }
+    enter(next);
+    return Answer.ACCEPTED;
+  }
+
+  private void enter(WalkPrefix next) {
+    batch.steps++;
+    walk = next;
+    visited.add(next.fingerprint);
+    archives.forEach(it -> it.add(next));
+    if (longest == null || next.length > longest.length) {
+      longest = next;
+    }
+  }
+
+  /// Checks the invariants in the last state of a walk.
+  private Verdict check(WalkPrefix end) {
+    try {
+      var violated = new ArrayList<String>();
+      for (int i : invariants) {
+        if (!tool.isValid(tool.getInvariants()[i], end.state)) {
+          violated.add(tool.getInvNames()[i]);
+        }
+      }
+      violated.forEach(name -> suspect(end, name));
+      if (batch.suspect == null) {
+        return violated.isEmpty() ? Verdict.HOLDS : Verdict.VIOLATED;
+      }
+    } catch (RuntimeException | StackOverflowError failure) {
+      suspect(end, "an invariant", failure);
+    }
+    return Verdict.ENDS_WALK;
+  }
+
+  /// Suspects a walk at whose end `subject` fails. A false `Assert` must not hide other failures.
+  private void suspect(WalkPrefix end, String subject, Throwable failure) {
+    suspect(end, subject + " fails: " + TlcErrors.evaluating(failure, List.of()).kind());
+  }
+
+  private void suspect(WalkPrefix end, String cause) {
+    if (!batch.known.contains(cause)) {
+      batch.suspect = end;
+      batch.cause = cause;
+    }
+  }
+}
