@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -29,6 +31,9 @@ final class FuzzSpecTest {
       Randomly == done' = done + 1 /\\ spent' = RandomElement(1..1000)
       Mistaken == Assert(done > 0 \\/ spent = 0, "early") /\\ (done = 9 => <<>>[1]) /\\ Next
       Idle == done < 8
+      StaysIdle == Idle'
+      Checked(n) == Assert(done # 2 \\/ n # 77, "rare") /\\ Work
+      Rarely == \\E n \\in 1..300 : Checked(n)
       Thrifty == spent = 0
       ====
       """;
@@ -49,6 +54,20 @@ final class FuzzSpecTest {
   void anActionWithManyArgumentsDoesNotCrowdOutAnother() throws IOException {
     var found = json(1, "INIT Init NEXT Next INVARIANT Idle", "--events 2000 --until first");
     assertEquals(8, found.at("/violations/0/steps").asInt());
+    assertTrue(found.at("/violations/0/event").asInt() < 1000, found.toString());
+  }
+
+  @ParameterizedTest
+  @Tag("exhaustive")
+  @CsvSource({
+    "NEXT Work INVARIANT Idle CONSTRAINT Idle, Idle",
+    "NEXT Work INVARIANT Idle ACTION_CONSTRAINT StaysIdle, Idle",
+    "NEXT Next CHECK_DEADLOCK TRUE, NoDeadlock"
+  })
+  void deadlocksAndStatesThatAreCutOffAreChecked(String entries, String property)
+      throws IOException {
+    var found = json(1, "INIT Init " + entries, "--events 2000 --until first");
+    assertEquals(property, found.at("/violations/0/property").asString());
     assertTrue(found.at("/violations/0/event").asInt() < 1000, found.toString());
   }
 
@@ -94,6 +113,20 @@ final class FuzzSpecTest {
     var found =
         json(1, "INIT Init NEXT Randomly INVARIANT Idle", "--events 2000 --steps 20 --until first");
     assertTrue(found.at("/violations/0/event").asInt() < 100, found.toString());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void noWalkLeavesAStateInWhichAnAssertIsFalse() throws IOException {
+    var found = json(1, "INIT Init NEXT Rarely", "--events 200 --until first");
+    assertTrue(found.at("/violations/0/event").asInt() <= 3, found.toString());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aWalkThatAnActionConstraintEndsIsNotCutOff() throws IOException {
+    var config = "INIT Init NEXT Work ACTION_CONSTRAINT StaysIdle";
+    assertEquals(0, json(0, config, "--events 200 --steps 7").path("walksCutOff").asInt(-1));
   }
 
   @Test

@@ -2,6 +2,7 @@ package tern.checker.tlc.child;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -9,7 +10,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.child.InnerActions.Steps;
 import tern.checker.tlc.child.WeightedSteps.Answer;
+import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.WalkRequest;
+import tla2sany.semantic.SemanticNode;
+import tlc2.tool.Action;
 import tlc2.tool.ITool;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
@@ -33,6 +37,10 @@ final class WalkSeries {
 
   /// The indices of the invariants to check. TLC's list also has some temporal properties.
   private final int[] invariants;
+
+  /// The actions that may call `Assert`. They are evaluated in every state, since no step may leave
+  /// a state in which one fails.
+  private final List<Action> asserting;
 
   /// One archive asks which actions a walk has taken, and the other how often.
   private final List<WalkArchive> archives =
@@ -93,6 +101,16 @@ final class WalkSeries {
         IntStream.range(0, tool.getInvariants().length)
             .filter(i -> settings.invariants().contains(tool.getInvNames()[i]))
             .toArray();
+    var asserts = new IdentityHashMap<SemanticNode, Boolean>();
+    this.asserting =
+        spec.actions().stream()
+            .map(NamedAction::action)
+            .filter(it -> asserts.computeIfAbsent(it.pred, this::callsAssert))
+            .toList();
+  }
+
+  private boolean callsAssert(SemanticNode formula) {
+    return new SpecTree(tool, List.of(formula)).callsOfNative("Assert").findAny().isPresent();
   }
 
   /// Takes up to `steps` steps, and stops at a violation or an error whose cause is not `known`.
@@ -153,6 +171,7 @@ final class WalkSeries {
   private void step(WalkPrefix from) {
     isEnabled = false;
     try {
+      asserting.forEach(it -> tool.getNextStates(it, from.state));
       choices.offer(from.state, (piece, to) -> judge(from, piece, to));
       if (!isEnabled && settings.checksDeadlock()) {
         suspect(from, "a deadlock");
@@ -168,8 +187,9 @@ final class WalkSeries {
   private Answer judge(WalkPrefix from, Piece piece, TLCState to) {
     isEnabled = true;
     if (from.length == settings.length()) {
-      batch.cutOff++;
-      return Answer.ACCEPTED;
+      boolean isStep = !tool.isInModel(to) || tool.isInActions(from.state, to);
+      batch.cutOff += isStep ? 1 : 0;
+      return isStep ? Answer.ACCEPTED : Answer.REFUSED;
     }
     var next = new WalkPrefix(from, piece.name(), to); // fails if a variable has no value
     boolean isInModel = tool.isInModel(to);
@@ -223,9 +243,14 @@ final class WalkSeries {
     return Verdict.ENDS_WALK;
   }
 
-  /// Suspects a walk at whose end `subject` fails. A false `Assert` must not hide other failures.
+  /// Suspects a walk at whose end `subject` fails. Any failure but a false `Assert` ends the run if
+  /// the parent confirms it, and so is never known.
   private void suspect(WalkPrefix end, String subject, Throwable failure) {
-    suspect(end, subject + " fails: " + TlcErrors.evaluating(failure, List.of()).kind());
+    if (TlcErrors.evaluating(failure, List.of()).kind() == Fault.Kind.ASSERTION) {
+      suspect(end, "an Assert in " + subject);
+    } else {
+      batch.suspect = end;
+    }
   }
 
   private void suspect(WalkPrefix end, String cause) {
