@@ -17,9 +17,9 @@ import tern.spec.Spec;
 import tern.spec.TraceSeries;
 import tern.tla.support.TextFiles;
 
-/// The benchmark of a user's TLA+ spec. It compares replay and `tern explore` with plain TLC, each
-/// on one thread. Times are the processor time of all JVMs. Each is the difference between a longer
-/// and a shorter run, so that start-up and warm-up do not count.
+/// The benchmark of a user's TLA+ spec. It compares replay, `tern explore` and `tern fuzz` with
+/// plain TLC, each on one thread. Times are the processor time of all JVMs. Each is the difference
+/// between a longer and a shorter run, so that start-up and warm-up do not count.
 ///
 /// @param module a spec with its `.cfg` file beside it
 record SpecBench(Path module, TlcJar tlc, Consumer<String> print) {
@@ -31,6 +31,18 @@ record SpecBench(Path module, TlcJar tlc, Consumer<String> print) {
   private static final int WARM_UP_BEHAVIOURS = 240;
   private static final int BEHAVIOURS = 480;
   private static final int LENGTH = 100;
+  private static final int WARM_UP_WALKS = 2_000;
+  private static final int WALKS = 6_000;
+  private static final int WARM_UP_EVENTS = 60_000;
+  private static final int EVENTS = 180_000;
+
+  /// An action constraint that prints a line for every thousand steps. TLC itself counts all
+  /// successors that it computes.
+  private static final String STEP_COUNTER =
+      """
+      ASSUME TLCSet(1, 0)
+      Counted == TLCSet(1, TLCGet(1) + 1) /\\ (TLCGet(1) % 1000 = 0 => PrintT("1000 steps"))
+      """;
 
   /// A driver that costs nothing, because it shows the states of the behaviour itself.
   private static final class Stub {
@@ -70,7 +82,13 @@ record SpecBench(Path module, TlcJar tlc, Consumer<String> print) {
         Text.format(
             "Replay runs at %.2f times the rate at which TLC expands states, and explore at %.2f times TLC's rate.",
             replayed.rate() / expanded.rate(), explored.rate() / found.rate()));
-    return List.of(expanded, found, explored, replayed);
+    var simulated = gain("steps of TLC's simulator", simulate(WARM_UP_WALKS), simulate(WALKS));
+    var fuzzed = gain("steps of fuzz", fuzz(WARM_UP_EVENTS), fuzz(EVENTS));
+    print.accept(
+        Text.format(
+            "Fuzzing the spec runs at %.2f times the rate of TLC's simulator.",
+            fuzzed.rate() / simulated.rate()));
+    return List.of(expanded, found, explored, replayed, simulated, fuzzed);
   }
 
   private String config() {
@@ -78,12 +96,34 @@ record SpecBench(Path module, TlcJar tlc, Consumer<String> print) {
   }
 
   private Sample explore(int states) {
-    var jar =
-        tlc.equals(TlcJar.bundled()) ? List.<String>of() : List.of("--tlc", tlc.path().toString());
-    var command = new ArrayList<>(List.of("explore", module.toString(), "--json"));
-    command.addAll(List.of("--threads", "1", "--max-states", "" + states));
-    command.addAll(jar);
-    return TernProcess.run(command).explored();
+    return tern("explore", "--max-states", "" + states).explored();
+  }
+
+  private Sample fuzz(int events) {
+    var run = tern("fuzz", "--events", "" + events, "--steps", "" + LENGTH, "--random-seed", "1");
+    return walked(run.json().path("events").asLong(), run.ended());
+  }
+
+  private Sample simulate(int walks) {
+    var counting =
+        new PlainTlc(tlc, module, STEP_COUNTER, config() + "\nACTION_CONSTRAINT Counted");
+    var ended = counting.simulate(walks, LENGTH);
+    return walked(
+        1000 * ended.output().lines().filter(it -> it.contains("1000 steps")).count(), ended);
+  }
+
+  /// Returns the sample of random walks, in which each step reaches one state.
+  private static Sample walked(long steps, TimedProcess ended) {
+    return Sample.withoutMemory(steps, steps, ended.wall(), ended.wall(), ended.processor());
+  }
+
+  private TernProcess tern(String name, String... options) {
+    var command = new ArrayList<>(List.of(name, module.toString(), "--json", "--threads", "1"));
+    command.addAll(List.of(options));
+    if (!tlc.equals(TlcJar.bundled())) {
+      command.addAll(List.of("--tlc", tlc.path().toString()));
+    }
+    return TernProcess.run(command);
   }
 
   private Figure replay() {
