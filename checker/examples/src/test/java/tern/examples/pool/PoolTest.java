@@ -9,7 +9,6 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tag;
 import tern.jqwik.Behaviours;
 import tern.spec.Behaviour;
 import tern.spec.Spec;
@@ -27,7 +26,6 @@ class PoolTest {
     return Behaviours.of(SPEC, 100);
   }
 
-  @Tag("exhaustive")
   @Property
   void thePoolFollowsRandomBehaviours(@ForAll("behaviours") Behaviour behaviour) {
     behaviour.replayOn(new PoolDriver());
