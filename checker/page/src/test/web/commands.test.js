@@ -24,7 +24,7 @@ function tern(words, expected) {
 }
 
 const opened = words => tern(words, /The page is at (\S+)/);
-const hinted = words => opened(tern(words, /in a browser:\n {2}checker\/tern (.*)/));
+const hinted = words => opened(tern(words, /in a browser:\n {2}\/.*?\/checker\/tern (.*)/));
 
 test('the line of check opens its counterexample, to step back, branch and reopen', () => visit(browser, hinted('check cancel --protocol seed'), async page => {
   await says(page, '.ending', 'r1 crashed');
