@@ -19,7 +19,8 @@ import tern.harness.Simulator.Budget;
 /// The network of a [Simulator]. It may delay any message for any time, and has no other fault
 /// unless that is [allowed][#allow]. Messages are not copied, so nobody may change one that is in
 /// flight, as a duplicate still is. In a sample of the walks, Tern looks for such changes, and
-/// warns. It does not look inside a part of a message that has no `equals`, such as a callback.
+/// warns. It reads only the first 500 fields and elements of a message, and does not look inside a
+/// part that has no `equals`, such as a callback.
 ///
 /// @param <M> a message
 public final class SimulatedNetwork<M> {

@@ -47,11 +47,16 @@ final class SimulationChecklists {
     actions.tick(isLabelled ? firstWord(step.label()) : step.verb());
   }
 
-  /// Returns a label without any number or parameter, of which there may be many.
+  /// Returns a label without any number or parameter, of which there may be many. A word may have
+  /// underscores and hyphens between its letters.
   private static String firstWord(String label) {
     int end = 0;
-    while (end < label.length() && Character.isLetter(label.charAt(end))) {
-      end++;
+    for (int at = 0; at < label.length(); at++) {
+      if (Character.isLetter(label.charAt(at))) {
+        end = at + 1;
+      } else if (label.charAt(at) != '_' && label.charAt(at) != '-') {
+        break;
+      }
     }
     return end == 0 ? label : label.substring(0, end);
   }

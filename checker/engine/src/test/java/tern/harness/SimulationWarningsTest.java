@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Timer;
@@ -23,9 +24,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the warnings about a simulation, from [Fuzz] and from the [Sampler] that jqwik uses.
@@ -401,6 +406,47 @@ final class SimulationWarningsTest {
               network.send(node, node, ByteBuffer.allocate(1));
             }));
     assertEquals(duplicates > 0, printed.contains("changed in flight"), printed);
+  }
+
+  /// Refers to its parent twice, so that a naive traversal takes exponential time.
+  private record Block(Object parent, Object certified) {}
+
+  static Stream<Named<Object>> largeMessages() {
+    Object chain = "genesis";
+    for (int height = 0; height < 100; height++) {
+      chain = new Block(chain, chain);
+    }
+    return Stream.of(
+        Named.of("a chain", chain),
+        Named.of("a list", Collections.nCopies(Integer.MAX_VALUE, 0)),
+        Named.of("an array", new byte[20_000_000]),
+        Named.of("a buffer", ByteBuffer.allocate(20_000_000)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("largeMessages")
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void onlyTheFirstPartsOfALargeMessageAreCompared(Object message) {
+    var fuzz =
+        simulate((sim, it) -> {
+          var node = sim.node("a");
+          var network = sim.orderedNetwork().kinds(sent -> "Large").texts(sent -> "Large");
+          network.listen(node, (from, received) -> network.send(node, node, received));
+          network.send(node, node, message);
+        });
+    assertFalse(printed(fuzz).contains("changed in flight"));
+  }
+
+  @Test
+  void stepsThatDifferOnlyAfterAnUnderscoreAreToldApart() {
+    var fuzz =
+        simulate((sim, it) -> {
+          var node = sim.node("a");
+          node.step("client_read_1", () -> it.count++).when(() -> it.count == 0);
+          node.step("client_read_2", () -> {}).when(() -> false);
+          node.step("client_write", () -> {}).when(() -> false);
+        });
+    assertEquals("Never happened: client_write.", printed(fuzz));
   }
 
   @Test

@@ -1,6 +1,8 @@
 package tern.checker.engine;
 
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.ConcurrentModificationException;
 import java.util.IdentityHashMap;
@@ -26,7 +28,12 @@ public final class MutationFingerprint {
   private static final long BY_IDENTITY = 2;
   private static final int FLAG_BITS = 2;
 
+  /// The number of a message's parts that are read. A message may share a large payload with
+  /// others, refer to its whole history, or contain an infinite lazy collection.
+  private static final int MAX_MESSAGE_PARTS = 500;
+
   private long flags;
+  private long partsLeft;
 
   /// The objects of ordinary classes that have been visited, as these may refer to each other.
   private @Nullable Set<Object> visited;
@@ -43,6 +50,7 @@ public final class MutationFingerprint {
 
   private MutationFingerprint(Scope scope) {
     this.scope = scope;
+    this.partsLeft = scope == Scope.DATA ? MAX_MESSAGE_PARTS : Long.MAX_VALUE;
   }
 
   /// Returns a hash of an object's fields and of the variables that it has captured, or 0 if they
@@ -55,8 +63,8 @@ public final class MutationFingerprint {
     }
   }
 
-  /// Returns a hash of a simulated message, or 0 if it cannot be read. An inner object without
-  /// `equals` may be a node or a callback, whose state is no part of the message.
+  /// Returns a hash of the first parts of a simulated message, or 0 if it cannot be read. An inner
+  /// object without `equals` may be a node or a callback, whose state is no part of the message.
   public static long ofMessage(Object message) {
     try {
       var fingerprint = new MutationFingerprint(Scope.DATA);
@@ -66,7 +74,7 @@ public final class MutationFingerprint {
               && type.byIdentity()
               && !message.getClass().isHidden();
       return hasFields ? fingerprint.fields(type, message) : fingerprint.hash(message);
-    } catch (RuntimeException | StackOverflowError ignored) {
+    } catch (RuntimeException | AssertionError | StackOverflowError ignored) {
       return 0;
     }
   }
@@ -103,7 +111,7 @@ public final class MutationFingerprint {
   }
 
   private long hash(@Nullable Object value) {
-    if (value == null) {
+    if (partsLeft-- <= 0 || value == null) {
       return 0;
     }
     if (ValueType.isAtom(value)) {
@@ -116,12 +124,27 @@ public final class MutationFingerprint {
     flags |= type.byIdentity() ? BY_IDENTITY : 0;
     return switch (type.kind()) {
       case RECORD -> fields(type, value);
-      case SET, LIST, COLLECTION, ARRAY -> elements(type.parts(value));
+      case SET, LIST, COLLECTION -> elements(type.parts(value));
+      case ARRAY -> array(value);
       case MAP -> entries((Map<?, ?>) value);
       case OPTIONAL -> HashMixer.mix(1, hash(((Optional<?>) value).orElse(null)));
-      case OBJECT -> HashMixer.mix(value.hashCode(), visit(value) ? fields(type, value) : 0);
-      case OPAQUE -> type.byIdentity() ? value.toString().hashCode() : value.hashCode();
+      case OBJECT -> object(type, value);
+      case OPAQUE -> opaque(type, value);
     };
+  }
+
+  /// Hashes an object of an ordinary class. A message's shared parts count each time, since
+  /// `hashCode` visits them as often.
+  private long object(ValueType type, Object value) {
+    long hash = scope == Scope.DATA || visit(value) ? fields(type, value) : 0;
+    return partsLeft > 0 ? HashMixer.mix(value.hashCode(), hash) : hash;
+  }
+
+  private long opaque(ValueType type, Object value) {
+    if (value instanceof ByteBuffer bytes && bytes.remaining() > partsLeft) {
+      return bytes.remaining();
+    }
+    return type.byIdentity() ? value.toString().hashCode() : value.hashCode();
   }
 
   private static boolean isReference(ValueType type, Object value) {
@@ -147,7 +170,18 @@ public final class MutationFingerprint {
   private long elements(Iterable<?> elements) {
     long hash = 0;
     for (var element : elements) {
+      if (partsLeft <= 0) {
+        break;
+      }
       hash = HashMixer.mix(hash, hash(element));
+    }
+    return hash;
+  }
+
+  private long array(Object array) {
+    long hash = 0;
+    for (int i = 0; i < Array.getLength(array) && partsLeft > 0; i++) {
+      hash = HashMixer.mix(hash, hash(Array.get(array, i)));
     }
     return hash;
   }
@@ -155,6 +189,9 @@ public final class MutationFingerprint {
   private long entries(Map<?, ?> map) {
     long hash = 0;
     for (var entry : map.entrySet()) {
+      if (partsLeft <= 0) {
+        break;
+      }
       hash = HashMixer.mix(HashMixer.mix(hash, hash(entry.getKey())), hash(entry.getValue()));
     }
     return hash;
