@@ -343,7 +343,8 @@ public final class Fuzz<S, E> {
   }
 
   /// Replays the named steps, such as the [Schedule#steps] of an earlier result, checking the
-  /// invariants in every state.
+  /// invariants in every state. If a simulation [abandons][SimulatedNode#newExecutor] the walk, the
+  /// remaining steps are not taken, and [Schedule#requireHolds] warns.
   ///
   /// @throws IllegalArgumentException if a step is not enabled
   public Schedule<S, E> replay(List<String> steps) {

@@ -105,7 +105,7 @@ final class Replayer<S, E> {
   /// Like [#replay], but if the last state has no violation, reports those of the first that has.
   Schedule<S, E> replayToFirstViolation(List<String> steps) {
     var whole = replay(steps);
-    if (!whole.holds() || steps.isEmpty()) {
+    if (!whole.holds() || steps.isEmpty() || subject.isAbandoned()) {
       return whole;
     }
     int taken = 0;

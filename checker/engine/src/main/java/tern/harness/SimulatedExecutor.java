@@ -296,6 +296,10 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
   private void throwFailure() {
     var thrown = failure;
     failure = null;
+    rethrow(thrown);
+  }
+
+  private static void rethrow(@Nullable Throwable thrown) {
     switch (thrown) {
       case null -> {}
       case Error e -> throw e;
@@ -312,10 +316,31 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
       try {
         hasMore = node.fireIfDue(this::equals);
       } catch (RuntimeException | Error e) {
-        simulator.tasks.add(() -> {
-          throw e; // at the end of the step, where the caller cannot catch it
-        });
+        throwAfterStep(e);
       }
+    }
+  }
+
+  /// Runs the tasks that wait only because the node is busy. Each keeps its step, which then does
+  /// nothing, so that a stored schedule with that step still replays.
+  private void runBacklog() {
+    simulator.delays.requireAccess();
+    for (var task : waiting.stream().filter(it -> it.isBacklog).toList()) {
+      try {
+        task.fire();
+      } catch (RuntimeException | Error e) {
+        throwAfterStep(e);
+      }
+    }
+  }
+
+  /// Throws a task's exception at the end of the step, where a caller that waits cannot catch it.
+  /// Outside a step, as in `close`, it is thrown at once.
+  private void throwAfterStep(Throwable thrown) {
+    if (SimulationWarnings.isSimulating()) {
+      simulator.tasks.add(() -> rethrow(thrown));
+    } else {
+      rethrow(thrown);
     }
   }
 
@@ -440,10 +465,11 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
 
   @Override
   public boolean awaitTermination(long timeout, TimeUnit unit) {
-    if (timeout > 0 && (isRunning || !waiting.isEmpty()) && SimulationWarnings.isSimulating()) {
-      if (waiting.stream().anyMatch(Task::isHeldSinceStart)) {
-        simulator.delays.abandonAfterWaitIn("awaitTermination");
-      } else {
+    if (timeout > 0 && SimulationWarnings.isSimulating()) {
+      if (!isRunning && waiting.stream().anyMatch(Task::isHeldSinceStart)) {
+        runBacklog();
+      }
+      if (isRunning || !waiting.isEmpty()) {
         noteWait();
       }
     }

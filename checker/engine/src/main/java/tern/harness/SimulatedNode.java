@@ -325,9 +325,10 @@ public final class SimulatedNode implements Executor {
   ///   if it is an `Error`. So it does in a `FutureTask` that has been cancelled, or that another
   ///   task or the node itself runs.
   /// - If a task is due, and waits for a step of its own, `get` on its future runs the executor's
-  ///   tasks up to it, and so never times out.
+  ///   tasks up to it, and so never times out. A property that calls it thus ends the delay.
   /// - `awaitTermination` and `close` return at once, with a warning if a step calls them while
-  ///   tasks are left.
+  ///   tasks are left. If `StayBusy` holds back a task of the factory, they first run the tasks
+  ///   that have no delay.
   /// - `get` on any other task that is not done is refused, even with a timeout. That includes a
   ///   task that the caller has just submitted, and so `invokeAll` and `invokeAny`. If the code
   ///   catches the refusal, Tern warns.

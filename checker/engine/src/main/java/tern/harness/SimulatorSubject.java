@@ -451,13 +451,14 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
     return new SimulatorSubject<>(start, invariants, calmPhase, warnings);
   }
 
-  /// Replays the named steps on a fresh simulation, and records them for a diagram.
+  /// Replays the named steps on a fresh simulation, and records them for a diagram. Stops early if
+  /// the walk is abandoned.
   Replayer.Run<S, SimulatedStep> run(List<String> steps) {
     var events = new ArrayList<SimulatedStep>();
     recorder = new SimulatorRecorder();
     try {
       reset();
-      for (int i = 0; i < steps.size(); i++) {
+      for (int i = 0; i < steps.size() && !isAbandoned(); i++) {
         int step = require(steps, i);
         events.add(step < steps() ? enabled.get(step).event() : requested.event());
         take(step);
@@ -469,7 +470,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       }
       var nodes = simulator.nodes;
       return new Replayer.Run<>(
-          steps.size(),
+          events.size(),
           events,
           states(),
           () -> recorded.diagram(nodes),

@@ -112,14 +112,46 @@ final class SimulatedWaitsTest {
   }
 
   @Test
-  void awaitingTerminationOrATaskThatACrashHasDiscardedPassesWithAWarning() {
-    assertWarns(
-        IN_ORDER,
+  void awaitingTerminationRunsTheFactorysTaskWhichKeepsItsStep() {
+    Consumer<Server> start =
         it -> {
-          it.load();
+          it.pool.execute(() -> it.answers.add("loaded"));
           it.pool.shutdown();
           it.onRequest(() -> it.pool.awaitTermination(1, SECONDS));
+        };
+    assertEquals(List.of(), warnings(start));
+    var stored =
+        server(start).replay("StayBusy at a", "Request at a", "Timeout(a, SimulatedWaitsTest)");
+    assertEquals(List.of("loaded", true), stored.states().getLast().answers);
+  }
+
+  @Test
+  void aTaskThatRunsOnlyDuringTheShutdownIsFound() {
+    var fuzz =
+        server(it -> {
+          it.pool.execute(() -> it.answers.add(!it.pool.isShutdown()));
+          it.node.step("Stop", it.pool::close);
         });
+    assertEquals("Right", fuzz.run().violations().firstKey());
+  }
+
+  @Test
+  void aTaskThatThrowsDuringAWaitInCloseIsAViolation() {
+    var fuzz =
+        Fuzz.<AutoCloseable>simulate(sim -> {
+          var server = new Server(sim);
+          server.pool.execute(() -> assertTrue(server.answers.isEmpty()));
+          var last = server.pool.submit(() -> true);
+          return () -> {
+            server.answers.add("closed");
+            server.answers.add(last.get());
+          };
+        });
+    assertFalse(fuzz.replay("StayBusy at a").holds());
+  }
+
+  @Test
+  void awaitingATaskThatACrashHasDiscardedPassesWithAWarning() {
     assertWarns(
         IN_ORDER,
         it -> {
@@ -189,6 +221,14 @@ final class SimulatedWaitsTest {
           it.node.crashes(it.sim.budget("crashes", 1), () -> {}, () -> {});
         });
     assertTrue(fuzz.replay("StayBusy at a", "Crash(a)", "Restart(a)", "Request at a").holds());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aReplayEndsWithAWarningAtAStepThatBlocks() {
+    var fuzz = server(SimulatedWaitsTest::joins);
+    assertEquals(2, fuzz.replay("StayBusy at a", "Request at a", "Request at a").events().size());
+    assertTrue(fuzz.system.lastingWarnings().toString().contains(IN_ORDER));
   }
 
   @Test
