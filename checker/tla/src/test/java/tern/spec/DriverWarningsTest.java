@@ -263,6 +263,31 @@ final class DriverWarningsTest {
     assertTrue(text.contains("cannot tell apart the operators named Flip"), text);
   }
 
+  @Test
+  @Tag("exhaustive")
+  void aHelperMayBeNamedAfterAnActionOfARefinedSpec(@TempDir Path directory) throws IOException {
+    Files.writeString(
+        directory.resolve("Cell.tla"),
+        "---- MODULE Cell ----\nVARIABLE n\nStore(v) == n' = v\nFlip == Store(0) \\/ Store(1)\n====");
+    class Storing {
+      int n;
+
+      void flip() {
+        store(1 - n);
+      }
+
+      void store(int value) {
+        n = value;
+      }
+
+      Map<String, ?> observe() {
+        return Map.of("n", n);
+      }
+    }
+    var spec = SmallSpecs.of(directory, Bit.SPEC + "Next == Flip \n Abstract == INSTANCE Cell\n");
+    assertEquals(2, spec.cover(Storing::new, 1).requireComplete().states());
+  }
+
   sealed interface Request {}
 
   record Ping(int seq) implements Request {}
