@@ -8,6 +8,7 @@ import tern.checker.tlc.ActionCall;
 import tern.checker.value.Diff;
 import tern.checker.value.Difference;
 import tern.checker.value.Fn;
+import tern.checker.value.SpecState;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.harness.Plain;
@@ -131,9 +132,7 @@ public final class MismatchStory {
 
   private void addChanges(List<Difference> changes) {
     for (var change : changes) {
-      lines.add(
-          "      • %s: %s → %s"
-              .formatted(change.path(), text(change.left()), text(change.right())));
+      SpecState.describe(change).forEach(it -> lines.add("      • " + it));
     }
   }
 
@@ -192,10 +191,12 @@ public final class MismatchStory {
   }
 
   private void addDifference(Difference difference) {
+    boolean isSet = difference.concernsSets();
+    var path =
+        isSet ? "elements of " + difference.pathOfSets() + " on one side only" : difference.path();
     lines.add(
         "  %s: spec %s, %s %s"
-            .formatted(
-                difference.path(), text(difference.left()), javaSide, text(difference.right())));
+            .formatted(path, text(difference.left()), javaSide, text(difference.right())));
   }
 
   private String name(Side side) {

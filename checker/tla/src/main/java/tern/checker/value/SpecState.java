@@ -33,15 +33,21 @@ public record SpecState(Value variables) implements SelfDescribing {
 
   @Override
   public List<String> changesTo(SelfDescribing next) {
+    return Diff.between(variables, ((SpecState) next).variables).stream()
+        .flatMap(it -> describe(it).stream())
+        .toList();
+  }
+
+  /// Describes a difference whose left side is the state before a step. A set gets a line for each
+  /// element that it gains or loses.
+  public static List<String> describe(Difference change) {
     var lines = new ArrayList<String>();
-    for (var it : Diff.between(variables, ((SpecState) next).variables)) {
-      if (!it.concernsSets()) {
-        lines.add(it.path() + ": " + text(it.left()) + " → " + text(it.right()));
-      } else if (it.left() instanceof SetOf lost && it.right() instanceof SetOf gained) {
-        var set = it.pathOfSets();
-        gained.elements().forEach(element -> lines.add(set + " gains " + text(element)));
-        lost.elements().forEach(element -> lines.add(set + " loses " + text(element)));
-      }
+    if (!change.concernsSets()) {
+      lines.add(change.path() + ": " + text(change.left()) + " → " + text(change.right()));
+    } else if (change.left() instanceof SetOf lost && change.right() instanceof SetOf gained) {
+      var set = change.pathOfSets();
+      gained.elements().forEach(element -> lines.add(set + " gains " + text(element)));
+      lost.elements().forEach(element -> lines.add(set + " loses " + text(element)));
     }
     return lines;
   }

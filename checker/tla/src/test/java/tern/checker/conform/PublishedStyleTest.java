@@ -159,7 +159,7 @@ final class PublishedStyleTest {
         """
            1  Load(<<"east", 1>>)
         Then Deliver gives different states:
-          box.east{}: spec {[mtype |-> "2a", weight |-> 1]}, class {[mtype |-> "2a", weight |-> 2]}
+          elements of box.east on one side only: spec {[mtype |-> "2a", weight |-> 1]}, class {[mtype |-> "2a", weight |-> 2]}
         """;
     assertTrue(message.contains(story), message);
   }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -231,6 +232,15 @@ final class SpecComparisonTest {
         Then the spec stays in this state forever.
         """,
         message.substring(message.indexOf("Moves is")));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aChangeOfASetNamesWhatItGainsAndLoses() throws IOException {
+    var module = spec("Inc == x' = {1, 2}\nSpec == x = {0, 1} /\\ [][Inc]_x", "");
+    var sets = SameGraph.of(count(1), module).variables(it -> Map.of("x", Set.of(0, 1 + it.x())));
+    var message = assertThrows(AssertionError.class, sets.withoutNames()::require).getMessage();
+    assertTrue(message.contains("• x gains 2\n      • x loses 0\n"), message);
   }
 
   @Test
