@@ -163,4 +163,11 @@ final class ForeignTraceTest {
     var trace = "{\"states\":[" + "{\"x\":0},{\"x\":1},".repeat(40_000) + "{\"x\":0}]}";
     assertTrue(run(0, "explain TMP/t", trace).contains("80000"));
   }
+
+  @Test
+  void theFileOfAFailedTestIsLeftToPageAndServe() throws IOException {
+    assertTrue(
+        run(2, "explain TMP/t", "{\"ternPage\":1,\"graph\":{}}")
+            .endsWith("has the page of a failed test; open it with tern page or tern serve\n"));
+  }
 }

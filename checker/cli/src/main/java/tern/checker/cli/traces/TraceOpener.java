@@ -23,6 +23,10 @@ public record TraceOpener(BindingCommand command, ModelOptions models, @Nullable
   public OpenTrace open(Path file) {
     var text = TraceReader.text(file);
     StepsFile.refuseAsTrace(file, text);
+    if (TraceOrigin.beginsAsSavedPage(text)) {
+      throw new UserError(
+          file + " has the page of a failed test; open it with tern page or tern serve");
+    }
     if (model == null && TraceOrigin.isForeign(text)) {
       return openForeign(file, text);
     }

@@ -35,6 +35,11 @@ public final class TraceOrigin {
     return text.contains("\"ternPage\"");
   }
 
+  /// Like [#isSavedPage], but false for a trace that merely mentions the key.
+  static boolean beginsAsSavedPage(String text) {
+    return text.matches("(?s)\\s*\\{\\s*\"ternPage\".*");
+  }
+
   /// Returns the model's name in the header of a JSON trace, with any escapes still in it.
   static Optional<String> modelName(String text) {
     var header = MODEL.matcher(text);
