@@ -35,6 +35,7 @@ final class FuzzSpecTest {
       Checked(n) == Assert(done # 2 \\/ n # 77, "rare") /\\ Work
       Rarely == \\E n \\in 1..300 : Checked(n)
       Thrifty == spent = 0
+      Circle == Cardinality({n \\in 1..400 : n > done}) > 0 /\\ done' = (done + 1) % 50 /\\ UNCHANGED spent
       ====
       """;
 
@@ -144,5 +145,13 @@ final class FuzzSpecTest {
     var resumed = json(1, config, "--events 1 --corpus TMP/corpus");
     assertEquals(0, resumed.at("/violations/0/event").asInt(-1));
     assertTrue(resumed.path("corpus").asInt() > 0);
+  }
+
+  /// Evaluating each of these steps would outlast the time limit.
+  @Test
+  @Tag("exhaustive")
+  void theStepsOfASmallModelAreEvaluatedOnlyAtFirst() throws IOException {
+    var passed = json(0, "INIT Init NEXT Circle", "--events 1000000 --threads 1 --time 90s");
+    assertEquals(1_000_000, passed.path("events").asInt());
   }
 }

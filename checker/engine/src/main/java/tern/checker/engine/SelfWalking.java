@@ -33,6 +33,14 @@ public interface SelfWalking<S> {
   /// @param actions the actions that the series has taken for the first time, and perhaps others
   /// @param suspect the states of the walk that has met a violation or an error, or none
   /// @param cause a name for what that walk has met, which has a meaning only to the series
+  /// @param isRepetitive whether the walks keep returning to so few states that a cache of their
+  ///   steps is faster. The batch ends with the step that shows this.
   record Batch<T>(
-      int steps, int walks, int cutOff, List<String> actions, List<T> suspect, String cause) {}
+      int steps,
+      int walks,
+      int cutOff,
+      List<String> actions,
+      List<T> suspect,
+      String cause,
+      boolean isRepetitive) {}
 }

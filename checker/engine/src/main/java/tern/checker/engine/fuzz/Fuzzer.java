@@ -224,7 +224,7 @@ final class Fuzzer {
   private boolean applies(WalkKind kind) {
     return switch (kind) {
       case PRIORITIES, NOVEL -> true;
-      case UNIFORM -> ownWalks == null || !ownWalks.isReliable();
+      case UNIFORM -> ownWalks == null || !ownWalks.isUseful();
       case PARTITIONS, SLOW_NODES -> holdSearch != null;
       case HOLDS -> holdSearch != null && holdSearch.applies() && walks > 1;
     };

@@ -29,8 +29,9 @@ final class OwnWalks {
 
   private long steps;
 
-  /// False once a replay has shown no violation, as it may if the system is not deterministic.
-  private boolean isReliable = true;
+  /// False once the walks are [repetitive][SelfWalking.Batch#isRepetitive], or a replay has shown
+  /// no violation, as it may if the system is not deterministic.
+  private boolean isUseful = true;
 
   /// Prepares the walks of a fuzzer that may take `quota` steps in all.
   OwnWalks(Fuzzer fuzzer, Subject subject, SelfWalking.Series<?> series, long quota) {
@@ -40,14 +41,14 @@ final class OwnWalks {
     this.firstSteps = Math.min(FIRST_STEPS, quota / 2);
   }
 
-  boolean isReliable() {
-    return isReliable;
+  boolean isUseful() {
+    return isUseful;
   }
 
   /// Returns the number of steps by which these walks are behind their share.
   long due() {
     long ordinarySteps = fuzzer.events - steps;
-    return isReliable ? firstSteps + STEPS_PER_ORDINARY_STEP * ordinarySteps - steps : 0;
+    return isUseful ? firstSteps + STEPS_PER_ORDINARY_STEP * ordinarySteps - steps : 0;
   }
 
   /// Has the system take up to `maxSteps` steps.
@@ -59,6 +60,7 @@ final class OwnWalks {
     fuzzer.walks += batch.walks();
     fuzzer.walksCutOff += batch.cutOff();
     fuzzer.actions.addAll(batch.actions());
+    isUseful = !batch.isRepetitive();
     if (!batch.suspect().isEmpty()) {
       fuzzer.nameStepsOnError(() -> replay(batch.suspect(), batch.cause()));
     }
@@ -71,7 +73,7 @@ final class OwnWalks {
     boolean isWhole = follow(states, fuzzer::take);
     fuzzer.events = events;
     if (subject.violated().isEmpty()) {
-      isReliable = false;
+      isUseful = false;
     } else if (isWhole) {
       known.add(cause);
     }

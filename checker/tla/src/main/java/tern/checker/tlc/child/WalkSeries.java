@@ -28,6 +28,14 @@ final class WalkSeries {
   /// One in this many walks starts in an initial state, and the others in one from an archive.
   private static final int FRESH_ODDS = 4;
 
+  /// The number of states up to which the walks can count as repetitive.
+  private static final int FEW_STATES = 20_000;
+
+  /// The walks count as repetitive after this many steps, and [#STEPS_PER_STATE] for each state.
+  private static final int MIN_STEPS = 10_000;
+
+  private static final int STEPS_PER_STATE = 10;
+
   private final ITool tool;
   private final InnerActions inner;
   private final WalkRequest settings;
@@ -48,6 +56,12 @@ final class WalkSeries {
 
   /// The [InnerActions#callNames] of all steps so far.
   private final Set<List<String>> called = new HashSet<>();
+
+  /// The fingerprints of the first [#FEW_STATES] different states of all walks.
+  private final Set<Long> reached = new HashSet<>();
+
+  /// The number of steps of the earlier batches.
+  private long earlierSteps;
 
   /// The longest walk, or null until a walk has taken a step.
   private @Nullable WalkPrefix longest;
@@ -84,6 +98,7 @@ final class WalkSeries {
     int cutOff;
     @Nullable WalkPrefix suspect;
     String cause = "";
+    boolean isRepetitive;
 
     Batch(Set<String> known) {
       this.known = known;
@@ -119,6 +134,7 @@ final class WalkSeries {
     long begin = System.nanoTime();
     while (batch.steps < steps
         && batch.suspect == null
+        && !batch.isRepetitive
         && System.nanoTime() - begin < BATCH_NANOS) {
       var from = walk;
       walk = null;
@@ -127,7 +143,11 @@ final class WalkSeries {
       } else {
         step(from);
       }
+      batch.isRepetitive =
+          reached.size() < FEW_STATES
+              && earlierSteps + batch.steps >= MIN_STEPS + STEPS_PER_STATE * reached.size();
     }
+    earlierSteps += batch.steps;
     return batch;
   }
 
@@ -218,6 +238,9 @@ final class WalkSeries {
     batch.steps++;
     walk = next;
     visited.add(next.fingerprint);
+    if (reached.size() < FEW_STATES) {
+      reached.add(next.fingerprint);
+    }
     archives.forEach(it -> it.add(next));
     if (longest == null || next.length > longest.length) {
       longest = next;
