@@ -1,5 +1,6 @@
 package tern.checker.tlc.child;
 
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -32,7 +33,7 @@ final class WalkSeries {
   private static final int FEW_STATES = 20_000;
 
   /// The walks count as repetitive after this many steps, and [#STEPS_PER_STATE] for each state.
-  private static final int MIN_STEPS = 10_000;
+  private static final int MIN_STEPS = 1_000;
 
   private static final int STEPS_PER_STATE = 10;
 
@@ -50,9 +51,9 @@ final class WalkSeries {
   /// a state in which one fails.
   private final List<Action> asserting;
 
-  /// One archive asks which actions a walk has taken, and the other how often.
-  private final List<WalkArchive> archives =
-      List.of(new WalkArchive(1), new WalkArchive(Integer.MAX_VALUE));
+  /// One archive asks which actions a walk has taken, and the other how often. Their walks may fill
+  /// the heap if the states are large, and only then does a run depend on the heap's size.
+  private SoftReference<List<WalkArchive>> archives = new SoftReference<>(null);
 
   /// The [InnerActions#callNames] of all steps so far.
   private final Set<List<String>> called = new HashSet<>();
@@ -155,10 +156,19 @@ final class WalkSeries {
     return longest;
   }
 
+  private List<WalkArchive> archives() {
+    var kept = archives.get();
+    if (kept == null) {
+      kept = List.of(new WalkArchive(1), new WalkArchive(Integer.MAX_VALUE));
+      archives = new SoftReference<>(kept);
+    }
+    return kept;
+  }
+
   private void begin() {
     batch.walks++;
     choices.redraw();
-    var archive = archives.get(random.nextInt(archives.size()));
+    var archive = archives().get(random.nextInt(archives().size()));
     walk = random.nextInt(FRESH_ODDS) == 0 ? null : archive.draw(random);
     if (walk == null) {
       walk = drawStart();
@@ -166,7 +176,7 @@ final class WalkSeries {
     var prefixes = walk == null ? List.<WalkPrefix>of() : walk.prefixes();
     visited.clear();
     prefixes.forEach(it -> visited.add(it.fingerprint));
-    archives.forEach(it -> it.begin(prefixes));
+    archives().forEach(it -> it.begin(prefixes));
   }
 
   /// Draws and checks an initial state. Returns null if no walk may go on from it.
@@ -241,7 +251,7 @@ final class WalkSeries {
     if (reached.size() < FEW_STATES) {
       reached.add(next.fingerprint);
     }
-    archives.forEach(it -> it.add(next));
+    archives().forEach(it -> it.add(next));
     if (longest == null || next.length > longest.length) {
       longest = next;
     }
