@@ -112,11 +112,14 @@ abstract class MutableSubject<S> implements Subject {
   }
 
   private void test(Kind kind) {
+    var delays = delays();
+    delays.isInProperty = true;
     for (var it : invariants) {
       if (it.kind() == kind) {
         violated.test(it.name(), it.test(), instance());
       }
     }
+    delays.isInProperty = false;
   }
 
   /// Whether the walk is over, so that a state without steps is no deadlock.

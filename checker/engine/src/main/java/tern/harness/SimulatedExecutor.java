@@ -313,6 +313,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
     simulator.delays.requireAccess();
     boolean hasMore = !isRunning;
     while (hasMore && waits.getAsBoolean()) {
+      simulator.delays.warnIfInProperty();
       try {
         hasMore = node.fireIfDue(this::equals);
       } catch (RuntimeException | Error e) {

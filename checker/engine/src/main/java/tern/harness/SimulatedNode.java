@@ -325,7 +325,7 @@ public final class SimulatedNode implements Executor {
   ///   if it is an `Error`. So it does in a `FutureTask` that has been cancelled, or that another
   ///   task or the node itself runs.
   /// - If a task is due, and waits for a step of its own, `get` on its future runs the executor's
-  ///   tasks up to it, and so never times out. A property that calls it thus ends the delay.
+  ///   tasks up to it, and so never times out. If a property does that, Tern warns.
   /// - `awaitTermination` and `close` return at once, with a warning if a step calls them while
   ///   tasks are left. If `StayBusy` holds back a task of the factory, they first run the tasks
   ///   that have no delay.

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Warning;
 
 /// Tracks how one walk of a simulation has delayed tasks, and abandons the walk if the code cannot
 /// go on without them. Later walks then do without such delays.
@@ -36,6 +37,9 @@ final class WalkDelays {
   private volatile boolean isAbandoned;
   private boolean delaysFactory;
 
+  /// Whether a property is being tested.
+  boolean isInProperty;
+
   /// The thread that runs the delayed tasks while a step is blocked.
   private volatile @Nullable Thread substitute;
 
@@ -58,6 +62,15 @@ final class WalkDelays {
   void noteDelayOfFactory() {
     used = Level.ALL;
     delaysFactory = true;
+  }
+
+  /// Warns if it is a property that is about to end a task's delay by waiting for it.
+  void warnIfInProperty() {
+    if (isInProperty) {
+      warnings.noteMistake(
+          Warning.of(
+              "a property has waited for a delayed task, which then ran, so races may have been missed; test isDone() first"));
+    }
   }
 
   boolean hasDelayed() {

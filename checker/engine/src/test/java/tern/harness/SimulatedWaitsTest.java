@@ -1,6 +1,7 @@
 package tern.harness;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -171,6 +173,18 @@ final class SimulatedWaitsTest {
     assertEquals(
         List.of("throws AssertionFailedError"),
         fuzz.replay("StayBusy at a", "Request at a").violated());
+  }
+
+  @Test
+  void aPropertyThatWaitsForADelayedTaskGetsAWarning() {
+    var fuzz =
+        server(it -> it.answers.add(it.pool.submit(() -> true)))
+            .always(
+                "Loaded",
+                it ->
+                    assertDoesNotThrow(() -> ((Future<?>) it.answers.getFirst()).get())
+                        .equals(true));
+    assertTrue(fuzz.run().warnings().toString().contains("a property has waited"));
   }
 
   @Test
