@@ -350,6 +350,7 @@ final class OwnInvariantTest {
         """
         SPECIFICATION Spec CONSTANTS Shape = "one" MaxExports = 1
         INVARIANT Implied Either OwnWords TypoLast PROPERTY TypoStep
+        \\* A comment does not make "LOGGING_FINISH" known.
         """);
     var json =
         JsonMapper.shared().readTree(tern(0, "check TMP/Forms.cfg --protocol sound --json").out());

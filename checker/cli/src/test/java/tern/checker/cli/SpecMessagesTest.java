@@ -111,7 +111,8 @@ final class SpecMessagesTest {
             Prepare == phase = "working" /\\ phase' = "prepared"
             Commit == phase = "Prepared" /\\ phase' = "committed"
             Abort == phase' = "aborted"
-            Busy == phase = "working"
+            Busy == <<phase>> = <<"working">>
+            vars == <<phase>>
             Next == Prepare \\/ Commit
             Safe == phase # "committed"
             """);

@@ -49,7 +49,7 @@ public record LeftOutParts(SpecEvaluator spec) {
     var operators = spec.service().outline().operators();
     return spec.parsed().unused().stream()
         .filter(it -> Objects.equals(it.file().getParent(), spec.module().getParent()))
-        .filter(it -> !it.body().startsWith("<<")) // the tuple of all variables
+        .filter(it -> !it.body().matches("<<[^<>]*>>")) // the tuple of all variables
         .map(Declaration::name)
         .filter(name -> !spec.config().mentions(name) && isActionOrOfState(operators.get(name)))
         .toList();

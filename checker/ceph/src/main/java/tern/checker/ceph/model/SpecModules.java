@@ -22,6 +22,8 @@ import tern.tla.syntax.ParsedSpec;
 /// The operators that a model's `.cfg` file can name: the definitions of a root module and of all
 /// modules that it extends or instantiates.
 public record SpecModules(ParsedSpec parsed) {
+  private static final Pattern COMMENT = Pattern.compile("(?s)\\(\\*.*?\\*\\)|\\\\\\*[^\\n]*");
+
   /// The name of the spec's root module, which defines or inherits every property.
   public static final String ROOT = "Liveness";
 
@@ -70,7 +72,7 @@ public record SpecModules(ParsedSpec parsed) {
             .flatMap(it -> parsed.declarations(it).stream())
             .filter(it -> spec.parsed.declarations(it.name()).stream().noneMatch(it::isLike))
             .toList();
-    var known = config + String.join("", spec.parsed.texts());
+    var known = COMMENT.matcher(config).replaceAll("") + String.join("", spec.parsed.texts());
     var fields = known + String.join("", parsed.texts());
     return ComparedStrings.in(parsed, own).stream()
         .filter(it -> !known.contains(it.text()) && !hasField(fields, it.text().replace("\"", "")))
