@@ -239,7 +239,7 @@ final class SpecComparisonTest {
   void aChangeOfASetNamesWhatItGainsAndLoses() throws IOException {
     var module = spec("Inc == x' = {1, 2}\nSpec == x = {0, 1} /\\ [][Inc]_x", "");
     var sets = SameGraph.of(count(1), module).variables(it -> Map.of("x", Set.of(0, 1 + it.x())));
-    var message = assertThrows(AssertionError.class, sets.withoutNames()::require).getMessage();
+    var message = assertThrows(AssertionError.class, sets.withoutNames()::require) + "";
     assertTrue(message.contains("• x gains 2\n      • x loses 0\n"), message);
   }
 
