@@ -408,6 +408,19 @@ final class SimulationWarningsTest {
     assertEquals(duplicates > 0, printed.contains("changed in flight"), printed);
   }
 
+  @Test
+  void reusingALargeBufferGivesAWarning() {
+    var fuzz =
+        simulate((sim, it) -> {
+          var node = sim.node("a");
+          var buffer = ByteBuffer.allocate(4096);
+          SimulatedNetwork<ByteBuffer> network = sim.orderedNetwork();
+          network.listen(node, (from, bytes) -> {});
+          node.step("Write", () -> network.send(node, node, buffer.putInt(0, it.count++)));
+        });
+    assertTrue(printed(fuzz).contains("changed in flight"));
+  }
+
   /// Refers to its parent twice, so that a naive traversal takes exponential time.
   private record Block(Object parent, Object certified) {}
 

@@ -142,7 +142,8 @@ public final class MutationFingerprint {
 
   private long opaque(ValueType type, Object value) {
     if (value instanceof ByteBuffer bytes && bytes.remaining() > partsLeft) {
-      return bytes.remaining();
+      var first = bytes.slice(bytes.position(), (int) partsLeft);
+      return HashMixer.mix(bytes.remaining(), first.hashCode());
     }
     return type.byIdentity() ? value.toString().hashCode() : value.hashCode();
   }
