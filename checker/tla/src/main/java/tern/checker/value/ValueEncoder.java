@@ -8,10 +8,14 @@ import java.util.Map;
 /// Writes values in a compact binary format, in which a repeated value is a back-reference. [Tag]
 /// describes the format.
 public final class ValueEncoder {
+  /// The initial room for each kind of part. Most encoders write one state, and growing their
+  /// tables would take much of the time.
+  private static final int PARTS = 190;
+
   private final ByteWriter out;
-  private final Map<Str, Integer> strings = new HashMap<>();
-  private final Map<FunctionDomain, Integer> domains = new HashMap<>();
-  private final Map<Value, Integer> composites = new HashMap<>();
+  private final Map<Str, Integer> strings = HashMap.newHashMap(PARTS);
+  private final Map<FunctionDomain, Integer> domains = HashMap.newHashMap(PARTS);
+  private final Map<Value, Integer> composites = HashMap.newHashMap(PARTS);
   private final List<Str> stringList = new ArrayList<>();
   private final List<FunctionDomain> domainList = new ArrayList<>();
   private final List<Value> compositeList = new ArrayList<>();
