@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static tern.checker.ceph.replay.SharedTlc.TLC;
 
+import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -107,8 +108,14 @@ final class Replay implements AroundPropertyHook {
   /// Compares spec and kernel on the new steps of some walks.
   static void compare(Walks walks) {
     var codec = ClusterCodec.remembering();
+    var requested = new ArrayDeque<SideBySide>();
     for (var step : walks.newSteps()) {
       var sides = new SideBySide(step.earlier(), step.before(), codec);
+      sides.request(step.event());
+      requested.add(sides);
+    }
+    for (var step : walks.newSteps()) {
+      var sides = requested.remove();
       sides.take(step.event());
       if (step.inspected()) {
         sides.inspect();

@@ -97,6 +97,11 @@ final class SideBySide {
     return inKernel.getLast();
   }
 
+  /// Lets TLC begin with the step that [#take] will get, so that it need not wait for the kernel.
+  void request(Event event) {
+    var _ = TLC.successors(model, state(), EVENTS.encode(event));
+  }
+
   /// Takes a step on both sides, unless both refuse it.
   void take(Event event) {
     var call = EVENTS.encode(event);
