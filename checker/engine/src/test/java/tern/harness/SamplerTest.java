@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -103,6 +104,7 @@ final class SamplerTest {
   }
 
   @ParameterizedTest
+  @Tag("exhaustive")
   @EnumSource(Strategy.class)
   void eachScheduleRunsToTheEndWithoutIdleStepsAndReplaysAlone(Strategy strategy) {
     var fuzz = Fuzz.of(new Pair()).strategy(strategy);

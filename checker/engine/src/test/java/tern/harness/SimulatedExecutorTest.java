@@ -141,6 +141,7 @@ final class SimulatedExecutorTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void generatedProgramsBehaveAsOnTheJdksPool() {
     for (long seed = 0; seed < PROGRAMS; seed++) {
       long programSeed = seed;

@@ -484,6 +484,7 @@ final class LauncherTest {
   }
 
   @ParameterizedTest
+  @Tag("exhaustive")
   @ValueSource(
       strings = {
         "CDPATH=.:/usr checker/tern",
@@ -537,6 +538,7 @@ final class LauncherTest {
   }
 
   @ParameterizedTest
+  @Tag("exhaustive")
   @CsvSource({
     "--help, true",
     "findings unknown-cancel, true",

@@ -31,6 +31,7 @@ final class SwarmTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aSeedRepeatsItsResultAndTheTraceReplaysWithoutIt() {
     var command = "fuzz --swarm --events 5000 --random-seed 1 --until first --json --output TMP";
     var out = MainTest.tern(1, command, directory).out();
