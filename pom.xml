@@ -58,6 +58,8 @@
     <!-- Most tests end before the optimising compiler pays off. Modules with long exhaustive tests use the second option. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <tests.long-compiler>-XX:TieredStopAtLevel=1</tests.long-compiler>
+    <!-- With these options, the optimising compiler takes only the hottest methods. checker/tern explains them. -->
+    <tests.late-compiler>-XX:InlineSmallCode=1000 -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</tests.late-compiler>
     <!-- The time limits of one JUnit test, and of a module in seconds. jqwik has no limit of its own. -->
     <tests.timeout>10m</tests.timeout>
     <surefire.timeout>2400</surefire.timeout>
@@ -429,7 +431,7 @@
         <relint.phase>initialize</relint.phase>
         <excludedGroups/>
         <tests.quiet>false</tests.quiet>
-        <tests.long-compiler>-XX:InlineSmallCode=1000</tests.long-compiler>
+        <tests.long-compiler>${tests.late-compiler}</tests.long-compiler>
         <page.skip>false</page.skip>
         <browser.skip>false</browser.skip>
         <distribution.skip>false</distribution.skip>
@@ -470,7 +472,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- `-Pexhaustive` adds the slow tests, the proof, and the page that some tests read. For InlineSmallCode, see checker/tern. -->
+    <!-- `-Pexhaustive` adds the slow tests, the proof, and the page that some tests read. -->
     <profile>
       <id>exhaustive</id>
       <modules>
@@ -479,7 +481,7 @@
       <properties>
         <excludedGroups/>
         <tests.quiet>false</tests.quiet>
-        <tests.long-compiler>-XX:InlineSmallCode=1000</tests.long-compiler>
+        <tests.long-compiler>${tests.late-compiler}</tests.long-compiler>
         <page.skip>false</page.skip>
       </properties>
     </profile>
