@@ -8,8 +8,8 @@ import java.util.Map;
 /// Writes values in a compact binary format, in which a repeated value is a back-reference. [Tag]
 /// describes the format.
 public final class ValueEncoder {
-  /// The initial room for each kind of part. Most encoders write one state, and growing their
-  /// tables would take much of the time.
+  /// The initial room for each kind of part. Most encoders write one state, and need not grow their
+  /// tables then.
   private static final int PARTS = 190;
 
   private final ByteWriter out;
