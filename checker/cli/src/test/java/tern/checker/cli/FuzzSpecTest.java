@@ -35,7 +35,10 @@ final class FuzzSpecTest {
       Checked(n) == Assert(done # 2 \\/ n # 77, "rare") /\\ Work
       Rarely == \\E n \\in 1..300 : Checked(n)
       Thrifty == spent = 0
-      Circle == Cardinality({n \\in 1..400 : n > done}) > 0 /\\ done' = (done + 1) % 50 /\\ UNCHANGED spent
+      Modest == spent < 950
+      CountFromZero == Init /\\ TLCSet(0, 0)
+      Counted == TLCSet(0, TLCGet(0) + 1) /\\ Assert(TLCGet(0) < 20000, "evaluated too often")
+      Circle == Counted /\\ done' = (done + 1) % 50 /\\ UNCHANGED spent
       ====
       """;
 
@@ -118,6 +121,17 @@ final class FuzzSpecTest {
 
   @Test
   @Tag("exhaustive")
+  void aViolationWithRandomElementsIsSavedAndReplays() throws IOException {
+    var config = "INIT Init NEXT Randomly INVARIANT Modest";
+    fuzz(1, config, "--events 5000 --output TMP/out --log TMP/walk.ndjson");
+    var explained = MainTest.tern(0, "explain TMP/out/Work-Modest.ndjson", directory);
+    assertTrue(explained.out().contains("Modest does not hold"), explained.toString());
+    var explored = MainTest.tern(1, "explore TMP/Work.tla --until first", directory);
+    assertTrue(explored.out().contains("Modest does not hold"), explored.toString());
+  }
+
+  @Test
+  @Tag("exhaustive")
   void noWalkLeavesAStateInWhichAnAssertIsFalse() throws IOException {
     var found = json(1, "INIT Init NEXT Rarely", "--events 200 --until first");
     assertTrue(found.at("/violations/0/event").asInt() <= 3, found.toString());
@@ -147,11 +161,10 @@ final class FuzzSpecTest {
     assertTrue(resumed.path("corpus").asInt() > 0);
   }
 
-  /// Evaluating each of these steps would outlast the time limit.
   @Test
   @Tag("exhaustive")
   void theStepsOfASmallModelAreEvaluatedOnlyAtFirst() throws IOException {
-    var passed = json(0, "INIT Init NEXT Circle", "--events 1000000 --threads 1 --time 90s");
-    assertEquals(1_000_000, passed.path("events").asInt());
+    var passed = json(0, "INIT CountFromZero NEXT Circle", "--events 100000 --threads 1");
+    assertEquals(100_000, passed.path("events").asInt());
   }
 }

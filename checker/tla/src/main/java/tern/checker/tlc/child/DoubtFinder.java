@@ -35,10 +35,6 @@ final class DoubtFinder {
   static final String NO_ACTION =
       "the constants leave no action, so the spec has only its initial states";
 
-  /// The operators of the standard modules whose results TLC draws at random.
-  private static final List<String> RANDOM =
-      List.of("RandomElement", "RandomSubset", "RandomSetOfSubsets", "RandomSubsetSet");
-
   private static final Comparator<SemanticNode> BY_POSITION =
       Comparator.comparing((SemanticNode it) -> it.getLocation().source())
           .thenComparingInt(it -> it.getLocation().beginLine());
@@ -140,7 +136,7 @@ final class DoubtFinder {
   }
 
   private void findRandomOperators() {
-    for (String operator : RANDOM) {
+    for (String operator : RandomOperators.NAMES) {
       addAtFirst(
           tree.callsOfNative(operator),
           Kind.RANDOM,
