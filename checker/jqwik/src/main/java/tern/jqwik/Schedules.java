@@ -44,6 +44,7 @@ public final class Schedules {
   /// reached.
   ///
   /// Each try is one walk of the fuzzer's [strategy][Fuzz#strategy], and depends only on its seed.
+  /// Give `fuzz` all its properties before this call, since the generator does not see later ones.
   ///
   /// @throws IllegalArgumentException if `steps` is less than 1
   public static <S, E> Arbitrary<Schedule<S, E>> of(Fuzz<S, E> fuzz, int steps) {
