@@ -138,7 +138,7 @@ final class DoubtFinder {
   private void findRandomOperators() {
     for (String operator : RandomOperators.NAMES) {
       addAtFirst(
-          tree.callsOfNative(operator),
+          tree.usesOfNative(operator),
           Kind.RANDOM,
           operator,
           "TLC tries only some results of %s, so the spec may have steps that were not checked: use \\E");

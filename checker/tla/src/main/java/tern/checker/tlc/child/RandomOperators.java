@@ -15,12 +15,12 @@ final class RandomOperators {
 
   RandomOperators(ITool tool) {
     var next = Stream.ofNullable(tool.getNextStateSpec()).map(it -> it.pred).toList();
-    this.occurInSteps =
-        NAMES.stream().flatMap(new SpecTree(tool, next)::callsOfNative).findAny().isPresent();
+    var tree = new SpecTree(tool, next);
+    this.occurInSteps = NAMES.stream().flatMap(tree::usesOfNative).findAny().isPresent();
   }
 
-  /// Makes this thread's next results depend only on `state`, as in TLC's own search. The state
-  /// then has the same steps each time, so that a trace can be drawn and replayed.
+  /// Makes this thread's next results depend only on `state`. The state then has the same steps
+  /// each time, so that a trace can be drawn and replayed.
   void seedWith(TLCState state) {
     if (occurInSteps) {
       RandomEnumerableValues.get().setSeed(state.fingerPrint());

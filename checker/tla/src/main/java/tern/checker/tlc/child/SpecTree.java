@@ -103,9 +103,22 @@ final class SpecTree {
     return callsOf(NOT_BUILT_IN).filter(call -> nativeName(call).filter(name::equals).isPresent());
   }
 
+  /// Returns the [#callsOfNative], and the places that pass the operator as an argument.
+  Stream<SemanticNode> usesOfNative(String name) {
+    var arguments =
+        nodes()
+            .filter(node ->
+                node instanceof OpArgNode it && nativeName(it.getOp()).equals(Optional.of(name)));
+    return Stream.concat(callsOfNative(name), arguments);
+  }
+
   /// Returns the name of the operator if TLC implements it in Java.
   Optional<String> nativeName(OpApplNode call) {
-    return call.getOperator() instanceof OpDefNode operator && isNative(operator)
+    return nativeName(call.getOperator());
+  }
+
+  private Optional<String> nativeName(SymbolNode name) {
+    return name instanceof OpDefNode operator && isNative(operator)
         ? Optional.of(operator.getSource().getName().toString())
         : Optional.empty();
   }
