@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -36,6 +37,8 @@ final class FuzzSpecTest {
       Rarely == \\E n \\in 1..300 : Checked(n)
       Thrifty == spent = 0
       Modest == spent < 950
+      Apply(F(_)) == F(1..(1000 + done))
+      Indirectly == done' = done + 1 /\\ spent' = Apply(RandomElement)
       CountFromZero == Init /\\ TLCSet(0, 0)
       Counted == TLCSet(0, TLCGet(0) + 1) /\\ Assert(TLCGet(0) < 20000, "evaluated too often")
       Circle == Counted /\\ done' = (done + 1) % 50 /\\ UNCHANGED spent
@@ -121,13 +124,27 @@ final class FuzzSpecTest {
 
   @Test
   @Tag("exhaustive")
-  void aViolationWithRandomElementsIsSavedAndReplays() throws IOException {
-    var config = "INIT Init NEXT Randomly INVARIANT Modest";
+  void validateAcceptsTheLogOfAWalkButNotAnotherArgument() throws IOException {
+    fuzz(0, "INIT Init NEXT Next", "--events 200 --log TMP/walk.ndjson");
+    var command = "validate TMP/walk.ndjson --spec TMP/Work.tla";
+    MainTest.tern(0, command, directory);
+    var log = directory.resolve("walk.ndjson");
+    Files.writeString(log, Files.readString(log).replaceFirst("\"_1\":\\d+", "\"_1\":101"));
+    var rejected = MainTest.tern(1, command, directory);
+    assertTrue(rejected.out().contains("Spend(101) is not enabled"), rejected.toString());
+  }
+
+  @ParameterizedTest
+  @Tag("exhaustive")
+  @ValueSource(strings = {"Randomly", "Indirectly"})
+  void aViolationWithRandomElementsIsSavedAndReplays(String next) throws IOException {
+    var config = "INIT Init INVARIANT Modest NEXT " + next;
     fuzz(1, config, "--events 5000 --output TMP/out --log TMP/walk.ndjson");
     var explained = MainTest.tern(0, "explain TMP/out/Work-Modest.ndjson", directory);
     assertTrue(explained.out().contains("Modest does not hold"), explained.toString());
     var explored = MainTest.tern(1, "explore TMP/Work.tla --until first", directory);
     assertTrue(explored.out().contains("Modest does not hold"), explored.toString());
+    assertTrue(explored.out().contains("only some results of RandomElement"), explored.toString());
   }
 
   @Test

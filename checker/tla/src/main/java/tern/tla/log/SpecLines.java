@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.value.Value;
@@ -70,6 +71,17 @@ final class SpecLines {
     return declaration.map(Declaration::parameterNames).orElse(List.of());
   }
 
+  /// Returns the names of an action's parameters, or their positions if `call` has those instead,
+  /// as it does in the traces that Tern writes.
+  private List<String> parametersFor(NamedCall call) {
+    var declared = parameters(call.action());
+    if (!call.hasPositionalParameters() || declared.contains(NamedCall.positionalName(0))) {
+      return declared;
+    }
+    int count = Math.max(declared.size(), call.parameters().size());
+    return IntStream.range(0, count).mapToObj(NamedCall::positionalName).toList();
+  }
+
   /// Returns a line that has neither an action nor a state.
   SpecLine blank(int line) {
     return new SpecLine(
@@ -91,7 +103,7 @@ final class SpecLines {
     }
     var call = line.call();
     var state = line.state();
-    var parameters = call == null ? List.<String>of() : parameters(call.action());
+    var parameters = call == null ? List.<String>of() : parametersFor(call);
     requireKnownNames(line, parameters);
     var nulls = parameters.stream().filter(line.nullParameters()::contains).toList();
     if (exact) {
@@ -136,7 +148,9 @@ final class SpecLines {
     return own == null
         || parsed.declarations(call.action()).stream()
             .filter(it -> !it.equals(own))
-            .anyMatch(it -> it.parameterNames().containsAll(call.parameters().keySet()));
+            .anyMatch(it ->
+                call.hasPositionalParameters()
+                    || it.parameterNames().containsAll(call.parameters().keySet()));
   }
 
   /// Whether a part of the JSON is `null` or `{}`.
