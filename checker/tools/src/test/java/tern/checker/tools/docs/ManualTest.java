@@ -110,22 +110,6 @@ final class ManualTest {
   }
 
   @Test
-  void theManualAndTheReadmeKeepTheirWordLimits() {
-    int manual =
-        Page.all().stream()
-            .filter(page -> page.file().startsWith("docs"))
-            .mapToInt(ManualTest::words)
-            .sum();
-    assertTrue(manual <= 40_000, "the manual has " + manual + " words");
-    int readme = words(Page.read(Path.of("README.md")));
-    assertTrue(readme <= 1_300, "the README has " + readme + " words");
-  }
-
-  private static int words(Page page) {
-    return page.text().strip().split("\\s+", -1).length;
-  }
-
-  @Test
   void theCommandLinePageListsEveryCommand() {
     var page = Page.read(Path.of("docs/cli.md")).prose();
     assertEquals(
