@@ -50,6 +50,7 @@ final class SpecAsProtocolTest {
       Unreadable == <>(<<1>>[x] = 2)
       Restart == IF x > 1 THEN Add(0 - x) ELSE Add(1)
       Cycle == Init /\\ [][Restart]_x /\\ WF_x(Restart)
+      Costly == <>((\\A a, b, c \\in 1..3000 : a + b + c + x > 0) /\\ x = 9)
       Count == x' = x + 1
       Shallow == TLCGet("level") < 6
       ASSUME TLCSet(1, 0)
@@ -123,6 +124,21 @@ final class SpecAsProtocolTest {
             + ".*Ends holds; not checked: Obvious, Unsupported",
         "explore",
         spec);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aPropertyThatALimitLeavesUndecidedIsNoPass() throws IOException {
+    configure("SPECIFICATION Spec PROPERTY Costly CHECK_DEADLOCK FALSE");
+    assertPrints(
+        2,
+        "not checked: Costly.*tern: TLC's check of PROPERTY Costly is incomplete: a limit was reached",
+        "explore",
+        spec,
+        "--time",
+        "3s");
+    configure("SPECIFICATION Spec INVARIANT Small PROPERTY Costly CHECK_DEADLOCK FALSE");
+    assertPrints(1, "Small does not hold", "explore", spec, "--time", "3s");
   }
 
   @Test

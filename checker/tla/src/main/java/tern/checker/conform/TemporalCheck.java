@@ -28,11 +28,14 @@ public final class TemporalCheck implements AutoCloseable {
   /// The maximum length of a quoted error of TLC, which may contain whole states.
   private static final int MAX_ERROR = 250;
 
-  /// Matches TLC's messages about a limit or an unsupported form.
+  /// Matches TLC's messages about a lack of memory or disk space.
+  private static final Pattern EXHAUSTED = Pattern.compile("(?i)out of memory|no space left");
+
+  /// Matches TLC's messages about an unsupported form.
   private static final Pattern UNSUPPORTED =
       Pattern.compile(
           "(?i)(cannot|can't) handle|must be of (the )?form|is a tautology|does not support"
-              + "|encountered actions|out of memory|no space left");
+              + "|encountered actions");
 
   /// Matches the words that precede the cause of an error.
   private static final Pattern PREAMBLE =
@@ -56,10 +59,17 @@ public final class TemporalCheck implements AutoCloseable {
 
     record Violated(Behaviour behaviour) implements Answer {}
 
-    /// No verdict.
-    ///
-    /// @param isError whether TLC has failed, and not merely met a limit or an unsupported form
-    record Undecided(String reason, boolean isError) implements Answer {}
+    record Undecided(String reason, Obstacle obstacle) implements Answer {}
+  }
+
+  /// The reason why a property has no verdict.
+  public enum Obstacle {
+    /// A limit on time, states, memory or disk space has ended TLC's search.
+    LIMIT,
+    /// TLC does not support the property's form, or one of its known bugs applies.
+    UNSUPPORTED,
+    /// TLC has failed.
+    ERROR
   }
 
   /// Starts the check, which gives up after `time`.
@@ -84,7 +94,7 @@ public final class TemporalCheck implements AutoCloseable {
     this.maxStates = maxStates;
     over.join();
     close();
-    var limit = new Answer.Undecided("a limit was reached", /* isError= */ false);
+    var limit = new Answer.Undecided("a limit was reached", Obstacle.LIMIT);
     properties.forEach(name -> answers.putIfAbsent(name, limit));
     return answers();
   }
@@ -99,8 +109,8 @@ public final class TemporalCheck implements AutoCloseable {
         }
       }
     } catch (RuntimeException e) {
-      properties.forEach(name ->
-          answers.putIfAbsent(name, undecided(e.getMessage(), /* isError= */ !over.isDone())));
+      var obstacle = over.isDone() ? Obstacle.LIMIT : Obstacle.ERROR;
+      properties.forEach(name -> answers.putIfAbsent(name, undecided(e.getMessage(), obstacle)));
     } finally {
       over.complete(true);
     }
@@ -159,8 +169,8 @@ public final class TemporalCheck implements AutoCloseable {
           case Verdict.InvariantViolated it -> new Answer.Violated(it.behaviour());
           case Verdict.StepPropertyViolated it -> new Answer.Violated(it.behaviour());
           case Verdict.TemporalViolated it -> new Answer.Violated(it.behaviour());
-          case Verdict.Failed it -> undecided(it.fault(), isError(it.fault()));
-          default -> undecided("TLC gave no verdict", /* isError= */ true);
+          case Verdict.Failed it -> undecided(it.fault(), obstacle(it.fault()));
+          default -> undecided("TLC gave no verdict", Obstacle.ERROR);
         };
     if (result.warnings().isEmpty() || answer instanceof Answer.Undecided) {
       return answer;
@@ -169,17 +179,21 @@ public final class TemporalCheck implements AutoCloseable {
     return undecided(
         "TLC finds %s, but its issue %s applies"
             .formatted(finding, result.warnings().getFirst().issue()),
-        /* isError= */ false);
+        Obstacle.UNSUPPORTED);
   }
 
-  private static boolean isError(Fault fault) {
+  private static Obstacle obstacle(Fault fault) {
     var withoutStrings = fault.message().replaceAll("\"[^\"]*\"", ""); // they are the user's
-    return !UNSUPPORTED.matcher(withoutStrings.replaceAll("\\s+", " ")).find();
+    var message = withoutStrings.replaceAll("\\s+", " ");
+    if (EXHAUSTED.matcher(message).find()) {
+      return Obstacle.LIMIT;
+    }
+    return UNSUPPORTED.matcher(message).find() ? Obstacle.UNSUPPORTED : Obstacle.ERROR;
   }
 
-  private static Answer undecided(@Nullable Object reason, boolean isError) {
+  private static Answer undecided(@Nullable Object reason, Obstacle obstacle) {
     var text = PREAMBLE.matcher(String.valueOf(reason)).replaceFirst("");
-    return new Answer.Undecided(Excerpt.of(text, MAX_ERROR).replaceFirst("\\.$", ""), isError);
+    return new Answer.Undecided(Excerpt.of(text, MAX_ERROR).replaceFirst("\\.$", ""), obstacle);
   }
 
   /// Stops TLC. The properties without an answer stay undecided.

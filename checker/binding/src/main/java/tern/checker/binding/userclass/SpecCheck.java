@@ -16,6 +16,7 @@ import tern.checker.binding.report.ResultJson;
 import tern.checker.conform.LeftOutParts;
 import tern.checker.conform.TemporalCheck;
 import tern.checker.conform.TemporalCheck.Answer;
+import tern.checker.conform.TemporalCheck.Obstacle;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
@@ -86,8 +87,18 @@ final class SpecCheck implements RunningCheck<Object, Object> {
   }
 
   private static void requireNoError(String property, Answer answer) {
-    if (answer instanceof Answer.Undecided(var reason, var isError) && isError) {
+    if (answer instanceof Answer.Undecided(var reason, var obstacle)
+        && obstacle == Obstacle.ERROR) {
       throw new UserError("TLC cannot evaluate PROPERTY %s: %s".formatted(property, reason));
+    }
+  }
+
+  private static void requireNoLimit(String property, Answer answer) {
+    if (answer instanceof Answer.Undecided(var reason, var obstacle)
+        && obstacle == Obstacle.LIMIT) {
+      throw new UserError(
+          "TLC's check of PROPERTY %s is incomplete: %s; raise that limit, or use smaller constants"
+              .formatted(property, reason));
     }
   }
 
@@ -164,7 +175,11 @@ final class SpecCheck implements RunningCheck<Object, Object> {
       implements CommandResult {
     @Override
     public boolean holds() {
-      return verdicts.holds();
+      boolean holds = verdicts.holds();
+      if (holds) {
+        answers.forEach(SpecCheck::requireNoLimit);
+      }
+      return holds;
     }
 
     @Override
