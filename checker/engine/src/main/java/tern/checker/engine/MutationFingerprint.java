@@ -66,6 +66,11 @@ public final class MutationFingerprint {
   /// Returns a hash of the first parts of a simulated message, or 0 if it cannot be read. An inner
   /// object without `equals` may be a node or a callback, whose state is no part of the message.
   public static long ofMessage(Object message) {
+    var unused = readMessage(message); // lets hashCode fill any lazily computed field
+    return readMessage(message);
+  }
+
+  private static long readMessage(Object message) {
     try {
       var fingerprint = new MutationFingerprint(Scope.DATA);
       var type = ValueType.of(message);
@@ -136,7 +141,10 @@ public final class MutationFingerprint {
   /// Hashes an object of an ordinary class. A message's shared parts count each time, since
   /// `hashCode` visits them as often.
   private long object(ValueType type, Object value) {
-    long hash = scope == Scope.DATA || visit(value) ? fields(type, value) : 0;
+    if (scope != Scope.DATA) { // hashCode comes first, since it may fill a lazily computed field
+      return HashMixer.mix(value.hashCode(), visit(value) ? fields(type, value) : 0);
+    }
+    long hash = fields(type, value);
     return partsLeft > 0 ? HashMixer.mix(value.hashCode(), hash) : hash;
   }
 
