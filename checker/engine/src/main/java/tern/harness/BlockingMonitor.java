@@ -1,5 +1,6 @@
 package tern.harness;
 
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -18,10 +19,14 @@ import tern.checker.engine.usercode.Watchdog;
 /// it outlasts the property `tern.patience`. Waits with a timeout count once they add up to a fifth
 /// of that, or at once if they are for a future.
 ///
-/// If the walk has delayed tasks, the monitor first tries to [release][WalkDelays#release] the
-/// step.
+/// While a task is delayed, the monitor first tries to [release][WalkDelays#release] the step. A
+/// wait that goes on without such a task is [unrelated][DelayPolicy#noteUnrelated] to the delays.
 final class BlockingMonitor {
   private static final int POLL_MILLIS = 20;
+
+  /// The number of innermost methods by which two waits are told apart.
+  private static final int CALLERS = 4;
+
   private static final ThreadLocal<BlockingMonitor> OF_THREAD =
       ThreadLocal.withInitial(BlockingMonitor::new);
 
@@ -70,6 +75,7 @@ final class BlockingMonitor {
   private void pollUntilIdle() {
     long patience = Watchdog.patienceMillis();
     long waitingMillis = 0;
+    boolean wasDelayed = false;
     while (true) {
       long before = steps.get();
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
@@ -85,12 +91,19 @@ final class BlockingMonitor {
         continue;
       }
       var walk = delays;
-      boolean isDelayed = walk != null && walk.hasDelayed();
-      boolean mayTimeOut =
-          state == Thread.State.TIMED_WAITING && LockSupport.getBlocker(watched) != null;
-      if (isDelayed && waitingMillis > millisUntilRelease(warnings, mayTimeOut, patience)) {
-        release(before);
+      boolean isDelayed = waits && walk != null && walk.holdsTask();
+      if (walk != null && waitingMillis > 0) {
+        var callers = callers();
+        boolean isParked = LockSupport.getBlocker(watched) != null;
+        boolean mayTimeOut = state == Thread.State.TIMED_WAITING && isParked && !walk.isReplay;
+        if (isDelayed && waitingMillis > millisUntilRelease(warnings, callers, mayTimeOut)) {
+          release(before, callers);
+        } else if (!isDelayed && !wasDelayed && (isParked || !walk.isAbandoned())) {
+          // A released step gets a whole sample to wake up, and one that sleeps may be polling.
+          warnings.delayPolicy.noteUnrelated(callers);
+        }
       }
+      wasDelayed = isDelayed;
       if (state == Thread.State.TIMED_WAITING && (walk == null || !walk.isAbandoned())) {
         boolean counts = isSameStep || !warnings.hasCoroutine;
         long total = warnings.timedWaitMillis.addAndGet(counts ? POLL_MILLIS : 0);
@@ -104,25 +117,28 @@ final class BlockingMonitor {
   }
 
   private static long millisUntilRelease(
-      SimulationWarnings warnings, boolean mayTimeOut, long patience) {
-    if (warnings.hasCoroutine) {
+      SimulationWarnings warnings, List<String> callers, boolean mayTimeOut) {
+    long patience = Watchdog.patienceMillis();
+    if (warnings.hasCoroutine || warnings.delayPolicy.isUnrelated(callers)) {
       return patience / 2;
     }
-    boolean isKnownToWait = warnings.allowedDelays != WalkDelays.Level.ALL;
+    boolean isKnownToWait = warnings.delayPolicy.allowed() != WalkDelays.Level.ALL;
     return mayTimeOut || isKnownToWait ? 0 : patience / 10;
   }
 
   /// Releases the step with this number, unless it has ended.
-  private synchronized void release(long step) {
+  private synchronized void release(long step, List<String> callers) {
     var walk = delays;
     if (walk != null && steps.get() == step) {
-      walk.release(place());
+      walk.release(callers);
     }
   }
 
-  private String place() {
+  /// Returns the places at which the watched thread is, innermost first.
+  private List<String> callers() {
     var frames = ThrowSite.outsideLibraries(Stream.of(watched.getStackTrace()));
-    return frames.findFirst().map(String::valueOf).orElse("the code");
+    var places = frames.limit(CALLERS).map(String::valueOf).toList();
+    return places.isEmpty() ? List.of("the code") : places;
   }
 
   private boolean awaitsFuture() {
@@ -135,7 +151,7 @@ final class BlockingMonitor {
       var warning =
           Warning.lasting(
               "a step blocks in %s, and no task runs and no message arrives meanwhile; if it waits for one, use a callback"
-                  .formatted(place()));
+                  .formatted(callers().getFirst()));
       warnings.noteMistake(warning);
       warnings.hasBlocked = true;
       System.err.println(Plain.of(warning.sentence()));

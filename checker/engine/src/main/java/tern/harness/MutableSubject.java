@@ -19,6 +19,9 @@ abstract class MutableSubject<S> implements Subject {
   final SimulationWarnings warnings;
   final CurrentViolations violated = new CurrentViolations();
 
+  /// Whether the walks take a user's stored steps, and not random ones.
+  boolean isReplay;
+
   /// The instance of the current walk, or null if the walk has ended or could not begin.
   private @Nullable S instance;
 

@@ -42,9 +42,9 @@ public final class PropertyRun {
   /// For each warning that a single schedule cannot justify, the number of samplers that gave it.
   private final Map<Warning, Long> ofSingleSchedules = new HashMap<>();
 
+  private final DelayPolicy delayPolicy = new DelayPolicy();
   private long samplers;
   private boolean isBounded;
-  private WalkDelays.Level allowedDelays = WalkDelays.Level.ALL;
   private WalkCount count = WalkCount.NONE;
   private volatile boolean isClosed;
 
@@ -63,7 +63,8 @@ public final class PropertyRun {
   /// Draws a schedule from the [copy][#copyOf] of a sampler.
   public synchronized <S, E> Schedule<S, E> draw(Sampler<S, E> original, long seed, int steps) {
     var sampler = copyOf(original);
-    var schedule = drawWithinDelays(sampler, seed, steps);
+    shareDelayPolicy(sampler.fuzz.system);
+    var schedule = sampler.draw(seed, steps);
     if (seeds.add(seed)) {
       count = count.plus(sampler.isCutOff, steps);
     }
@@ -78,16 +79,11 @@ public final class PropertyRun {
         .withDiagramAsCause();
   }
 
-  /// Passes the limit on a simulation's delays on, since each sampler would block to learn it.
-  private <S, E> Schedule<S, E> drawWithinDelays(Sampler<S, E> sampler, long seed, int steps) {
-    SystemUnderTest<?, ?> system = sampler.fuzz.system;
-    if (!(system instanceof SystemUnderTest.OfSimulator<?> simulation)) {
-      return sampler.draw(seed, steps);
+  /// Gives all simulations one policy, since each sampler would block to learn its limits.
+  private void shareDelayPolicy(SystemUnderTest<?, ?> system) {
+    if (system instanceof SystemUnderTest.OfSimulator<?> simulation) {
+      simulation.collected().delayPolicy = delayPolicy;
     }
-    simulation.collected().allowedDelays = allowedDelays;
-    var schedule = sampler.draw(seed, steps);
-    allowedDelays = simulation.collected().allowedDelays;
-    return schedule;
   }
 
   private void collect(Sampler<?, ?> sampler) {

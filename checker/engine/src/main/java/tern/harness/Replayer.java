@@ -103,9 +103,15 @@ final class Replayer<S, E> {
   }
 
   /// Like [#replay], but if the last state has no violation, reports those of the first that has.
+  /// If the walk is abandoned, the result has no verdict.
   Schedule<S, E> replayToFirstViolation(List<String> steps) {
+    if (subject instanceof MutableSubject<?> mutable) {
+      mutable.isReplay = true;
+    }
     var whole = replay(steps);
-    if (!whole.holds() || steps.isEmpty() || subject.isAbandoned()) {
+    if (subject.isAbandoned()) {
+      return withoutVerdict(whole, whole.events().size());
+    } else if (!whole.holds() || steps.isEmpty()) {
       return whole;
     }
     int taken = 0;
@@ -114,11 +120,23 @@ final class Replayer<S, E> {
       while (taken < steps.size() && subject.violated().isEmpty()) {
         subject.take(subject.require(steps, taken));
         taken++;
+        if (subject.isAbandoned()) {
+          return withoutVerdict(whole, taken);
+        }
       }
     } finally {
       subject.end();
     }
     return taken == steps.size() ? whole : whole.withViolationsOf(replay(steps.subList(0, taken)));
+  }
+
+  private Schedule<S, E> withoutVerdict(Schedule<S, E> abandoned, int lastStep) {
+    var message =
+        "the replay has no verdict, since step %s of %s cannot finish while Tern delays a task; remove Busy and StayBusy from the steps, or use a callback instead of a wait"
+            .formatted(lastStep, abandoned.steps().size());
+    return abandoned.whenRead(() -> {
+      throw new IllegalStateException(message);
+    });
   }
 
   /// Replays steps, and reports the violations of the last state.

@@ -28,6 +28,9 @@ import tern.checker.engine.Warning;
 
 /// A pool of one thread whose tasks run in the steps of a node; see [SimulatedNode#newExecutor].
 final class SimulatedExecutor extends AbstractExecutorService implements ScheduledExecutorService {
+  /// The timeout, in nanoseconds, of a wait that is not meant to expire.
+  private static final long FOREVER = Long.MAX_VALUE;
+
   private final Simulator simulator;
   private final SimulatedTime time;
   private final SimulatedNode node;
@@ -226,7 +229,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
       runDueTasksWhile(this::isOverdue);
       if (!isDone()) {
         if (isHeldSinceStart()) {
-          simulator.delays.abandonAfterWaitIn("get");
+          simulator.delays.abandonAfterWaitIn(List.of("get"));
           throw new CancellationException("the walk has been abandoned");
         }
         throw wouldBlock();
@@ -237,6 +240,9 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
 
     @Override
     public V get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException {
+      if (isOverdue() && !isRunning) {
+        noteUntriedTimeout("get");
+      }
       return get();
     }
 
@@ -358,6 +364,13 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
             "the code has waited for a task that could only run later, so a successful wait was never tried; use a callback"));
   }
 
+  private void noteUntriedTimeout(String method) {
+    simulator.warnings.noteMistake(
+        Warning.of(
+            "the timeout of %s never expired, since Tern ran the delayed task instead, so the code for that timeout was not tested; use a timer and a callback"
+                .formatted(method)));
+  }
+
   @Override
   protected <V> RunnableFuture<V> newTaskFor(Callable<V> task) {
     return new Task<>(task);
@@ -469,6 +482,9 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
     if (timeout > 0 && SimulationWarnings.isSimulating()) {
       if (!isRunning && waiting.stream().anyMatch(Task::isHeldSinceStart)) {
         runBacklog();
+        if (unit.toNanos(timeout) < FOREVER && isTerminated()) {
+          noteUntriedTimeout("awaitTermination");
+        }
       }
       if (isRunning || !waiting.isEmpty()) {
         noteWait();
@@ -480,6 +496,6 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
   @Override
   public void close() {
     shutdown();
-    var unused = awaitTermination(Long.MAX_VALUE, NANOSECONDS); // the inherited method would loop
+    var unused = awaitTermination(FOREVER, NANOSECONDS); // the inherited method would loop
   }
 }

@@ -268,6 +268,12 @@ public final class SimulatedNode implements Executor {
     return first.isPresent();
   }
 
+  /// Whether [#runDelayedTask] would run a task.
+  boolean hasDelayedTask() {
+    return !discarded.isEmpty()
+        || (!timers.isEmpty() && timers.first().due.compareTo(simulator.time.now()) <= 0);
+  }
+
   /// Runs a task that could have run if the node had not been busy, and returns false if there is
   /// none. It may revive a task from before a crash, and so is only for an abandoned walk.
   boolean runDelayedTask() {
@@ -325,18 +331,21 @@ public final class SimulatedNode implements Executor {
   ///   if it is an `Error`. So it does in a `FutureTask` that has been cancelled, or that another
   ///   task or the node itself runs.
   /// - If a task is due, and waits for a step of its own, `get` on its future runs the executor's
-  ///   tasks up to it, and so never times out. If a property does that, Tern warns.
+  ///   tasks up to it, and so never times out. Tern warns if that `get` has a timeout, or if a
+  ///   property calls it.
   /// - `awaitTermination` and `close` return at once, with a warning if a step calls them while
   ///   tasks are left. If `StayBusy` holds back a task of the factory, they first run the tasks
-  ///   that have no delay.
+  ///   that have no delay. Tern then warns that the timeout of `awaitTermination` never expired.
   /// - `get` on any other task that is not done is refused, even with a timeout. That includes a
   ///   task that the caller has just submitted, and so `invokeAll` and `invokeAny`. If the code
   ///   catches the refusal, Tern warns.
-  /// - Any other wait, such as `CompletableFuture.join`, blocks the walk. If a node has been busy,
+  /// - Any other wait, such as `CompletableFuture.join`, blocks the walk. If a task is delayed,
   ///   Tern runs the delayed tasks on another thread after half a second, abandons the walk, and
   ///   warns. Later walks leave out `StayBusy`, and keep each node's tasks in order. If a step
-  ///   still blocks, they also leave out `Busy`. A wait with a timeout is noticed within about 40
-  ///   ms; a shorter timeout may expire first.
+  ///   still blocks, they also leave out `Busy`. Except in a replay, a wait with a timeout is
+  ///   noticed within about 40 ms; a shorter timeout may expire first.
+  /// - A wait that has once gone on while no task was delayed, as for a real thread, is not blamed
+  ///   on the delays, unless it lasts for 2.5 seconds.
   /// - If no delay has caused such a wait, Tern prints a warning after five seconds, but only
   ///   [Fuzz#time] ends the run. Waits with a timeout are noticed by sampling: at once if they are
   ///   for a future, and otherwise when they add up to a second. If the code has coroutines, waits
@@ -347,7 +356,8 @@ public final class SimulatedNode implements Executor {
   ///   series, either may come first. In the JDK, the run at the fixed rate does.
   /// - Unless the node is busy, a task without a delay overtakes a timer that is overdue.
   /// - A cancelled task leaves the queue at once, so `shutdownNow` does not return it.
-  /// - Tasks take no time, and none runs in the middle of a handler or of another task.
+  /// - Tasks take no time. One runs in the middle of a handler only if the handler waits for it,
+  ///   and then even if the handler holds a lock that the task needs.
   ///
   /// @param delays limits the steps `Busy` and `StayBusy`. One for each node that shares it allows
   ///   every order, and 2 are usually enough. Only the first executor of a node sets this budget.

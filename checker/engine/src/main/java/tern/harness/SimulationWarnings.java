@@ -71,23 +71,8 @@ final class SimulationWarnings {
   private final Set<Warning> mistakes =
       new ConcurrentSkipListSet<>(Comparator.comparing(Warning::text));
 
-  /// The delays that walks may still choose.
-  volatile WalkDelays.Level allowedDelays = WalkDelays.Level.ALL;
-
-  /// Keeps later walks from delays above a level, and adds a warning with the reason.
-  synchronized void limitDelays(WalkDelays.Level level, String reason, String remedy) {
-    if (allowedDelays.exceeds(level)) {
-      allowedDelays = level;
-      var limit =
-          level == WalkDelays.Level.NONE
-              ? "delayed no task"
-              : "left out StayBusy and kept each node's tasks in order";
-      noteMistake(
-          Warning.lasting(
-              "%s while Tern delayed tasks, so later walks %s, and may have missed races; to test those, %s"
-                  .formatted(reason, limit, remedy)));
-    }
-  }
+  /// The policy of the current run. The samplers of one jqwik property share theirs.
+  volatile DelayPolicy delayPolicy = new DelayPolicy();
 
   /// Runs a step of code that has no executors.
   void during(Runnable step) {
@@ -179,8 +164,12 @@ final class SimulationWarnings {
 
   /// Returns the warnings that hold however many walks follow, about threads and waits.
   List<Warning> lastingWarnings() {
-    var waits = mistakes.stream().filter(Warning::outlastsViolation);
+    var waits = mistakesAndLimits().filter(Warning::outlastsViolation);
     return Stream.concat(threadWarning().stream(), waits).toList();
+  }
+
+  private Stream<Warning> mistakesAndLimits() {
+    return Stream.concat(mistakes.stream(), delayPolicy.warnings().stream());
   }
 
   /// Returns a warning if the code has used a real thread.
@@ -201,7 +190,7 @@ final class SimulationWarnings {
   /// Returns the warnings about the walks since the last call.
   List<Warning> takeWarnings() {
     var warnings = new ArrayList<>(threadWarning().stream().toList());
-    warnings.addAll(mistakes);
+    mistakesAndLimits().forEach(warnings::add);
     if (hasHistory && !hasResult) {
       warnings.add(Warning.ofAbsence(History.NO_RESULT));
     }
@@ -217,7 +206,7 @@ final class SimulationWarnings {
     mistakes.clear();
     networks.set(0);
     timedWaitMillis.set(0);
-    allowedDelays = WalkDelays.Level.ALL;
+    delayPolicy = new DelayPolicy();
     hasBlocked = false;
     hasSimulatorsStep = false;
     hasStepOfCode = false;

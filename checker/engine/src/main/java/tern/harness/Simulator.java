@@ -112,7 +112,7 @@ public final class Simulator {
 
   Simulator(int seed, @Nullable SimulatorRecorder recorder, SimulationWarnings warnings) {
     this.warnings = warnings;
-    this.delays = new WalkDelays(warnings, this::runDelayedTask);
+    this.delays = new WalkDelays(warnings, this::hasDelayedTask, this::runDelayedTask);
     this.seeds = new SplittableRandom(seed);
     this.recorder = recorder;
   }
@@ -302,6 +302,10 @@ public final class Simulator {
       delays.requireAccess();
       tasks.remove().run();
     }
+  }
+
+  private boolean hasDelayedTask() {
+    return !tasks.isEmpty() || nodes.stream().anyMatch(SimulatedNode::hasDelayedTask);
   }
 
   /// Runs a delayed task of each node for an abandoned walk, and returns whether there was any.

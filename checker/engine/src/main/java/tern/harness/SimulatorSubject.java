@@ -137,6 +137,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
     usedRandom |= simulator.usesRandom;
     end();
     var fresh = new Simulator(seed == null ? FIRST_SEED : seed.seed(), recorder, warnings);
+    fresh.delays.isReplay = isReplay;
     fresh.busyFromStart.addAll(busyFromStart);
     if (!busyFromStart.isEmpty()) {
       fresh.delays.noteDelayOfFactory();
@@ -239,7 +240,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   List<Choice> listSteps(S current) {
     enabled = simulator.enabled();
     avoided.clear();
-    var allowed = warnings.allowedDelays;
+    var allowed = warnings.delayPolicy.allowed();
     if (allowed != WalkDelays.Level.ALL) {
       enabled.stream()
           .filter(it -> it.node().delaysOf(it).exceeds(allowed))

@@ -1,6 +1,7 @@
 package tern.harness;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
@@ -30,6 +31,8 @@ final class WalkDelays {
 
   private final SimulationWarnings warnings;
 
+  private final BooleanSupplier hasDelayedTask;
+
   /// Runs the next delayed task, or returns false if there is none.
   private final BooleanSupplier runDelayedTask;
 
@@ -40,17 +43,22 @@ final class WalkDelays {
   /// Whether a property is being tested.
   boolean isInProperty;
 
+  /// Whether the walk replays a user's steps, so that no other walk can take its place.
+  volatile boolean isReplay;
+
   /// The thread that runs the delayed tasks while a step is blocked.
   private volatile @Nullable Thread substitute;
 
-  WalkDelays(SimulationWarnings warnings, BooleanSupplier runDelayedTask) {
+  WalkDelays(
+      SimulationWarnings warnings, BooleanSupplier hasDelayedTask, BooleanSupplier runDelayedTask) {
     this.warnings = warnings;
+    this.hasDelayedTask = hasDelayedTask;
     this.runDelayedTask = runDelayedTask;
   }
 
   /// Returns an instance for code that has no executors.
   static WalkDelays none(SimulationWarnings warnings) {
-    return new WalkDelays(warnings, () -> false);
+    return new WalkDelays(warnings, () -> false, () -> false);
   }
 
   void note(Level level) {
@@ -73,8 +81,17 @@ final class WalkDelays {
     }
   }
 
-  boolean hasDelayed() {
-    return used != Level.NONE;
+  /// Whether a delayed task has yet to run or to finish. Another thread may ask while the step
+  /// waits.
+  boolean holdsTask() {
+    var thread = substitute;
+    try {
+      return thread != null
+          ? thread.isAlive()
+          : used != Level.NONE && hasDelayedTask.getAsBoolean();
+    } catch (RuntimeException ignored) {
+      return false; // the step has gone on, and is changing the queues
+    }
   }
 
   boolean isAbandoned() {
@@ -86,28 +103,33 @@ final class WalkDelays {
   void abandonIfRefusal(Throwable thrown) {
     if (delaysFactory && thrown instanceof InvalidProtocolException) {
       abandon(
+          thrown,
           "a step was refused (" + thrown.getMessage() + ")",
           "set the node up in the factory itself");
     }
   }
 
-  void abandonAfterWaitIn(String place) {
-    abandon("a step waited in " + place, "use a callback");
+  /// Abandons the walk because of a wait.
+  ///
+  /// @param callers the methods in which the step waits, innermost first
+  void abandonAfterWaitIn(List<String> callers) {
+    abandon(callers, "a step waited in " + callers.getFirst(), "use a callback");
   }
 
-  private void abandon(String reason, String remedy) {
+  private void abandon(Object cause, String reason, String remedy) {
     isAbandoned = true;
-    warnings.limitDelays(used == Level.ALL ? Level.IN_ORDER : Level.NONE, reason, remedy);
+    warnings.delayPolicy.limit(
+        cause, used == Level.ALL ? Level.IN_ORDER : Level.NONE, reason, remedy);
   }
 
   /// Abandons the walk, and starts a thread that runs the delayed tasks. That thread replaces an
   /// earlier one only if its task is blocked in turn.
-  void release(String place) {
+  void release(List<String> callers) {
     var earlier = substitute;
     if (earlier != null && earlier.getState() != Thread.State.WAITING) {
       return;
     }
-    abandonAfterWaitIn(place);
+    abandonAfterWaitIn(callers);
     var thread = Thread.ofPlatform().daemon().name("tern-tasks").unstarted(this::runDelayedTasks);
     substitute = thread;
     thread.start();

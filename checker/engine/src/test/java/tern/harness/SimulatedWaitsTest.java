@@ -1,23 +1,29 @@
 package tern.harness;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests correct code that waits for a task which the simulator delays.
 @SuppressWarnings("FutureReturnValueIgnored") // some tasks are observed by their effects
@@ -102,6 +108,70 @@ final class SimulatedWaitsTest {
   }
 
   @Test
+  void aGetWhoseTimeoutCannotExpireGetsAWarning() {
+    assertWarns(
+        "the timeout of get never expired",
+        it -> {
+          var loading = it.pool.submit(() -> true);
+          it.onRequest(() -> loading.get(50, MILLISECONDS));
+        });
+  }
+
+  @Test
+  void closeHasNoTimeoutToWarnOf() {
+    assertEquals(
+        List.of(),
+        warnings(it -> {
+          it.pool.execute(() -> it.answers.add("loaded"));
+          it.node.step("Stop", it.pool::close);
+        }));
+  }
+
+  /// Returns a server whose answer is stale if the task of its last `Load` is still delayed. The
+  /// first loads also wait for something that is no task.
+  private static Fuzz<Server, SimulatedStep> slowLoads(int count, boolean loadsFirst) {
+    var slowCalls = new AtomicInteger(count);
+    return server(it -> {
+      Callable<Boolean> wait =
+          () -> slowCalls.getAndDecrement() <= 0 || !new CountDownLatch(1).await(100, MILLISECONDS);
+      it.node.step(
+          "Load",
+          () -> {
+            if (loadsFirst) {
+              it.load();
+            }
+            it.answer(wait);
+            it.load();
+          });
+      it.onRequest(() -> it.loading.isDone());
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("exhaustive")
+  void aWaitThatNoDelayedTaskHasCausedSwitchesNoDelayOff(boolean isTaskDelayed) {
+    var result = slowLoads(8, isTaskDelayed).run();
+    assertEquals(Set.of("Right"), result.violations().keySet());
+    assertFalse(result.toString().contains("later walks"), result::toString);
+    var replay = slowLoads(8, isTaskDelayed).replay("Busy at a", "Load at a", "Request at a");
+    assertEquals(List.of("Right"), replay.violated());
+  }
+
+  @Test
+  void aWaitThatTurnsOutToBeUnrelatedLosesItsLimitOnlyOnce() {
+    var policy = new DelayPolicy();
+    policy.limit("join", WalkDelays.Level.IN_ORDER, "it joined", "do not");
+    policy.limit("write", WalkDelays.Level.NONE, "it wrote", "do not");
+    policy.noteUnrelated("write");
+    assertEquals(WalkDelays.Level.IN_ORDER, policy.allowed());
+    assertEquals(1, policy.warnings().size());
+    policy.limit("write", WalkDelays.Level.NONE, "it wrote for seconds", "do not");
+    policy.noteUnrelated("write");
+    assertEquals(WalkDelays.Level.NONE, policy.allowed());
+  }
+
+  @Test
   void getRunsATimerThatAnotherExecutorHasOvertaken() {
     assertEquals(
         List.of(),
@@ -121,7 +191,7 @@ final class SimulatedWaitsTest {
           it.pool.shutdown();
           it.onRequest(() -> it.pool.awaitTermination(1, SECONDS));
         };
-    assertEquals(List.of(), warnings(start));
+    assertWarns("the timeout of awaitTermination never expired", start);
     var stored =
         server(start).replay("StayBusy at a", "Request at a", "Timeout(a, SimulatedWaitsTest)");
     assertEquals(List.of("loaded", true), stored.states().getLast().answers);
@@ -234,14 +304,20 @@ final class SimulatedWaitsTest {
           joins(it);
           it.node.crashes(it.sim.budget("crashes", 1), () -> {}, () -> {});
         });
-    assertTrue(fuzz.replay("StayBusy at a", "Crash(a)", "Restart(a)", "Request at a").holds());
+    assertEquals(
+        4, fuzz.replay("StayBusy at a", "Crash(a)", "Restart(a)", "Request at a").events().size());
   }
 
   @Test
   @Tag("exhaustive")
-  void aReplayEndsWithAWarningAtAStepThatBlocks() {
+  void aReplayEndsWithoutAVerdictAtAStepThatBlocks() {
     var fuzz = server(SimulatedWaitsTest::joins);
-    assertEquals(2, fuzz.replay("StayBusy at a", "Request at a", "Request at a").events().size());
+    var replay = fuzz.replay("StayBusy at a", "Request at a", "Request at a");
+    assertEquals(2, replay.events().size());
+    var error = assertThrows(IllegalStateException.class, replay::holds);
+    assertTrue(String.valueOf(error.getMessage()).contains("step 2 of 3"), error::toString);
+    assertThrows(IllegalStateException.class, replay::violated);
+    assertThrows(IllegalStateException.class, replay::requireHolds);
     assertTrue(fuzz.system.lastingWarnings().toString().contains(IN_ORDER));
   }
 

@@ -1,0 +1,61 @@
+package tern.harness;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import tern.checker.engine.Warning;
+import tern.harness.WalkDelays.Level;
+
+/// Decides which delays the walks of a simulation may still choose. Each walk that is abandoned
+/// limits them, until the wait that ended it turns out to have another cause. This class is
+/// thread-safe.
+final class DelayPolicy {
+  private final List<Limit> limits = new ArrayList<>();
+
+  /// The waits that a step has been in while no task was delayed.
+  private final Set<Object> unrelatedWaits = new HashSet<>();
+
+  private volatile Level allowed = Level.ALL;
+
+  /// A limit, which is lower than all before it.
+  ///
+  /// @param cause identifies the wait or the refusal that has led to it
+  private record Limit(Object cause, Level level, Warning warning) {}
+
+  Level allowed() {
+    return allowed;
+  }
+
+  /// Keeps later walks from delays above a level, and adds a warning with the reason.
+  synchronized void limit(Object cause, Level level, String reason, String remedy) {
+    if (allowed.exceeds(level)) {
+      var effect =
+          level == Level.NONE
+              ? "delayed no task"
+              : "left out StayBusy and kept each node's tasks in order";
+      var text =
+          "%s while Tern delayed tasks, so later walks %s, and may have missed races; to test those, %s"
+              .formatted(reason, effect, remedy);
+      limits.add(new Limit(cause, level, Warning.lasting(text)));
+      allowed = level;
+    }
+  }
+
+  /// Notes that a wait goes on although no task is delayed. The first time, this lifts its limits.
+  synchronized void noteUnrelated(Object wait) {
+    if (unrelatedWaits.add(wait)) {
+      limits.removeIf(it -> it.cause.equals(wait));
+      allowed = limits.isEmpty() ? Level.ALL : limits.getLast().level;
+    }
+  }
+
+  synchronized boolean isUnrelated(Object wait) {
+    return unrelatedWaits.contains(wait);
+  }
+
+  /// Returns a warning for each limit.
+  synchronized List<Warning> warnings() {
+    return limits.stream().map(Limit::warning).toList();
+  }
+}
