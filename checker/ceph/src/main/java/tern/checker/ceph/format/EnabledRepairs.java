@@ -6,14 +6,23 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Model;
+import tern.tla.trace.TraceHeader;
 
 /// A set of enabled repairs (protocol fixes), with a label for printing. The label lists the
 /// enabled repairs, or the disabled repairs if those are fewer.
 ///
 /// @param reef whether the repairs apply to Ceph Reef instead of Nautilus
 public record EnabledRepairs(EnumSet<Repair> repairs, boolean reef) {
+  /// For a revision of traces, the first repair that no release with that revision had.
+  private static final NavigableMap<Integer, Repair> FIRST_REPAIR_AFTER =
+      new TreeMap<>(Map.of(4, Repair.ReleaseBeforeExport, 5, Repair.RespawnReadonlyImporter));
+
   /// Returns the repairs of a model, and the release to which they apply.
   public static EnabledRepairs of(Model model) {
     return new EnabledRepairs(of(model.repairs()).repairs, model.reef());
@@ -37,6 +46,21 @@ public record EnabledRepairs(EnumSet<Repair> repairs, boolean reef) {
       former.add(names.subList(0, count));
     }
     return former;
+  }
+
+  /// Returns a remark for a file that `sound` rejects, if it has gained repairs since its release.
+  public Optional<String> newerThan(TraceHeader head) {
+    var first = FIRST_REPAIR_AFTER.ceilingEntry(head.revision());
+    if (!isAll()
+        || !"sound".equals(head.protocol())
+        || first == null
+        || head.revision() == TraceHeader.NO_REVISION) {
+      return Optional.empty();
+    }
+    var newer = repairs.stream().filter(it -> it.compareTo(first.getValue()) >= 0).toList();
+    return Optional.of(
+        "the file was written when the protocol sound had fewer repairs, so one of these may be the cause: "
+            + list(newer));
   }
 
   /// Whether every repair is in force.

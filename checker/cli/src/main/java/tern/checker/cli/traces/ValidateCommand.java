@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.generated.ClusterSize;
 import tern.checker.ceph.model.RootModule;
@@ -192,7 +193,11 @@ public final class ValidateCommand extends Subcommand {
     var rejected = firstRejectedByKernel(validator, chosen);
     validator.warnings().forEach(it -> note(Plain.of(it)));
     var warning =
-        rejected.isEmpty() ? checkHeader(log, chosen, validator) : Optional.<String>empty();
+        rejected.isEmpty()
+            ? checkHeader(log, chosen, validator)
+            : EnabledRepairs.of(chosen.model())
+                .newerThan(header.head())
+                .map(it -> Warning.of(it).line());
     var report =
         rejected.isEmpty() && mode == Mode.SPEC
             ? checkWithTlc(logName, validator, chosen, jar)

@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.binding.FuzzTarget;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.fuzz.FaultyTarget;
 import tern.checker.cli.command.FormatOptions;
 import tern.checker.cli.command.StepsFile;
@@ -22,6 +24,9 @@ final class FuzzReplay {
   private final FuzzTarget target;
   private final Subcommand command;
 
+  /// The remark that the protocol has gained repairs since the file was written.
+  private final Optional<String> newerRepairs;
+
   /// A violated property, and the steps that lead to the violation.
   private record Violation(String property, List<String> schedule) {}
 
@@ -31,6 +36,10 @@ final class FuzzReplay {
     this.faults = task.faults();
     this.target = task.newTarget();
     this.command = command;
+    this.newerRepairs =
+        task.binding() instanceof CephBinding ceph
+            ? EnabledRepairs.of(ceph.model()).newerThan(saved.head())
+            : Optional.empty();
   }
 
   /// Returns whether the steps reach a violation. If the last state has none, the diagram ends in
@@ -79,6 +88,7 @@ final class FuzzReplay {
     return FaultyTarget.fault(List.of(impossibleStep))
         .filter(fault -> !faults.contains(fault))
         .map(fault -> "the step needs --network " + fault)
+        .or(() -> newerRepairs)
         .orElse(saved.advice());
   }
 
