@@ -46,6 +46,8 @@ record ParsedModule(String text, @Nullable TreeNode tree, @Nullable String error
       Configuration.load(new Errors()); // the table of operators
     } catch (AbortException e) {
       throw new IllegalStateException(e);
+    } catch (NoClassDefFoundError ignored) {
+      // A current TLC has the table built in.
     }
   }
 

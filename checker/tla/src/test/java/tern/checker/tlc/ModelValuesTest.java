@@ -87,14 +87,16 @@ final class ModelValuesTest {
                    /\\ x' = [x EXCEPT !.by[n] = {n, <<n>>}]
         Init == x = [by |-> [n \\in Nodes |-> None], odd |-> <<Nodes :> 1, Typed :> 1>>]
         Spec == Init /\\ [][\\E n \\in Nodes : Take(n)]_x
-        Literal == "literal"
+        Literal == x # "literal" /\\ x # [field |-> 1]
         Keys == <<[field |-> 1], [other \\in Others |-> 1]>>
+        Unused == "a"
         Computed == <<<<None>> :> 1, <<ToString(None)>> :> 1>>
         """;
     String constants =
         """
         CONSTANTS Nodes = {b, a} None = None Typed = t_1
           Others = {literal, field, quoted} Text = "quoted"
+        INVARIANT Literal
         """;
     try (var spec = SpecService.open(Specs.TLC, Specs.own(directory, definitions, constants), 1)) {
       var take = new ActionCall("Take", List.of(Value.of("b")));

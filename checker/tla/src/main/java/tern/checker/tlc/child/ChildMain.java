@@ -76,7 +76,10 @@ public final class ChildMain {
       int request = job.readByte();
       SpecLocation location = SpecLocation.read(job);
       ModelValues.forget();
-      CommunityOperators.installIfDropped(location);
+      // A TLC without this interface runs the community's overrides, and cannot even load ours.
+      if (ClassLoader.getSystemResource("tlc2/value/impl/Applicable.class") != null) {
+        CommunityOperators.installIfDropped(location);
+      }
       if (request == RequestKind.CHECK) {
         check(frames, location, job).run();
       } else {

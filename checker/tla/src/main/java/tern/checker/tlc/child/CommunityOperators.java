@@ -55,11 +55,9 @@ public final class CommunityOperators {
       return;
     }
     var overrides = LibraryOverrides.of(location);
-    // A TLC without this interface is new enough for the community's overrides.
-    if (ClassLoader.getSystemResource("tlc2/value/impl/Applicable.class") != null
-        && Stream.of(CommunityOperators.class.getMethods())
-            .flatMap(method -> Stream.ofNullable(method.getAnnotation(TLAPlusOperator.class)))
-            .anyMatch(it -> overrides.has(it.module(), it.identifier()))) {
+    if (Stream.of(CommunityOperators.class.getMethods())
+        .flatMap(method -> Stream.ofNullable(method.getAnnotation(TLAPlusOperator.class)))
+        .anyMatch(it -> overrides.has(it.module(), it.identifier()))) {
       defineIndex();
       installed = true;
     }

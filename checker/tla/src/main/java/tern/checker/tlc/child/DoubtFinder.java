@@ -1,9 +1,5 @@
 package tern.checker.tlc.child;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +14,6 @@ import tern.checker.tlc.wire.KnownBugSite;
 import tern.checker.tlc.wire.ReplyKind;
 import tern.checker.tlc.wire.SpecLocation;
 import tern.checker.value.ByteWriter;
-import tern.tla.UserError;
 import tern.tla.config.ConfigFile;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelConstants;
@@ -50,36 +45,11 @@ final class DoubtFinder {
   private DoubtFinder(ITool tool, SpecLocation location, List<String> predicates) {
     this.tool = tool;
     this.location = location;
-    this.config = readConfig(location);
+    var used = UsedDefinitions.of(tool, location);
+    this.config = used.config();
     this.definitions = List.of(LoadedSpec.processor(tool).getRootModule().getOpDefs());
-    Set<String> replaced =
-        config.stream()
-            .flatMap(it -> it.assignments().stream())
-            .map(it -> it.name().text())
-            .collect(Collectors.toSet());
-    List<SemanticNode> roots = new ArrayList<>(List.of(tool.getAssumptions()));
-    for (OpDefNode operator : definitions) {
-      String name = operator.getName().toString();
-      boolean isUsed =
-          config.map(it -> it.mentions(name)).orElse(true) || predicates.contains(name);
-      if (isUsed && !replaced.contains(name)) {
-        roots.add(operator.getBody());
-      }
-    }
-    this.tree = new SpecTree(tool, roots, replaced);
+    this.tree = used.treeWith(List.of(tool.getAssumptions()), predicates);
     this.flow = new ValueFlow(tree);
-  }
-
-  /// Returns the configuration, unless only TLC can read it.
-  private static Optional<ConfigFile> readConfig(SpecLocation location) {
-    try {
-      String file = location.config() + ".cfg";
-      return Optional.of(new ConfigFile(line -> file, Files.readString(Path.of(file))));
-    } catch (UserError ignored) {
-      return Optional.empty();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
   }
 
   /// Writes the known bugs and the other doubts, with the warnings that TLC has printed so far.

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,7 +11,6 @@ import java.util.stream.Stream;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.SpecLocation;
 import tla2sany.semantic.StringNode;
-import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.value.impl.ModelValue;
 import tlc2.value.impl.StringValue;
@@ -70,17 +68,14 @@ final class ModelValues {
   }
 
   /// Prepares [#receive] for the spec that TLC has loaded.
-  static void declare(ITool tool, SpecLocation location) {
+  ///
+  /// @param used the definitions whose strings may occur in a state
+  static void declare(SpecTree used, SpecLocation location) {
     if (ModelValue.mvs == null || ModelValue.mvs.length == 0) {
       return;
     }
     Stream.of(ModelValue.mvs).forEach(model -> DECLARED.put(model.val.toString(), model));
-    var tree = new SpecTree(tool, List.of());
-    var bodies =
-        Stream.of(LoadedSpec.processor(tool).getRootModule().getOpDefs())
-            .flatMap(operator -> tree.meanings(operator).stream())
-            .toList();
-    tree.below(bodies).stream()
+    used.nodes()
         .filter(StringNode.class::isInstance)
         .forEach(string -> SPEC_STRINGS.add(((StringNode) string).getRep().toString()));
     Stream.of(TLCState.Empty.getVars()).forEach(it -> SPEC_STRINGS.add(it.getName().toString()));
