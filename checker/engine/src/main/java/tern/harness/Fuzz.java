@@ -54,6 +54,9 @@ public final class Fuzz<S, E> {
   private boolean untilFirst;
   private LongConsumer progress = unused -> {};
 
+  /// The replayer of the [#subject] if that is slow. Another would compute its states again.
+  private @Nullable Replayer<S, E> slowReplayer;
+
   private Fuzz(SystemUnderTest<S, E> system, List<Property<S>> properties) {
     this.system = system;
     this.properties = properties;
@@ -284,7 +287,9 @@ public final class Fuzz<S, E> {
   /// [#run], for a [Sampler] and for the command line.
   List<Warning> warnings(WalkSummary walks) {
     var warnings = new ArrayList<Warning>();
-    DeterminismCheck.warning(plainReplayer().subject, walks.longest()).ifPresent(warnings::add);
+    if (slowReplayer == null || !walks.longest().isEmpty()) {
+      DeterminismCheck.warning(plainReplayer().subject, walks.longest()).ifPresent(warnings::add);
+    }
     warnings.addAll(system.warnings());
     warnings.addAll(Warning.all(declarationWarnings()));
     if (system.lacksResults() && !walks.isRemote()) {
@@ -315,7 +320,9 @@ public final class Fuzz<S, E> {
   /// [#reachesGoal].
   @Internal
   public Subject subject() {
-    return replayer(goal -> goal.test().negate()).subject;
+    var replayer = replayer(goal -> goal.test().negate());
+    slowReplayer = replayer.subject.isSlow() ? replayer : null;
+    return replayer.subject;
   }
 
   /// Whether a violation of the [#subject] shows that a `sometimes` property is true. If so,
@@ -344,7 +351,8 @@ public final class Fuzz<S, E> {
 
   /// Replays the named steps, such as the [Schedule#steps] of an earlier result, checking the
   /// invariants in every state. If a simulation [abandons][SimulatedNode#newExecutor] the walk, the
-  /// remaining steps are not taken, and [Schedule#requireHolds] warns.
+  /// remaining steps are not taken, and asking the result for its violations throws an
+  /// `IllegalStateException`.
   ///
   /// @throws IllegalArgumentException if a step is not enabled
   public Schedule<S, E> replay(List<String> steps) {
@@ -356,7 +364,7 @@ public final class Fuzz<S, E> {
   /// Like [#replay(List)], but reports only the violations of the last state.
   @Internal
   public Schedule<S, E> follow(List<String> steps) {
-    return plainReplayer().replay(steps);
+    return Objects.requireNonNullElseGet(slowReplayer, this::plainReplayer).replay(steps);
   }
 
   /// Returns a sampler that generates random schedules of the protocol one at a time, by this

@@ -215,6 +215,14 @@ class FuzzOrderTest {
   }
 
   @Test
+  void everyInitialStateIsCheckedHoweverShortTheRun() {
+    for (var start : List.of("west", "east")) {
+      var fuzz = Fuzz.of(new Election()).always("Elsewhere", it -> !it.equals(start));
+      assertEquals(Set.of("Elsewhere"), fuzz.seed(1).events(1).run().violations().keySet());
+    }
+  }
+
+  @Test
   void theNumberedNamesOfEarlierReleasesCountInTheListedOrder() {
     var fuzz = Fuzz.of(new Election());
     var stored = fuzz.replay("Init #1", "Elect", "Elect #3");

@@ -1,6 +1,7 @@
 package tern.checker.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -42,6 +43,14 @@ final class FuzzSpecTest {
       CountFromZero == Init /\\ TLCSet(0, 0)
       Counted == TLCSet(0, TLCGet(0) + 1) /\\ Assert(TLCGet(0) < 20000, "evaluated too often")
       Circle == Counted /\\ done' = (done + 1) % 50 /\\ UNCHANGED spent
+      Many == done \\in 0..49 /\\ spent \\in 0..49
+      VeryMany == done \\in 0..299 /\\ spent \\in 0..299
+      Solvent == done # 49 \\/ spent # 0
+      Grow == done' = done + 100 /\\ UNCHANGED spent
+      Bounded == done < 400 \\/ spent < 290
+      Retry == done' = (IF RandomElement(1..2) = 1 THEN done + 1 ELSE 0) /\\ spent' = 1 - spent
+      Pay(n) == TLCSet(0, TLCGet(0) + 1) /\\ (TLCGet(0) > 100000 => <<>>[1]) /\\ done' = done + 1 /\\ spent' = n
+      WideCounted == \\E n \\in 1..2000 : Pay(n)
       ====
       """;
 
@@ -145,6 +154,39 @@ final class FuzzSpecTest {
     var explored = MainTest.tern(1, "explore TMP/Work.tla --until first", directory);
     assertTrue(explored.out().contains("Modest does not hold"), explored.toString());
     assertTrue(explored.out().contains("only some results of RandomElement"), explored.toString());
+  }
+
+  @ParameterizedTest
+  @Tag("exhaustive")
+  @ValueSource(strings = {"--events 1", "--events 100 --scheduler uniform"})
+  void everyInitialStateIsChecked(String options) throws IOException {
+    var found = json(1, "INIT Many NEXT Grow INVARIANT Solvent", options);
+    assertEquals("Solvent", found.at("/violations/0/property").asString());
+    assertEquals(0, found.at("/violations/0/steps").asInt(-1));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aViolationFromManyInitialStatesIsNamedAndThenDrawn() throws IOException {
+    var outcome = fuzz(1, "INIT VeryMany NEXT Grow INVARIANT Bounded", "--until first");
+    assertTrue(outcome.err().startsWith("Met Bounded after "), outcome.toString());
+    assertTrue(outcome.out().contains("Initial state:"), outcome.toString());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aViolationThatNoReplayRepeatsIsNamed() throws IOException {
+    var found = json(1, "INIT Init NEXT Retry INVARIANT Idle", "--events 5000 --threads 1");
+    assertEquals("Idle", found.at("/violations/0/property").asString());
+    assertFalse(found.at("/violations/0/repeatable").asBoolean(true), found.toString());
+    assertTrue(found.at("/violations/0/lastState").asString().contains("done |-> 8"));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void anOrdinaryWalkEndsEarlyIfStatesHaveManySteps() throws IOException {
+    var counted = "INIT CountFromZero NEXT WideCounted";
+    assertEquals(4000, json(0, counted, "--events 4000 --threads 1").path("events").asInt());
   }
 
   @Test

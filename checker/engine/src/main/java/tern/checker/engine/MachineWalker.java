@@ -180,6 +180,16 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   }
 
   @Override
+  public IntStream startsToCheck() {
+    return IntStream.range(0, shared.starts.size() > 1 ? shared.starts.size() : 0);
+  }
+
+  @Override
+  public int find(String name) {
+    return current == null ? StepOrder.findSortedStart(name, steps()) : Subject.super.find(name);
+  }
+
+  @Override
   public int resolve(String stored) {
     int step = Subject.super.resolve(stored);
     if (step != NO_STEP) {

@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A [NodeSystem] that takes random walks much faster than it lists steps, such as one whose steps
 /// another process evaluates.
@@ -11,6 +12,10 @@ import java.util.Set;
 public interface SelfWalking<S> {
   /// Whether the system's walks check the property with this name.
   boolean checks(String property);
+
+  /// Returns an initial state for each way in which one violates the invariants, or fails to
+  /// evaluate them. This is much faster than visiting every initial state.
+  Stream<S> violatingStarts();
 
   /// Begins an endless series of walks of at most `length` steps each. Equal arguments give equal
   /// walks, however these are divided into batches.
@@ -32,7 +37,7 @@ public interface SelfWalking<S> {
   /// @param cutOff the number of walks that have reached their maximum length with a step enabled
   /// @param actions the actions that the series has taken for the first time, and perhaps others
   /// @param suspect the states of the walk that has met a violation or an error, or none
-  /// @param cause a name for what that walk has met, which has a meaning only to the series
+  /// @param cause the name of the property or failure that this walk has met; empty for an error
   /// @param isRepetitive whether the walks keep returning to so few states that a cache of their
   ///   steps is faster. The batch ends with the step that shows this.
   record Batch<T>(

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import tern.checker.engine.Subject.Choice;
 import tern.checker.engine.store.PagedArray;
@@ -18,6 +19,9 @@ import tern.checker.engine.store.PagedArray;
 final class StepOrder<E> {
   /// The action of a walk's first step, if that chooses one of several initial states.
   private static final String INIT = "Init";
+
+  private static final Pattern SORTED_START =
+      Pattern.compile(INIT + " \\[outcome ([1-9]\\d{0,8})]");
 
   final StepTexts<E> texts;
   private final WalkCache<?, ?, ?, E> walkCache;
@@ -48,6 +52,13 @@ final class StepOrder<E> {
   /// Returns the name of the step to an initial state, given its index among the sorted ones.
   static String sortedStart(int index) {
     return outcome(INIT, index);
+  }
+
+  /// Returns the index of a [#sortedStart] among `count` initial states, or [Subject#NO_STEP].
+  static int findSortedStart(String name, int count) {
+    var matcher = SORTED_START.matcher(name);
+    int index = matcher.matches() ? Integer.parseInt(matcher.group(1)) - 1 : count;
+    return index < count ? index : Subject.NO_STEP;
   }
 
   /// Returns the name of the step to an initial state, given its index in the system's own list.

@@ -28,6 +28,12 @@ public interface Subject {
   /// Returns the description of the enabled step with the given index.
   Choice choice(int step);
 
+  /// Returns the steps to the initial states that may have a violation, if the first step chooses
+  /// one of several. The subject must be reset whenever the next is read.
+  default IntStream startsToCheck() {
+    return IntStream.empty();
+  }
+
   /// Whether an enabled step is known to leave the state unchanged.
   default boolean stutters(int step) {
     return false;

@@ -307,6 +307,23 @@ public final class Walker<S, N, M, E> implements Subject {
   }
 
   @Override
+  public IntStream startsToCheck() {
+    if (transitions().starts() == 1) {
+      return IntStream.empty();
+    }
+    return transitions().system instanceof SelfWalking<?> system
+        ? system.violatingStarts().mapToInt(this::findTo)
+        : IntStream.range(0, transitions().starts());
+  }
+
+  @Override
+  public int find(String name) {
+    return hasBegun() || shared.walkCache.order == null
+        ? Subject.super.find(name)
+        : StepOrder.findSortedStart(name, steps());
+  }
+
+  @Override
   public int resolve(String stored) {
     int step = Subject.super.resolve(stored);
     var order = shared.walkCache.order;

@@ -54,7 +54,7 @@ final class ClassFuzzTarget implements FuzzTarget {
   /// The traces that the limits on network faults exclude; empty without faults.
   private final Optional<String> beyondFaults;
 
-  private final Fuzz<Object, ?> fuzz;
+  private final Fuzz<Object, Object> fuzz;
   private final ClassTestSource testSource;
 
   /// Null until [#subject()] is first called.
@@ -77,7 +77,7 @@ final class ClassFuzzTarget implements FuzzTarget {
     this.testSource = new ClassTestSource(binding, faults, maxFaults);
     this.unreached =
         new LinkedHashSet<>(binding.propertiesOf(Kind.SOMETIMES).map(Property::name).toList());
-    this.fuzz = Fuzz.of(system);
+    this.fuzz = Fuzz.of(withFaults.system());
     if (searchesPredicate) {
       // The fuzzer checks only invariants, so reaching the predicate must violate one.
       fuzz.check(Property.always(situation, binding.situation(situation).negate()));
@@ -119,7 +119,7 @@ final class ClassFuzzTarget implements FuzzTarget {
   }
 
   private ClassTrace traceOf(List<String> steps) {
-    var schedule = Fuzz.of(withFaults.system()).follow(steps);
+    var schedule = (searchesPredicate ? Fuzz.of(withFaults.system()) : fuzz).follow(steps);
     var states = schedule.states();
     var taken =
         IntStream.range(1, states.size())

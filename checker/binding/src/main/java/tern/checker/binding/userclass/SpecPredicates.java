@@ -39,6 +39,9 @@ final class SpecPredicates {
 
   /// Evaluates the predicates in several states with one request.
   void prefetch(List<SpecState> states) {
+    if (cache.size() + states.size() > MAX_CACHED_STATES) {
+      cache.clear(); // not in the middle of these states
+    }
     var unknown = states.stream().filter(it -> !isEvaluated(it)).toList();
     try {
       var variables = unknown.stream().map(SpecState::variables).toList();

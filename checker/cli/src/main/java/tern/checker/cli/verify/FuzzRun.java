@@ -29,8 +29,11 @@ import tern.checker.engine.fuzz.CorpusDirectory;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.ShrunkViolation;
 import tern.checker.engine.fuzz.Triage;
+import tern.checker.engine.fuzz.UnrepeatedViolation;
 import tern.checker.engine.usercode.HangException;
+import tern.checker.engine.usercode.ThrowSite;
 import tern.checker.engine.usercode.Watchdog;
+import tern.checker.value.SpecState;
 import tern.harness.Fault;
 import tern.harness.Plain;
 import tern.tla.support.Cleanup;
@@ -96,7 +99,7 @@ final class FuzzRun {
       OutputFile.write(log, target.log(campaign.longest(), log));
     }
     derivedFiles.writeQueuedPages();
-    if (found && printsDiagrams() && target.hasPageForEveryTrace()) {
+    if (!traces.isEmpty() && printsDiagrams() && target.hasPageForEveryTrace()) {
       PageHint.printRerun(command.spec, "--random-seed", String.valueOf(settings.seed()));
     }
     return found;
@@ -151,8 +154,18 @@ final class FuzzRun {
         .forEach(this::keepUnshrunk);
     for (var raw : wanted) {
       if (!isDone() && isWanted(raw.name(), outOfTime)) {
+        announce(raw);
         campaign.examine(raw, triage).ifPresent(this::publish);
       }
+    }
+  }
+
+  /// Names the first violation of a property, since shrinking may take seconds.
+  private void announce(RawViolation raw) {
+    if (!isReported(raw.name()) && raw.schedule().size() > 1) {
+      report.note(
+          "Met %s after %s; shrinking the trace ..."
+              .formatted(ThrowSite.without(raw.name()), Text.count(raw.schedule().size(), "step")));
     }
   }
 
@@ -233,6 +246,8 @@ final class FuzzRun {
   /// Prints the summary of the run, and returns whether it found anything.
   private boolean finishReport(List<Warning> warnings) {
     traces.keySet().stream().sorted(target.order()).forEach(this::summarise);
+    var unrepeated = campaign.unrepeated().stream().filter(it -> !isReported(it.name())).toList();
+    unrepeated.forEach(this::summariseUnrepeated);
     if (task.binding() instanceof CephBinding ceph) {
       var where = "at every step of these walks";
       report.establish(
@@ -251,7 +266,7 @@ final class FuzzRun {
     var coverage = target.coverage(campaign, isDone());
     fields.setAll(coverage.json());
     var notes = new ArrayList<>(coverage.lines());
-    if (traces.isEmpty()) {
+    if (traces.isEmpty() && unrepeated.isEmpty()) {
       var unused = target.unused(campaign);
       notes.addAll(unused.lines());
       fields.setAll(unused.json());
@@ -264,6 +279,17 @@ final class FuzzRun {
     }
     return report.finish(
         campaign.walks(), Text.format(", %,d novel states", campaign.corpus()), notes, fields);
+  }
+
+  private void summariseUnrepeated(UnrepeatedViolation found) {
+    var state = Plain.of(((SpecState) found.state()).variables().toString());
+    var details =
+        Text.format(
+            "(no trace), found at event %,d\n  A replay of the walk gave other results. Its last state was %s",
+            found.events(), state);
+    var fields = FuzzReport.fields().put("event", found.events()).put("shortest", false);
+    fields.put("repeatable", false).put("lastState", state);
+    report.add(found.name(), "", found.steps(), details, Optional.empty(), List::of, fields);
   }
 
   private void summarise(ShrunkViolation found) {

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.HangException;
 import tern.checker.engine.usercode.Watchdog;
 
@@ -126,6 +127,7 @@ public final class Campaign {
     watchdog.run(() -> endWalk(/* taken= */ List.of())); // checks the initial state
     var isTimeUp = settings.clock();
     long begin = System.nanoTime();
+    watchdog.run(() -> checkStarts(isTimeUp));
     if (directory != null) {
       load(directory);
       replayMore(FIRST_REPLAY_STEPS, isTimeUp);
@@ -149,6 +151,24 @@ public final class Campaign {
     }
     if (!replay.isDone()) {
       notes.addAll(replay.notes());
+    }
+  }
+
+  /// Records the violations of all initial states, if there are several. Walks begin in only some.
+  private void checkStarts(BooleanSupplier isTimeUp) {
+    var seen = new HashSet<String>();
+    for (var starts = subject.startsToCheck().iterator(); starts.hasNext(); subject.reset()) {
+      int start = starts.nextInt();
+      if (isTimeUp.getAsBoolean()) {
+        notes.add(Warning.of("the time ran out before all initial states were checked").sentence());
+        return;
+      }
+      var taken = List.of(subject.choice(start).name());
+      Watchdog.at(taken);
+      subject.take(start);
+      if (seen.addAll(subject.violated())) {
+        endWalk(taken);
+      }
     }
   }
 
@@ -224,6 +244,12 @@ public final class Campaign {
     var longest =
         Collections.max(fuzzers, Comparator.comparingInt(it -> it.longest.length)).longest;
     return new WalkSummary(events() > 0, longest.schedule(), actions, isRemote());
+  }
+
+  /// Returns the violations that walks have met, but that their replays have not shown.
+  public List<UnrepeatedViolation> unrepeated() {
+    var names = new HashSet<String>();
+    return fuzzers.stream().flatMap(Fuzzer::unrepeated).filter(it -> names.add(it.name())).toList();
   }
 
   public WalkCount walkCount() {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Strategy;
@@ -305,6 +306,10 @@ final class Fuzzer {
     return own.size() > longest.length ? own : longest.schedule();
   }
 
+  Stream<UnrepeatedViolation> unrepeated() {
+    return ownWalks == null ? Stream.empty() : ownWalks.unrepeated.values().stream();
+  }
+
   /// Frees the saved states.
   void clear() {
     corpus.clear();
@@ -346,7 +351,7 @@ final class Fuzzer {
 
   /// Whether a step is enabled, and the limits allow it.
   private boolean canContinue() {
-    return canTake() && subject.steps() > 0;
+    return canTake() && subject.steps() > 0 && (ownWalks == null || !ownWalks.isOverdue());
   }
 
   /// Whether the limits allow another step.
@@ -426,6 +431,9 @@ final class Fuzzer {
   private boolean tryNextStep() {
     var before = strategy == Strategy.GUIDED || isSampling ? subject.save() : null;
     barred.clear();
+    if (ownWalks != null) {
+      ownWalks.noteListed(subject.steps());
+    }
     boolean avoidsStutters = prefix.length > 0 && strategy != Strategy.UNIFORM;
     for (int step = 0; step < subject.steps(); step++) {
       if (subject.isAvoided(step) || (avoidsStutters && subject.stutters(step))) {

@@ -2,19 +2,28 @@ package tern.checker.engine.fuzz;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import tern.checker.engine.SelfWalking;
 import tern.checker.engine.Subject;
 import tern.checker.engine.usercode.Watchdog;
 
-/// The walks that a [SelfWalking] system takes for one [Fuzzer]. A violation counts only once the
-/// fuzzer has replayed its walk. Of the ordinary walks, those that feed the corpus go on beside
-/// them.
+/// The walks that a [SelfWalking] system takes for one [Fuzzer]. The fuzzer replays each walk that
+/// meets a violation, to learn its steps. Of the ordinary walks, those that feed the corpus go on
+/// beside them.
 final class OwnWalks {
   /// The number of the system's steps for each step of an ordinary walk.
   private static final int STEPS_PER_ORDINARY_STEP = 300;
+
+  /// The number of the system's steps for each step that an ordinary walk has listed. This is the
+  /// larger share if a state has many steps.
+  private static final int STEPS_PER_LISTED_STEP = 30;
+
+  /// The number of listed steps after which an ordinary walk ends, while these walks are useful.
+  private static final int MAX_LISTED = 10_000;
 
   /// The number of the system's steps before the first ordinary walk, unless the run is short.
   private static final int FIRST_STEPS = 10_000;
@@ -27,7 +36,15 @@ final class OwnWalks {
   /// The causes of the walks whose replay has shown a violation.
   private final Set<String> known = new HashSet<>();
 
+  /// The first violation of each name that a replay has not shown.
+  final Map<String, UnrepeatedViolation> unrepeated = new LinkedHashMap<>();
+
   private long steps;
+
+  /// The steps that ordinary walks have listed, in all and since these walks last advanced.
+  private long listed;
+
+  private long listedSince;
 
   /// False once the walks are [repetitive][SelfWalking.Batch#isRepetitive], or a replay has shown
   /// no violation, as it may if the system is not deterministic.
@@ -48,7 +65,19 @@ final class OwnWalks {
   /// Returns the number of steps by which these walks are behind their share.
   long due() {
     long ordinarySteps = fuzzer.events - steps;
-    return isUseful ? firstSteps + STEPS_PER_ORDINARY_STEP * ordinarySteps - steps : 0;
+    long share = Math.max(STEPS_PER_ORDINARY_STEP * ordinarySteps, STEPS_PER_LISTED_STEP * listed);
+    return isUseful ? Math.max(firstSteps + share - steps, isOverdue() ? 1 : 0) : 0;
+  }
+
+  /// Notes that an ordinary walk has listed the steps of a state.
+  void noteListed(int count) {
+    listed += count;
+    listedSince += count;
+  }
+
+  /// Whether the current ordinary walk has to end, so that these walks get their turn.
+  boolean isOverdue() {
+    return isUseful && listedSince >= MAX_LISTED;
   }
 
   /// Has the system take up to `maxSteps` steps.
@@ -56,6 +85,7 @@ final class OwnWalks {
     Watchdog.at("unknown");
     var batch = series.take(maxSteps, known);
     steps += batch.steps();
+    listedSince = 0;
     fuzzer.events += batch.steps();
     fuzzer.walks += batch.walks();
     fuzzer.walksCutOff += batch.cutOff();
@@ -72,10 +102,12 @@ final class OwnWalks {
     fuzzer.reset();
     boolean isWhole = follow(states, fuzzer::take);
     fuzzer.events = events;
-    if (subject.violated().isEmpty()) {
-      isUseful = false;
-    } else if (isWhole) {
+    isUseful &= !subject.violated().isEmpty();
+    if (isWhole && !subject.violated().isEmpty()) {
       known.add(cause);
+    } else if (!cause.isEmpty()) {
+      unrepeated.putIfAbsent(
+          cause, new UnrepeatedViolation(cause, states.size() - 1, events, states.getLast()));
     }
   }
 

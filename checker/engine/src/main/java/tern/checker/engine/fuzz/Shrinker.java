@@ -305,6 +305,8 @@ public final class Shrinker {
         boolean affordable = budget == null || choice.cost() == Move.FREE || unitIndex >= 0;
         if (!allowed.test(choice) || !affordable) {
           continue;
+        } else if (isOver()) { // one state may have very many steps
+          return false;
         }
         var prefix = new SchedulePrefix(from.prefix, choice.name());
         Watchdog.at(prefix);

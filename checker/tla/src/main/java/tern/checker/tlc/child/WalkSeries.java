@@ -204,7 +204,7 @@ final class WalkSeries {
       asserting.forEach(it -> tool.getNextStates(it, from.state));
       choices.offer(from.state, (piece, to) -> judge(from, piece, to));
       if (!isEnabled && settings.checksDeadlock()) {
-        suspect(from, "a deadlock");
+        suspect(from, "NoDeadlock");
       }
     } catch (RuntimeException | StackOverflowError | LinkageError failure) {
       suspect(from, "a step", failure);

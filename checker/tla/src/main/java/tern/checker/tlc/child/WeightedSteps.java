@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.wire.StepDetail;
 import tlc2.tool.ITool;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 
 /// Evaluates the actions of a spec in a random order, and only until a successor is accepted. The
 /// order follows a weight for each action's name, so that an action with many arguments does not
-/// crowd out the others.
+/// crowd out the others. Some walks also have an [ArgumentBias].
 final class WeightedSteps {
   /// The largest ratio between two weights, of which each walk draws one.
   private static final List<Integer> SPREADS = List.of(4, 32, 1_000);
@@ -23,12 +25,23 @@ final class WeightedSteps {
   /// The divisor for the weight of an action that has run into a constraint.
   private static final int PENALTY = 32;
 
+  /// One in this many walks has an [ArgumentBias].
+  private static final int BIAS_ODDS = 4;
+
   private final ITool tool;
-  private final InnerActions inner;
+
+  // Split an action down to the names of its steps, or down to each value that it chooses.
+  private final InnerActions byNames;
+  private final InnerActions byChoices;
+
   private final SplittableRandom random;
   private final List<Group> actions;
   private final Map<String, Double> weights = new HashMap<>();
   private int spread;
+  private @Nullable ArgumentBias bias;
+
+  /// Whether the current pass leaves out the pieces that the bias postpones.
+  private boolean isBiased;
 
   /// The answer to an offered successor.
   enum Answer {
@@ -45,20 +58,30 @@ final class WeightedSteps {
 
   WeightedSteps(LoadedSpec spec, InnerActions inner, SplittableRandom random) {
     this.tool = spec.tool();
-    this.inner = inner;
+    this.byNames = inner;
+    this.byChoices =
+        new InnerActions(
+            spec, new StepDetail(/* helpers= */ false, /* choices= */ true, /* enclosed= */ false));
     this.random = random;
     this.actions = groups(spec.actions().stream().map(Piece::whole).toList(), /* areWhole= */ true);
   }
 
-  /// Gives each name a new weight.
+  /// Gives each name a new weight, and decides whether the next walk has a bias.
   void redraw() {
     weights.clear();
     spread = SPREADS.get(random.nextInt(SPREADS.size()));
+    bias = random.nextInt(BIAS_ODDS) == 0 ? new ArgumentBias(random) : null;
   }
 
   /// Offers the successors of a state to `judge`, until it accepts one. Once a successor is cut
-  /// off, the rest of its action has to wait for a second pass.
+  /// off, the rest of its action has to wait for a later pass. So do the steps that the bias
+  /// postpones.
   void offer(TLCState from, BiFunction<Piece, TLCState, Answer> judge) {
+    isBiased = bias != null && bias.isActive();
+    if (isBiased && offer(actions, from, judge) == Answer.ACCEPTED) {
+      return;
+    }
+    isBiased = false;
     if (offer(actions, from, judge) == Answer.CUT_OFF) {
       var unused =
           offer(actions, from, judge.andThen(it -> it == Answer.CUT_OFF ? Answer.REFUSED : it));
@@ -87,6 +110,10 @@ final class WeightedSteps {
     for (int i = 0; i < pieces.size() && answer == Answer.REFUSED; i++) {
       Collections.swap(pieces, i, random.nextInt(i, pieces.size()));
       var piece = pieces.get(i);
+      if (isBiased && bias != null && bias.postpones(piece)) {
+        continue;
+      }
+      var inner = bias == null ? byNames : byChoices;
       if (group.isWhole && inner.needsSearch(piece)) {
         var parts = PieceSplitter.split(tool, inner, piece.outer(), from);
         answer = offer(groups(parts, /* areWhole= */ false), from, judge);
@@ -103,6 +130,9 @@ final class WeightedSteps {
     int first = found.empty() ? 0 : random.nextInt(found.size());
     for (int i = 0; i < found.size() && answer == Answer.REFUSED; i++) {
       answer = judge.apply(piece, found.elementAt((first + i) % found.size()));
+    }
+    if (answer == Answer.ACCEPTED && bias != null) {
+      bias.noteStep(piece);
     }
     return answer;
   }

@@ -1,0 +1,102 @@
+package tern.checker.tlc.child;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.ModelValue;
+import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.StringValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.Value;
+
+/// Starves or favours one argument for a part of a walk, so that a process can fall far behind the
+/// others. The argument is one of a step that the walk has just taken: a value that `\E` has bound,
+/// a field of such a value, as with the receiver of a message, or an action's parameter.
+final class ArgumentBias {
+  /// While there is no bias, one in this many steps with arguments begins one.
+  private static final int BEGIN_ODDS = 4;
+
+  /// One in this many biases favours its argument, and the others starve it.
+  private static final int FAVOUR_ODDS = 4;
+
+  /// The range of the number of steps for which a bias lasts. Every scale in it is as likely.
+  private static final int MIN_STEPS = 16;
+
+  private static final int MAX_STEPS = 512;
+
+  private final SplittableRandom random;
+  private @Nullable Argument chosen;
+  private boolean favours;
+  private int stepsLeft;
+
+  /// A number, string or model value.
+  ///
+  /// @param role the name to which it is bound, or its field or position
+  private record Argument(Object role, long fingerprint) {}
+
+  ArgumentBias(SplittableRandom random) {
+    this.random = random;
+  }
+
+  boolean isActive() {
+    return chosen != null;
+  }
+
+  /// Whether a piece has to wait until no other has a step.
+  boolean postpones(Piece piece) {
+    boolean hasOther = false;
+    for (var it : arguments(piece)) {
+      if (it.equals(chosen)) {
+        return !favours;
+      }
+      hasOther |= chosen != null && it.role.equals(chosen.role);
+    }
+    return favours && hasOther;
+  }
+
+  /// Notes that the walk has taken a step of this piece, which may begin or end a bias.
+  void noteStep(Piece piece) {
+    if (chosen != null) {
+      chosen = --stepsLeft > 0 ? chosen : null;
+    } else if (random.nextInt(BEGIN_ODDS) == 0) {
+      var candidates = arguments(piece);
+      chosen = candidates.isEmpty() ? null : candidates.get(random.nextInt(candidates.size()));
+      favours = random.nextInt(FAVOUR_ODDS) == 0;
+      stepsLeft =
+          (int) (MIN_STEPS * StrictMath.pow((double) MAX_STEPS / MIN_STEPS, random.nextDouble()));
+    }
+  }
+
+  private static List<Argument> arguments(Piece piece) {
+    var all = new ArrayList<Argument>();
+    for (var branch : List.of(piece.outer().origin(), piece.path())) {
+      for (var it : branch.choices()) {
+        add(it.name().getName(), it.binding().lookup(it.name()), all);
+      }
+    }
+    if (all.isEmpty()) { // as in Step("a") \/ Step("b")
+      addElements(piece.outer().parameters(), all);
+    }
+    return all;
+  }
+
+  private static void add(Object role, @Nullable Object value, List<Argument> all) {
+    if (value instanceof IntValue || value instanceof StringValue || value instanceof ModelValue) {
+      all.add(new Argument(role, ((Value) value).fingerPrint(0)));
+    } else if (value instanceof TupleValue tuple) {
+      addElements(List.of(tuple.elems), all);
+    } else if (value instanceof RecordValue record) {
+      for (int i = 0; i < record.names.length; i++) {
+        add(record.names[i], record.values[i], all);
+      }
+    }
+  }
+
+  private static void addElements(List<?> values, List<Argument> all) {
+    for (int i = 0; i < values.size(); i++) {
+      add(i, values.get(i), all);
+    }
+  }
+}
