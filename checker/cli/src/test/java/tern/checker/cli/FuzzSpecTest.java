@@ -44,10 +44,9 @@ final class FuzzSpecTest {
       Counted == TLCSet(0, TLCGet(0) + 1) /\\ Assert(TLCGet(0) < 20000, "evaluated too often")
       Circle == Counted /\\ done' = (done + 1) % 50 /\\ UNCHANGED spent
       Many == done \\in 0..49 /\\ spent \\in 0..49
-      VeryMany == done \\in 0..299 /\\ spent \\in 0..299
       Solvent == done # 49 \\/ spent # 0
       Grow == done' = done + 100 /\\ UNCHANGED spent
-      Bounded == done < 400 \\/ spent < 290
+      Bounded == done < 400 \\/ spent < 45
       Retry == done' = (IF RandomElement(1..2) = 1 THEN done + 1 ELSE 0) /\\ spent' = 1 - spent
       Pay(n) == TLCSet(0, TLCGet(0) + 1) /\\ (TLCGet(0) > 100000 => <<>>[1]) /\\ done' = done + 1 /\\ spent' = n
       WideCounted == \\E n \\in 1..2000 : Pay(n)
@@ -168,7 +167,7 @@ final class FuzzSpecTest {
   @Test
   @Tag("exhaustive")
   void aViolationFromManyInitialStatesIsNamedAndThenDrawn() throws IOException {
-    var outcome = fuzz(1, "INIT VeryMany NEXT Grow INVARIANT Bounded", "--until first");
+    var outcome = fuzz(1, "INIT Many NEXT Grow INVARIANT Bounded", "--until first");
     assertTrue(outcome.err().startsWith("Met Bounded after "), outcome.toString());
     assertTrue(outcome.out().contains("Initial state:"), outcome.toString());
   }

@@ -249,6 +249,9 @@ public final class Shrinker {
   /// node, unless the one at `index` is no longer enabled.
   private Optional<String> replacement(List<String> schedule, int index, SplittableRandom random) {
     followAndCharge(schedule.subList(0, index), /* done= */ () -> false);
+    if (limit.isBelowCostOfState()) {
+      return Optional.empty();
+    }
     int old = subject.find(schedule.get(index));
     int[] others =
         IntStream.range(0, subject.steps())

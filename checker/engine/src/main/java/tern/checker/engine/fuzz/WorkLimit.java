@@ -32,6 +32,11 @@ final class WorkLimit {
     }
   }
 
+  /// Whether the current state alone has more steps than a phase may list.
+  boolean isBelowCostOfState() {
+    return subject.steps() > maxWork;
+  }
+
   boolean isReached() {
     return work >= maxWork;
   }

@@ -14,9 +14,16 @@ import tlc2.value.impl.Value;
 /// Starves or favours one argument for a part of a walk, so that a process can fall far behind the
 /// others. The argument is one of a step that the walk has just taken: a value that `\E` has bound,
 /// a field of such a value, as with the receiver of a message, or an action's parameter.
+///
+/// The constants here were chosen by the benchmark of fuzzing a spec in `bench.md`.
 final class ArgumentBias {
-  /// While there is no bias, one in this many steps with arguments begins one.
+  /// While there is no bias, one in this many steps begins one.
   private static final int BEGIN_ODDS = 4;
+
+  /// The first steps of a walk seldom begin a bias, since it slows the search for shallow bugs.
+  private static final int EARLY_STEPS = 40;
+
+  private static final int EARLY_BEGIN_ODDS = 128;
 
   /// One in this many biases favours its argument, and the others starve it.
   private static final int FAVOUR_ODDS = 4;
@@ -24,17 +31,23 @@ final class ArgumentBias {
   /// The range of the number of steps for which a bias lasts. Every scale in it is as likely.
   private static final int MIN_STEPS = 16;
 
-  private static final int MAX_STEPS = 512;
+  private static final int MAX_STEPS = 256;
 
   private final SplittableRandom random;
   private @Nullable Argument chosen;
+  private boolean isBeginning;
   private boolean favours;
   private int stepsLeft;
 
   /// A number, string or model value.
   ///
   /// @param role the name to which it is bound, or its field or position
-  private record Argument(Object role, long fingerprint) {}
+  private record Argument(Object role, long fingerprint, boolean isModelValue) {
+    /// Whether both name the same thing. A model value does so in every role.
+    boolean matches(Argument other) {
+      return fingerprint == other.fingerprint && (isModelValue || role.equals(other.role));
+    }
+  }
 
   ArgumentBias(SplittableRandom random) {
     this.random = random;
@@ -44,24 +57,45 @@ final class ArgumentBias {
     return chosen != null;
   }
 
-  /// Whether a piece has to wait until no other has a step.
+  /// Decides whether the next step of a walk of this length is to supply an argument.
+  void beforeStep(int length) {
+    isBeginning =
+        chosen == null && random.nextInt(length < EARLY_STEPS ? EARLY_BEGIN_ODDS : BEGIN_ODDS) == 0;
+  }
+
+  /// Whether the pieces of the next step must show all their arguments, which takes longer.
+  boolean needsArguments() {
+    return isBeginning || chosen != null;
+  }
+
+  /// Whether a piece has to wait for the end of the bias.
   boolean postpones(Piece piece) {
+    if (chosen == null) {
+      return false;
+    }
     boolean hasOther = false;
     for (var it : arguments(piece)) {
-      if (it.equals(chosen)) {
+      if (it.matches(chosen)) {
         return !favours;
       }
-      hasOther |= chosen != null && it.role.equals(chosen.role);
+      hasOther |= it.role.equals(chosen.role);
     }
     return favours && hasOther;
+  }
+
+  /// Ends the bias, since only postponed steps are left.
+  void end() {
+    chosen = null;
   }
 
   /// Notes that the walk has taken a step of this piece, which may begin or end a bias.
   void noteStep(Piece piece) {
     if (chosen != null) {
       chosen = --stepsLeft > 0 ? chosen : null;
-    } else if (random.nextInt(BEGIN_ODDS) == 0) {
-      var candidates = arguments(piece);
+    } else if (isBeginning) {
+      var all = arguments(piece);
+      var processes = all.stream().filter(Argument::isModelValue).toList(); // by convention
+      var candidates = processes.isEmpty() || random.nextBoolean() ? all : processes;
       chosen = candidates.isEmpty() ? null : candidates.get(random.nextInt(candidates.size()));
       favours = random.nextInt(FAVOUR_ODDS) == 0;
       stepsLeft =
@@ -84,7 +118,7 @@ final class ArgumentBias {
 
   private static void add(Object role, @Nullable Object value, List<Argument> all) {
     if (value instanceof IntValue || value instanceof StringValue || value instanceof ModelValue) {
-      all.add(new Argument(role, ((Value) value).fingerPrint(0)));
+      all.add(new Argument(role, ((Value) value).fingerPrint(0), value instanceof ModelValue));
     } else if (value instanceof TupleValue tuple) {
       addElements(List.of(tuple.elems), all);
     } else if (value instanceof RecordValue record) {

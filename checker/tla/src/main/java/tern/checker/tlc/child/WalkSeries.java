@@ -202,7 +202,7 @@ final class WalkSeries {
     isEnabled = false;
     try {
       asserting.forEach(it -> tool.getNextStates(it, from.state));
-      choices.offer(from.state, (piece, to) -> judge(from, piece, to));
+      choices.offer(from, (piece, to) -> judge(from, piece, to));
       if (!isEnabled && settings.checksDeadlock()) {
         suspect(from, "NoDeadlock");
       }

@@ -26,7 +26,7 @@ final class WeightedSteps {
   private static final int PENALTY = 32;
 
   /// One in this many walks has an [ArgumentBias].
-  private static final int BIAS_ODDS = 4;
+  private static final int BIAS_ODDS = 2;
 
   private final ITool tool;
 
@@ -39,9 +39,6 @@ final class WeightedSteps {
   private final Map<String, Double> weights = new HashMap<>();
   private int spread;
   private @Nullable ArgumentBias bias;
-
-  /// Whether the current pass leaves out the pieces that the bias postpones.
-  private boolean isBiased;
 
   /// The answer to an offered successor.
   enum Answer {
@@ -73,15 +70,19 @@ final class WeightedSteps {
     bias = random.nextInt(BIAS_ODDS) == 0 ? new ArgumentBias(random) : null;
   }
 
-  /// Offers the successors of a state to `judge`, until it accepts one. Once a successor is cut
-  /// off, the rest of its action has to wait for a later pass. So do the steps that the bias
-  /// postpones.
-  void offer(TLCState from, BiFunction<Piece, TLCState, Answer> judge) {
-    isBiased = bias != null && bias.isActive();
-    if (isBiased && offer(actions, from, judge) == Answer.ACCEPTED) {
-      return;
+  /// Offers the successors of a walk to `judge`, until it accepts one. Once a successor is cut off,
+  /// the rest of its action has to wait for a later pass. So do the steps that the bias postpones.
+  void offer(WalkPrefix walk, BiFunction<Piece, TLCState, Answer> judge) {
+    var from = walk.state;
+    if (bias != null) {
+      bias.beforeStep(walk.length);
     }
-    isBiased = false;
+    if (bias != null && bias.isActive()) {
+      if (offer(actions, from, judge) == Answer.ACCEPTED) {
+        return;
+      }
+      bias.end();
+    }
     if (offer(actions, from, judge) == Answer.CUT_OFF) {
       var unused =
           offer(actions, from, judge.andThen(it -> it == Answer.CUT_OFF ? Answer.REFUSED : it));
@@ -110,10 +111,10 @@ final class WeightedSteps {
     for (int i = 0; i < pieces.size() && answer == Answer.REFUSED; i++) {
       Collections.swap(pieces, i, random.nextInt(i, pieces.size()));
       var piece = pieces.get(i);
-      if (isBiased && bias != null && bias.postpones(piece)) {
+      if (bias != null && bias.postpones(piece)) {
         continue;
       }
-      var inner = bias == null ? byNames : byChoices;
+      var inner = bias != null && bias.needsArguments() ? byChoices : byNames;
       if (group.isWhole && inner.needsSearch(piece)) {
         var parts = PieceSplitter.split(tool, inner, piece.outer(), from);
         answer = offer(groups(parts, /* areWhole= */ false), from, judge);
