@@ -33,7 +33,7 @@ final class BugProbes {
   static List<TlcWarning> warnings(TlcJar jar, List<KnownBugSite> sites) {
     return sites.stream()
         .filter(it ->
-            jar.equals(TlcJar.bundled())
+            jar.isBundledVersion()
                 || ANSWERS.computeIfAbsent(
                     new Question(jar, it.bug()), unused -> has(jar, it.bug())))
         .map(it -> new TlcWarning(it.module(), it.line(), it.bug().construct(), it.bug().issue()))

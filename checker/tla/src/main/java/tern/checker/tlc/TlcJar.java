@@ -18,7 +18,13 @@ import tern.tla.support.TextFiles;
 public record TlcJar(Path path) {
   private static final String MAIN = "tlc2/TLC.class";
 
-  /// Returns the jar that Tern was built with.
+  /// Holds a fact that takes a class loader to find out.
+  private static final class OnClassPath {
+    static final boolean HAS_BUNDLED_VERSION = bundled().version().equals("2.18 of 20 March 2023");
+  }
+
+  /// Returns the jar on the class path. That is the one that Tern was built with, unless a program
+  /// has replaced it.
   public static TlcJar bundled() {
     URL found = TlcJar.class.getClassLoader().getResource(MAIN);
     if (found == null) {
@@ -66,6 +72,11 @@ public record TlcJar(Path path) {
     } catch (IOException | ReflectiveOperationException | LinkageError ignored) {
       return "unknown";
     }
+  }
+
+  /// Whether this is the TLC that Tern was built with, whose bugs are known without a test.
+  boolean isBundledVersion() {
+    return equals(bundled()) && OnClassPath.HAS_BUNDLED_VERSION;
   }
 
   private static Object version(ClassLoader tlc) throws ReflectiveOperationException {

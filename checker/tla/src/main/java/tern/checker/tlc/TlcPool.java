@@ -94,7 +94,7 @@ public final class TlcPool implements AutoCloseable {
   /// pool uses a jar other than the bundled TLC, the callback closes the child instead, because
   /// only the bundled version is known to be safe to reuse.
   private Consumer<ChildProcess> release(TlcSpec spec, JvmOptions jvm) {
-    return jar.equals(TlcJar.bundled())
+    return jar.isBundledVersion()
         ? child -> giveBack(new Idle(spec.module(), spec.library(), jvm, child))
         : ChildProcess::close;
   }
