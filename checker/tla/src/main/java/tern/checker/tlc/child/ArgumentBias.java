@@ -33,11 +33,15 @@ final class ArgumentBias {
 
   private static final int MAX_STEPS = 256;
 
+  /// The number of pieces that one step may postpone. A bias that needs more is too slow, and ends.
+  private static final int MAX_POSTPONED = 40;
+
   private final SplittableRandom random;
   private @Nullable Argument chosen;
   private boolean isBeginning;
   private boolean favours;
   private int stepsLeft;
+  private int postponed;
 
   /// A number, string or model value.
   ///
@@ -59,6 +63,8 @@ final class ArgumentBias {
 
   /// Decides whether the next step of a walk of this length is to supply an argument.
   void beforeStep(int length) {
+    chosen = postponed > MAX_POSTPONED ? null : chosen;
+    postponed = 0;
     isBeginning =
         chosen == null && random.nextInt(length < EARLY_STEPS ? EARLY_BEGIN_ODDS : BEGIN_ODDS) == 0;
   }
@@ -70,15 +76,18 @@ final class ArgumentBias {
 
   /// Whether a piece has to wait for the end of the bias.
   boolean postpones(Piece piece) {
-    if (chosen == null) {
-      return false;
-    }
+    boolean waits = chosen != null && opposes(piece, chosen);
+    postponed += waits ? 1 : 0;
+    return waits;
+  }
+
+  private boolean opposes(Piece piece, Argument argument) {
     boolean hasOther = false;
     for (var it : arguments(piece)) {
-      if (it.matches(chosen)) {
+      if (it.matches(argument)) {
         return !favours;
       }
-      hasOther |= it.role.equals(chosen.role);
+      hasOther |= it.role.equals(argument.role);
     }
     return favours && hasOther;
   }
