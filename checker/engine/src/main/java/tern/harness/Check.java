@@ -59,6 +59,7 @@ public final class Check<S, E> {
   /// symmetry applies.
   private @Nullable UnaryOperator<S> representative;
 
+  private boolean dropsStale;
   private int threads = Runtime.getRuntime().availableProcessors();
   private Limits limits =
       new Limits(DEFAULT_MAX_STATES, DEFAULT_MAX_TIME, Runtime.getRuntime().maxMemory());
@@ -229,10 +230,66 @@ public final class Check<S, E> {
     return symmetry();
   }
 
-  /// Returns the protocol under symmetry reduction.
+  /// Drops the messages that no actor will react to again, which can save most states of an
+  /// [ActorSystem]. Tern infers which messages these are, checks each drop, and repeats the search
+  /// if one was wrong. The limits on time and memory cover all these rounds.
+  ///
+  /// The search reaches the same states of actors and history variables as without the reduction.
+  /// The result's graph lacks the stale messages. A counterexample has them, but may not be
+  /// shortest. Deadlock and liveness are not checked: the run warns of such properties, and lists
+  /// them as [undecided][Result#undecided].
+  ///
+  /// The run throws an [InvalidProtocolException] in these cases:
+  ///
+  /// - the protocol is no `ActorSystem`, or the check has a [Question] or a function for symmetry;
+  /// - a property or a bound reads the network, or the budget `losses` or `duplicates`;
+  /// - a [property of steps][#everyStep] does not allow a step that changes no actor.
+  public Check<S, E> dropStaleMessages() {
+    dropsStale = true;
+    return this;
+  }
+
+  /// Returns the protocol under the chosen reductions.
   @Internal
   public NodeSystem<S, ?, ?, E> reduced() {
-    return reduction().searched(bounds);
+    if (!dropsStale) {
+      return reduction().searched(bounds);
+    }
+    var stale = staleReduction();
+    if (symmetric) {
+      return stale.searched(reduction().searched(bounds));
+    }
+    return stale.searched(Guard.within(protocol.system(), bounds));
+  }
+
+  /// Returns the questions through which a search evaluates the [#decidable] properties.
+  @Internal
+  public <N> List<Question<S, N>> reducedQuestions() {
+    return PropertyLists.questions(
+        dropsStale ? staleReduction().searched(decidable()) : decidable());
+  }
+
+  /// Returns the properties that a search can decide under the chosen reductions.
+  @Internal
+  public List<Property<S>> decidable() {
+    if (dropsStale) {
+      return properties.stream().filter(StaleReduction::decides).toList();
+    }
+    return symmetric ? PropertyLists.withoutLiveness(properties) : properties;
+  }
+
+  private StaleReduction<S, E> staleReduction() {
+    Mistakes.require(
+        protocol.questions().isEmpty(),
+        "a search that drops stale messages cannot check a Question",
+        "use a Property");
+    boolean hasFunction = representative != null || protocol.system() instanceof Symmetric;
+    var reduction = new StaleReduction<>(protocol.system());
+    Mistakes.require(
+        !(symmetric && hasFunction),
+        "a search that drops stale messages cannot use a function for symmetry",
+        "declare the interchangeable actors with addSymmetric");
+    return reduction;
   }
 
   private SymmetryReduction<S, E> reduction() {
@@ -312,7 +369,7 @@ public final class Check<S, E> {
   private <N> StateGraph<S, E> explore(Protocol<S, N, E> searched, EarlyStop stop) {
     var bounded = Guard.within(searched.system(), bounds);
     new Watchdog(limits.time()).run(() -> PurityCheck.requireStartWithinBound(bounded));
-    return symmetric
+    return symmetric || dropsStale
         ? search(reduced(), List.of(), stop)
         : search(bounded, searched.questions(), stop);
   }
@@ -320,7 +377,7 @@ public final class Check<S, E> {
   /// Searches a system, and evaluates the properties followed by `questions`.
   private <N> StateGraph<S, E> search(
       NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, EarlyStop stop) {
-    var all = new ArrayList<>(PropertyLists.<S, N>questions(properties));
+    var all = new ArrayList<>(this.<N>reducedQuestions());
     all.addAll(questions);
     return new Explorer(threads)
         .catching()
@@ -378,7 +435,7 @@ public final class Check<S, E> {
   }
 
   /// Builds the result from a graph that the caller has already explored. The graph's list of
-  /// questions must begin with the [#questions] of this check's properties.
+  /// questions must begin with the [#reducedQuestions] of this check.
   @Internal
   public Result<S, E> evaluate(StateGraph<S, E> graph) {
     return buildResult(graph, new Watchdog(limits.time()));
@@ -389,12 +446,23 @@ public final class Check<S, E> {
     var fair = new FairSteps<>(system, fairness == null ? FairSteps.declaredBy(system) : fairness);
     var builder = new ResultBuilder<>(system, symmetric ? reduction() : null, graph, paper);
     return builder.build(
-        properties,
+        decidable(),
+        omitted(),
         fair,
         watchdog,
         new ResultBuilder.OtherWarnings(
             () -> IgnoredDeclarations.warnings(system, properties, missingAssumptions()),
             purityWarnings));
+  }
+
+  private ResultBuilder.Omitted omitted() {
+    var others = new ArrayList<>(properties);
+    others.removeAll(decidable());
+    return new ResultBuilder.Omitted(
+        PropertyLists.names(others),
+        dropsStale
+            ? "deadlock and liveness are not checked when stale messages are dropped"
+            : "liveness is not checked under symmetry reduction");
   }
 
   /// Returns the kinds of assumption of which this check was given none.

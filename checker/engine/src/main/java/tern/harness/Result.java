@@ -20,7 +20,7 @@ import tern.checker.engine.Warning;
 ///   order
 /// @param undecided the names of the properties that are neither violated nor known to hold,
 ///   because the search stopped early, a node failed, a step or the property itself threw, or
-///   symmetry reduction left out liveness
+///   a reduction left out liveness or deadlock
 /// @param fairness the assumption under which the liveness properties were checked; empty if none
 ///   was checked
 /// @param warnings a sentence for each likely mistake that leaves the verdicts valid, such as a
@@ -153,6 +153,7 @@ public record Result<S, E>(
             ? ""
             : "The bound cut the search at %s, checked but not explored.\n"
                 .formatted(Text.count(cuts, "further state")))
+        + graph.staleReport().map(it -> staleLine(it.dropped())).orElse("")
         + (symmetrySample == 0 ? "" : "States are counted up to symmetry.\n")
         + Text.format(
             "%s, %s, depth %d%s: %s",
@@ -161,6 +162,12 @@ public record Result<S, E>(
             graph.depth(),
             graph.complete() ? "" : ", incomplete",
             verdict(holding));
+  }
+
+  private static String staleLine(boolean dropped) {
+    return dropped
+        ? "Stale messages were dropped, and states are counted without them.\n"
+        : "Stale messages were kept but not delivered, as the rounds that dropped them did not settle.\n";
   }
 
   private String verdict(Optional<String> holding) {

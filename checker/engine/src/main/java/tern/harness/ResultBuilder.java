@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -51,6 +52,9 @@ final class ResultBuilder<S, E> {
   /// @param ofPurity the warnings about changes to the protocol's fields
   record OtherWarnings(Supplier<List<String>> ofDeclarations, Supplier<List<String>> ofPurity) {}
 
+  /// The names of the properties that a reduction leaves undecided, and a clause that says why.
+  record Omitted(List<String> names, String reason) {}
+
   /// Creates a builder for the result of the search that found `graph`.
   ///
   /// @param reduction the reduction of `system` whose graph this is, or null if it is that of
@@ -66,11 +70,14 @@ final class ResultBuilder<S, E> {
     this.paper = paper;
   }
 
-  /// Returns the result for `properties`, and for the further questions of the graph. Call this
+  /// Returns the result for `checked`, and for the further questions of the graph. Call this
   /// once.
   Result<S, E> build(
-      List<Property<S>> properties, FairSteps<E> fair, Watchdog watchdog, OtherWarnings others) {
-    var checked = reduction == null ? properties : PropertyLists.withoutLiveness(properties);
+      List<Property<S>> checked,
+      Omitted omitted,
+      FairSteps<E> fair,
+      Watchdog watchdog,
+      OtherWarnings others) {
     var sample = reduction == null ? SymmetryTest.NONE : testSymmetry(reduction, watchdog);
     var liveness = new LivenessResults<>(checked, fair, graph, watchdog);
     warnings.addAll(liveness.warnings());
@@ -85,9 +92,7 @@ final class ResultBuilder<S, E> {
     reportInterruption(liveness, sample);
     warnings.addAll(Pitfalls.ofHistory(system, graph));
     warnings.addAll(Pitfalls.ofHiddenDeadlock(system, checked, graph));
-    if (reduction != null) {
-      addOmitted(PropertyLists.names(PropertyLists.liveness(properties)));
-    }
+    addOmitted(omitted);
     warnings.addAll(others.ofDeclarations().get());
     graph.mergeWarning(liveness.fairness().isPresent()).ifPresent(warnings::add);
     warnings.addAll(others.ofPurity().get());
@@ -107,7 +112,9 @@ final class ResultBuilder<S, E> {
   }
 
   private List<String> neverHappened() {
-    return DeclaredActions.compare(system, graph.actionCounts().keySet()).missing();
+    var taken = new HashSet<>(graph.actionCounts().keySet());
+    graph.staleReport().ifPresent(it -> taken.addAll(it.idleActions()));
+    return DeclaredActions.compare(system, taken).missing();
   }
 
   /// Adds the fatal failures, the exceptions, and then the verdict of each property and question.
@@ -138,11 +145,10 @@ final class ResultBuilder<S, E> {
     stop.map(Throwable::getMessage).ifPresent(warnings::add);
   }
 
-  /// Lists the liveness properties that symmetry reduction leaves out as undecided.
-  private void addOmitted(List<String> names) {
-    undecided.addAll(names);
-    if (!names.isEmpty()) {
-      warnings.add("liveness is not checked under symmetry reduction: " + String.join(", ", names));
+  private void addOmitted(Omitted omitted) {
+    undecided.addAll(omitted.names);
+    if (!omitted.names.isEmpty()) {
+      warnings.add(omitted.reason + ": " + String.join(", ", omitted.names));
     }
   }
 
@@ -180,14 +186,14 @@ final class ResultBuilder<S, E> {
 
   /// Adds the violation for a fatal failure, whose name is also its description.
   private void addFailure(String name, int state) {
-    addFinite(name, name, real(graph.path(state)));
+    addFinite(name, name, unreduced(name).orElseGet(() -> real(graph.path(state))));
   }
 
   /// Adds the violation for an exception. Its name includes the place in the code only if an
   /// earlier violation has the plain name, as in [Fuzz].
   private void addException(Caught caught) {
     var thrown = caught.thrown();
-    var path = graph.path(caught.state());
+    var path = unreduced(thrown.key()).orElseGet(() -> real(graph.path(caught.state())));
     var who = thrown.isOfProtocol() ? "the protocol" : thrown.property();
     boolean taken = violations.stream().anyMatch(it -> it.property().equals(thrown.name()));
     exceptions.add(thrown);
@@ -195,7 +201,7 @@ final class ResultBuilder<S, E> {
         taken ? thrown.key() : thrown.name(),
         "%s throws after %s: %s"
             .formatted(who, Text.count(path.length(), "step"), thrown.description()),
-        real(path));
+        path);
   }
 
   private void addQuestion(int question) {
@@ -220,10 +226,13 @@ final class ResultBuilder<S, E> {
   }
 
   private void addCounterexample(String name, int question) {
-    var path = graph.witness(question).orElseThrow();
+    var unreduced = unreduced(name);
+    var path = unreduced.or(() -> graph.witness(question)).orElseThrow();
     var description = name + " does not hold after " + Text.count(path.length(), "step");
     var scope = graph.questions().get(question).scope();
-    if (reduction != null && scope instanceof Question.OfStatePair<S, ?>(var allows)) {
+    if (unreduced.isPresent()) {
+      addFinite(name, description, path);
+    } else if (reduction != null && scope instanceof Question.OfStatePair<S, ?>(var allows)) {
       addFinite(name, description, reduction.realPathToForbiddenStep(path, allows));
     } else if (scope instanceof Question.AtEnd) {
       addFinite(name, description + ": no step is enabled", real(path));
@@ -282,6 +291,11 @@ final class ResultBuilder<S, E> {
     var line = markedLine(description);
     traces.add(shown -> TraceFiles.save(system, shown, whole, end, List.of(line)));
     violations.add(new Violation<>(name, line, path, cycle, diagram + line + "\n"));
+  }
+
+  /// Returns a violation's path with all messages, if the search has left out the stale ones.
+  private Optional<Path<S, E>> unreduced(String violation) {
+    return graph.staleReport().map(it -> it.path(violation));
   }
 
   /// Returns a path of the graph as a path of the protocol's real steps.

@@ -5,7 +5,8 @@ import tern.checker.engine.Internal;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 
-/// A violated property or a fatal failure, with a shortest counterexample.
+/// A violated property or a fatal failure, with a counterexample. It is a shortest one, unless
+/// [stale messages were dropped][Check#dropStaleMessages].
 ///
 /// @param property the name of the property or failure
 /// @param what a one-line description of the violation

@@ -49,6 +49,11 @@ public final class World<M> {
     this.unspent = unspent;
   }
 
+  /// Returns this world with other inboxes and budgets.
+  World<M> with(List<List<Envelope<M>>> otherLinks, List<Integer> otherUnspent) {
+    return new World<>(actors, nodes, otherLinks, otherUnspent);
+  }
+
   /// Returns the state of an actor that was added alone. A crashed actor keeps its last state.
   public <S> S state(ActorGroup<S> actor) {
     return state(actor, actor.address());

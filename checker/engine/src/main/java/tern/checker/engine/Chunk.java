@@ -53,6 +53,9 @@ final class Chunk {
   /// The number of states that are outside the [bound][Bounded].
   int outside;
 
+  /// The findings of a [Round] in this chunk's steps, or null in any other search.
+  Round.@Nullable Findings findings;
+
   Chunk(int sequence, int from, int count) {
     this.sequence = sequence;
     this.from = from;

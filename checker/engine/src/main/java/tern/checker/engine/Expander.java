@@ -39,6 +39,11 @@ final class Expander<S, N, M, E> implements StateView<S> {
   /// The helper that enumerates the steps of a state machine, or null for any other system.
   private final @Nullable MachineExpander<S, N, M, E> machine;
 
+  /// The reduction of a search without stale messages, or null.
+  private final @Nullable Round round;
+
+  private Round.Findings findings = new Round.Findings();
+
   /// The steps to skip in the current state; see [SleepSets].
   private long sleepSet;
 
@@ -90,6 +95,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
     this.incomingLinks = new int[nodeCount][];
     this.sleep = new SleepTracker(cache, threadCache);
     this.trigger = new Trigger(cache);
+    this.round = cache.round;
     this.machine =
         cache.machineCodec == null
             ? null
@@ -236,6 +242,23 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return trigger.node;
   }
 
+  /// Returns the cause of the step that is being visited.
+  MovePacker.Cause cause() {
+    return new MovePacker.Cause(trigger.node, trigger.link, trigger.deliverable);
+  }
+
+  /// Returns the move of the step that is being visited.
+  PackedMoves.PackedMove move() {
+    return new PackedMoves.PackedMove(packed, offset);
+  }
+
+  /// Returns the findings of a [Round] in the steps since the last call.
+  Round.Findings takeFindings() {
+    var taken = findings;
+    findings = new Round.Findings();
+    return taken;
+  }
+
   private void recordException(PackedMoves moves) {
     if (moves.thrown() != null) {
       thrown.add(moves.thrown());
@@ -243,9 +266,10 @@ final class Expander<S, N, M, E> implements StateView<S> {
   }
 
   /// Returns the [sleep set][SleepSets] of the state that the step being visited leads to. Not for
-  /// a state machine, which skips no steps.
+  /// a state machine, which skips no steps. A [Round] has none, as it may drop the message of a
+  /// sleeping step.
   long successorSleepSet() {
-    return sleep.after(cells, trigger, packed, offset);
+    return round == null ? sleep.after(cells, trigger, packed, offset) : SleepSets.EMPTY;
   }
 
   /// Calls `visitor` with every step from the current state, and establishes the state's
@@ -385,6 +409,9 @@ final class Expander<S, N, M, E> implements StateView<S> {
       }
       System.arraycopy(cells, 0, next, 0, next.length);
       return;
+    }
+    if (round != null) {
+      changed |= round.afterStep(cells, next, findings);
     }
     visitor.step(packed[offset + PackedMoves.EVENT], fair, next, changed);
     System.arraycopy(cells, 0, next, 0, next.length);

@@ -2,7 +2,6 @@ package tern.checker.engine;
 
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -71,8 +70,8 @@ final class Exploration<S, N, M, E> {
   }
 
   void run() {
-    // A graph that was restored from a checkpoint may already have violations.
-    violations.scan(graph.totals().resultCounts, graph.failures(), List.of());
+    // A graph that has paused, or was restored from a checkpoint, may already have violations.
+    violations.scan(graph.totals().resultCounts, graph.failures(), graph.caught());
     reportViolations();
     var early = reasonToStop();
     if (early != null) {

@@ -20,6 +20,12 @@ public interface ExploreProgress {
   @Internal
   default void found(String violation, StateGraph<?, ?> graph) {}
 
+  /// Reports that a search without stale messages begins a round, whose counts start from zero.
+  ///
+  /// @param number the round's number, from 1
+  @Internal
+  default void beginRound(int number) {}
+
   /// Whether a violation has been found beside the search, which counts for an [EarlyStop].
   @Internal
   default boolean knowsViolation() {

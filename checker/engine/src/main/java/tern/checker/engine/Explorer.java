@@ -79,7 +79,7 @@ public final class Explorer {
     long begin = System.nanoTime();
     var limits = task.limits();
     var cache = new Watchdog(limits.time()).call(() -> compactCache(system, task));
-    var graph = runOnce(cache, task);
+    var graph = runReduced(cache, task);
     if (graph.hang().isEmpty() && cache.hasLostOrder()) {
       cache = TransitionCache.byNode(system, onException);
       graph = runOnce(cache, task.again(limits));
@@ -92,7 +92,12 @@ public final class Explorer {
     if (mergeCheck.witness().isEmpty()) {
       return graph;
     }
-    var apart = runOnce(TransitionCache.apart(system, onException), task.again(left));
+    var apartCache = TransitionCache.apart(system, onException);
+    // A set refuses a message that equals one of its own, so even an idle message matters there.
+    var apart =
+        cache.mayHaveDroppedMessages()
+            ? runOnce(apartCache, task.again(left))
+            : runReduced(apartCache, task.again(left));
     // The merged graph warns that it may be inexact, which is better than losing its violation.
     return apart.complete() || apart.hasViolation() || !graph.hasViolation() ? apart : graph;
   }
@@ -105,14 +110,40 @@ public final class Explorer {
         : TransitionCache.byNode(system, OnException.RETHROW);
   }
 
-  private static <S, N, E> MergeCheck<S, E> checkMerges(
-      TransitionCache<S, N, ?, E> cache,
+  private <S, N, M, E> MergeCheck<S, E> checkMerges(
+      TransitionCache<S, N, M, E> cache,
       List<Question<S, N>> questions,
       StateGraph<S, E> graph,
       Limits limits) {
-    int expanded = graph.hang().isEmpty() ? graph.expanded() : 0;
-    return new Watchdog(limits.time())
-        .call(() -> new MergeCheck<>(cache, questions, graph, it -> it < expanded, limits));
+    // A message that is stale at one value may not be so at an equal one, so a reduced graph cannot
+    // show that the two behave alike.
+    boolean needsSample =
+        graph.staleReport().isPresent() && graph.hang().isEmpty() && MergeCheck.compares(cache);
+    var compared = needsSample ? unreducedSample(cache, questions, limits) : graph;
+    int expanded = compared.hang().isEmpty() ? compared.expanded() : 0;
+    var check =
+        new Watchdog(limits.time())
+            .call(() -> new MergeCheck<>(cache, questions, compared, it -> it < expanded, limits));
+    if (needsSample && !compared.complete()) {
+      check.markInexact();
+    }
+    return check;
+  }
+
+  private <S, N, M, E> StateGraph<S, E> unreducedSample(
+      TransitionCache<S, N, M, E> cache, List<Question<S, N>> questions, Limits limits) {
+    var task =
+        SearchTask.<S, N, M, E>exhaustive(
+            questions, MergeCheck.small(limits), ExploreProgress.NONE, /* checkpoints= */ null);
+    return stopping(EarlyStop.NEVER).runOnce(cache, task);
+  }
+
+  /// Runs one search with the given, unused cache, or [Rounds] if it is to drop stale messages.
+  private <S, N, M, E> StateGraph<S, E> runReduced(
+      TransitionCache<S, N, M, E> cache, SearchTask<S, N, M, E> task) {
+    return cache.system instanceof Guard<S, N, M, E> it && it.hasCrashed != null
+        ? new Rounds<>(cache, it.hasCrashed, task, earlyStop, threads).run()
+        : runOnce(cache, task);
   }
 
   /// Runs one search with the given, unused cache.

@@ -29,6 +29,10 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   /// The symmetry by which a search is to be reduced, or null.
   final @Nullable NodeSymmetry<?> symmetry;
 
+  /// If a search is to drop stale messages, the test of whether an actor has crashed for good.
+  /// Otherwise null.
+  final @Nullable Predicate<N> hasCrashed;
+
   /// A state that the protocol has reached, and from which a search is to start.
   private record LaterStart<N, M>(List<N> nodes, List<List<M>> links, List<Integer> budget) {}
 
@@ -46,6 +50,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     this.laterStart = laterStart;
     this.allowed = null;
     this.symmetry = null;
+    this.hasCrashed = null;
     this.protocolName = name(system);
     int nodes = starts().getFirst().size();
     this.links = List.copyOf(withoutNulls(system.links(), "links()"));
@@ -67,15 +72,25 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
       Guard<S, N, M, E> other,
       @Nullable Predicate<? super E> allowed,
       @Nullable NodeSymmetry<?> symmetry) {
+    this(other, other.bounds, allowed, symmetry, /* hasCrashed= */ null);
+  }
+
+  private Guard(
+      Guard<S, N, M, E> other,
+      List<Predicate<S>> bounds,
+      @Nullable Predicate<? super E> allowed,
+      @Nullable NodeSymmetry<?> symmetry,
+      @Nullable Predicate<N> hasCrashed) {
     this.system = other.system;
     this.protocolName = other.protocolName;
     this.links = other.links;
     this.budget = other.budget;
-    this.bounds = other.bounds;
+    this.bounds = bounds;
     this.rules = other.rules;
     this.laterStart = other.laterStart;
     this.allowed = allowed;
     this.symmetry = symmetry;
+    this.hasCrashed = hasCrashed;
   }
 
   /// Returns `system` with a guard around it, unless it is [Trusted].
@@ -120,6 +135,15 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
       NodeSystem<S, N, M, E> system, List<Predicate<S>> bounds, NodeSymmetry<?> symmetry) {
     var bounded = new Guard<>(system, MoveRules.Sending.OWN_LINKS, bounds, /* laterStart= */ null);
     return new Guard<>(bounded, /* allowed= */ null, symmetry);
+  }
+
+  /// Returns a copy of a guard around actors, whose search drops stale messages; see `Rounds`.
+  ///
+  /// @param bounds the bounds in place of those of `guard`
+  /// @param hasCrashed whether an actor with a given value has crashed for good
+  public static <S, N, M, E> NodeSystem<S, N, M, E> droppingStale(
+      Guard<S, N, M, E> guard, List<Predicate<S>> bounds, Predicate<N> hasCrashed) {
+    return new Guard<>(guard, bounds, guard.allowed, guard.symmetry, hasCrashed);
   }
 
   /// Returns the rule for a further guard. A trusted system needs no test of its senders.

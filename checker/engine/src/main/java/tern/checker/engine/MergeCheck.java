@@ -24,7 +24,7 @@ public final class MergeCheck<S, E> {
   private @Nullable Witness<S, E> witness;
 
   /// Whether the merged graph is known to be exact.
-  private final boolean exact;
+  private boolean exact;
 
   /// The state `unmerged` of the graph `apart`, which behaves unlike the equal state `merged`.
   public record Witness<S, E>(StateGraph<S, E> apart, int unmerged, int merged) {}
@@ -44,7 +44,7 @@ public final class MergeCheck<S, E> {
     } else if (!cache.mergedValues.differOnlyInOrder()) {
       exact = false; // a field that equals ignores may be meant to make an infinite graph finite
     } else {
-      var small = new Limits(Math.min(MAX_STATES, limits.states()), limits.time(), limits.heap());
+      var small = small(limits);
       Supplier<Boolean> comparison =
           () -> {
             var apart = TransitionCache.apart(cache.system, OnException.RETHROW);
@@ -52,6 +52,21 @@ public final class MergeCheck<S, E> {
           };
       exact = new Watchdog(limits.time()).call(comparison) && !cache.mayHaveDroppedMessages();
     }
+  }
+
+  /// Whether the values that a cache has merged call for a search.
+  static boolean compares(TransitionCache<?, ?, ?, ?> cache) {
+    return !cache.mergedValues.fields().isEmpty() && cache.mergedValues.differOnlyInOrder();
+  }
+
+  /// Returns the limits of the search.
+  static Limits small(Limits limits) {
+    return new Limits(Math.min(MAX_STATES, limits.states()), limits.time(), limits.heap());
+  }
+
+  /// Records that the compared graph is only a part of the one that the verdicts rest on.
+  void markInexact() {
+    exact = false;
   }
 
   /// Expands `search`, and returns whether each of its states behaves like the equal one in

@@ -18,6 +18,9 @@ public interface NodeSymmetry<T> {
   /// Renames the nodes that a node's value or a message refers to.
   <V> V rename(V value, int[] renaming);
 
+  /// Returns renamings that generate all others.
+  List<int[]> generators();
+
   /// Returns the renamings on which properties are tested.
   List<int[]> trials();
 

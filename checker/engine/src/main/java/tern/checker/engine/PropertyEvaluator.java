@@ -171,6 +171,14 @@ final class PropertyEvaluator<S, N> {
     }
   }
 
+  /// Throws unless the questions about pairs of states allow the steps that a [Round] leaves out of
+  /// a state.
+  void requireStutteringAllowed(int[] cells) {
+    for (int i = 0; i < ofStatePairs.size(); i++) {
+      ofStatePairs.get(i).requireStutteringAllowed(cells);
+    }
+  }
+
   private boolean hasSameStepViews(int[] cells, int[] next) {
     for (int node = 0; node < nodeCount; node++) {
       if (cells[node] != next[node] && stepView(node, cells[node]) != stepView(node, next[node])) {

@@ -59,6 +59,13 @@ public final class StateGraph<S, E> {
   /// The results of the whole search if this graph is an [excerpt][#isExcerpt], or else null.
   private @Nullable Overall overall;
 
+  /// The facts about the search if it has left out stale messages, or else null.
+  private @Nullable StaleReport<S, E> staleReport;
+
+  /// The number of levels that are known to be complete, if the graph may lack states because of a
+  /// wrongly dropped message. Otherwise null.
+  private @Nullable Integer confirmedDepth;
+
   // Caches the last state evaluated by `isTrue`, because callers ask all questions about one state
   // in a row.
   private int answeredState = NO_STATE;
@@ -123,6 +130,23 @@ public final class StateGraph<S, E> {
     stoppedBy = why;
   }
 
+  /// Lets a further exploration go on after a limit.
+  void resume() {
+    stoppedBy = null;
+  }
+
+  /// Records that a limit has stopped the [Rounds] before they had confirmed this graph's drops.
+  ///
+  /// @param depth the number of levels that are known to be complete
+  void stopUnconfirmed(Stop why, int depth) {
+    stoppedBy = why;
+    confirmedDepth = depth;
+  }
+
+  void setStaleReport(StaleReport<S, E> staleReport) {
+    this.staleReport = staleReport;
+  }
+
   /// Records that a call has ended the exploration by not returning.
   void setHang(HangException hang) {
     this.hang = hang;
@@ -137,6 +161,9 @@ public final class StateGraph<S, E> {
     totals.add(chunk);
     outside += chunk.outside;
     chunk.caught.forEach(caught::putIfAbsent);
+    if (cache.round != null && chunk.findings != null) {
+      cache.round.add(chunk.findings);
+    }
   }
 
   SleepSets sleepSets() {
@@ -167,6 +194,13 @@ public final class StateGraph<S, E> {
   /// Returns a state in compressed form.
   long root(int number) {
     return roots.get(PairTable.FIRST_ID + number);
+  }
+
+  /// Returns the vector of a state, followed by its inner cells.
+  int[] vector(int number) {
+    int[] cells = cache.tree.unsetCells();
+    cache.tree.read(root(number), cells);
+    return cells;
   }
 
   /// Returns the state from which the search first reached state `number`, or `number` itself for
@@ -242,7 +276,13 @@ public final class StateGraph<S, E> {
 
   /// Whether every reachable state was found and expanded.
   public boolean complete() {
-    return totals.expanded == size;
+    return totals.expanded == size && confirmedDepth == null;
+  }
+
+  /// Returns the facts about the search, if it has left out stale messages.
+  @Internal
+  public Optional<StaleReport<S, E>> staleReport() {
+    return Optional.ofNullable(staleReport);
   }
 
   /// Returns a warning if one state stands for equal ones that may behave differently.
@@ -284,7 +324,8 @@ public final class StateGraph<S, E> {
 
   /// Returns the number of breadth-first levels whose states have all been checked and expanded.
   public int completeDepth() {
-    return totals.completeLevels();
+    int levels = totals.completeLevels();
+    return confirmedDepth == null ? levels : Math.min(levels, confirmedDepth);
   }
 
   /// Returns the number of transitions of each action, by action name.
@@ -496,9 +537,13 @@ public final class StateGraph<S, E> {
 
   /// Whether a state that has been expanded has a violation, a fatal failure or an exception.
   boolean hasViolation() {
-    return !totals.firstFailures.isEmpty()
-        || !caught.isEmpty()
-        || verdicts().stream().anyMatch(it -> it.kind() != Question.Kind.REACH && !it.holds());
+    return violationCount() > 0;
+  }
+
+  /// Returns the number of violated questions, fatal failures and exceptions.
+  int violationCount() {
+    var violated = verdicts().stream().filter(it -> it.kind() != Question.Kind.REACH && !it.holds());
+    return totals.firstFailures.size() + caught.size() + (int) violated.count();
   }
 
   /// An exception with the number of the first state in which it was thrown.

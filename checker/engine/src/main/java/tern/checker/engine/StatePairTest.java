@@ -39,6 +39,16 @@ final class StatePairTest<S> {
     }
   }
 
+  /// Throws unless the test is true of a state and itself. To a test that does not read the
+  /// network, that is how a step looks which only touches an [idle message][IdleMessages].
+  void requireStutteringAllowed(int[] cells) {
+    if (!CurrentViolations.outcome(() -> allows(cells, cells, cache.tree.places)).equals(true)) {
+      throw new InvalidProtocolException(
+          "the property " + name + " does not allow a step that changes no actor",
+          "allow such steps, or check it without dropping stale messages");
+    }
+  }
+
   private boolean allows(int[] cells, int[] next, int places) {
     if (cache.cachesPredicates) {
       int[] both = Arrays.copyOf(cells, 2 * places);

@@ -34,7 +34,8 @@ final class ThreadCache {
   }
 
   /// Returns the deliverable messages of a channel. It may omit those for which the receiver has no
-  /// move, as is true of most messages that have stayed in a bag or set.
+  /// move, as is true of most messages that have stayed in a bag or set, and those that a [Round]
+  /// skips.
   ///
   /// @param id the id of the receiver's value
   Inbox inbox(int link, int id, int content) {
@@ -45,7 +46,11 @@ final class ThreadCache {
     long pair = PairTable.pair(id, content);
     var known = recent.get(pair);
     if (known == null) {
-      IntPredicate handled = deliverable -> !receive(link, id, deliverable).isEmpty();
+      var round = cache.round;
+      IntPredicate handled =
+          deliverable ->
+              (round == null || !round.skips(link, id, deliverable))
+                  && !receive(link, id, deliverable).isEmpty();
       known = SlowPath.call(() -> cache.inbox(link, content).only(handled));
       recent.put(pair, known);
     }

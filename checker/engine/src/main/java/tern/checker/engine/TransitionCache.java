@@ -45,19 +45,19 @@ final class TransitionCache<S, N, M, E> {
   private final LinkContents contents;
 
   /// The messages of each channel content that has been decoded.
-  private final PagedArray<List<M>> decoded = new PagedArray<>();
+  private final PagedArray<List<M>> decoded;
 
   private final MovePacker<N, M, E> packer;
   private final BudgetTable budgets;
 
   /// For each node, its own moves by the id of its value.
-  private final List<PagedArray<PackedMoves>> ownMoves = new ArrayList<>();
+  private final List<PagedArray<PackedMoves>> ownMoves;
 
   /// For each channel, the receiver's moves by the ids of its value and of a deliverable.
-  private final List<Memo<PackedMoves>> receipts = new ArrayList<>();
+  private final List<Memo<PackedMoves>> receipts;
 
   /// For each node, the id of its next value by the ids of its value and of a note.
-  private final List<Memo<Integer>> afterNotes = new ArrayList<>();
+  private final List<Memo<Integer>> afterNotes;
 
   final VectorTree tree;
   final TransitionClasses classes;
@@ -67,10 +67,13 @@ final class TransitionCache<S, N, M, E> {
 
   /// The equal but [distinguishable][tern.checker.engine.reflect.Details] values that this cache
   /// has given one id.
-  final MergedValues mergedValues = new MergedValues();
+  final MergedValues mergedValues;
 
   /// The renamings of a search under symmetry reduction, or null.
   final @Nullable RenamingCache<?> renamings;
+
+  /// The reduction of a search without stale messages, or null.
+  final @Nullable Round round;
 
   /// A memo table whose keys are pairs of ids.
   private static final class Memo<T> {
@@ -115,6 +118,12 @@ final class TransitionCache<S, N, M, E> {
 
   private TransitionCache(
       NodeSystem<S, N, M, E> protocol, OnException onException, Storage storage) {
+    this.decoded = new PagedArray<>();
+    this.ownMoves = new ArrayList<>();
+    this.receipts = new ArrayList<>();
+    this.afterNotes = new ArrayList<>();
+    this.mergedValues = new MergedValues();
+    this.round = null;
     this.system = Guard.withForeignSends(protocol);
     this.runsUserCode = Guard.runsUserCode(system);
     boolean throwsViolations =
@@ -153,6 +162,37 @@ final class TransitionCache<S, N, M, E> {
         runsUserCode && nodeCount > 1 && LazyState.isSupportedBy(system, nodeCount, links.size());
     cachedBounds =
         bounds.stream().map(bound -> CachedPredicate.of(this, "a bound", bound)).toList();
+  }
+
+  /// Returns a cache for a round, which stores its own states, but shares everything else.
+  TransitionCache<S, N, M, E> reducedBy(Round round) {
+    return new TransitionCache<>(this, round);
+  }
+
+  private TransitionCache(TransitionCache<S, N, M, E> shared, Round round) {
+    this.round = round;
+    this.tree = treeByNode(shared.nodeCount, shared.links);
+    this.system = shared.system;
+    this.runsUserCode = shared.runsUserCode;
+    this.catching = shared.catching;
+    this.bounds = shared.bounds;
+    this.cachesPredicates = shared.cachesPredicates;
+    this.cachedBounds = shared.cachedBounds;
+    this.initialStates = shared.initialStates;
+    this.nodeCount = shared.nodeCount;
+    this.links = shared.links;
+    this.ids = shared.ids;
+    this.contents = shared.contents;
+    this.decoded = shared.decoded;
+    this.packer = shared.packer;
+    this.budgets = shared.budgets;
+    this.ownMoves = shared.ownMoves;
+    this.receipts = shared.receipts;
+    this.afterNotes = shared.afterNotes;
+    this.classes = shared.classes;
+    this.machineCodec = shared.machineCodec;
+    this.mergedValues = shared.mergedValues;
+    this.renamings = shared.renamings;
   }
 
   /// Returns an empty tree with one place for each node and each channel, and one for the budget.
@@ -283,6 +323,16 @@ final class TransitionCache<S, N, M, E> {
 
   /// Returns the vector of an initial state, or of its representative under symmetry.
   private int[] vector(Channels.Start<N, M> start) {
+    int[] cells = realVector(start);
+    return renamings == null ? cells : renamings.representative(cells);
+  }
+
+  /// Returns the vector of the initial state with index `start`, and not of its representative.
+  int[] realInitial(int start) {
+    return realVector(initialStates.get(start));
+  }
+
+  private int[] realVector(Channels.Start<N, M> start) {
     int[] cells = new int[tree.places];
     for (int node = 0; node < nodeCount; node++) {
       cells[node] = ids.values.get(node).intern(start.nodes().get(node));
@@ -293,7 +343,7 @@ final class TransitionCache<S, N, M, E> {
       cells[place] = sent.isEmpty() ? contents.empty : ids.intern(place, sent);
     }
     cells[budgetPlace()] = budgets.intern(system.purse());
-    return renamings == null ? cells : renamings.representative(cells);
+    return cells;
   }
 
   /// Decodes a state vector to the system's global state.

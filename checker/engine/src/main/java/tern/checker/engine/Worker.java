@@ -84,6 +84,7 @@ final class Worker<S, N, M, E> {
       }
     }
     Watchdog.inOwnCode();
+    chunk.findings = cache.round == null ? null : expander.takeFindings();
     successors.compressWaiting();
     chunk.addSuccessors(successors, recent);
     chunk.dropKnown(roots, rootBatch);
@@ -150,6 +151,9 @@ final class Worker<S, N, M, E> {
       evaluator.checkStart(expander.cells(), falses);
     }
     evaluator.checkState(expander, hasFairStep, falses);
+    if (cache.round != null && !expander.isOutside()) {
+      evaluator.requireStutteringAllowed(expander.cells());
+    }
   }
 
   private void checkStep(int[] next) {

@@ -1,0 +1,25 @@
+package tern.checker.engine;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.Map;
+import java.util.Set;
+
+/// The facts that a report needs about a graph without stale messages.
+///
+/// @param round the number of the round that has found the graph, from 1
+/// @param dropped whether the round has dropped stale messages. It only skips their deliveries if
+///   too many rounds were refuted.
+/// @param idleActions the actions that deliver, lose or duplicate the dropped and skipped messages
+/// @param paths see [#path]
+@Internal
+public record StaleReport<S, E>(
+    int round, boolean dropped, Set<String> idleActions, Map<String, Path<S, E>> paths) {
+
+  /// Returns a run of the unreduced protocol that shows one of the graph's violations.
+  ///
+  /// @param violation the name of a question or a fatal failure, or an exception's [Thrown#key]
+  public Path<S, E> path(String violation) {
+    return requireNonNull(paths.get(violation), violation);
+  }
+}
