@@ -34,7 +34,7 @@ final class DropCheck {
   private void runPart(Round round, StaleMessages later, int part) {
     long count = round.dropCount();
     int end = (int) (count * (part + 1) / threads);
-    for (int i = (int) (count * part / threads); i < end && !refuted && !isAtLimit(); i++) {
+    for (int i = (int) (count * part / threads); !isAtLimit() && !refuted && i < end; i++) {
       if (round.isRefuted(i, later)) {
         refuted = true;
       }

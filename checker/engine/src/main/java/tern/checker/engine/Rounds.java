@@ -102,7 +102,9 @@ final class Rounds<S, N, M, E> {
     boolean drops = refutedAtEnd < MAX_REFUTED;
     var round = new Round(unreduced, idle, views, drops ? inference : null);
     var cache = unreduced.reducedBy(round);
-    var graph = watchdog().call(() -> new StateGraph<>(cache, evaluator, task.questions()));
+    var graph =
+        new Watchdog(task.limits().time())
+            .call(() -> new StateGraph<>(cache, evaluator, task.questions()));
     graph.setStaleReport(new StaleReport<>(rounds, drops, idle.actions(), paths.byName()));
     return new Search<>(round, cache, graph);
   }
@@ -117,7 +119,9 @@ final class Rounds<S, N, M, E> {
         refutedAtEnd++;
         return null;
       }
-      boolean replays = watchdog().call(() -> paths.replayAll(search.cache, graph));
+      // Like the rest of a report, the replay may follow the end of the time limit.
+      boolean replays =
+          new Watchdog(task.limits().time()).call(() -> paths.replayAll(search.cache, graph));
       if (replays && graph.violationCount() >= Math.max(1, violationsSoFar())) {
         mostViolated = graph;
       }
@@ -196,10 +200,6 @@ final class Rounds<S, N, M, E> {
     boolean isUnlimited = limits.time().compareTo(Watchdog.NO_LIMIT) >= 0;
     var time = isUnlimited ? limits.time() : limits.time().minusNanos(System.nanoTime() - begin);
     return new Limits(states, time, limits.heap());
-  }
-
-  private Watchdog watchdog() {
-    return new Watchdog(limitsLeft(task.limits().states()).time());
   }
 
   /// Passes on the progress of a round, and each violation once, if it replays.

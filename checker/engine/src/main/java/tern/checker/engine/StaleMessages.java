@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import tern.checker.engine.store.PairMemo;
+import tern.checker.engine.usercode.Watchdog;
 
 /// Infers which messages are stale, from a [ViewGraph] as it is when this object is created. A
 /// message is stale at a view if it is [idle][IdleMessages] at every view that the graph can reach
@@ -102,7 +103,9 @@ final class StaleMessages {
       boolean found = enter(start);
       while (!found && !path.isEmpty()) {
         var last = path.getLast();
-        if (last.nextEdge < edges.end(last.view)) {
+        if (Watchdog.isOverdue()) {
+          found = true; // it is always safe to keep a message
+        } else if (last.nextEdge < edges.end(last.view)) {
           found = enter(edges.targets()[last.nextEdge++]);
         } else {
           leave();

@@ -1,0 +1,376 @@
+package tern.harness;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.Limits;
+import tern.checker.engine.StaleReport;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Stop;
+
+/// The results of [Check#dropStaleMessages] on small systems, each made for one rule.
+class StaleMessagesTest {
+  private static final int BAD = -1;
+
+  /// Returns a system in which the actor `s` sends messages to the actor `r`.
+  private static <S> ActorSystem<String> sending(
+      List<String> messages, Actor<S, String> receiver, BiConsumer<Actors<String>, ActorGroup<S>> more) {
+    return system -> {
+      system.add("s", Scripted.sender(messages));
+      more.accept(system, system.add("r", receiver));
+    };
+  }
+
+  private static void neverBad(Actors<String> system, ActorGroup<Integer> receiver) {
+    system.always("Good", it -> it.state(receiver) != BAD);
+  }
+
+  private static void inOrder(Actors<String> system, ActorGroup<Integer> receiver) {
+    neverBad(system.ordered(), receiver);
+  }
+
+  private static Check<World<String>, ActorEvent> reduced(ActorSystem<String> system) {
+    return Check.of(system).dropStaleMessages();
+  }
+
+  private static StaleReport<?, ?> report(Result<?, ?> result) {
+    return result.graph().staleReport().orElseThrow();
+  }
+
+  private static List<String> trace(Result<?, ?> result) {
+    var steps = result.violations().getFirst().path().steps();
+    return steps.stream().map(it -> it.event().toString()).toList();
+  }
+
+  private static List<String> numbers(int count) {
+    return IntStream.range(0, count).mapToObj(String::valueOf).toList();
+  }
+
+  @Test
+  void ignoredMessagesMakeNoStates() {
+    var system =
+        sending(numbers(8), new Scripted<>(0, (n, message, me) -> n), StaleMessagesTest::neverBad);
+    assertEquals(1 + 256, Check.of(system).run().states());
+    assertEquals(
+        """
+        Stale messages were dropped, and states are counted without them.
+        2 states, 1 step, depth 2: the property holds\
+        """,
+        reduced(system).run().toString());
+  }
+
+  /// Returns a receiver that ignores `open` until it has taken `key`, and then goes bad.
+  private static Scripted<Integer> locked() {
+    return new Scripted<>(0, (n, message, me) -> {
+      if (message.equals("key")) {
+        return 1;
+      }
+      return n == 1 ? BAD : me.ignore();
+    });
+  }
+
+  @Test
+  void aMessageThatIsUsedLaterRefutesItsDrop() {
+    var result =
+        reduced(sending(List.of("open", "key"), locked(), StaleMessagesTest::neverBad)).run();
+    assertEquals(
+        List.of("s: Send", "r receives key from s", "r receives open from s"), trace(result));
+    assertEquals(2, report(result).round());
+  }
+
+  @Test
+  void theDropsAreCheckedAtALimitOnDepth() {
+    var system =
+        sending(List.of("open", "key"), locked(), (actors, receiver) -> {
+          actors.add("clock", Scripted.counter(9, (n, message, me) -> n));
+          neverBad(actors, receiver);
+        });
+    assertEquals(3, trace(reduced(system).maxDepth(4).run()).size());
+    assertThrows(UnboundedException.class, reduced(system).maxDepth(3)::run);
+  }
+
+  /// Returns a system whose receiver must take `first` between `gate` and `second`, although it
+  /// ignores `first` at the start.
+  ///
+  /// @param overtaken the handler of `second`, should that overtake `first`
+  private static ActorSystem<String> gated(Scripted.Receiver<Integer> overtaken) {
+    var receiver =
+        new Scripted<Integer>(0, (n, message, me) ->
+            switch (message) {
+              case "gate" -> 1;
+              case "first" -> n == 1 ? 2 : n;
+              default -> n == 1 ? overtaken.receive(n, message, me) : 3;
+            });
+    return sending(List.of("gate", "first", "second"), receiver, StaleMessagesTest::inOrder);
+  }
+
+  @Test
+  void aWrongDropFromAQueueCausesNoViolation() {
+    List<Scripted.Receiver<Integer>> handlers =
+        List.of(
+            (n, message, me) -> BAD,
+            (n, message, me) -> {
+              throw new AssertionError("overtaken");
+            },
+            (n, message, me) -> {
+              me.spend("an undeclared budget");
+              return n;
+            });
+    for (var handler : handlers) {
+      var result = reduced(gated(handler)).untilFirst().run();
+      assertTrue(result.holds(), result::toString);
+      assertEquals(2, report(result).round());
+      assertEquals(List.of("round 1", "round 2"), progress(gated(handler)));
+    }
+  }
+
+  /// Returns the rounds and the violations that a search reports while it runs.
+  private static List<String> progress(ActorSystem<String> system) {
+    var reports = new ArrayList<String>();
+    var listener =
+        new ExploreProgress() {
+          @Override
+          public void at(int states, int waiting, long transitions, int depth) {}
+
+          @Override
+          public void beginRound(int number) {
+            reports.add("round " + number);
+          }
+
+          @Override
+          public void found(String violation, StateGraph<?, ?> graph) {
+            reports.add(violation);
+          }
+        };
+    var check = reduced(system);
+    var unused =
+        new Explorer(2)
+            .catching()
+            .explore(check.reduced(), check.reducedQuestions(), Limits.NONE, listener);
+    return reports;
+  }
+
+  @Test
+  void aViolationIsReportedAtOnceAndOnlyOnce() {
+    var system =
+        sending(
+            List.of("open", "key"),
+            locked(),
+            (actors, receiver) -> actors.always("Locked", it -> it.state(receiver) == 0));
+    assertEquals(List.of("round 1", "Locked", "round 2"), progress(system));
+  }
+
+  @Test
+  void aDeferredMessageStillBlocksItsQueue() {
+    var receiver = new Scripted<Integer>(0, (n, message, me) -> message.equals("a") ? me.later() : BAD);
+    assertTrue(reduced(sending(List.of("a", "b"), receiver, StaleMessagesTest::inOrder)).run().holds());
+  }
+
+  @Test
+  void aCounterexampleDeliversTheDroppedMessagesThatAreAheadInAQueue() {
+    var receiver = new Scripted<>(0, (n, message, me) -> message.equals("c") ? BAD : n);
+    var system = sending(List.of("a", "b", "c", "d"), receiver, StaleMessagesTest::inOrder);
+    var result = reduced(system).run();
+    assertEquals(Check.of(system).run().violations(), result.violations());
+    assertEquals(3, result.states());
+  }
+
+  @Test
+  void aCounterexampleEndsWhereTheThrowingDeliveryIsEnabled() {
+    var receiver = new Scripted<>(0, (n, message, me) -> 0 / (message.equals("b") ? n : 1));
+    var system = sending(List.of("a", "b"), receiver, StaleMessagesTest::inOrder);
+    assertEquals(List.of("s: Send", "r receives a from s"), trace(reduced(system).run()));
+  }
+
+  @Test
+  void everyMessageIsStaleAfterAFinalCrash() {
+    var receiver = new Scripted<>(0, (n, message, me) -> n + 1);
+    var system = sending(numbers(3), receiver, (actors, it) -> actors.ordered().crashes(1, it));
+    var graph = reduced(system).run().graph();
+    var crashed =
+        IntStream.range(0, graph.size()).mapToObj(graph::state).filter(it -> it.left("crashes") == 0);
+    assertEquals(List.of(0), crashed.map(World::inFlight).distinct().toList());
+  }
+
+  @Test
+  void aHandlerThatThrowsOnlyDuringTheCheckIsNoViolation() {
+    // The message `a` is gone by the time that `b` has changed the state.
+    var receiver =
+        new Scripted<>(0, (n, message, me) -> {
+          if (n == 1 && message.equals("a")) {
+            throw new AssertionError("out of order");
+          }
+          return message.equals("b") ? 1 : n;
+        });
+    var result = reduced(sending(List.of("a", "b"), receiver, StaleMessagesTest::inOrder)).run();
+    assertTrue(result.holds(), result::toString);
+    assertEquals(2, report(result).round());
+  }
+
+  /// Returns a receiver that takes the numbers below `count` in ascending order, and then goes bad.
+  private static Scripted<Integer> ascending(int count) {
+    return new Scripted<>(0, (n, message, me) -> {
+      if (Integer.parseInt(message) != n) {
+        return me.later();
+      }
+      return n + 1 == count ? BAD : n + 1;
+    });
+  }
+
+  @Test
+  void nothingIsDroppedAfterEightRefutedRounds() {
+    var violated = reduced(sending(numbers(12), ascending(12), StaleMessagesTest::neverBad)).run();
+    assertEquals(13, trace(violated).size());
+    assertEquals(9, report(violated).round());
+    assertEquals(
+        """
+        Stale messages were kept but not delivered, as the rounds that dropped them did not settle.
+        14 states, 13 steps, depth 14: the property holds\
+        """,
+        reduced(sending(numbers(12), ascending(13), StaleMessagesTest::neverBad)).run().toString());
+  }
+
+  private enum Letter {
+    IGNORED,
+    UNSENT
+  }
+
+  private record SelfTalker() implements Actor<Boolean, Letter> {
+    @Override
+    public Boolean start(Context<Letter> me) {
+      me.send(me.self(), Letter.IGNORED);
+      return true;
+    }
+
+    @Override
+    public Boolean receive(Boolean state, Address from, Letter letter, Context<Letter> me) {
+      return me.ignore();
+    }
+  }
+
+  @Test
+  void anIdleMessageCountsAsDeliveredAndLost() {
+    ActorSystem<Letter> system =
+        actors -> {
+          actors.add("a", new SelfTalker());
+          actors.loses(1).always("True", it -> true);
+        };
+    assertEquals(List.of("ReceiveUNSENT"), Check.of(system).run().neverHappened());
+    assertEquals(
+        List.of("ReceiveUNSENT"), Check.of(system).dropStaleMessages().run().neverHappened());
+  }
+
+  @Test
+  void equalStatesThatTreatAMessageDifferentlyAreKeptApart() {
+    for (var fatal : List.of("ab", "ba")) {
+      var receiver =
+          new Scripted<Set<String>>(Set.of(), (seen, message, me) -> {
+            var next = new LinkedHashSet<>(seen);
+            if (!message.equals("probe") || String.join("", seen).equals(fatal)) {
+              next.add(message);
+            }
+            return Collections.unmodifiableSet(next);
+          });
+      var system =
+          sending(
+              List.of("a", "b", "probe"),
+              receiver,
+              (actors, it) -> actors.always("Unprobed", world -> world.state(it).size() < 3));
+      assertEquals(Check.of(system).run().violations(), reduced(system).run().violations());
+      assertFalse(reduced(system).run().holds());
+    }
+  }
+
+  /// Returns a system whose receiver counts up to `last`, beside an actor that counts up to 150.
+  private static ActorSystem<String> large(int last, Scripted.Receiver<Integer> receiver) {
+    return sending(List.of("m"), Scripted.counter(last, receiver), (actors, it) -> {
+      actors.add("clock", Scripted.counter(150, (n, message, me) -> n));
+      neverBad(actors, it);
+    });
+  }
+
+  @Test
+  void aRoundGoesOnAfterACheckThatRefutesNothing() {
+    var result = reduced(large(50, (n, message, me) -> n)).run();
+    assertEquals(2 * 51 * 151, result.states());
+    assertEquals(1, report(result).round());
+  }
+
+  @Test
+  void theRoundsDoNotDependOnTheThreads() {
+    var system = large(150, (n, message, me) -> n == 20 || n == 120 ? n + 2 : n);
+    var result = reduced(system).threads(1).run();
+    assertTrue(report(result).round() > 1);
+    var parallel = reduced(system).threads(4).run();
+    assertEquals(result.toString(), parallel.toString());
+    assertEquals(report(result).round(), report(parallel).round());
+  }
+
+  @Test
+  void aLimitOnStatesOrMemoryGivesNoPass() {
+    var system = large(150, (n, message, me) -> n);
+    var states = assertThrows(UnboundedException.class, reduced(system).maxStates(12_000)::run);
+    assertTrue(states.getMessage().contains("the limit of 12,000 states"), states::getMessage);
+    var tiny = new Limits(Limits.MAX_STATES, Duration.ofMinutes(1), /* heap= */ 1);
+    var memory = assertThrows(UnboundedException.class, reduced(system).within(tiny)::run);
+    assertTrue(memory.getMessage().contains("the heap's limit"), memory::getMessage);
+  }
+
+  @Test
+  void aLimitInALaterRoundKeepsAnEarlierViolation() {
+    // Only the second round takes `open`, and then reaches the limit before the clock is at 10.
+    var receiver =
+        new Scripted<Integer>(0, (n, message, me) -> {
+          if (message.equals("key")) {
+            return 1;
+          }
+          return n == 1 ? me.choose(IntStream.range(2, 200).boxed().toList()) : n;
+        });
+    var system =
+        sending(List.of("open", "key"), receiver, (actors, it) -> {
+          var clock = actors.add("clock", Scripted.counter(10, (n, message, me) -> n));
+          actors.always("Early", world -> world.state(clock) < 10);
+          actors.always("Small", world -> world.state(it) < 199);
+        });
+    var result = reduced(system).maxStates(100).run();
+    assertEquals(Collections.nCopies(10, "clock: Count"), trace(result));
+    assertEquals(List.of("Small"), result.undecided());
+    assertEquals(Optional.of(Stop.STATES), result.graph().stopped());
+    assertEquals(0, result.graph().completeDepth());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void theTimeLimitInterruptsTheCheckOfTheDrops() {
+    // The search meets the message only at 0, but its check would take an hour.
+    var receiver =
+        Scripted.counter(3_600, (n, message, me) -> {
+          LockSupport.parkNanos(n == 0 ? 0 : Duration.ofSeconds(1).toNanos());
+          return n;
+        });
+    var system =
+        sending(List.of("m"), receiver, (actors, it) ->
+            neverBad(
+                actors.bound(world -> world.state(it) == 0 || world.states(Boolean.class).getFirst()),
+                it));
+    var error =
+        assertThrows(UnboundedException.class, reduced(system).maxTime(Duration.ofSeconds(1))::run);
+    assertTrue(error.getMessage().contains("the time limit of 1 s"), error::getMessage);
+  }
+}
