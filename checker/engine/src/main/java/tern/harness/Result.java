@@ -19,8 +19,8 @@ import tern.checker.engine.Warning;
 /// @param violations the fatal failures, the exceptions, then the violated properties in their
 ///   order
 /// @param undecided the names of the properties that are neither violated nor known to hold,
-///   because the search stopped early, a node failed, a step or the property itself threw, or
-///   a reduction left out liveness or deadlock
+///   because the search stopped early, a node failed, a step or the property itself threw, or a
+///   reduction left out liveness or deadlock
 /// @param fairness the assumption under which the liveness properties were checked; empty if none
 ///   was checked
 /// @param warnings a sentence for each likely mistake that leaves the verdicts valid, such as a

@@ -70,8 +70,7 @@ final class ResultBuilder<S, E> {
     this.paper = paper;
   }
 
-  /// Returns the result for `checked`, and for the further questions of the graph. Call this
-  /// once.
+  /// Returns the result for `checked`, and for the further questions of the graph. Call this once.
   Result<S, E> build(
       List<Property<S>> checked,
       Omitted omitted,

@@ -56,10 +56,12 @@ final class StaleReduction<S, E> {
     if (property.kind() != Property.Kind.EVERY_STEP) {
       return new Property<>(property.name(), property.kind(), watched(subject, property.test()));
     }
-    return Property.everyStep(property.name(), (before, after) -> {
-      var watch = new Watch(subject);
-      return watch.run(() -> property.allows(watch.over(before), watch.over(after)));
-    });
+    return Property.everyStep(
+        property.name(),
+        (before, after) -> {
+          var watch = new Watch(subject);
+          return watch.run(() -> property.allows(watch.over(before), watch.over(after)));
+        });
   }
 
   private Predicate<S> watched(String subject, Predicate<S> test) {

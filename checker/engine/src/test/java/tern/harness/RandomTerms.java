@@ -51,7 +51,7 @@ record RandomTerms(long seed) implements ActorSystem<RandomTerms.Note> {
   }
 
   Link.Kind network() {
-    return Link.Kind.values()[roll(3, "network")];
+    return List.of(Link.Kind.values()).get(roll(3, "network"));
   }
 
   boolean restartsWithLowerTerm() {
@@ -82,11 +82,14 @@ record RandomTerms(long seed) implements ActorSystem<RandomTerms.Note> {
     public void steps(State state, Steps<State, Note> steps) {
       int role = role(steps);
       if (state.phase == 0 || dice.oneIn(2, "goes", role, state.phase)) {
-        steps.add("Go", me -> {
-          me.spend(GO);
-          me.broadcast(me.peers(), new Note(0, state.term + 1));
-          return new State(state.term + 1, dice.roll(3, "goes to", role, state.phase), me.self());
-        });
+        steps.add(
+            "Go",
+            me -> {
+              me.spend(GO);
+              me.broadcast(me.peers(), new Note(0, state.term + 1));
+              return new State(
+                  state.term + 1, dice.roll(3, "goes to", role, state.phase), me.self());
+            });
       }
       if (state.phase == 1 && dice.oneIn(2, "moves", role)) {
         steps.add("Move", me -> new State(state.term, me.choose(List.of(0, 2)), state.last));
@@ -115,7 +118,8 @@ record RandomTerms(long seed) implements ActorSystem<RandomTerms.Note> {
       }
       return switch (dice.roll(12, "reaction", facts)) {
         case 0, 1, 2 -> me.ignore();
-        case 3 -> me.choose(List.of(true, false)) ? me.ignore() : react(state, from, note, me, facts);
+        case 3 ->
+            me.choose(List.of(true, false)) ? me.ignore() : react(state, from, note, me, facts);
         case 4 -> me.later();
         case 5 -> state;
         default -> react(state, from, note, me, facts);
@@ -177,11 +181,13 @@ record RandomTerms(long seed) implements ActorSystem<RandomTerms.Note> {
     system.always("Common", it -> !oneIn(600, "rare", visible(it)));
     system.sometimes("Lucky", it -> oneIn(15, "lucky", visible(it)));
     if (oneIn(2, "has a property of steps")) {
-      system.everyStep("Allowed", (before, after) -> {
-        long from = visible(before);
-        long to = visible(after);
-        return from == to || !oneIn(200, "forbidden", from, to);
-      });
+      system.everyStep(
+          "Allowed",
+          (before, after) -> {
+            long from = visible(before);
+            long to = visible(after);
+            return from == to || !oneIn(200, "forbidden", from, to);
+          });
     }
   }
 
@@ -191,7 +197,9 @@ record RandomTerms(long seed) implements ActorSystem<RandomTerms.Note> {
     long number = Long.MAX_VALUE;
     for (var names : isSymmetric() ? RENAMINGS : RENAMINGS.subList(0, 1)) {
       if (size() == 3 || names.get(2) == 2) {
-        number = Math.min(number, IntStream.range(0, size()).mapToLong(it -> code(world, it, names)).sum());
+        number =
+            Math.min(
+                number, IntStream.range(0, size()).mapToLong(it -> code(world, it, names)).sum());
       }
     }
     for (var budget : List.of(GO, EXTRA, TIMER + " timeouts", "restarts", "crashes")) {
@@ -206,7 +214,9 @@ record RandomTerms(long seed) implements ActorSystem<RandomTerms.Note> {
     var actor = world.nodes.get(node);
     var state = (State) actor.state();
     long code = (state.term * 4L + state.phase) * 4 + names.get(state.last.node());
-    code = (code * 4 + actor.status().ordinal()) * 2 + actor.timers().size();
+    code =
+        (code * 4 + List.of(ActorState.Status.values()).indexOf(actor.status())) * 2
+            + actor.timers().size();
     return code << (10 * names.get(node));
   }
 }

@@ -18,23 +18,31 @@ record Scripted<S>(S initial, Receiver<S> receiver, BiConsumer<S, Steps<S, Strin
 
   /// Returns an actor that sends messages to the actor `r`, in a single step named `Send`.
   static Scripted<Boolean> sender(List<String> messages) {
-    return new Scripted<>(false, (sent, message, me) -> me.ignore(), (sent, steps) -> {
-      if (!sent) {
-        steps.add("Send", me -> {
-          messages.forEach(it -> me.send(me.address("r"), it));
-          return true;
+    return new Scripted<>(
+        false,
+        (sent, message, me) -> me.ignore(),
+        (sent, steps) -> {
+          if (!sent) {
+            steps.add(
+                "Send",
+                me -> {
+                  messages.forEach(it -> me.send(me.address("r"), it));
+                  return true;
+                });
+          }
         });
-      }
-    });
   }
 
   /// Returns an actor that counts from 0 to `last`, in steps named `Count`.
   static Scripted<Integer> counter(int last, Receiver<Integer> receiver) {
-    return new Scripted<>(0, receiver, (count, steps) -> {
-      if (count < last) {
-        steps.add("Count", me -> count + 1);
-      }
-    });
+    return new Scripted<>(
+        0,
+        receiver,
+        (count, steps) -> {
+          if (count < last) {
+            steps.add("Count", me -> count + 1);
+          }
+        });
   }
 
   @Override

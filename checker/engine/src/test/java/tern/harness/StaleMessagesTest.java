@@ -1,5 +1,6 @@
 package tern.harness;
 
+import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -30,7 +31,9 @@ class StaleMessagesTest {
 
   /// Returns a system in which the actor `s` sends messages to the actor `r`.
   private static <S> ActorSystem<String> sending(
-      List<String> messages, Actor<S, String> receiver, BiConsumer<Actors<String>, ActorGroup<S>> more) {
+      List<String> messages,
+      Actor<S, String> receiver,
+      BiConsumer<Actors<String>, ActorGroup<S>> more) {
     return system -> {
       system.add("s", Scripted.sender(messages));
       more.accept(system, system.add("r", receiver));
@@ -58,6 +61,11 @@ class StaleMessagesTest {
     return steps.stream().map(it -> it.event().toString()).toList();
   }
 
+  private static Set<Object> worlds(Result<?, ?> result) {
+    var graph = result.graph();
+    return IntStream.range(0, graph.size()).mapToObj(graph::state).collect(toSet());
+  }
+
   private static List<String> numbers(int count) {
     return IntStream.range(0, count).mapToObj(String::valueOf).toList();
   }
@@ -77,12 +85,14 @@ class StaleMessagesTest {
 
   /// Returns a receiver that ignores `open` until it has taken `key`, and then goes bad.
   private static Scripted<Integer> locked() {
-    return new Scripted<>(0, (n, message, me) -> {
-      if (message.equals("key")) {
-        return 1;
-      }
-      return n == 1 ? BAD : me.ignore();
-    });
+    return new Scripted<>(
+        0,
+        (n, message, me) -> {
+          if (message.equals("key")) {
+            return 1;
+          }
+          return n == 1 ? BAD : me.ignore();
+        });
   }
 
   @Test
@@ -97,12 +107,28 @@ class StaleMessagesTest {
   @Test
   void theDropsAreCheckedAtALimitOnDepth() {
     var system =
-        sending(List.of("open", "key"), locked(), (actors, receiver) -> {
-          actors.add("clock", Scripted.counter(9, (n, message, me) -> n));
-          neverBad(actors, receiver);
-        });
+        sending(
+            List.of("open", "key"),
+            locked(),
+            (actors, receiver) -> {
+              actors.add("clock", Scripted.counter(9, (n, message, me) -> n));
+              neverBad(actors, receiver);
+            });
     assertEquals(3, trace(reduced(system).maxDepth(4).run()).size());
     assertThrows(UnboundedException.class, reduced(system).maxDepth(3)::run);
+  }
+
+  @Test
+  void theDropsAreCheckedBeforeALowLimitOnStates() {
+    var system =
+        sending(
+            List.of("open", "key"),
+            locked(),
+            (actors, receiver) -> {
+              actors.add("clock", Scripted.counter(999, (n, message, me) -> n));
+              neverBad(actors, receiver);
+            });
+    assertEquals(3, trace(reduced(system).maxStates(200).run()).size());
   }
 
   /// Returns a system whose receiver must take `first` between `gate` and `second`, although it
@@ -111,12 +137,14 @@ class StaleMessagesTest {
   /// @param overtaken the handler of `second`, should that overtake `first`
   private static ActorSystem<String> gated(Scripted.Receiver<Integer> overtaken) {
     var receiver =
-        new Scripted<Integer>(0, (n, message, me) ->
-            switch (message) {
-              case "gate" -> 1;
-              case "first" -> n == 1 ? 2 : n;
-              default -> n == 1 ? overtaken.receive(n, message, me) : 3;
-            });
+        new Scripted<Integer>(
+            0,
+            (n, message, me) ->
+                switch (message) {
+                  case "gate" -> 1;
+                  case "first" -> n == 1 ? 2 : n;
+                  default -> n == 1 ? overtaken.receive(n, message, me) : 3;
+                });
     return sending(List.of("gate", "first", "second"), receiver, StaleMessagesTest::inOrder);
   }
 
@@ -178,8 +206,10 @@ class StaleMessagesTest {
 
   @Test
   void aDeferredMessageStillBlocksItsQueue() {
-    var receiver = new Scripted<Integer>(0, (n, message, me) -> message.equals("a") ? me.later() : BAD);
-    assertTrue(reduced(sending(List.of("a", "b"), receiver, StaleMessagesTest::inOrder)).run().holds());
+    var receiver =
+        new Scripted<Integer>(0, (n, message, me) -> message.equals("a") ? me.later() : BAD);
+    assertTrue(
+        reduced(sending(List.of("a", "b"), receiver, StaleMessagesTest::inOrder)).run().holds());
   }
 
   @Test
@@ -204,7 +234,9 @@ class StaleMessagesTest {
     var system = sending(numbers(3), receiver, (actors, it) -> actors.ordered().crashes(1, it));
     var graph = reduced(system).run().graph();
     var crashed =
-        IntStream.range(0, graph.size()).mapToObj(graph::state).filter(it -> it.left("crashes") == 0);
+        IntStream.range(0, graph.size())
+            .mapToObj(graph::state)
+            .filter(it -> it.left("crashes") == 0);
     assertEquals(List.of(0), crashed.map(World::inFlight).distinct().toList());
   }
 
@@ -212,12 +244,14 @@ class StaleMessagesTest {
   void aHandlerThatThrowsOnlyDuringTheCheckIsNoViolation() {
     // The message `a` is gone by the time that `b` has changed the state.
     var receiver =
-        new Scripted<>(0, (n, message, me) -> {
-          if (n == 1 && message.equals("a")) {
-            throw new AssertionError("out of order");
-          }
-          return message.equals("b") ? 1 : n;
-        });
+        new Scripted<>(
+            0,
+            (n, message, me) -> {
+              if (n == 1 && message.equals("a")) {
+                throw new AssertionError("out of order");
+              }
+              return message.equals("b") ? 1 : n;
+            });
     var result = reduced(sending(List.of("a", "b"), receiver, StaleMessagesTest::inOrder)).run();
     assertTrue(result.holds(), result::toString);
     assertEquals(2, report(result).round());
@@ -225,12 +259,14 @@ class StaleMessagesTest {
 
   /// Returns a receiver that takes the numbers below `count` in ascending order, and then goes bad.
   private static Scripted<Integer> ascending(int count) {
-    return new Scripted<>(0, (n, message, me) -> {
-      if (Integer.parseInt(message) != n) {
-        return me.later();
-      }
-      return n + 1 == count ? BAD : n + 1;
-    });
+    return new Scripted<>(
+        0,
+        (n, message, me) -> {
+          if (Integer.parseInt(message) != n) {
+            return me.later();
+          }
+          return n + 1 == count ? BAD : n + 1;
+        });
   }
 
   @Test
@@ -280,13 +316,15 @@ class StaleMessagesTest {
   void equalStatesThatTreatAMessageDifferentlyAreKeptApart() {
     for (var fatal : List.of("ab", "ba")) {
       var receiver =
-          new Scripted<Set<String>>(Set.of(), (seen, message, me) -> {
-            var next = new LinkedHashSet<>(seen);
-            if (!message.equals("probe") || String.join("", seen).equals(fatal)) {
-              next.add(message);
-            }
-            return Collections.unmodifiableSet(next);
-          });
+          new Scripted<Set<String>>(
+              Set.of(),
+              (seen, message, me) -> {
+                var next = new LinkedHashSet<>(seen);
+                if (!message.equals("probe") || String.join("", seen).equals(fatal)) {
+                  next.add(message);
+                }
+                return Collections.unmodifiableSet(next);
+              });
       var system =
           sending(
               List.of("a", "b", "probe"),
@@ -297,12 +335,115 @@ class StaleMessagesTest {
     }
   }
 
+  private static Set<String> ordered(String... elements) {
+    return Collections.unmodifiableSet(new LinkedHashSet<>(List.of(elements)));
+  }
+
+  @Test
+  void aMessageThatOnlyReordersASetIsNotIdle() {
+    var receiver =
+        new Scripted<Set<String>>(
+            ordered("a", "b"),
+            (set, message, me) -> {
+              if (message.equals("swap")) {
+                return set.isEmpty() ? set : ordered("b", "a");
+              }
+              return String.join("", set).equals("ba") ? ordered() : set;
+            });
+    var system =
+        sending(
+            List.of("swap", "probe"),
+            receiver,
+            (actors, it) -> actors.always("Full", world -> !world.state(it).isEmpty()));
+    assertEquals(3, trace(reduced(system).run()).size());
+  }
+
+  @Test
+  void equalStatesThatBehaveAlikeStayMerged() {
+    var receiver =
+        new Scripted<Set<String>>(
+            ordered(),
+            (seen, message, me) -> {
+              var next = new LinkedHashSet<>(seen);
+              next.add(message);
+              return message.equals("noise") ? seen : Collections.unmodifiableSet(next);
+            });
+    var result = reduced(sending(List.of("a", "b", "noise"), receiver, (actors, it) -> {})).run();
+    assertEquals(5, result.states());
+    assertEquals(List.of(), result.warnings());
+  }
+
+  /// An actor that sends itself two equal sets, and goes bad if it then receives the second.
+  private record Repeater() implements Actor<Integer, Set<String>> {
+    @Override
+    public Integer start(Context<Set<String>> me) {
+      me.send(me.self(), ordered("a", "b"));
+      return 0;
+    }
+
+    @Override
+    public void steps(Integer phase, Steps<Integer, Set<String>> steps) {
+      if (phase == 0) {
+        steps.add(
+            "Repeat",
+            me -> {
+              me.send(me.self(), ordered("b", "a"));
+              return 1;
+            });
+      }
+    }
+
+    @Override
+    public Integer receive(Integer phase, Address from, Set<String> set, Context<Set<String>> me) {
+      if (phase != 1) {
+        return me.ignore();
+      }
+      return String.join("", set).equals("ba") ? BAD : 2;
+    }
+  }
+
+  @Test
+  void anIdleMessageMayBeLostToMakeRoomForAnEqualOne() {
+    ActorSystem<Set<String>> system =
+        actors -> {
+          var repeater = actors.add("a", new Repeater());
+          actors.persistent().loses(1).always("Good", it -> it.state(repeater) != BAD);
+        };
+    assertEquals(3, trace(Check.of(system).dropStaleMessages().run()).size());
+  }
+
+  @Test
+  void aMessageIsKeptThroughoutACycleThatLeadsToItsUse() {
+    int cycle = 6; // the states below it form the cycle, and it is the only one that takes `m`
+    for (int exit : IntStream.range(0, cycle).toArray()) {
+      var receiver =
+          new Scripted<Integer>(
+              0,
+              (n, message, me) -> n == cycle ? n + 1 : me.later(),
+              (n, steps) -> {
+                if (n < cycle) {
+                  steps.add("Turn", me -> (n + 1) % cycle);
+                }
+                if (n == exit) {
+                  steps.add("Leave", me -> cycle);
+                }
+              });
+      var system = sending(List.of("m"), receiver, StaleMessagesTest::neverBad);
+      var result = reduced(system).threads(1).run();
+      assertEquals(worlds(Check.of(system).run()), worlds(result));
+      assertEquals(2, report(result).round());
+    }
+  }
+
   /// Returns a system whose receiver counts up to `last`, beside an actor that counts up to 150.
   private static ActorSystem<String> large(int last, Scripted.Receiver<Integer> receiver) {
-    return sending(List.of("m"), Scripted.counter(last, receiver), (actors, it) -> {
-      actors.add("clock", Scripted.counter(150, (n, message, me) -> n));
-      neverBad(actors, it);
-    });
+    return sending(
+        List.of("m"),
+        Scripted.counter(last, receiver),
+        (actors, it) -> {
+          actors.add("clock", Scripted.counter(150, (n, message, me) -> n));
+          neverBad(actors, it);
+        });
   }
 
   @Test
@@ -326,33 +467,38 @@ class StaleMessagesTest {
   void aLimitOnStatesOrMemoryGivesNoPass() {
     var system = large(150, (n, message, me) -> n);
     var states = assertThrows(UnboundedException.class, reduced(system).maxStates(12_000)::run);
-    assertTrue(states.getMessage().contains("the limit of 12,000 states"), states::getMessage);
+    assertTrue(states.toString().contains("the limit of 12,000 states"), states::toString);
     var tiny = new Limits(Limits.MAX_STATES, Duration.ofMinutes(1), /* heap= */ 1);
     var memory = assertThrows(UnboundedException.class, reduced(system).within(tiny)::run);
-    assertTrue(memory.getMessage().contains("the heap's limit"), memory::getMessage);
+    assertTrue(memory.toString().contains("the heap's limit"), memory::toString);
   }
 
   @Test
   void aLimitInALaterRoundKeepsAnEarlierViolation() {
     // Only the second round takes `open`, and then reaches the limit before the clock is at 10.
     var receiver =
-        new Scripted<Integer>(0, (n, message, me) -> {
-          if (message.equals("key")) {
-            return 1;
-          }
-          return n == 1 ? me.choose(IntStream.range(2, 200).boxed().toList()) : n;
-        });
+        new Scripted<Integer>(
+            0,
+            (n, message, me) -> {
+              if (message.equals("key")) {
+                return 1;
+              }
+              return n == 1 ? me.choose(IntStream.range(2, 1_200).boxed().toList()) : n;
+            });
     var system =
-        sending(List.of("open", "key"), receiver, (actors, it) -> {
-          var clock = actors.add("clock", Scripted.counter(10, (n, message, me) -> n));
-          actors.always("Early", world -> world.state(clock) < 10);
-          actors.always("Small", world -> world.state(it) < 199);
-        });
-    var result = reduced(system).maxStates(100).run();
+        sending(
+            List.of("open", "key"),
+            receiver,
+            (actors, it) -> {
+              var clock = actors.add("clock", Scripted.counter(10, (n, message, me) -> n));
+              actors.always("Early", world -> world.state(clock) < 10);
+              actors.always("Small", world -> world.state(it) < 1_199);
+            });
+    var result = reduced(system).maxStates(1_000).run();
     assertEquals(Collections.nCopies(10, "clock: Count"), trace(result));
     assertEquals(List.of("Small"), result.undecided());
     assertEquals(Optional.of(Stop.STATES), result.graph().stopped());
-    assertEquals(0, result.graph().completeDepth());
+    assertEquals(2, result.graph().completeDepth()); // as far as the drops are confirmed
   }
 
   @Test
@@ -360,17 +506,23 @@ class StaleMessagesTest {
   void theTimeLimitInterruptsTheCheckOfTheDrops() {
     // The search meets the message only at 0, but its check would take an hour.
     var receiver =
-        Scripted.counter(3_600, (n, message, me) -> {
-          LockSupport.parkNanos(n == 0 ? 0 : Duration.ofSeconds(1).toNanos());
-          return n;
-        });
+        Scripted.counter(
+            3_600,
+            (n, message, me) -> {
+              LockSupport.parkNanos(n == 0 ? 0 : Duration.ofSeconds(1).toNanos());
+              return n;
+            });
     var system =
-        sending(List.of("m"), receiver, (actors, it) ->
-            neverBad(
-                actors.bound(world -> world.state(it) == 0 || world.states(Boolean.class).getFirst()),
-                it));
+        sending(
+            List.of("m"),
+            receiver,
+            (actors, it) ->
+                neverBad(
+                    actors.bound(
+                        world -> world.state(it) == 0 || world.states(Boolean.class).getFirst()),
+                    it));
     var error =
         assertThrows(UnboundedException.class, reduced(system).maxTime(Duration.ofSeconds(1))::run);
-    assertTrue(error.getMessage().contains("the time limit of 1 s"), error::getMessage);
+    assertTrue(error.toString().contains("the time limit of 1 s"), error::toString);
   }
 }

@@ -110,11 +110,13 @@ class StaleOracleTest {
     for (int state = 0; state < graph.size(); state++) {
       long from = visible[state];
       all.add(from);
-      graph.forEachStep(state, (event, next) -> {
-        if (visible[next] != from) {
-          all.add(List.of(from, visible[next]));
-        }
-      });
+      graph.forEachStep(
+          state,
+          (event, next) -> {
+            if (visible[next] != from) {
+              all.add(List.of(from, visible[next]));
+            }
+          });
     }
     return all;
   }
@@ -129,15 +131,20 @@ class StaleOracleTest {
 
   private static Optional<Property<World<Note>>> property(
       RandomTerms system, Violation<?, ?> violation) {
-    return system.properties().stream().filter(it -> it.name().equals(violation.property())).findAny();
+    return system.properties().stream()
+        .filter(it -> it.name().equals(violation.property()))
+        .findAny();
   }
 
   private static boolean isGoal(RandomTerms system, Violation<?, ?> violation) {
-    return property(system, violation).filter(it -> it.kind() == Property.Kind.SOMETIMES).isPresent();
+    return property(system, violation)
+        .filter(it -> it.kind() == Property.Kind.SOMETIMES)
+        .isPresent();
   }
 
   /// Requires that a counterexample is a run of the unreduced system, and ends in its violation.
-  private static void requireReal(RandomTerms system, Violation<World<Note>, ActorEvent> violation) {
+  private static void requireReal(
+      RandomTerms system, Violation<World<Note>, ActorEvent> violation) {
     var path = violation.path();
     var walk = new Walk<>(system);
     assertEquals(walk.state(), path.initial());

@@ -34,7 +34,8 @@ class StaleRefusalsTest {
   }
 
   private static String refusal(Check<?, ?> check) {
-    return assertThrows(InvalidProtocolException.class, check.dropStaleMessages()::run).getMessage();
+    var error = assertThrows(InvalidProtocolException.class, check.dropStaleMessages()::run);
+    return String.valueOf(error.getMessage());
   }
 
   /// Requires that a system has a violation, and returns the reduced search's refusal of it.
@@ -63,13 +64,15 @@ class StaleRefusalsTest {
   void aPropertyThatCatchesEveryExceptionIsRefused() {
     var refusal =
         refusalOfViolated(system ->
-            system.always("Quiet", it -> {
-              try {
-                return it.inFlight() == 0;
-              } catch (RuntimeException e) {
-                return true;
-              }
-            }));
+            system.always(
+                "Quiet",
+                it -> {
+                  try {
+                    return it.inFlight() == 0;
+                  } catch (RuntimeException e) {
+                    return true;
+                  }
+                }));
     assertTrue(refusal.startsWith("the property Quiet reads the network"), refusal);
   }
 
@@ -91,8 +94,8 @@ class StaleRefusalsTest {
     for (var budget : List.of("losses", "duplicates")) {
       assertEquals(
           "the property Unspent reads the budget " + budget + ", in the initial state" + REMEDY,
-          refusalOfViolated(
-              system -> system.loses(1).duplicates(1).always("Unspent", it -> it.left(budget) > 0)));
+          refusalOfViolated(system ->
+              system.loses(1).duplicates(1).always("Unspent", it -> it.left(budget) > 0)));
     }
   }
 
@@ -236,18 +239,26 @@ class StaleRefusalsTest {
   @Test
   void aSymmetryThatOnlyALateMessageBreaksIsRefused() {
     var member =
-        Scripted.counter(1, (count, message, me) -> count == 1 && me.self().index() == 1 ? 2 : count);
+        Scripted.counter(
+            1, (count, message, me) -> count == 1 && me.self().index() == 1 ? 2 : count);
     ActorSystem<String> system =
         actors -> {
           actors.addSymmetric("m", 2, member);
-          actors.add("s", new Scripted<>(false, (sent, message, me) -> sent, (sent, steps) -> {
-            if (!sent) {
-              steps.add("Send", me -> {
-                me.broadcast(me.group("m"), "late");
-                return true;
-              });
-            }
-          }));
+          actors.add(
+              "s",
+              new Scripted<>(
+                  false,
+                  (sent, message, me) -> sent,
+                  (sent, steps) -> {
+                    if (!sent) {
+                      steps.add(
+                          "Send",
+                          me -> {
+                            me.broadcast(me.group("m"), "late");
+                            return true;
+                          });
+                    }
+                  }));
         };
     var refusal = refusal(Check.of(system).symmetry());
     assertTrue(refusal.contains("their steps differ"), refusal);

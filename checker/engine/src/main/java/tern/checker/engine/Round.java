@@ -40,8 +40,8 @@ final class Round {
     this.stale = stale;
   }
 
-  /// Whether the search neither delivers, loses nor duplicates a message at a value of an actor.
-  /// In a queue, it must take even an idle message to reach the next one.
+  /// Whether the search neither delivers, loses nor duplicates a message at a value of an actor. In
+  /// a queue, it must take even an idle message to reach the next one.
   boolean skips(int actor, int value, int deliverable) {
     return !idle.areQueued && idle.isIdle(actor, value, cache.ids.contents.message(deliverable));
   }
@@ -65,7 +65,8 @@ final class Round {
       if (hasNewView) {
         noteEdge(PairTable.pair(views.view(actor, cells[actor], cells[budget]), view), findings);
       }
-      int rest = cache.isEmpty(next[inbox]) ? next[inbox] : inference.withoutStale(view, next[inbox]);
+      int rest =
+          cache.isEmpty(next[inbox]) ? next[inbox] : inference.withoutStale(view, next[inbox]);
       if (rest != next[inbox]) {
         noteDrop(PairTable.pair(view, next[inbox]), findings);
         next[inbox] = rest;

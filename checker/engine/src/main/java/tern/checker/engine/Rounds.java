@@ -11,8 +11,9 @@ import tern.checker.engine.usercode.Watchdog;
 ///
 /// 1. A [Round] skips the [idle][IdleMessages] messages. It drops those that are
 ///    [stale][StaleMessages] according to the [ViewGraph] of the steps so far.
-/// 2. The round's own steps join that graph, and each drop is [checked][DropCheck]. If one is refuted, a
-///    new round begins. The check is made at 10,000 states, at ten times more, and at the end.
+/// 2. The round's own steps join that graph, and each drop is [checked][DropCheck]. If one is
+///    refuted, a new round begins. The check is made at 10,000 states, at ten times more, and at
+///    the end.
 ///
 /// **A complete round without a refuted drop has every reachable state of the actors.** Take any
 /// run of the protocol. A step that delivers, loses or duplicates an idle message changes no actor,
@@ -25,7 +26,9 @@ import tern.checker.engine.usercode.Watchdog;
 /// deadlock or liveness. A violation counts as soon as it [replays][UnreducedPaths] without the
 /// reduction, which fails only after a wrong drop from a queue.
 final class Rounds<S, N, M, E> {
+  /// The number of states at the first check, unless the limit on states is close to it.
   private static final int FIRST_CHECK = 10_000;
+
   private static final int GROWTH = 10;
 
   /// The number of rounds that may run to their end and be refuted, before nothing is dropped.
@@ -47,7 +50,7 @@ final class Rounds<S, N, M, E> {
   private int refutedAtEnd;
 
   /// The number of states at which a round pauses for the next check.
-  private long nextCheck = FIRST_CHECK;
+  private long nextCheck;
 
   /// The number of levels that a round has completed without a refuted drop.
   private int confirmedDepth;
@@ -72,6 +75,7 @@ final class Rounds<S, N, M, E> {
     this.task = task;
     this.earlyStop = earlyStop;
     this.threads = threads;
+    this.nextCheck = Math.clamp(task.limits().states() / GROWTH, 1, FIRST_CHECK);
     this.evaluator = new PropertyEvaluator<>(task.questions(), unreduced);
     this.idle = new IdleMessages<>(unreduced, hasCrashed);
     this.views = new ViewGraph(unreduced);

@@ -38,7 +38,9 @@ final class StaleMessages {
   /// are ids of [LinkContents].
   int withoutStale(int view, int inbox) {
     int known = remainders.find(view, inbox);
-    return known != PairMemo.UNKNOWN ? known : remainders.get(view, inbox, () -> filter(view, inbox));
+    return known != PairMemo.UNKNOWN
+        ? known
+        : remainders.get(view, inbox, () -> filter(view, inbox));
   }
 
   private int filter(int view, int inbox) {

@@ -542,7 +542,8 @@ public final class StateGraph<S, E> {
 
   /// Returns the number of violated questions, fatal failures and exceptions.
   int violationCount() {
-    var violated = verdicts().stream().filter(it -> it.kind() != Question.Kind.REACH && !it.holds());
+    var violated =
+        verdicts().stream().filter(it -> it.kind() != Question.Kind.REACH && !it.holds());
     return totals.firstFailures.size() + caught.size() + (int) violated.count();
   }
 

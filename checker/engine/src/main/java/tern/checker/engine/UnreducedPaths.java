@@ -52,10 +52,13 @@ final class UnreducedPaths<S, E> {
     for (int i = 0; i < verdicts.size(); i++) {
       int question = i;
       boolean ofStates = graph.questions().get(i).isOfStates();
-      verdicts.get(i).witness().ifPresent(state ->
-          wanted.put(
-              verdicts.get(question).name(),
-              it -> it.reach(state) && (ofStates || it.violate(question))));
+      verdicts
+          .get(i)
+          .witness()
+          .ifPresent(state ->
+              wanted.put(
+                  verdicts.get(question).name(),
+                  it -> it.reach(state) && (ofStates || it.violate(question))));
     }
     wanted.keySet().removeAll(byName.keySet());
     wanted.forEach((name, succeeds) -> {

@@ -90,10 +90,13 @@ final class ViewGraph {
   }
 
   private int image(int view, RenamingCache<?> renamings, int generator, int[] targets) {
-    return images.get(generator, view, () -> {
-      int actor = actor(view);
-      return view(targets[actor], renamings.image(actor, value(view), targets), budget(view));
-    });
+    return images.get(
+        generator,
+        view,
+        () -> {
+          int actor = actor(view);
+          return view(targets[actor], renamings.image(actor, value(view), targets), budget(view));
+        });
   }
 
   /// Returns the present edges, sorted by their sources.
