@@ -147,6 +147,11 @@ public record PropertyVerdicts<S, E>(
     if (result.symmetrySample() > 0) {
       json.put("symmetrySample", result.symmetrySample());
     }
+    result
+        .graph()
+        .staleReport()
+        .ifPresent(it ->
+            json.putObject("staleMessages").put("dropped", it.dropped()).put("round", it.round()));
     ResultJson.addIfAny(json, "warnings", result.warnings());
     ResultJson.addIfAny(json, "neverHappened", result.neverHappened());
     ResultJson.addIfAny(json, "notChecked", unchecked());

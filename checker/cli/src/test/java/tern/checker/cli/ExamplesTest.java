@@ -120,10 +120,27 @@ final class ExamplesTest {
     assertTrue(outcome.out().contains("; not checked: NobodyWaits"), outcome.toString());
   }
 
+  @Test
+  void droppingStaleMessagesReducesTheCountAndAddsToTheJson() {
+    var json = JsonMapper.shared();
+    var full = json.readTree(tern("explore", "two-phase-commit", "--symmetry", "--json").out());
+    var command = "check two-phase-commit --symmetry --drop-stale --kernel-only --json";
+    var reduced = json.readTree(tern(command.split(" ")).out());
+    assertTrue(reduced.at("/kernel/distinct").intValue() < full.at("/kernel/distinct").intValue());
+    assertTrue(reduced.at("/staleMessages/dropped").booleanValue());
+    assertEquals(full.get("notChecked"), reduced.get("notChecked"));
+    assertFalse(full.has("staleMessages"));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
+        "check paxos --drop-stale | remove --drop-stale, or add --kernel-only",
+        "explore cancel --drop-stale | --drop-stale applies only to a protocol written in Java",
+        "explore paxos --drop-stale --dot a.dot | cannot be combined with --drop-stale",
+        "explore paxos --drop-stale --spark local | --drop-stale cannot be combined with --spark",
+        "explore tern.examples.TwoPhaseCommit --set managers=2 --drop-stale | is no ActorSystem",
         "explore raft | did you mean the example raft-election?",
         "check paxos --symmetry | remove --symmetry, or add --kernel-only",
         "explore cancel --symmetry | --symmetry applies only to a protocol written in Java",

@@ -275,6 +275,7 @@ final class SpecAsProtocolTest {
   void optionsAndCommandsThatDoNotApplyAreRefused() {
     assertPrints(2, "sets no constant most, did you mean Most", "explore", spec, "--set", "most=1");
     assertPrints(2, "--symmetry does not apply", "explore", spec, "--symmetry");
+    assertPrints(2, "--drop-stale does not apply", "explore", spec, "--drop-stale");
     assertPrints(
         2, "--config applies only to a TLA\\+ spec", "explore", "cancel", "--config", spec);
     Stream.of("check", "liveness").forEach(it -> assertPrints(2, "is a TLA\\+ spec", it, spec));

@@ -53,7 +53,12 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
   private final ProtocolSource source;
   private final SortedMap<String, String> set;
   private final NodeSystem<Object, Object, Object, Object> system;
-  private final boolean symmetry;
+  private final Reductions reductions;
+
+  /// The reductions of the search for violations.
+  private record Reductions(boolean symmetry, boolean dropsStale) {
+    static final Reductions NONE = new Reductions(/* symmetry= */ false, /* dropsStale= */ false);
+  }
 
   @SuppressWarnings("unchecked") // values are only passed between the system's own methods
   private ClassBinding(
@@ -61,12 +66,12 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
       ProtocolSource source,
       SortedMap<String, String> set,
       NodeSystem<?, ?, ?, ?> system,
-      boolean symmetry) {
+      Reductions reductions) {
     this.name = name;
     this.source = source;
     this.set = Collections.unmodifiableSortedMap(new TreeMap<>(set));
     this.system = (NodeSystem<Object, Object, Object, Object>) system;
-    this.symmetry = symmetry;
+    this.reductions = reductions;
   }
 
   /// Loads a class without a time limit.
@@ -90,7 +95,7 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
     watchdog.run(() -> Check.all(protocol, List.of())); // an actor system defines itself here
     var purityWarnings = Check.of(protocol).purityWarnings(); // throws if the protocol is not pure
     var source = new ProtocolSource.JavaClass(classPath, purityWarnings);
-    return new ClassBinding(name, source, set, protocol, /* symmetry= */ false);
+    return new ClassBinding(name, source, set, protocol, Reductions.NONE);
   }
 
   /// Starts TLC on a spec, which the caller must close.
@@ -100,26 +105,33 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
       String name, SpecEvaluator spec, SortedMap<String, String> set, List<String> options) {
     var machine = new SpecMachine(spec);
     var source = new ProtocolSource.Spec(machine, List.copyOf(options));
-    return new ClassBinding(name, source, set, machine, /* symmetry= */ false);
+    return new ClassBinding(name, source, set, machine, Reductions.NONE);
   }
 
   /// Wraps a system that Tern has built itself.
   static ClassBinding ofGenerated(String name, NodeSystem<?, ?, ?, ?> system) {
     var source = new ProtocolSource.Generated();
-    return new ClassBinding(name, source, new TreeMap<>(), system, /* symmetry= */ false);
+    return new ClassBinding(name, source, new TreeMap<>(), system, Reductions.NONE);
   }
 
-  /// Returns a binding without symmetry reduction that runs as `network`: [#system] itself, or a
-  /// wrapper. A wrapped spec is no longer a [spec][#isSpec], as TLC does not know the added steps.
+  /// Returns a binding without reductions that runs as `network`: [#system] itself, or a wrapper. A
+  /// wrapped spec is no longer a [spec][#isSpec], as TLC does not know the added steps.
   ClassBinding runningAs(NodeSystem<Object, ?, ?, ?> network) {
     boolean wrapsSpec = isSpec() && !network.equals(system);
     var newSource = wrapsSpec ? new ProtocolSource.Generated() : source;
-    return new ClassBinding(name, newSource, set, network, /* symmetry= */ false);
+    return new ClassBinding(name, newSource, set, network, Reductions.NONE);
   }
 
   /// Returns this binding with symmetry reduction.
   public ClassBinding withSymmetry() {
-    return new ClassBinding(name, source, set, system, /* symmetry= */ true);
+    var more = new Reductions(/* symmetry= */ true, reductions.dropsStale);
+    return new ClassBinding(name, source, set, system, more);
+  }
+
+  /// Returns this binding with a search that [drops stale messages][Check#dropStaleMessages].
+  public ClassBinding droppingStaleMessages() {
+    var more = new Reductions(reductions.symmetry, /* dropsStale= */ true);
+    return new ClassBinding(name, source, set, system, more);
   }
 
   /// Returns the class name or the spec's file, as given on the command line.
@@ -140,7 +152,19 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
 
   /// Whether the search for violations is reduced by symmetry.
   public boolean symmetry() {
-    return symmetry;
+    return reductions.symmetry;
+  }
+
+  /// Returns the command-line options that choose the reductions of the search.
+  List<String> reductionOptions() {
+    var options = new ArrayList<String>();
+    if (reductions.symmetry) {
+      options.add("--symmetry");
+    }
+    if (reductions.dropsStale) {
+      options.add("--drop-stale");
+    }
+    return options;
   }
 
   /// Returns the class path of a Java class, and otherwise the default class path.
@@ -176,12 +200,15 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
   @Override
   @SuppressWarnings("unchecked") // values are only passed between the system's own methods
   public NodeSystem<Object, Object, ?, Object> searched() {
-    return symmetry ? (NodeSystem<Object, Object, ?, Object>) check().reduced() : system;
+    return reductions.equals(Reductions.NONE)
+        ? system
+        : (NodeSystem<Object, Object, ?, Object>) check().reduced();
   }
 
   private Check<Object, Object> check() {
     var check = Check.of(system).withPurityWarnings(source.purityWarnings());
-    return symmetry ? check.symmetry() : check;
+    var symmetric = reductions.symmetry ? check.symmetry() : check;
+    return reductions.dropsStale ? symmetric.dropStaleMessages() : symmetric;
   }
 
   /// Returns the TLA+ module that the user's class names as its specification, if it names one.
@@ -228,15 +255,13 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
     var words = new ArrayList<>(List.of(name));
     words.addAll(source.options());
     set.forEach((key, value) -> words.addAll(List.of("--set", key + "=" + value)));
-    if (symmetry) {
-      words.add("--symmetry");
-    }
+    words.addAll(reductionOptions());
     return words.stream().map(Shell::quoted).collect(joining(" "));
   }
 
   @Override
   public List<Question<Object, Object>> questions() {
-    return Check.questions(properties());
+    return reductions.dropsStale ? check().reducedQuestions() : Check.questions(properties());
   }
 
   /// Returns the default limits for exploring a user's class. They bound the states, time and
@@ -257,9 +282,8 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
   public PropertyVerdicts<Object, Object> evaluate(
       StateGraph<Object, Object> graph, Limits limits, double seconds) {
     var check = check().within(limits);
-    return graph.isExcerpt() || symmetry
-        ? safetyVerdicts(check, graph)
-        : verdicts(properties(), check, graph);
+    boolean omitsLiveness = graph.isExcerpt() || (reductions.symmetry && !reductions.dropsStale);
+    return omitsLiveness ? safetyVerdicts(check, graph) : verdicts(check.decidable(), check, graph);
   }
 
   @Override
@@ -277,8 +301,8 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
 
   private PropertyVerdicts<Object, Object> safetyVerdicts(
       Check<Object, Object> check, StateGraph<Object, Object> graph) {
-    var safety = properties().stream().filter(it -> !it.kind().isLiveness()).toList();
-    return verdicts(safety, check.withoutLiveness(), graph);
+    var safety = check.withoutLiveness();
+    return verdicts(safety.decidable(), safety, graph);
   }
 
   private PropertyVerdicts<Object, Object> verdicts(

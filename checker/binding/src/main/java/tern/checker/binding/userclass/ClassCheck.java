@@ -82,9 +82,10 @@ public final class ClassCheck implements CommandResult {
     if (!hasSpec) {
       return runWithoutComparison(binding, limits, search, SpecFile.missing(binding));
     }
-    if (binding.symmetry()) {
+    if (!binding.reductionOptions().isEmpty()) {
       throw new UserError(
-          "the comparison with a spec needs every state: remove --symmetry, or add --kernel-only");
+          "the comparison with a spec needs every state: remove %s, or add --kernel-only"
+              .formatted(String.join(" and ", binding.reductionOptions())));
     }
     // A missing file is reported here, before the search.
     var conformance = new ClassConformance(binding, module, options);

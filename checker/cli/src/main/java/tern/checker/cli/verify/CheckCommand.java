@@ -135,6 +135,7 @@ public final class CheckCommand extends BindingCommand {
   private List<Repair> repairs = new ArrayList<>();
 
   @Mixin private SymmetryOption symmetry = new SymmetryOption();
+  @Mixin private DropStaleOption dropStale = new DropStaleOption();
   @Mixin private SetOption set = new SetOption();
 
   @Topic(Heading.OUTPUT)
@@ -201,7 +202,8 @@ public final class CheckCommand extends BindingCommand {
       ignore("--tlc", "--kernel-only skips TLC");
     }
     if (models.size() == 1 && isClass(models.getFirst())) {
-      return checkClass(symmetry.applyTo(load(models.getFirst(), set.over(Map.of()))));
+      var binding = load(models.getFirst(), set.over(Map.of()));
+      return checkClass(dropStale.applyTo(symmetry.applyTo(binding)));
     }
     return checkModels();
   }

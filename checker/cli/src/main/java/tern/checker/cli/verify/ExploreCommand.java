@@ -100,6 +100,7 @@ public final class ExploreCommand extends ProtocolCommand {
   private boolean requireComplete;
 
   @Mixin private SymmetryOption symmetry = new SymmetryOption();
+  @Mixin private DropStaleOption dropStale = new DropStaleOption();
   @Mixin private ExploreLimits limitOptions = new ExploreLimits();
   @Mixin private CheckpointOptions checkpointOptions = new CheckpointOptions();
   @Mixin private SparkExploreOptions spark = new SparkExploreOptions();
@@ -120,12 +121,14 @@ public final class ExploreCommand extends ProtocolCommand {
     var _ = limitOptions.earlyStop(); // validate before any file is written
     formats.check(json);
     OutputFile.checkAny(dot);
-    if (dot != null && symmetry.wanted) {
-      throw new UserError("--dot draws every state, so it cannot be combined with --symmetry");
+    if (dot != null && (symmetry.wanted || dropStale.wanted)) {
+      throw new UserError(
+          "--dot draws every state, so it cannot be combined with "
+              + (symmetry.wanted ? "--symmetry" : "--drop-stale"));
     }
     var resumeFile = checkpointOptions.check(name);
     if (isClass(name)) {
-      return explore(symmetry.applyTo(load(name, models.set.over(Map.of()))));
+      return explore(dropStale.applyTo(symmetry.applyTo(load(name, models.set.over(Map.of())))));
     }
     if (resumeFile.isEmpty()) {
       return explore(bind(models, name));

@@ -59,6 +59,11 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
   }
 
   @Override
+  public void beginRound(int number) {
+    status.beginRound(number);
+  }
+
+  @Override
   public boolean knowsViolation() {
     return hasOtherViolation;
   }

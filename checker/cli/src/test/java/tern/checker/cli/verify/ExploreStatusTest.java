@@ -31,6 +31,18 @@ class ExploreStatusTest {
   }
 
   @Test
+  void aLaterRoundIsNamedAndItsRateCountsTheEarlierOnes() {
+    var status = new ExploreStatus(new StatusLine(System.err, 0), "late", OptionalLong.empty());
+    long second = 1_000_000_000;
+    status.beginRound(1);
+    assertTrue(status.line(0, 1, 1, 0).startsWith("late: round 1, 0 states"));
+    status.at(3000, 56, 7890, 12);
+    status.beginRound(2);
+    var text = status.line(1000, 56, 12, 2 * second);
+    assertTrue(text.startsWith("late: round 2, 1,000 states, 2,000 per second"), text);
+  }
+
+  @Test
   void nothingIsShownWithoutATerminal() {
     assertEquals("", shown(0, OptionalLong.empty()));
   }
