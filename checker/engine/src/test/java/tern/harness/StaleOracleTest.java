@@ -76,7 +76,8 @@ class StaleOracleTest {
     assertEquals(behaviour(system, plain.graph()), behaviour(system, result.graph()));
     assertEquals(violated(plain), violated(result));
     assertEquals(plain.undecided(), result.undecided());
-    assertEquals(plain.neverHappened(), result.neverHappened());
+    // A dropped message counts as delivered, even if a bound prevents its delivery.
+    assertTrue(plain.neverHappened().containsAll(result.neverHappened()));
     result.violations().forEach(it -> requireReal(system, it));
 
     var parallel = reduced(system, 2).run();

@@ -410,10 +410,13 @@ final class Expander<S, N, M, E> implements StateView<S> {
       System.arraycopy(cells, 0, next, 0, next.length);
       return;
     }
-    if (round != null) {
-      changed |= round.afterStep(cells, next, findings);
-    }
-    visitor.step(packed[offset + PackedMoves.EVENT], fair, next, changed);
+    visitor.step(packed[offset + PackedMoves.EVENT], fair, next, changed | dropStaleMessages());
     System.arraycopy(cells, 0, next, 0, next.length);
+  }
+
+  /// Lets a [Round] drop messages from `next`, and returns the inner cells that this changes. As a
+  /// part of [#visitStep], this would make that method too long for the JIT compiler to inline.
+  private long dropStaleMessages() {
+    return round == null ? 0 : round.afterStep(cells, next, findings);
   }
 }
