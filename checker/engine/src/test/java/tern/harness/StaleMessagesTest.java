@@ -412,6 +412,56 @@ class StaleMessagesTest {
     assertEquals(3, trace(Check.of(system).dropStaleMessages().run()).size());
   }
 
+  /// An actor that chooses an order, and then sends itself a fixed set and one in that order. It
+  /// goes bad if it receives the second set in reverse.
+  private record Chooser() implements Actor<Chooser.State, Set<String>> {
+    record State(int phase, Set<String> order) {}
+
+    @Override
+    public State start(Context<Set<String>> me) {
+      return new State(0, Set.of());
+    }
+
+    @Override
+    public void steps(State state, Steps<State, Set<String>> steps) {
+      if (state.phase == 0) {
+        steps.add("Forward", me -> new State(1, ordered("a", "b")));
+        steps.add("Reverse", me -> new State(1, ordered("b", "a")));
+      } else if (state.phase == 1 || state.phase == 2) {
+        steps.add(
+            "Send",
+            me -> {
+              me.send(me.self(), state.phase == 1 ? ordered("a", "b") : state.order);
+              return new State(state.phase + 1, state.order);
+            });
+      } else if (state.phase == 3) {
+        steps.add("Read", me -> new State(state.order.iterator().next().charAt(0), Set.of()));
+      }
+    }
+
+    @Override
+    public State receive(State state, Address from, Set<String> set, Context<Set<String>> me) {
+      if (state.phase < 3) {
+        return me.ignore();
+      }
+      return new State(String.join("", set).equals("ba") ? BAD : 4, Set.of());
+    }
+  }
+
+  @Test
+  void equalMessagesOfEqualStatesStillExcludeEachOtherOnAPersistentNetwork() {
+    for (int losses : List.of(1, 0)) {
+      ActorSystem<Set<String>> system =
+          actors -> {
+            var chooser = actors.add("a", new Chooser());
+            actors.persistent().loses(losses).always("Good", it -> it.state(chooser).phase != BAD);
+          };
+      var result = Check.of(system).dropStaleMessages().run();
+      assertEquals(losses == 0, result.holds());
+      assertEquals(Check.of(system).run().violations(), result.violations());
+    }
+  }
+
   @Test
   void aMessageIsKeptThroughoutACycleThatLeadsToItsUse() {
     int cycle = 6; // the states below it form the cycle, and it is the only one that takes `m`

@@ -94,8 +94,9 @@ public final class Explorer {
     }
     var apartCache = TransitionCache.apart(system, onException);
     // A set refuses a message that equals one of its own, so even an idle message matters there.
+    // Such messages may arise only now, from values that the first search has merged.
     var apart =
-        cache.mayHaveDroppedMessages()
+        cache.hasSetChannel()
             ? runOnce(apartCache, task.again(left))
             : runReduced(apartCache, task.again(left));
     // The merged graph warns that it may be inexact, which is better than losing its violation.

@@ -247,7 +247,11 @@ final class TransitionCache<S, N, M, E> {
   /// Whether a channel that is a set may have dropped a message because it held an equal but
   /// distinguishable one.
   boolean mayHaveDroppedMessages() {
-    return ids.messages.hasMerged() && links.stream().anyMatch(it -> it.kind() == Link.Kind.SET);
+    return ids.messages.hasMerged() && hasSetChannel();
+  }
+
+  boolean hasSetChannel() {
+    return links.stream().anyMatch(it -> it.kind() == Link.Kind.SET);
   }
 
   /// Throws an [InvalidProtocolException] if a value has changed since it was first seen.
