@@ -229,6 +229,35 @@ class StaleMessagesTest {
   }
 
   @Test
+  void anExceptionAndItsCounterexampleComeFromOneRound() {
+    // The first round drops `m`, and so throws only at 5.
+    var receiver =
+        new Scripted<Integer>(
+            0,
+            (n, message, me) -> n == 1 ? BAD : n,
+            (n, steps) ->
+                steps.add(
+                    "Count",
+                    me -> {
+                      if (n == BAD || n == 5) {
+                        throw new IllegalStateException("at " + n);
+                      }
+                      return n + 1;
+                    }));
+    ActorSystem<String> system =
+        sending(
+            List.of("m"),
+            receiver,
+            (actors, it) ->
+                actors.bound(
+                    world -> world.state(it) == 0 || world.states(Boolean.class).getFirst()));
+    var violation = reduced(system).run().violations().getFirst();
+    var end = Walk.along(system, violation.path());
+    var thrown = assertThrows(IllegalStateException.class, end::steps);
+    assertTrue(violation.what().contains(": " + thrown.getMessage() + ","), violation::what);
+  }
+
+  @Test
   void everyMessageIsStaleAfterAFinalCrash() {
     var receiver = new Scripted<>(0, (n, message, me) -> n + 1);
     var system = sending(numbers(3), receiver, (actors, it) -> actors.ordered().crashes(1, it));

@@ -109,7 +109,8 @@ final class Rounds<S, N, M, E> {
     var graph =
         new Watchdog(task.limits().time())
             .call(() -> new StateGraph<>(cache, evaluator, task.questions()));
-    graph.setStaleReport(new StaleReport<>(rounds, drops, idle.actions(), paths.byName()));
+    graph.setStaleReport(
+        new StaleReport<>(rounds, drops, idle.actions(), paths.byName(), paths.exceptions()));
     return new Search<>(round, cache, graph);
   }
 

@@ -12,14 +12,25 @@ import java.util.Set;
 ///   too many rounds were refuted.
 /// @param idleActions the actions that deliver, lose or duplicate the dropped and skipped messages
 /// @param paths see [#path]
+/// @param exceptions the exceptions at the ends of those paths, by [Thrown#key]
 @Internal
 public record StaleReport<S, E>(
-    int round, boolean dropped, Set<String> idleActions, Map<String, Path<S, E>> paths) {
+    int round,
+    boolean dropped,
+    Set<String> idleActions,
+    Map<String, Path<S, E>> paths,
+    Map<String, Thrown> exceptions) {
 
   /// Returns a run of the unreduced protocol that shows one of the graph's violations.
   ///
   /// @param violation the name of a question or a fatal failure, or an exception's [Thrown#key]
   public Path<S, E> path(String violation) {
     return requireNonNull(paths.get(violation), violation);
+  }
+
+  /// Replaces an exception by the one at the end of its [#path], which may be of an earlier round.
+  StateGraph.Caught matchingPath(StateGraph.Caught caught) {
+    var thrown = caught.thrown();
+    return new StateGraph.Caught(exceptions.getOrDefault(thrown.key(), thrown), caught.state());
   }
 }

@@ -555,7 +555,9 @@ public final class StateGraph<S, E> {
   /// initial state first.
   @Internal
   public List<Caught> caught() {
-    return List.copyOf(caught.values());
+    return staleReport == null
+        ? List.copyOf(caught.values())
+        : caught.values().stream().map(staleReport::matchingPath).toList();
   }
 
   /// A callback for the steps of a state. It receives each event and the number of the successor.

@@ -14,13 +14,14 @@ import tern.checker.engine.MovePacker.Cause;
 import tern.checker.engine.PackedMoves.PackedMove;
 
 /// Replays the paths of a [Round] on the unreduced protocol, with its stale messages and without
-/// the renamings of a symmetry. It keeps the first path for each violation, so that a later round
-/// reports the same one. Not thread-safe.
+/// the renamings of a symmetry. It keeps the first path for each violation, with its exception if
+/// it has one, so that a later round reports the same ones. Not thread-safe.
 final class UnreducedPaths<S, E> {
   private final TransitionCache<S, ?, ?, E> cache;
   private final PropertyEvaluator<S, ?> evaluator;
   private final IdleMessages<?, ?, ?> idle;
   private final Map<String, Path<S, E>> byName = new HashMap<>();
+  private final Map<String, Thrown> exceptions = new HashMap<>();
 
   /// A step, with the vector of the state that it leads to.
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
@@ -39,6 +40,11 @@ final class UnreducedPaths<S, E> {
   /// Returns a view of the paths so far; see [StaleReport#path].
   Map<String, Path<S, E>> byName() {
     return Collections.unmodifiableMap(byName);
+  }
+
+  /// Returns a view of the exceptions at the ends of the paths so far, by [Thrown#key].
+  Map<String, Thrown> exceptions() {
+    return Collections.unmodifiableMap(exceptions);
   }
 
   /// Whether the unreduced protocol has every violation and reaches every goal of a round's graph.
@@ -67,6 +73,10 @@ final class UnreducedPaths<S, E> {
         byName.put(name, new Path<>(cache.state(replay.start), replay.steps));
       }
     });
+    graph.caught().stream()
+        .map(StateGraph.Caught::thrown)
+        .filter(it -> byName.containsKey(it.key()))
+        .forEach(it -> exceptions.putIfAbsent(it.key(), it));
     return byName.keySet().containsAll(wanted.keySet());
   }
 
