@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.ExploreProgress;
@@ -530,6 +531,45 @@ class StaleMessagesTest {
     var result = reduced(large(50, (n, message, me) -> n)).run();
     assertEquals(2 * 51 * 151, result.states());
     assertEquals(1, report(result).round());
+  }
+
+  /// An actor that sends its address to the actor `r`.
+  private record Caller() implements Actor<Boolean, Address> {
+    @Override
+    public Boolean start(Context<Address> me) {
+      me.send(me.address("r"), me.self());
+      return true;
+    }
+
+    @Override
+    public Boolean receive(Boolean state, Address from, Address message, Context<Address> me) {
+      return me.ignore();
+    }
+  }
+
+  /// An actor that lists the addresses that it receives.
+  private record Register() implements Actor<List<Address>, Address> {
+    @Override
+    public List<Address> start(Context<Address> me) {
+      return List.of();
+    }
+
+    @Override
+    public List<Address> receive(
+        List<Address> callers, Address from, Address caller, Context<Address> me) {
+      return Stream.concat(callers.stream(), Stream.of(caller)).toList();
+    }
+  }
+
+  @Test
+  void aRoundWithoutDropsDoesNotEnumerateTheRenamings() {
+    ActorSystem<Address> system =
+        actors -> {
+          actors.addSymmetric("c", 12, new Caller());
+          actors.add("r", new Register());
+        };
+    var check = Check.of(system).dropStaleMessages().symmetry().maxTime(Duration.ofSeconds(10));
+    assertEquals(13, check.run().states());
   }
 
   @Test

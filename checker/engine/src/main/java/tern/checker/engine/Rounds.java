@@ -178,10 +178,11 @@ final class Rounds<S, N, M, E> {
     }
   }
 
-  /// Brings the inference up to date, and checks the drops of a round against it.
+  /// Brings the inference up to date, and checks the drops of a round against it. A round without
+  /// drops needs neither, which saves the closure under symmetry.
   private DropCheck check(Search<S, N, M, E> search) {
     var check = new DropCheck(limitsLeft(task.limits().states()), search.cache.tree, threads);
-    if (search.round.dropsMessages() && check.closes(views)) {
+    if (search.round.dropCount() > 0 && check.closes(views)) {
       inference = new StaleMessages(unreduced.ids.contents, idle, views);
       check.run(search.round, inference);
     }
