@@ -240,6 +240,9 @@ public final class Check<S, E> {
   /// shortest. Deadlock and liveness are not checked: the run warns of such properties, and lists
   /// them as [undecided][Result#undecided].
   ///
+  /// Equal values may differ, for example in the order of a `LinkedHashSet`. On an ordered or
+  /// persistent network, the search may then begin again and keep all messages.
+  ///
   /// The run throws an [InvalidProtocolException] in these cases:
   ///
   /// - the protocol is no `ActorSystem`, or the check has a [Question] or a function for symmetry;

@@ -169,6 +169,43 @@ class StaleMessagesTest {
     }
   }
 
+  /// A state with a flag that `equals` ignores.
+  private record Flagged(int phase, boolean flag) {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Flagged it && it.phase == phase;
+    }
+
+    @Override
+    public int hashCode() {
+      return phase;
+    }
+  }
+
+  @Test
+  void aValueAfterAWrongDropFromAQueueDoesNotStandForAnEqualOne() {
+    for (boolean flag : List.of(true, false)) {
+      var receiver =
+          new Scripted<Flagged>(
+              new Flagged(0, false),
+              (state, message, me) ->
+                  switch (message + state.phase) {
+                    case "gate0" -> new Flagged(1, false);
+                    case "second0" -> me.later();
+                    case "first1" -> new Flagged(2, flag);
+                    case "second1" -> new Flagged(2, !flag); // no run makes this call
+                    default -> me.ignore();
+                  });
+      var system =
+          sending(
+              List.of("gate", "first", "second"),
+              receiver,
+              (actors, it) -> actors.ordered().always("Clear", world -> !world.state(it).flag));
+      assertEquals(!flag, reduced(system).run().holds());
+      assertEquals(!flag, reduced(system).untilFirst().run().holds());
+    }
+  }
+
   /// Returns the rounds and the violations that a search reports while it runs.
   private static List<String> progress(ActorSystem<String> system) {
     var reports = new ArrayList<String>();

@@ -1,5 +1,7 @@
 package tern.checker.engine;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.List;
 import tern.checker.engine.usercode.Watchdog;
 
@@ -72,14 +74,26 @@ public final class Explorer {
             List.of(goal), limits, progress, SearchTask.Until.GOAL, /* checkpoints= */ null));
   }
 
-  /// Searches with the most compact storage that suits the system. Repeats the search if that
-  /// storage turns out to have merged states that the protocol can tell apart.
   private <S, N, M, E> StateGraph<S, E> run(
       NodeSystem<S, N, M, E> system, SearchTask<S, N, M, E> task) {
+    return run(system, task, /* mayDrop= */ true);
+  }
+
+  /// Searches with the most compact storage that suits the system. Repeats the search if that
+  /// storage turns out to have merged states that the protocol can tell apart.
+  ///
+  /// @param mayDrop whether to drop stale messages if the system asks for that
+  private <S, N, M, E> StateGraph<S, E> run(
+      NodeSystem<S, N, M, E> system, SearchTask<S, N, M, E> task, boolean mayDrop) {
     long begin = System.nanoTime();
     var limits = task.limits();
     var cache = new Watchdog(limits.time()).call(() -> compactCache(system, task));
-    var graph = runReduced(cache, task);
+    boolean drops =
+        mayDrop && cache.system instanceof Guard<S, N, M, E> it && it.hasCrashed != null;
+    var graph = drops ? runRounds(cache, task) : runOnce(cache, task);
+    if (drops && graph.staleReport().isEmpty()) {
+      return graph; // the rounds have given way to an unreduced search, whose merges are checked
+    }
     if (graph.hang().isEmpty() && cache.hasLostOrder()) {
       cache = TransitionCache.byNode(system, onException);
       graph = runOnce(cache, task.again(limits));
@@ -96,9 +110,9 @@ public final class Explorer {
     // A set refuses a message that equals one of its own, so even an idle message matters there.
     // Such messages may arise only now, from values that the first search has merged.
     var apart =
-        cache.hasSetChannel()
-            ? runOnce(apartCache, task.again(left))
-            : runReduced(apartCache, task.again(left));
+        drops && !cache.hasSetChannel()
+            ? runRounds(apartCache, task.again(left))
+            : runOnce(apartCache, task.again(left));
     // The merged graph warns that it may be inexact, which is better than losing its violation.
     return apart.complete() || apart.hasViolation() || !graph.hasViolation() ? apart : graph;
   }
@@ -139,12 +153,12 @@ public final class Explorer {
     return stopping(EarlyStop.NEVER).runOnce(cache, task);
   }
 
-  /// Runs one search with the given, unused cache, or [Rounds] if it is to drop stale messages.
-  private <S, N, M, E> StateGraph<S, E> runReduced(
+  /// Runs [Rounds] with the given, unused cache, whose system asks to drop stale messages.
+  private <S, N, M, E> StateGraph<S, E> runRounds(
       TransitionCache<S, N, M, E> cache, SearchTask<S, N, M, E> task) {
-    return cache.system instanceof Guard<S, N, M, E> it && it.hasCrashed != null
-        ? new Rounds<>(cache, it.hasCrashed, task, earlyStop, threads).run()
-        : runOnce(cache, task);
+    var hasCrashed = requireNonNull(((Guard<S, N, M, E>) cache.system).hasCrashed);
+    return new Rounds<>(cache, hasCrashed, task, earlyStop, threads)
+        .run(limits -> run(cache.system, task.again(limits), /* mayDrop= */ false));
   }
 
   /// Runs one search with the given, unused cache.

@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.usercode.HangException;
@@ -25,6 +26,12 @@ import tern.checker.engine.usercode.Watchdog;
 /// The caller must therefore keep properties and bounds from reading these, and must not ask about
 /// deadlock or liveness. A violation counts as soon as it [replays][UnreducedPaths] without the
 /// reduction, which fails only after a wrong drop from a queue.
+///
+/// **Only a wrong drop from a queue leads to states that no run has.** All rounds and replays share
+/// their ids, so a value of such a state could stand for an equal, reachable one. On an ordered
+/// network, the rounds therefore give way to an unreduced search with new ids as soon as they have
+/// [merged][MergedValues] any values. On a persistent network, an idle message keeps out an equal
+/// one, so the [Explorer] uses no rounds there once it keeps equal values apart.
 final class Rounds<S, N, M, E> {
   /// The number of states at the first check, unless the limit on states is close to it.
   private static final int FIRST_CHECK = 10_000;
@@ -84,17 +91,36 @@ final class Rounds<S, N, M, E> {
   }
 
   /// Returns the graph of the last round, which is complete only if its drops are confirmed.
-  StateGraph<S, E> run() {
+  ///
+  /// @param withoutRounds the search, with new ids, whose result is returned if the rounds give way
+  StateGraph<S, E> run(Function<Limits, StateGraph<S, E>> withoutRounds) {
+    var result = runRounds();
+    return result != null ? result : withoutRounds.apply(limitsLeft(task.limits().states()));
+  }
+
+  /// Whether an id may stand for a value that no run has, in place of an equal, reachable one.
+  private boolean hasDoubtfulIds() {
+    return idle.areQueued && !unreduced.mergedValues.fields().isEmpty();
+  }
+
+  /// Returns the result of the rounds, or null if their ids are doubtful.
+  private @Nullable StateGraph<S, E> runRounds() {
     try {
-      while (true) {
+      while (!hasDoubtfulIds()) {
         task.progress().beginRound(++rounds);
         var result = runRound(newSearch());
-        if (result != null) {
+        if (result != null && !hasDoubtfulIds()) {
           return result;
         }
       }
+      return null;
+    } catch (InvalidProtocolException | ExplorationException e) {
+      if (hasDoubtfulIds()) {
+        return null;
+      }
+      throw e;
     } catch (HangException e) {
-      if (mostViolated == null) {
+      if (mostViolated == null || hasDoubtfulIds()) {
         throw e;
       }
       mostViolated.setHang(e);
@@ -114,13 +140,15 @@ final class Rounds<S, N, M, E> {
     return new Search<>(round, cache, graph);
   }
 
-  /// Runs a round, and returns the result of the whole search, or null if a drop was refuted.
+  /// Runs a round, and returns the result of the whole search, or null if a drop was refuted or the
+  /// ids are doubtful.
   private @Nullable StateGraph<S, E> runRound(Search<S, N, M, E> search) {
     var graph = search.graph;
     var ofEarlierRounds = mostViolated;
     while (true) {
       boolean mayPause = search.round.dropsMessages() && nextCheck < task.limits().states();
-      if (!explore(search, mayPause ? (int) nextCheck : task.limits().states())) {
+      if (!explore(search, mayPause ? (int) nextCheck : task.limits().states())
+          || hasDoubtfulIds()) {
         refutedAtEnd++;
         return null;
       }
@@ -223,7 +251,9 @@ final class Rounds<S, N, M, E> {
 
     @Override
     public void found(String violation, StateGraph<?, ?> graph) {
-      if (paths.replayAll(search.cache, search.graph) && reported.add(violation)) {
+      if (paths.replayAll(search.cache, search.graph)
+          && !hasDoubtfulIds()
+          && reported.add(violation)) {
         task.progress().found(violation, graph);
       }
     }
