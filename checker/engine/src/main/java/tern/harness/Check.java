@@ -233,7 +233,8 @@ public final class Check<S, E> {
   /// Drops the messages that no actor will react to again, which can save most states of an
   /// [ActorSystem]. Tern infers which messages these are, checks each drop, and repeats the search
   /// if one was wrong. The limits on time and memory cover all these rounds. The check may call a
-  /// handler with a state and a message that never meet; an exception is then no violation.
+  /// handler with a state and a message that never meet; an exception is then no violation. If a
+  /// call outlasts the time limit, a search that keeps all messages gets up to five more seconds.
   ///
   /// The search reaches the same states of actors and history variables as without the reduction.
   /// The result's graph lacks the stale messages. A counterexample has them, but may not be

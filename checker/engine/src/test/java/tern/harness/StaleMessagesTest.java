@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
@@ -166,6 +167,61 @@ class StaleMessagesTest {
       assertTrue(result.holds(), result::toString);
       assertEquals(2, report(result).round());
       assertEquals(List.of("round 1", "round 2"), progress(gated(handler)));
+    }
+  }
+
+  @Test
+  void theStatesAfterAWrongDropFromAQueueDoNotCountAgainstTheLimit() {
+    // The drop follows the last check before the limit, which is at 20 states.
+    var sender =
+        new Scripted<Integer>(
+            0,
+            (n, message, me) -> n,
+            (n, steps) -> {
+              if (n <= 30) {
+                steps.add(
+                    "Count",
+                    me -> {
+                      if (n == 30) {
+                        Stream.of("gate", "first", "second")
+                            .forEach(it -> me.send(me.address("r"), it));
+                      }
+                      return n + 1;
+                    });
+              }
+            });
+    var receiver =
+        new Scripted<Integer>(
+            0,
+            (n, message, me) ->
+                switch (message + n) {
+                  case "gate0" -> 1;
+                  case "second0" -> me.later();
+                  case "first1" -> 2;
+                  case "second1" -> me.choose(IntStream.range(3, 300).boxed().toList());
+                  default -> me.ignore();
+                });
+    ActorSystem<String> system =
+        actors -> {
+          actors.add("s", sender);
+          inOrder(actors, actors.add("r", receiver));
+        };
+    assertTrue(reduced(system).maxStates(200).run().holds());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aCallThatNoRunMakesMayHang() {
+    var release = new Semaphore(0);
+    var system =
+        gated((n, message, me) -> {
+          release.acquireUninterruptibly();
+          return n;
+        });
+    try {
+      assertTrue(reduced(system).maxTime(Duration.ofSeconds(1)).run().holds());
+    } finally {
+      release.release(Integer.MAX_VALUE);
     }
   }
 

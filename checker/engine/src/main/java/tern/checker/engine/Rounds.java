@@ -1,6 +1,9 @@
 package tern.checker.engine;
 
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -40,6 +43,9 @@ final class Rounds<S, N, M, E> {
 
   /// The number of rounds that may run to their end and be refuted, before nothing is dropped.
   private static final int MAX_REFUTED = 8;
+
+  /// The most time that the unreduced search gets after a call has hung in the rounds.
+  private static final Duration TIME_AFTER_HANG = Duration.ofSeconds(5);
 
   private final TransitionCache<S, N, M, E> unreduced;
   private final SearchTask<S, N, M, E> task;
@@ -94,7 +100,19 @@ final class Rounds<S, N, M, E> {
   ///
   /// @param withoutRounds the search, with new ids, whose result is returned if the rounds give way
   StateGraph<S, E> run(Function<Limits, StateGraph<S, E>> withoutRounds) {
-    var result = runRounds();
+    StateGraph<S, E> result;
+    try {
+      result = runRounds();
+    } catch (HangException e) {
+      // Perhaps no run makes the call. A hang is noticed only when no time is left.
+      var limits = task.limits();
+      var time = Collections.min(List.of(limits.time(), TIME_AFTER_HANG));
+      var graph = withoutRounds.apply(new Limits(limits.states(), time, limits.heap()));
+      if (graph.stopped().orElse(null) == Stop.TIME && !graph.hasViolation()) {
+        throw e;
+      }
+      return graph;
+    }
     return result != null ? result : withoutRounds.apply(limitsLeft(task.limits().states()));
   }
 
@@ -160,8 +178,10 @@ final class Rounds<S, N, M, E> {
       }
       var stop = graph.stopped().orElse(null);
       boolean paused = mayPause && stop == Stop.STATES;
-      // A round that gives up claims nothing about the states that it lacks, so needs no check.
-      if (stop != null && stop != Stop.DEPTH && !paused && replays) {
+      // A round that gives up claims nothing about the states that it lacks, so needs no check,
+      // unless a wrong drop from a queue may have led it to the limit on states.
+      boolean mayBeInflated = idle.areQueued && stop == Stop.STATES;
+      if (stop != null && stop != Stop.DEPTH && !paused && !mayBeInflated && replays) {
         return unconfirmed(graph, stop);
       }
       var check = check(search);
