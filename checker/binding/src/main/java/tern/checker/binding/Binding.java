@@ -213,4 +213,8 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
     graph.actionCounts().forEach(json.putObject("actions")::put);
     return json;
   }
+
+  /// Returns a line about the part of a user's TLA+ invariant that is false in a state. Empty for
+  /// any other property, or if TLC cannot tell.
+  Optional<String> failingPart(String invariant, S state);
 }

@@ -18,6 +18,11 @@ public interface CommandResult {
   ///   the search, and that the result leaves out
   String text(Paper paper, Detail detail, Set<String> printed);
 
+  /// Returns the text for the terminal if the counterexample goes to a file.
+  default String verdict(Paper paper) {
+    return text(paper, Detail.BRIEF, Set.of());
+  }
+
   ObjectNode json();
 
   /// Returns the trace of the first violation, if that violation has a trace.

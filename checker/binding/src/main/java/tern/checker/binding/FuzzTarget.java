@@ -34,6 +34,20 @@ public interface FuzzTarget {
   /// @param cause the repair that removes the violation; empty if none is known
   TraceView view(String name, String cause, List<String> schedule);
 
+  /// Returns the [failing part][Binding#failingPart] of a property at the end of a schedule.
+  Optional<String> failingPart(String name, List<String> schedule);
+
+  /// Lets the [#subject] go on where a spec cannot be evaluated, so that the traces around such an
+  /// error can be drawn. Returns false if the protocol is no spec.
+  default boolean tolerateErrors() {
+    return false;
+  }
+
+  /// Returns the trace of a schedule whose last state has an error that is now tolerated.
+  default Optional<TraceView> errorTrace(List<String> schedule) {
+    return Optional.empty();
+  }
+
   /// Converts a schedule (a list of step names) to a trace in Tern's NDJSON format, to be written
   /// to `file`.
   String log(List<String> schedule, Path file);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.PropertyCase;
 import tern.checker.binding.report.PropertyCase.Outcome;
@@ -69,7 +70,30 @@ public record PropertyVerdicts<S, E>(
 
   @Override
   public String text(Paper paper, Detail detail, Set<String> printed) {
-    return violations(paper, printed) + summary();
+    return violations(paper, printed) + summary() + results(List.of(), /* least= */ 2);
+  }
+
+  @Override
+  public String verdict(Paper paper) {
+    return summary() + results(List.of(), /* least= */ 1);
+  }
+
+  /// Returns the line that names a violation, and any line with its failing part.
+  public static <S, E> List<String> verdictLines(
+      Binding<S, ?, E> binding, Violation<S, E> violation) {
+    var part = binding.failingPart(violation.property(), violation.path().last());
+    return Stream.concat(Stream.of(violation.what()), part.stream().map(it -> "  " + Plain.of(it)))
+        .toList();
+  }
+
+  /// Returns the list that follows the summary: each violation, and then each further result. Empty
+  /// if it would have fewer than `least` entries.
+  public String results(List<String> further, int least) {
+    if (result.violations().size() + further.size() < least) {
+      return "";
+    }
+    var lines = result.violations().stream().flatMap(it -> verdictLines(binding, it).stream());
+    return Stream.concat(lines, further.stream()).map(it -> "  " + it + "\n").collect(joining());
   }
 
   /// Returns the diagrams of the violations, apart from those that have been printed.
@@ -160,6 +184,9 @@ public record PropertyVerdicts<S, E>(
     for (var it : result.violations()) {
       var object = violations.addObject().put("property", it.property());
       object.put("what", it.what()).put("steps", it.path().length());
+      binding
+          .failingPart(it.property(), it.path().last())
+          .ifPresent(part -> object.put("failingPart", part));
       if (!it.cycle().isEmpty()) {
         object.put("repeated", it.cycle().size());
       }

@@ -501,4 +501,9 @@ public record CephBinding(
   public TraceConclusions.Repairs repairs(ValuePath behaviour) {
     return new ListedRepairs(manifest(), file.name(), model).checkedOn(behaviour);
   }
+
+  @Override
+  public Optional<String> failingPart(String invariant, Cluster state) {
+    return own.failingPart(invariant, state);
+  }
 }

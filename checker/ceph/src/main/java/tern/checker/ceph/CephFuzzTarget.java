@@ -208,6 +208,13 @@ final class CephFuzzTarget implements FuzzTarget {
   }
 
   @Override
+  public Optional<String> failingPart(String name, List<String> schedule) {
+    return ceph.own().names().contains(name)
+        ? ceph.failingPart(name, KernelMachine.path(target.behaviour(schedule)).last())
+        : Optional.empty();
+  }
+
+  @Override
   public boolean isExhausted() {
     return coverageOfModel != null && coverageOfModel.isAll();
   }

@@ -95,7 +95,10 @@ final class Exploration<S, N, M, E> {
 
   private void rethrow(Throwable ofWorker) {
     switch (ofWorker) {
-      case ExplorationException e -> throw e.after(graph.eventsTo(e.state()));
+      case ExplorationException e -> {
+        progress.failedIn(e.state(), graph);
+        throw e.after(graph.eventsTo(e.state()));
+      }
       case TooLargeException e -> throw e;
       case Error e -> throw e;
       default -> throw new IllegalStateException(ofWorker);

@@ -26,6 +26,10 @@ public interface ExploreProgress {
   @Internal
   default void beginRound(int number) {}
 
+  /// Reports the state in which the protocol has thrown the exception that ends the search.
+  @Internal
+  default void failedIn(int state, StateGraph<?, ?> graph) {}
+
   /// Whether a violation has been found beside the search, which counts for an [EarlyStop].
   @Internal
   default boolean knowsViolation() {

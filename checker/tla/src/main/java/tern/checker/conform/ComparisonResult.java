@@ -20,6 +20,7 @@ import tern.harness.Plain;
 /// @param hints the likely causes of the difference
 /// @param actions the names that the spec's steps can have
 /// @param violation the spec's violation of a property in its configuration; null if TLC found none
+/// @param failingPart the part of a violated invariant that is false, or null
 /// @param approach the protocol's path to the state in which the graphs differ, or null
 @Internal
 public record ComparisonResult(
@@ -28,6 +29,7 @@ public record ComparisonResult(
     List<String> hints,
     Set<String> actions,
     Mismatch.@Nullable Violation violation,
+    @Nullable String failingPart,
     ComparisonScope scope,
     @Nullable Path<?, ?> approach) {
 
@@ -63,7 +65,10 @@ public record ComparisonResult(
 
   /// Returns the lines that describe the spec's violation; empty if none was found.
   public List<String> counterexample() {
-    return violation == null ? List.of() : describe(violation);
+    var part = Stream.ofNullable(failingPart).map(Plain::of);
+    return violation == null
+        ? List.of()
+        : Stream.concat(describe(violation).stream(), part).toList();
   }
 
   private List<String> describe(Mismatch mismatch) {

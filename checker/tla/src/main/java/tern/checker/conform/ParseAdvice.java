@@ -1,12 +1,19 @@
 package tern.checker.conform;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tern.checker.engine.Shell;
 import tern.checker.tlc.TlcException;
+import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.wire.Fault;
+import tern.tla.support.TextFiles;
 
-/// Adds advice to TLC's errors about a missing module or a Unicode operator.
+/// Adds advice to TLC's errors about a missing module, a Unicode operator, or a PlusCal algorithm
+/// without its translation.
 final class ParseAdvice {
   private static final Pattern MISSING_MODULE =
       Pattern.compile("Cannot find source file for module (\\w+)");
@@ -14,12 +21,18 @@ final class ParseAdvice {
       Pattern.compile(
           "Lexical error at line (?<line>\\d+), column (?<column>\\d+)\\.\\s+Encountered: \"\\\\u(?<code>2[1-2]\\p{XDigit}{2})");
 
+  private static final Pattern ALGORITHM = Pattern.compile("--(fair\\s+)?algorithm\\s");
+
+  /// Matches a definition that every translation has.
+  private static final Pattern TRANSLATION = Pattern.compile("\\bInit\\s*(==|≜)");
+
   private ParseAdvice() {}
 
   /// Returns an exception that also says what to do, or else `failure` itself.
-  static TlcException addTo(TlcException failure) {
+  static TlcException addTo(TlcException failure, Path module, TlcJar tlc) {
     return forUnicode(failure.fault())
         .or(() -> forMissingModule(failure.fault()))
+        .or(() -> forUntranslated(failure.fault(), module, tlc))
         .map(fault -> new TlcException(fault, null))
         .orElse(failure);
   }
@@ -49,5 +62,26 @@ final class ParseAdvice {
         "cannot find the module %s: put %1$s.tla beside the spec, or name its directory or jar with --library or SameGraph's library(...)"
             .formatted(found.group(1));
     return Optional.of(new Fault(Fault.Kind.PARSE, message, fault.spots()));
+  }
+
+  private static Optional<Fault> forUntranslated(Fault fault, Path module, TlcJar tlc) {
+    boolean lacksName =
+        fault.kind() == Fault.Kind.CONFIG || fault.message().contains("Unknown operator");
+    var text = lacksName ? TextFiles.decode(bytes(module)) : "";
+    if (!ALGORITHM.matcher(text).find() || TRANSLATION.matcher(text).find()) {
+      return Optional.empty();
+    }
+    var message =
+        "the module has a PlusCal algorithm but no translation; add it with: java -cp %s pcal.trans -nocfg %s"
+            .formatted(Shell.quoted(tlc.path().toString()), Shell.quoted(module.toString()));
+    return Optional.of(new Fault(fault.kind(), message, List.of()));
+  }
+
+  private static byte[] bytes(Path file) {
+    try {
+      return Files.readAllBytes(file);
+    } catch (IOException e) {
+      throw TextFiles.unreadable(file.toString(), e);
+    }
   }
 }

@@ -3,6 +3,7 @@ package tern.checker.conform;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -20,7 +21,6 @@ import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcRun;
-import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.Verdict;
 import tern.harness.Check;
 import tern.harness.Promises;
@@ -103,8 +103,7 @@ public final class SpecComparison<S, E> {
                 limits.time().minusNanos(System.nanoTime() - begin),
                 limits.heap());
     var used = config.without(ConfigFile.IGNORED);
-    try (var apart = ApartFromClasses.of(module);
-        var modules = SpecLibrary.of(module, library, tlc);
+    try (var input = new TlcInput(module, library, tlc);
         var unconstrained =
             config.entries(ConfigFile.CONSTRAINTS).isEmpty()
                 ? null
@@ -114,7 +113,8 @@ public final class SpecComparison<S, E> {
               new ClassExplorer<>(
                   protocol, mapping, unconstrained, properties, required, left, progress);
       var explorer = explorers.get();
-      var runs = new Runs(tlc, apart.module(), modules, new SpecDoubts(tlc));
+      var runs = new Runs(tlc, input, new SpecDoubts(tlc));
+      runs.doubts().add(config.refusedByTlc());
       var checking = runs.run(used, explorer, left.get().time());
       var comparing = checking;
       if (violation(checking.verdict()) != null) {
@@ -125,14 +125,14 @@ public final class SpecComparison<S, E> {
       }
       return result(explorer.finish(comparing.verdict()), checking, runs);
     } catch (TlcException e) {
-      throw ParseAdvice.addTo(e);
+      throw ParseAdvice.addTo(e, module, tlc);
     }
   }
 
   /// Combines the comparison of the graphs with the run of TLC that has checked the spec.
   private ComparisonResult result(
       ClassExplorer.Result<S, E> compared, TlcResult checking, Runs runs) {
-    var modules = runs.library();
+    var modules = runs.input().library;
     var graphs = compared.outcome();
     var notes = Stream.concat(compared.notes().stream(), modules.notes().stream()).toList();
     var parsed = new ParsedSpec(module, modules.places());
@@ -146,16 +146,29 @@ public final class SpecComparison<S, E> {
         finding == null ? List.of() : MismatchHints.of(finding.mismatch(), finding.unmatched()),
         compared.outline().actions(),
         violation(checking.verdict()),
+        failingPart(checking.verdict(), runs.tlc()).orElse(null),
         scope,
         finding == null ? null : finding.approach());
   }
 
+  private Optional<String> failingPart(Verdict verdict, TlcJar tlc) {
+    if (!(verdict instanceof Verdict.InvariantViolated(var name, var behaviour))
+        || behaviour.steps().isEmpty()) {
+      return Optional.empty();
+    }
+    try (var spec = new SpecEvaluator(module, config, library, tlc)) {
+      return spec.service().failingPart(name, behaviour.steps().getLast().state());
+    } catch (TlcException ignored) {
+      return Optional.empty(); // the verdict stands without an explanation
+    }
+  }
+
   /// The runs of TLC on one spec, with the doubts that they have raised.
-  private record Runs(TlcJar tlc, Path root, SpecLibrary library, SpecDoubts doubts) {
+  private record Runs(TlcJar tlc, TlcInput input, SpecDoubts doubts) {
     /// Runs TLC with the configuration `entries`, and cancels it after `time`.
     TlcResult run(ConfigFile entries, GraphListener listener, Duration time) {
       var timer = new CompletableFuture<Boolean>();
-      var spec = new TlcSpec(root, entries.text(), library.places());
+      var spec = input.spec(entries);
       try (var run = TlcRun.start(tlc, spec, listener, entries.checksDeadlock())) {
         var unused =
             timer

@@ -39,7 +39,7 @@ public final class SpecEvaluator implements AutoCloseable {
   /// The doubts of all runs of TLC so far; null before the first.
   private @Nullable SpecDoubts doubts;
 
-  private record Running(ApartFromClasses apart, SpecLibrary modules, SpecService service) {}
+  private record Running(TlcInput input, SpecService service) {}
 
   SpecEvaluator(Path module, ConfigFile config, List<Path> library, TlcJar tlc) {
     Constants.requireBehaviour(config);
@@ -135,9 +135,8 @@ public final class SpecEvaluator implements AutoCloseable {
             .without(ConfigFile.IGNORED)
             .without(ConfigFile.CHECKS)
             .without(ConfigFile.CHECK_DEADLOCK);
-    var text = others.text() + "\nPROPERTIES " + String.join(" ", properties) + "\n";
-    var files = running();
-    var spec = new TlcSpec(files.apart().module(), text, files.modules().places());
+    var checked = others.plus("PROPERTIES " + String.join(" ", properties));
+    var spec = running().input().spec(checked);
     return TlcRun.start(tlc, spec, TlcOptions.workers(1), listener);
   }
 
@@ -181,14 +180,13 @@ public final class SpecEvaluator implements AutoCloseable {
 
   private synchronized Running running() {
     if (running == null) {
-      var apart = ApartFromClasses.of(module);
-      var modules = SpecLibrary.of(module, library, tlc);
-      var text = config.without(ConfigFile.IGNORED).text();
-      var spec = new TlcSpec(apart.module(), text, modules.places());
+      var input = new TlcInput(module, library, tlc);
       try {
-        running = new Running(apart, modules, SpecService.open(tlc, spec, 1));
+        var service = SpecService.open(tlc, input.spec(config.without(ConfigFile.IGNORED)), 1);
+        service.doubts().add(config.refusedByTlc());
+        running = new Running(input, service);
       } catch (TlcException e) {
-        throw ParseAdvice.addTo(e);
+        throw ParseAdvice.addTo(e, module, tlc);
       }
     }
     return running;
@@ -199,8 +197,7 @@ public final class SpecEvaluator implements AutoCloseable {
     if (running != null) {
       var unused = doubts(); // keeps them
       running.service().close();
-      running.modules().close();
-      running.apart().close();
+      running.input().close();
       running = null;
     }
   }

@@ -38,6 +38,12 @@ public final class SpecDoubts {
     }
   }
 
+  /// Adds the sentences about constants that plain TLC could not read.
+  public synchronized void add(List<String> refusals) {
+    refusals.forEach(
+        it -> others.add(new Doubt(Doubt.Kind.REFUSED_CONSTANT, /* subject= */ "", it)));
+  }
+
   private synchronized List<KnownBugSite> sites() {
     return List.copyOf(sites);
   }

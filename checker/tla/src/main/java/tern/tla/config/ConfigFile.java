@@ -1,6 +1,7 @@
 package tern.tla.config;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -50,6 +51,9 @@ public final class ConfigFile {
   private final List<Entry> entries = new ArrayList<>();
   private final List<Assignment> assignments = new ArrayList<>();
 
+  /// The constants whose values come from [#with], and not from the file.
+  private final Set<String> overridden = new HashSet<>();
+
   /// The index of the next token, while the constructor parses the file.
   private int position;
 
@@ -70,6 +74,21 @@ public final class ConfigFile {
   public record Assignment(ConfigToken name, ConfigToken sign, List<ConfigToken> value) {
     public boolean isSubstitution() {
       return sign.is("<-");
+    }
+
+    /// Whether the value has a negative number, a sequence or an interval, none of which TLC can
+    /// read in a configuration.
+    public boolean needsOperator() {
+      return sign.is("=")
+          && value.stream()
+              .anyMatch(it -> it.is("<<") || it.is("..") || it.text().matches("-\\d+"));
+    }
+
+    /// Returns the names in the value.
+    public Stream<String> names() {
+      return value.stream()
+          .filter(it -> it.isName() && !it.is("TRUE") && !it.is("FALSE"))
+          .map(ConfigToken::text);
     }
   }
 
@@ -139,17 +158,49 @@ public final class ConfigFile {
   public ConfigFile with(String name, String value) {
     for (var it : assignments) {
       if (it.name().is(name) && (it.sign().is("=") || it.isSubstitution())) {
-        int start = it.sign().start();
-        int end = it.value().getLast().start() + it.value().getLast().text().length();
-        var breaks = text.substring(start, end).replaceAll("[^\r\n]", "");
-        return new ConfigFile(
-            line -> place(line) + " with " + name + "=" + value,
-            text.substring(0, start) + "= " + value + " " + breaks + text.substring(end));
+        var changed =
+            replacing(it, "= " + value, line -> place(line) + " with " + name + "=" + value);
+        changed.overridden.addAll(overridden);
+        changed.overridden.add(name);
+        return changed;
       }
     }
     var names = assignments.stream().map(it -> it.name().text()).toList();
     throw new UserError(
         place(WHOLE_FILE) + " sets no constant " + name + Suggestions.suggestion(name, names));
+  }
+
+  /// Returns a copy in which an operator takes the place of an assignment's value.
+  public ConfigFile substituting(Assignment assignment, String operator) {
+    return replacing(assignment, "<- " + operator, placeOfLine);
+  }
+
+  private ConfigFile replacing(Assignment it, String signAndValue, IntFunction<String> place) {
+    int start = it.sign().start();
+    int end = it.value().getLast().start() + it.value().getLast().text().length();
+    var breaks = text.substring(start, end).replaceAll("[^\r\n]", "");
+    return new ConfigFile(
+        place, text.substring(0, start) + signAndValue + " " + breaks + text.substring(end));
+  }
+
+  /// Returns a copy with a further entry.
+  public ConfigFile plus(String entry) {
+    return new ConfigFile(placeOfLine, text + "\n" + entry + "\n");
+  }
+
+  /// Returns a sentence for each value of the file because of which plain TLC would refuse it.
+  public List<String> refusedByTlc() {
+    return assignments.stream()
+        .filter(it -> it.needsOperator() && !overridden.contains(it.name().text()))
+        .map(it ->
+            "%s: TLC itself cannot read the value of %s in a .cfg file; for TLC, %s"
+                .formatted(place(it.name().line()), it.name().text(), remedy(it.name())))
+        .toList();
+  }
+
+  private static String remedy(ConfigToken constant) {
+    return "define an operator with that value, and write %s <- Operator"
+        .formatted(constant.shown());
   }
 
   public String text() {
@@ -214,17 +265,49 @@ public final class ConfigFile {
     skipBrackets("(", ")"); // the arguments in f(1) = 2
     var found = take();
     if (!found.is("=") && !found.is("<-")) {
-      throw missingSign(name, found);
+      throw name.isName() || assignments.isEmpty()
+          ? missingSign(name, found)
+          : unreadable(assignments.getLast().name());
     }
     int start = position;
     skipBrackets("[", "]"); // the module in which the name is replaced
-    if (!skipBrackets("{", "}")) {
-      var value = take();
-      if (value.kind() == Kind.SIGN || value.kind() == Kind.END) {
-        throw error(value, "expected a value, not " + value.shown());
-      }
+    if (tokens.subList(start, position).stream().anyMatch(it -> it.kind() == Kind.OPERATOR)) {
+      throw unreadable(name); // a record or a function
     }
+    parseValue();
     return new Assignment(name, sign, tokens.subList(start, position));
+  }
+
+  private void parseValue() {
+    if (skipBrackets("{", "}")) {
+      return;
+    }
+    var value = take();
+    if (value.is("<<")) {
+      parseElements();
+    } else if (value.kind() == Kind.SIGN || value.kind() == Kind.END) {
+      throw error(value, "expected a value, not " + value.shown());
+    } else if (peek().is("..") && tokens.get(position + 1).kind() != Kind.SIGN) {
+      position++;
+      parseValue();
+    }
+  }
+
+  /// Consumes the elements of a sequence, and its closing bracket.
+  private void parseElements() {
+    var after = peek().is(">>") ? take() : null;
+    while (after == null || after.is(",")) {
+      parseValue();
+      after = take();
+    }
+    if (!after.is(">>")) {
+      throw error(after, "expected , or >>, not " + after.shown());
+    }
+  }
+
+  private UserError unreadable(ConfigToken constant) {
+    return error(
+        constant, "cannot read the value of %s: %s".formatted(constant.shown(), remedy(constant)));
   }
 
   /// Skips a pair of brackets with their contents, and returns whether there was one.

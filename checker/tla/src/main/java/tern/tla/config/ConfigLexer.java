@@ -3,6 +3,7 @@ package tern.tla.config;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import tern.tla.UserError;
 import tern.tla.config.ConfigToken.Kind;
 
@@ -45,11 +46,14 @@ final class ConfigLexer {
     if ((first == '-' || first == '\\') && wordEnd(position + 1) > position + 1) {
       return take(first == '-' ? Kind.NUMBER : Kind.OPERATOR, wordEnd(position + 1));
     }
-    if (text.startsWith("<-", position)) {
+    if (Stream.of("<-", "<<", ">>").anyMatch(it -> text.startsWith(it, position))) {
       return take(Kind.SIGN, position + 2);
     }
     if ("={},()[]!".indexOf(first) >= 0) {
       return take(Kind.SIGN, position + 1);
+    }
+    if (text.startsWith("..-", position)) { // an interval up to a negative number
+      return take(Kind.OPERATOR, position + 2);
     }
     int end = position;
     while (end < text.length()

@@ -18,7 +18,7 @@ public record Candidate<S, P>(
     @Nullable S unchecked,
     P past,
     int fewestSteps,
-    List<LoggedViolation> violations,
+    List<LoggedViolation<S>> violations,
     Set<String> disputed) {
 
   /// Creates a candidate for an initial state.
@@ -38,7 +38,7 @@ public record Candidate<S, P>(
 
   /// Returns a copy that also violates the named properties.
   public Candidate<S, P> violating(List<String> properties, int line, int step) {
-    var found = properties.stream().map(name -> new LoggedViolation(name, line, step));
+    var found = properties.stream().map(name -> new LoggedViolation<>(name, line, step, state));
     var all =
         properties.isEmpty() ? violations : Stream.concat(violations.stream(), found).toList();
     return new Candidate<>(state, null, past, fewestSteps, all, disputed);

@@ -28,6 +28,7 @@ public record LogReport(
     for (var it : search.violations()) {
       lines.add(
           "✗ step %s, on line %s, violates %s".formatted(it.step(), it.line(), it.property()));
+      search.failingPart(it.property()).ifPresent(part -> lines.add("  " + part));
     }
     lines.addAll(warningLines());
     return lines;
@@ -97,11 +98,9 @@ public record LogReport(
   public ObjectNode addFindings(ObjectNode json) {
     var violations = json.putArray("violations");
     for (var it : search.violations()) {
-      violations
-          .addObject()
-          .put("property", it.property())
-          .put("line", it.line())
-          .put("step", it.step());
+      var object = violations.addObject().put("property", it.property());
+      object.put("line", it.line()).put("step", it.step());
+      search.failingPart(it.property()).ifPresent(part -> object.put("failingPart", part));
     }
     mismatch.ifPresent(it -> {
       json.put("line", it.line()).put("step", it.step()).put("what", it.what());

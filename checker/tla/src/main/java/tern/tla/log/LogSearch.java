@@ -227,9 +227,20 @@ public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
   }
 
   /// Returns the violations of every behaviour that matches the lines accepted so far.
-  public List<LoggedViolation> violations() {
+  public List<LoggedViolation<S>> violations() {
     return mergedCandidates().violations();
   }
+
+  /// Returns the failing part of the user's invariant with this name, if the log violates it.
+  Optional<String> failingPart(String property) {
+    return violations().stream()
+        .filter(it -> it.property().equals(property))
+        .findFirst()
+        .flatMap(it -> failingPart(property, it.state()));
+  }
+
+  /// Returns the part of a user's invariant that is false in a state.
+  protected abstract Optional<String> failingPart(String property, S state);
 
   /// Returns the properties that some matching behaviours violate, but not all, sorted by name.
   public List<String> disputed() {

@@ -4,4 +4,5 @@ package tern.tla.log;
 ///
 /// @param line the line on which the log first shows the violation
 /// @param step the number of that line's step; 0 is the initial state
-public record LoggedViolation(String property, int line, int step) {}
+/// @param state a state that matches that line, and has the violation
+public record LoggedViolation<S>(String property, int line, int step, S state) {}

@@ -144,4 +144,9 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
   protected String lastAction(ActionCall past) {
     return past.toString();
   }
+
+  @Override
+  protected Optional<String> failingPart(String property, Value state) {
+    return spec.service().failingPart(property, state);
+  }
 }

@@ -32,6 +32,7 @@ import tern.checker.engine.Warning;
 import tern.checker.engine.diff.Change;
 import tern.checker.engine.usercode.Watchdog;
 import tern.checker.tlc.TlcJar;
+import tern.checker.value.SpecState;
 import tern.harness.Check;
 import tern.harness.Fault;
 import tern.harness.Paper;
@@ -404,5 +405,10 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
 
   Stream<Property<Object>> propertiesOf(Kind kind) {
     return properties().stream().filter(it -> it.kind() == kind);
+  }
+
+  @Override
+  public Optional<String> failingPart(String invariant, Object state) {
+    return machine().flatMap(it -> it.predicates().failingPart(invariant, (SpecState) state));
   }
 }

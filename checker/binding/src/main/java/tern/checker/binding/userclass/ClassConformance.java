@@ -146,7 +146,9 @@ final class ClassConformance {
       ResultJson.addIfAny(json, "warnings", result.warnings());
       var violation = result.violation();
       if (violation != null) {
-        json.set("specViolation", violationJson(violation));
+        var object = violationJson(violation);
+        Optional.ofNullable(result.failingPart()).ifPresent(it -> object.put("failingPart", it));
+        json.set("specViolation", object);
       }
       return json.put("equal", equal());
     }

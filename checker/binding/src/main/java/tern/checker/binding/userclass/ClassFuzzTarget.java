@@ -125,12 +125,29 @@ final class ClassFuzzTarget implements FuzzTarget {
         IntStream.range(1, states.size())
             .mapToObj(i -> new Step<>(schedule.events().get(i - 1), states.get(i)));
     var path = new Path<>(states.getFirst(), taken.toList());
+    var conclusion = new ArrayList<>(schedule.ending().lines().toList());
+    var parts = new ClassViews(withFaults).failingParts(path.last()).toList();
+    conclusion.addAll(conclusion.size() - 1, parts); // before the call that replays the steps
     return new ClassTrace(
-        withFaults,
-        path,
-        new TraceEnd.Finite(),
-        /* violates= */ !schedule.holds(),
-        schedule.ending().lines().toList());
+        withFaults, path, new TraceEnd.Finite(), /* violates= */ !schedule.holds(), conclusion);
+  }
+
+  @Override
+  public Optional<String> failingPart(String name, List<String> schedule) {
+    return withFaults.isSpec()
+        ? withFaults.failingPart(name, traceOf(schedule).path().last())
+        : Optional.empty();
+  }
+
+  @Override
+  public boolean tolerateErrors() {
+    withFaults.machine().ifPresent(it -> it.errors().tolerate());
+    return withFaults.isSpec();
+  }
+
+  @Override
+  public Optional<TraceView> errorTrace(List<String> schedule) {
+    return new ClassViews(withFaults).ofError(traceOf(schedule).path());
   }
 
   @Override

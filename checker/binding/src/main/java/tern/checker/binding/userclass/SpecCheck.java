@@ -80,10 +80,29 @@ final class SpecCheck implements RunningCheck<Object, Object> {
             .map(it ->
                 binding.explainPath(
                     graph.path(it), deadlockLine(graph.path(it).length()), List.of()));
-    var merged = merge(searched, answers, deadlock.isPresent());
+    var merged = merge(searched, answers, deadlock.isPresent(), /* beside= */ List.of());
     List<String> unused =
         merged.result().holds() ? new LeftOutParts(machine.spec()).unusedFormulas() : List.of();
     return new Verdicts(merged, answers, deadlock, unused);
+  }
+
+  @Override
+  public Optional<CommandResult> afterError(
+      StateGraph<Object, Object> graph, int state, RuntimeException error) {
+    temporal.close();
+    machine.errors().tolerate();
+    var violated = new HashMap<>(temporal.answers());
+    violated.values().removeIf(it -> !(it instanceof Answer.Violated));
+    var beside = FailedSearch.violationsBeside(machine, graph, state);
+    var verdicts =
+        merge(
+            binding.evaluate(graph, limits, /* seconds= */ 0),
+            violated,
+            /* deadlocks= */ false,
+            beside);
+    return new ClassViews(binding)
+        .ofError(graph.path(state))
+        .map(it -> new FailedSearch(verdicts, it, error));
   }
 
   private static void requireNoError(String property, Answer answer) {
@@ -107,12 +126,19 @@ final class SpecCheck implements RunningCheck<Object, Object> {
   }
 
   /// Adds TLC's answers and the warnings to the verdicts of the search.
+  ///
+  /// @param beside further violations, of which the search may have found some too
   private PropertyVerdicts<Object, Object> merge(
-      PropertyVerdicts<Object, Object> searched, Map<String, Answer> answers, boolean deadlocks) {
+      PropertyVerdicts<Object, Object> searched,
+      Map<String, Answer> answers,
+      boolean deadlocks,
+      List<Violation<Object, Object>> beside) {
     var result = searched.result();
     var declared = new ArrayList<>(searched.declared());
     var checked = new ArrayList<>(searched.checked());
     var violations = new ArrayList<>(result.violations());
+    var undecided = new ArrayList<>(result.undecided());
+    beside.stream().filter(it -> undecided.remove(it.property())).forEach(violations::add);
     var warnings = new ArrayList<>(result.warnings());
     var views = new HashMap<Violation<Object, Object>, TraceView>();
     answers.forEach((name, answer) -> {
@@ -147,8 +173,10 @@ final class SpecCheck implements RunningCheck<Object, Object> {
         new Result<>(
             result.graph(),
             checked.size(),
-            views.isEmpty() ? result.violations() : violations, // keeps the result's neverHappened
-            result.undecided(),
+            violations.isEmpty()
+                ? result.violations()
+                : violations, // keeps the neverHappened of a pass
+            undecided,
             /* fairness= */ "",
             warnings,
             /* symmetrySample= */ 0);
@@ -187,7 +215,19 @@ final class SpecCheck implements RunningCheck<Object, Object> {
       return verdicts.violations(paper, printed)
           + deadlock.map(it -> it.diagram(paper, detail)).orElse("")
           + DeclaredActions.lineOfUnused(unused).map(it -> it + "\n").orElse("")
-          + verdicts.summary();
+          + verdicts.summary()
+          + verdicts.results(deadlockResult(), /* least= */ 2);
+    }
+
+    @Override
+    public String verdict(Paper paper) {
+      return verdicts.summary() + verdicts.results(deadlockResult(), /* least= */ 1);
+    }
+
+    private List<String> deadlockResult() {
+      return deadlock.stream()
+          .map(it -> "Warning: a deadlock after " + Text.count(it.length(), "step"))
+          .toList();
     }
 
     @Override

@@ -4,6 +4,7 @@ import static tern.checker.binding.userclass.SpecRequests.ask;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import tern.checker.conform.SpecEvaluator;
@@ -19,6 +20,7 @@ final class SpecPredicates {
   private static final int MAX_CACHED_STATES = 100_000;
 
   private final SpecEvaluator spec;
+  private final SpecErrors errors;
   private final List<String> constraints;
 
   /// The names of the invariants and the constraints.
@@ -27,8 +29,13 @@ final class SpecPredicates {
   /// The predicates that are false in each of the recent states.
   private final Map<SpecState, List<String>> cache = new ConcurrentHashMap<>();
 
-  SpecPredicates(SpecEvaluator spec) {
+  /// The explanations of the reported violations, each of which a command shows several times.
+  private final Map<Map.Entry<String, SpecState>, Optional<String>> failingParts =
+      new ConcurrentHashMap<>();
+
+  SpecPredicates(SpecEvaluator spec, SpecErrors errors) {
     this.spec = spec;
+    this.errors = errors;
     this.constraints = spec.constraints();
     this.predicates = Stream.concat(spec.invariants().stream(), constraints.stream()).toList();
   }
@@ -65,7 +72,32 @@ final class SpecPredicates {
     var known = predicates.isEmpty() ? predicates : cache.get(state);
     return known != null
         ? known
-        : remember(state, ask(() -> spec.service().values(predicates, state.variables())));
+        : errors.evaluate(
+            state,
+            () -> remember(state, values(predicates, state)),
+            () -> predicates.stream().filter(it -> isFalseAlone(it, state)).toList());
+  }
+
+  private boolean isFalseAlone(String name, SpecState state) {
+    return errors.evaluate(
+        state, () -> !truth(name, values(List.of(name), state).getFirst()), () -> false);
+  }
+
+  private List<Value> values(List<String> names, SpecState state) {
+    return ask(() -> spec.service().values(names, state.variables()));
+  }
+
+  /// Returns the invariants that are false in a state.
+  List<String> violatedIn(SpecState state) {
+    return falseIn(state).stream().filter(spec.invariants()::contains).distinct().toList();
+  }
+
+  /// Returns the part of an invariant that is false in a state; empty for any other name.
+  Optional<String> failingPart(String name, SpecState state) {
+    return spec.invariants().contains(name)
+        ? failingParts.computeIfAbsent(
+            Map.entry(name, state), _ -> spec.service().failingPart(name, state.variables()))
+        : Optional.empty();
   }
 
   /// Stores and returns the predicates that are false, given the values of all.

@@ -122,6 +122,7 @@ public final class ExploreReport implements CommandResult {
     for (var it : established.own().toList()) {
       if (it.status() == Status.VIOLATED) {
         lines.add("✗ " + it.name() + " is violated.");
+        failingPart(it.name()).ifPresent(part -> lines.add("  " + part));
       } else if (it.status().isTrue()) {
         lines.add(it.name() + " holds in every state.");
       }
@@ -142,8 +143,14 @@ public final class ExploreReport implements CommandResult {
     return lines;
   }
 
+  private Optional<String> failingPart(String name) {
+    return Optional.ofNullable(PropertyResults.paths(graph).get(name))
+        .flatMap(path -> binding.failingPart(name, path.last()));
+  }
+
   private List<String> statistics() {
     var lines = new ArrayList<String>();
+    ownNames.forEach(name -> failingPart(name).ifPresent(it -> lines.add(name + ": " + it)));
     var verdicts = new TextTable(/* headerRows= */ 0);
     for (var property : properties) {
       verdicts.add(
@@ -198,6 +205,10 @@ public final class ExploreReport implements CommandResult {
     json.set("properties", ReportJson.properties(properties));
     json.set("memory", new MemoryReport(graph).json());
     json.set("violations", ReportJson.violationsWithoutRepairs(violations));
+    for (var it : json.path("violations")) {
+      failingPart(it.path("property").asString())
+          .ifPresent(part -> ((ObjectNode) it).put("failingPart", part));
+    }
     return established.addTo(json);
   }
 }

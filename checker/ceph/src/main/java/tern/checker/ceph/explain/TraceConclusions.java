@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.report.TraceConclusion;
+import tern.checker.ceph.describe.ExplainedTest;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.describe.Participant;
 import tern.checker.ceph.reduce.KernelViolation;
@@ -48,7 +49,10 @@ public final class TraceConclusions {
     for (KernelViolation violation : violations) {
       switch (violation) {
         case KernelViolation.Death _ -> {} // described above, with its participant
-        case KernelViolation.Broken(var property) -> addViolation(property, "is violated");
+        case KernelViolation.Broken(var property) -> {
+          addViolation(property, "is violated");
+          decoded.forEach(it -> ExplainedTest.failingPart(property, it).ifPresent(lines::add));
+        }
         case KernelViolation.Forbidden(var property) ->
             addViolation(property, "is violated by the last step");
       }

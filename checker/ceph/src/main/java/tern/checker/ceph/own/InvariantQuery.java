@@ -1,6 +1,7 @@
 package tern.checker.ceph.own;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -98,6 +99,10 @@ final class InvariantQuery {
       var place = fault.spots().isEmpty() ? named.place() : fault.spots().getLast().toString();
       throw new UnevaluableException(place, named.name(), shortened(fault.message()));
     }
+  }
+
+  Optional<String> failingPart(Value state) {
+    return tlc.get().failingPart(named.name(), state);
   }
 
   private static String shortened(String message) {

@@ -1,6 +1,7 @@
 package tern.checker.ceph.own;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -139,6 +140,10 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
       }
       widen(mask -> mask.showing(needed.get()));
     }
+  }
+
+  Optional<String> failingPart(Cluster cluster) {
+    return query.failingPart(StateMask.SHOWING_ALL.encode(cluster));
   }
 
   /// Decides the invariant on the whole state after TLC has failed without naming a hidden part, as

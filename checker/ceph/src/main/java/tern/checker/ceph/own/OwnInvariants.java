@@ -4,19 +4,21 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.binding.Installation;
+import tern.checker.ceph.describe.ExplainedTest;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.model.SpecProperties;
-import tern.checker.ceph.model.SpecProperties.Named;
 import tern.checker.ceph.verdict.Vacuity;
 import tern.checker.engine.Question;
 import tern.checker.engine.Text;
 import tern.checker.explore.Member;
 import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Check;
 import tern.kernel.invariant.Property;
 import tern.tla.UserError;
@@ -103,16 +105,34 @@ public final class OwnInvariants {
 
   /// Returns the invariants in the form of the kernel's own, each described by its formula.
   public List<Property> properties() {
-    return all.stream().map(it -> property(it.named(), it)).toList();
+    return all.stream().map(it -> property(it, it)).toList();
   }
 
   /// Like [#properties], but each throws an [UnevaluableException] where TLC cannot evaluate it.
   public List<Property> strictProperties() {
-    return all.stream().map(it -> property(it.named(), it::holds)).toList();
+    return all.stream().map(it -> property(it, it::holds)).toList();
   }
 
-  private static Property property(Named named, Predicate<Cluster> test) {
-    var ofWholeState = new Check.AtRest((_, cluster) -> test.test(cluster));
+  /// Returns the part of the named invariant that is false in a state.
+  public Optional<String> failingPart(String name, Cluster state) {
+    return only(List.of(name)).all.stream().findFirst().flatMap(it -> it.failingPart(state));
+  }
+
+  private record Test(OwnInvariant invariant, Predicate<Cluster> holds) implements ExplainedTest {
+    @Override
+    public boolean test(Model model, Cluster state) {
+      return holds.test(state);
+    }
+
+    @Override
+    public Optional<String> failingPart(Cluster state) {
+      return invariant.failingPart(state);
+    }
+  }
+
+  private static Property property(OwnInvariant invariant, Predicate<Cluster> test) {
+    var named = invariant.named();
+    var ofWholeState = new Check.AtRest(new Test(invariant, test));
     return new Property(
         named.name(), Property.Kind.INV, named.excerpt(), /* withoutIt= */ "", ofWholeState);
   }

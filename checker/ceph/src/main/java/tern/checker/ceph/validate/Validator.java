@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.codec.PartialState;
 import tern.checker.ceph.correction.Corrections;
 import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.describe.ExplainedTest;
 import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.own.OwnInvariants;
 import tern.checker.ceph.own.UnevaluableException;
@@ -318,5 +319,13 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
   /// Returns the state after the steps of [#explanation].
   public Cluster last() {
     return candidates.getFirst().state();
+  }
+
+  @Override
+  protected Optional<String> failingPart(String property, Cluster state) {
+    return own.stream()
+        .filter(it -> it.name().equals(property))
+        .findFirst()
+        .flatMap(it -> ExplainedTest.failingPart(it, state));
   }
 }

@@ -20,6 +20,7 @@ import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.model.Repairs;
 import tern.checker.ceph.reduce.KernelViolation;
+import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.testing.Sharded;
 import tern.tla.log.LoggedViolation;
@@ -58,13 +59,15 @@ final class ValidatorTest {
   }
 
   /// Checks every property on the whole cluster after every step.
-  private static Set<LoggedViolation> violations(Model model, ValuePath behaviour) {
-    var first = new LinkedHashMap<String, LoggedViolation>();
+  private static Set<LoggedViolation<Cluster>> violations(Model model, ValuePath behaviour) {
+    var first = new LinkedHashMap<String, LoggedViolation<Cluster>>();
     var states = KernelMachine.states(behaviour);
     for (int step = 1; step < states.size(); step++) {
       for (var breach : KernelViolation.in(model, states.get(step - 1), states.get(step))) {
         if (!(breach instanceof KernelViolation.Death)) {
-          first.putIfAbsent(breach.name(), new LoggedViolation(breach.name(), step + 2, step));
+          first.putIfAbsent(
+              breach.name(),
+              new LoggedViolation<>(breach.name(), step + 2, step, states.get(step)));
         }
       }
     }

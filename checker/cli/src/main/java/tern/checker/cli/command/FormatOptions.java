@@ -67,6 +67,10 @@ public final class FormatOptions {
     return format == TraceFormat.TERMINAL && output == null;
   }
 
+  boolean writesFile() {
+    return output != null;
+  }
+
   public boolean isPage() {
     return format == TraceFormat.HTML;
   }

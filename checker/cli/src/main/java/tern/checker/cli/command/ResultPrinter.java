@@ -2,8 +2,10 @@ package tern.checker.cli.command;
 
 import java.util.Set;
 import tern.checker.binding.CommandResult;
+import tern.checker.binding.TraceView;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
+import tern.harness.Paper;
 
 /// Prints a command's result as JSON, as text, or as its counterexample in the chosen format.
 public record ResultPrinter(BindingCommand command, FormatOptions formats) {
@@ -22,11 +24,18 @@ public record ResultPrinter(BindingCommand command, FormatOptions formats) {
     } else {
       result
           .counterexample()
-          .ifPresentOrElse(
-              trace -> formats.print(trace, command.out()), () -> printText(result, printed));
+          .ifPresentOrElse(trace -> printTrace(trace, result), () -> printText(result, printed));
     }
     command.out().flush();
     return result.holds();
+  }
+
+  private void printTrace(TraceView trace, CommandResult result) {
+    formats.print(trace, command.out());
+    if (formats.writesFile()) {
+      command.err().print(result.verdict(Paper.PLAIN));
+      command.err().flush();
+    }
   }
 
   private void printText(CommandResult result, Set<String> printed) {

@@ -26,6 +26,7 @@ import tern.checker.cli.html.PageHint;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
@@ -177,10 +178,15 @@ public final class ExploreCommand extends ProtocolCommand {
     long begin = System.nanoTime();
     var progress = new StatusLine();
     var printer = new ViolationPrinter<>(this, binding, formats, progress, check::newViolations);
-    var graph =
-        onSpark
-            ? spark.explore(binding, limits, this::note)
-            : exploreLocally(binding, limits, progress, printer);
+    StateGraph<S, E> graph;
+    try {
+      graph =
+          onSpark
+              ? spark.explore(binding, limits, this::note)
+              : exploreLocally(binding, limits, progress, printer);
+    } catch (InvalidProtocolException e) {
+      return printer.finishAfter(e, check);
+    }
     var result = check.finish(graph, (System.nanoTime() - begin) / 1e9);
     boolean holds = printer.finish(result);
     var stop = graph.stopped();

@@ -21,6 +21,8 @@ import tern.checker.cli.command.StepsFile;
 import tern.checker.cli.html.BuiltPage;
 import tern.checker.cli.html.PageHint;
 import tern.checker.cli.verify.ViolationFiles.TraceText;
+import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
 import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Campaign;
@@ -65,6 +67,9 @@ final class FuzzRun {
   /// The number of the campaign's notes that have been printed.
   private int shownNotes;
 
+  /// The error of a spec in its only initial state, or null.
+  private @Nullable InvalidProtocolException errorAtStart;
+
   /// Sets up the campaign, prints the report's heading and starts the clock.
   ///
   /// @param target the task's [target][FuzzTask#newTarget]
@@ -78,12 +83,24 @@ final class FuzzRun {
     var workers = command.spark.wanted() ? command.spark.workers(task) : null;
     this.isLocal = workers == null;
     this.settings = workers == null ? requested : options.spread(requested, workers.count());
-    var subject = new Watchdog(settings.time()).call(target::subject);
+    var subject = new Watchdog(settings.time()).call(this::createSubject);
     this.campaign = new Campaign(subject, settings, corpus.orElse(null), workers);
     this.triage = target.triage();
     this.report = new FuzzReport(task.binding(), settings, command.output(), campaign::events);
     this.derivedFiles = new DerivedFiles(target, options.output(), report::note);
     this.outOfTime = settings.clock();
+  }
+
+  private Subject createSubject() {
+    try {
+      return target.subject();
+    } catch (InvalidProtocolException e) {
+      if (!target.tolerateErrors()) {
+        throw e;
+      }
+      errorAtStart = e;
+      return target.subject();
+    }
   }
 
   /// Runs the fuzzer and prints its report. Returns whether it found a violation, or a state that
@@ -118,6 +135,9 @@ final class FuzzRun {
   private List<Warning> runCampaign() {
     Cleanup.onInterrupt(this::unpublishedLines);
     try {
+      if (errorAtStart != null) {
+        return afterError(errorAtStart, Optional.of(List.of()));
+      }
       campaign.run(violations -> {
         showNewNotes();
         examine(violations);
@@ -130,9 +150,37 @@ final class FuzzRun {
         throw e;
       }
       return List.of(Warning.lasting(String.valueOf(e.getMessage())));
+    } catch (InvalidProtocolException e) {
+      if (!target.tolerateErrors()) {
+        throw e;
+      }
+      return afterError(e, campaign.failedWalk());
     } finally {
       Cleanup.onInterrupt(() -> ""); // an interrupt has nothing more to report
     }
+  }
+
+  /// Publishes the violations beside an error of a spec, and the error's trace. Returns the error
+  /// as a warning, or throws it if nothing is violated.
+  private List<Warning> afterError(InvalidProtocolException error, Optional<List<String>> walk) {
+    examine(campaign.unfinished());
+    walk.ifPresent(steps -> {
+      examine(campaign.violationsAround(steps));
+      target.errorTrace(steps).ifPresent(this::publishError);
+    });
+    if (traces.isEmpty() && campaign.unrepeated().isEmpty()) {
+      throw error;
+    }
+    return List.of(
+        Warning.lasting(
+            "the run has ended with an error: " + Plain.of(String.valueOf(error.getMessage()))));
+  }
+
+  private void publishError(TraceView trace) {
+    var text = new TraceText(".ndjson", file -> trace.storedIn(file).ndjson());
+    var _ =
+        report.publish(
+            "an error", target.fileName() + " error", trace::diagram, text, trace::steps);
   }
 
   private void showNewNotes() {
@@ -306,6 +354,9 @@ final class FuzzRun {
     }
     var fields = FuzzReport.fields();
     fields.put("event", found.raw().events()).put("shortest", found.shortest());
+    var part = target.failingPart(found.name(), found.schedule());
+    part.ifPresent(it -> fields.put("failingPart", it));
+    details += part.map(it -> "\n  " + Plain.of(it)).orElse("");
     report.add(
         found.name(),
         found.cause(),

@@ -2,14 +2,18 @@ package tern.checker.cli.verify;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
+import tern.checker.binding.RunningCheck;
 import tern.checker.cli.command.BindingCommand;
 import tern.checker.cli.command.FormatOptions;
 import tern.checker.cli.command.ResultPrinter;
 import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.StateGraph;
 import tern.harness.Paper;
 import tern.tla.support.FoundSoFar;
@@ -27,6 +31,10 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
   private final Function<Paper, List<String>> otherViolations;
   private final UntilHint hint = new UntilHint();
   private boolean hasOtherViolation;
+
+  // The graph and the state in which an error has ended the search, if one has.
+  private @Nullable StateGraph<S, E> failedGraph;
+  private int failedState;
 
   /// Creates a printer.
   ///
@@ -72,6 +80,22 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
   @SuppressWarnings("unchecked") // the graph is that of the binding
   public void found(String violation, StateGraph<?, ?> graph) {
     binding.violationText(violation, (StateGraph<S, E>) graph, paper()).ifPresent(this::print);
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // the graph is that of the binding
+  public void failedIn(int state, StateGraph<?, ?> graph) {
+    failedState = state;
+    failedGraph = (StateGraph<S, E>) graph;
+  }
+
+  /// Prints the result of a search that has ended with an error, and returns false. Throws the
+  /// error unless a property is violated.
+  boolean finishAfter(InvalidProtocolException error, RunningCheck<S, E> check) {
+    return finish(
+        Optional.ofNullable(failedGraph)
+            .flatMap(it -> check.afterError(it, failedState, error))
+            .orElseThrow(() -> error));
   }
 
   private boolean isText() {

@@ -5,11 +5,14 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Warning;
@@ -165,7 +168,9 @@ public final class Campaign {
       }
       var taken = List.of(subject.choice(start).name());
       Watchdog.at(taken);
+      fuzzers.getFirst().failedWalk = taken; // until the step has succeeded
       subject.take(start);
+      fuzzers.getFirst().failedWalk = null;
       if (seen.addAll(subject.violated())) {
         endWalk(taken);
       }
@@ -250,6 +255,30 @@ public final class Campaign {
   public List<UnrepeatedViolation> unrepeated() {
     var names = new HashSet<String>();
     return fuzzers.stream().flatMap(Fuzzer::unrepeated).filter(it -> names.add(it.name())).toList();
+  }
+
+  /// Returns the steps after which a walk has shown the mistake that [#run] has thrown, if any.
+  public Optional<List<String>> failedWalk() {
+    return fuzzers.stream().flatMap(it -> Stream.ofNullable(it.failedWalk)).findFirst();
+  }
+
+  /// Returns the violations at the end of a walk, and one step further.
+  public List<RawViolation> violationsAround(List<String> walk) {
+    var found = new ArrayList<RawViolation>();
+    Consumer<List<String>> collect =
+        steps ->
+            subject
+                .violated()
+                .forEach(
+                    it -> found.add(new RawViolation(it, steps, events(), subject.exception(it))));
+    collect.accept(subject.replay(walk));
+    var end = Objects.requireNonNull(subject.save());
+    for (int step = 0; subject.restore(end) && step < subject.steps(); step++) {
+      var longer = Stream.concat(walk.stream(), Stream.of(subject.choice(step).name())).toList();
+      subject.take(step);
+      collect.accept(longer);
+    }
+    return found;
   }
 
   public WalkCount walkCount() {

@@ -78,6 +78,9 @@ final class Fuzzer {
   final List<Corpus.Entry> novel = new ArrayList<>();
   final List<RawViolation> violations = Collections.synchronizedList(new ArrayList<>());
 
+  /// The steps after which a walk has shown a mistake in the protocol, or null.
+  volatile @Nullable List<String> failedWalk;
+
   // The statistics of all rounds so far.
   final Set<String> actions = new HashSet<>();
   SchedulePrefix longest = SchedulePrefix.START;
@@ -195,6 +198,7 @@ final class Fuzzer {
     try {
       walk.run();
     } catch (InvalidProtocolException e) {
+      failedWalk = prefix.schedule();
       throw e.after(Subject.written(prefix.toString()));
     }
   }

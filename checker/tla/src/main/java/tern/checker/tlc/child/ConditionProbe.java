@@ -271,9 +271,6 @@ final class ConditionProbe {
   /// Returns the kind of the condition before a formula. If that is just `TRUE` or `FALSE`, it has
   /// nothing to check, and the invariant may well say that the condition never arises.
   private static Kind guarding(SemanticNode formula, Kind kind) {
-    boolean isConstant =
-        formula instanceof OpApplNode call
-            && Set.of("TRUE", "FALSE").contains(call.getOperator().getName().toString());
-    return isConstant ? Kind.UNREMARKABLE : kind;
+    return Formulas.isTruthValue(formula) ? Kind.UNREMARKABLE : kind;
   }
 }

@@ -110,6 +110,12 @@ final class Formulas {
     };
   }
 
+  /// Whether a formula is just `TRUE` or `FALSE`.
+  static boolean isTruthValue(SemanticNode formula) {
+    return formula instanceof OpApplNode call
+        && Set.of("TRUE", "FALSE").contains(call.getOperator().getName().toString());
+  }
+
   /// Returns the names that a quantifier binds, in the order of its text.
   static Stream<FormalParamNode> boundNames(OpApplNode quantifier) {
     return Stream.of(quantifier.getBdedQuantSymbolLists()).flatMap(Stream::of);

@@ -1,0 +1,107 @@
+package tern.checker.binding.userclass;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tern.checker.binding.CommandResult;
+import tern.checker.binding.Detail;
+import tern.checker.binding.PropertyVerdicts;
+import tern.checker.binding.TraceView;
+import tern.checker.engine.Path;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Step;
+import tern.checker.engine.Text;
+import tern.checker.value.SpecState;
+import tern.harness.Paper;
+import tern.harness.Plain;
+import tern.harness.Violation;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The result of a search of a spec that an error of evaluation has ended.
+///
+/// @param verdicts the violations that were met before the error, or beside it
+/// @param trace the trace to the state that has the error
+record FailedSearch(
+    PropertyVerdicts<Object, Object> verdicts, TraceView trace, RuntimeException error)
+    implements CommandResult {
+
+  /// Returns the violations that the graph may lack: those of the states up to the failed one, and
+  /// of its successors by the actions that TLC can evaluate.
+  static List<Violation<Object, Object>> violationsBeside(
+      SpecMachine machine, StateGraph<Object, Object> graph, int failed) {
+    var before =
+        IntStream.rangeClosed(Math.min(graph.expanded(), failed), failed)
+            .filter(it -> !violatedIn(machine, graph.state(it)).isEmpty())
+            .mapToObj(graph::path);
+    var path = graph.path(failed);
+    var last = (SpecState) path.last();
+    var after =
+        Stream.of(last)
+            .filter(machine.predicates()::isWithinConstraints)
+            .flatMap(it -> machine.steps(it).stream())
+            .map(it -> path.then(List.of(new Step<Object, Object>(it.event(), it.next()))));
+    var first = new LinkedHashMap<String, Violation<Object, Object>>();
+    Stream.concat(before, after)
+        .forEach(it ->
+            violatedIn(machine, it.last())
+                .forEach(name -> first.putIfAbsent(name, violation(name, it))));
+    return List.copyOf(first.values());
+  }
+
+  private static List<String> violatedIn(SpecMachine machine, Object state) {
+    return machine.predicates().violatedIn((SpecState) state);
+  }
+
+  private static Violation<Object, Object> violation(String name, Path<Object, Object> path) {
+    var line = "✗ " + Plain.of(name) + " does not hold after " + Text.count(path.length(), "step");
+    return new Violation<>(name, line, path, List.of(), line + "\n");
+  }
+
+  private boolean hasViolation() {
+    return !verdicts.result().violations().isEmpty();
+  }
+
+  @Override
+  public boolean holds() {
+    if (!hasViolation()) {
+      throw error;
+    }
+    return false;
+  }
+
+  @Override
+  public String text(Paper paper, Detail detail, Set<String> printed) {
+    return verdicts.violations(paper, printed)
+        + trace.diagram(paper, detail)
+        + (hasViolation() ? "\n" : "")
+        + verdict(paper);
+  }
+
+  @Override
+  public String verdict(Paper paper) {
+    var ending =
+        "The search has ended with an error: " + Plain.of(String.valueOf(error.getMessage()));
+    return hasViolation()
+        ? verdicts.summary() + verdicts.results(List.of(ending), /* least= */ 1)
+        : "";
+  }
+
+  @Override
+  public Optional<TraceView> counterexample() {
+    return verdicts.counterexample().or(() -> Optional.of(trace));
+  }
+
+  @Override
+  public ObjectNode json() {
+    var json = verdicts.json();
+    json.putObject("error")
+        .put("what", error.getMessage())
+        .put("steps", trace.length())
+        .putArray("trace")
+        .addAll(trace.steps());
+    return json;
+  }
+}
