@@ -23,6 +23,11 @@ public interface CommandResult {
     return text(paper, Detail.BRIEF, Set.of());
   }
 
+  /// Returns the lines that name the violations again, for the end of a search that has stopped.
+  default String results() {
+    return "";
+  }
+
   ObjectNode json();
 
   /// Returns the trace of the first violation, if that violation has a trace.

@@ -70,12 +70,17 @@ public record PropertyVerdicts<S, E>(
 
   @Override
   public String text(Paper paper, Detail detail, Set<String> printed) {
-    return violations(paper, printed) + summary() + results(List.of(), /* least= */ 2);
+    return violations(paper, printed) + summary() + resultsAfterSummary(List.of());
   }
 
   @Override
   public String verdict(Paper paper) {
-    return summary() + results(List.of(), /* least= */ 1);
+    return summary() + resultsUnlessStopped(List.of());
+  }
+
+  @Override
+  public String results() {
+    return results(List.of());
   }
 
   /// Returns the line that names a violation, and any line with its failing part.
@@ -86,12 +91,18 @@ public record PropertyVerdicts<S, E>(
         .toList();
   }
 
-  /// Returns the list that follows the summary: each violation, and then each further result. Empty
-  /// if it would have fewer than `least` entries.
-  public String results(List<String> further, int least) {
-    if (result.violations().size() + further.size() < least) {
-      return "";
-    }
+  /// Returns the [#results(List)] if there are several, so that a later trace hides none.
+  public String resultsAfterSummary(List<String> further) {
+    return result.violations().size() + further.size() > 1 ? resultsUnlessStopped(further) : "";
+  }
+
+  /// Returns the [#results(List)], unless a command must first say why the search has stopped.
+  public String resultsUnlessStopped(List<String> further) {
+    return result.graph().stopped().isPresent() ? "" : results(further);
+  }
+
+  /// Returns a list of each violation with its failing part, and then of each further result.
+  public String results(List<String> further) {
     var lines = result.violations().stream().flatMap(it -> verdictLines(binding, it).stream());
     return Stream.concat(lines, further.stream()).map(it -> "  " + it + "\n").collect(joining());
   }

@@ -63,6 +63,8 @@ final class ExplainedFailureTest {
     var results =
         ": 1 violated\n  ✗ TypeOK does not hold after 2 steps\n    %s\n  Warning: a deadlock after 3 steps\n";
     assertTrue(out.endsWith(results.formatted(PART)), out);
+    var stopped = tern(1, "NEXT Pay INVARIANT TypeOK", "explore TMP/Bank.tla --until first").out();
+    assertTrue(stopped.matches("(?s).*Stopped by.*") && stopped.endsWith(PART + "\n"), stopped);
   }
 
   @ParameterizedTest

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.value.Value;
-import tern.tla.trace.ValueReader;
 import tern.testing.TestSeed;
+import tern.tla.trace.ValueReader;
 
 /// Tests the line that names the false part of an invariant.
 final class FailingPartTest {
@@ -45,10 +45,15 @@ final class FailingPartTest {
         NoneLate == ~\\E e \\in {x.log[1], x.log[2]} : e.term > 2
         Domain == x.log \\in [{1} -> Entry]
         Other == x.log[2] \\in Replaced
+        Inner == INSTANCE Inner
+        Instanced == Inner!Led
         Broken == x.log[3].term = 0
         """;
     var state =
         "[x |-> [leader |-> \"a\", log |-> <<[term |-> 1, by |-> \"a\"], [term |-> 3, by |-> \"a\"]>>]]";
+    Files.writeString(
+        directory.resolve("Inner.tla"),
+        "---- MODULE Inner ----\nVARIABLE x\nLed == x.leader = \"b\"\n====");
     var spec = Specs.own(directory, BEHAVIOUR + definitions, "CONSTANT Replaced <- Entry");
     try (var service = SpecService.open(Specs.TLC, spec, 1)) {
       var names =
@@ -61,6 +66,7 @@ final class FailingPartTest {
               "NoneLate",
               "Domain",
               "Other",
+              "Instanced",
               "Broken");
       assertEquals(
           """
@@ -74,6 +80,7 @@ final class FailingPartTest {
           Own.tla:13  ~(e.term > 2)  is false for e = [term |-> 3, by |-> "a"] in {x.log[1], x.log[2]}, where e.term = 3
           Own.tla:14  DOMAIN x.log = {1}  is false where DOMAIN x.log = 1..2
           Own.tla:5  x.log[2].term \\in 0..2  is false where x.log[2].term = 3
+          Inner.tla:3  x.leader = "b"  is false where x.leader = "a"
           none
           """,
           names.stream()

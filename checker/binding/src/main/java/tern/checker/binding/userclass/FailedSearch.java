@@ -84,9 +84,7 @@ record FailedSearch(
   public String verdict(Paper paper) {
     var ending =
         "The search has ended with an error: " + Plain.of(String.valueOf(error.getMessage()));
-    return hasViolation()
-        ? verdicts.summary() + verdicts.results(List.of(ending), /* least= */ 1)
-        : "";
+    return hasViolation() ? verdicts.summary() + verdicts.results(List.of(ending)) : "";
   }
 
   @Override

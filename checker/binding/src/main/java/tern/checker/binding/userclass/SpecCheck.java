@@ -216,12 +216,17 @@ final class SpecCheck implements RunningCheck<Object, Object> {
           + deadlock.map(it -> it.diagram(paper, detail)).orElse("")
           + DeclaredActions.lineOfUnused(unused).map(it -> it + "\n").orElse("")
           + verdicts.summary()
-          + verdicts.results(deadlockResult(), /* least= */ 2);
+          + verdicts.resultsAfterSummary(deadlockResult());
     }
 
     @Override
     public String verdict(Paper paper) {
-      return verdicts.summary() + verdicts.results(deadlockResult(), /* least= */ 1);
+      return verdicts.summary() + verdicts.resultsUnlessStopped(deadlockResult());
+    }
+
+    @Override
+    public String results() {
+      return verdicts.results(deadlockResult());
     }
 
     private List<String> deadlockResult() {

@@ -193,6 +193,7 @@ public final class ExploreCommand extends ProtocolCommand {
     if (!json) {
       if (stop.isPresent()) {
         printStop(binding, stop.get(), limits, holds);
+        (formats.printsDiagram() ? out() : err()).append(result.results()).flush();
       } else if (holds || formats.printsDiagram()) {
         printConclusion(binding, result);
       }

@@ -118,6 +118,9 @@ final class PartValues {
   /// Returns the source of an expression such as `v.term`, with its argument in place of `v`.
   static String withArguments(SemanticNode expression, PartScope scope) {
     var source = Formulas.source(expression);
+    if (expression instanceof OpApplNode call && source.matches("(.* )?INSTANCE .*")) {
+      source = call.getOperator().getName().toString(); // an implicit substitution has no text
+    }
     if (!isRead(expression)) {
       return source;
     }
