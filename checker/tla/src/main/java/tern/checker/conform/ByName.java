@@ -43,6 +43,7 @@ import tern.tla.trace.Fields;
 /// | int, boolean | integer, boolean |
 /// | long, short, byte, `BigInteger` | integer, if the value fits in TLC's 32 bits |
 /// | map, set, list (of the JDK or of vavr) | function, set, sequence |
+/// | `Optional`, vavr's `Option` | set of at most one element |
 ///
 /// A state must be a record with one component for each variable of the spec, or a map from their
 /// names. An event must be a record with the name and the parameters of an action, or an enum
@@ -56,7 +57,6 @@ import tern.tla.trace.Fields;
 /// | Java | in a trace |
 /// |---|---|
 /// | a number that is fractional or exceeds 32 bits | its text, which a predicate compares as a number |
-/// | `Optional`, vavr's `Option` | a set of at most one element |
 /// | `null` | `{"null": true}` |
 /// | another value that TLA+ does not have | its `toString` |
 /// | a record of a sealed interface | a record whose field `type` has its tag. In a trace, but not in a predicate, the tag replaces a component of that name. |
@@ -134,9 +134,9 @@ public final class ByName<S, E> implements Translation<S, E> {
     return new ByName<>(Mode.TOTAL_INFERRING, layouts, /* observer= */ unused -> {});
   }
 
-  /// Returns a translation that accepts every value, for traces. An optional value becomes a set of
-  /// at most one element, and null becomes `[null |-> TRUE]`. Any other value that TLA+ does not
-  /// have, such as a `double` or a large `long`, becomes its text.
+  /// Returns a translation that accepts every value, for traces. Null becomes `[null |-> TRUE]`.
+  /// Any other value that TLA+ does not have, such as a `double` or a large `long`, becomes its
+  /// text.
   @Internal
   public static ByName<Object, Object> total() {
     return new ByName<>(Mode.TOTAL);
@@ -271,6 +271,8 @@ public final class ByName<S, E> implements Translation<S, E> {
       case Record record -> record(record, samples);
       case Map<?, ?> map -> function(map, samples);
       case Set<?> set -> set(set, samples);
+      case Optional<?> optional -> set(optional.stream().toList(), samples);
+      case Option<?> option -> set(option, samples);
       case Collection<?> list -> Value.tuple(values(list, samples));
       case io.vavr.collection.Map<?, ?> map -> function(map.toJavaMap(), samples);
       case io.vavr.collection.Set<?> set -> set(set, samples);
@@ -305,8 +307,6 @@ public final class ByName<S, E> implements Translation<S, E> {
     }
     return switch (object) {
       case null -> ValueJson.NULL;
-      case Optional<?> optional -> Value.set(values(optional.stream().toList(), SpecSamples.NONE));
-      case Option<?> option -> Value.set(values(option, SpecSamples.NONE));
       case Tuple tuple -> Value.tuple(values(tuple.toSeq(), SpecSamples.NONE));
       default -> {
         if (!object.getClass().getName().startsWith("java.")) {

@@ -3,8 +3,10 @@ package tern.checker.conform;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.vavr.control.Option;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,14 @@ final class RecordLayoutTest {
     assertMatches(Map.of(new Pair(0, 1), Set.of(Node.n1)), "(<<0, 1>> :> {n1})");
     assertMatches(Map.of(Node.n1, new Pair(0, 1)), "(n1 :> <<0, 1>>)");
     assertTranslation("<<0, 1>>", new Pair(0, 1), "<<5, 5>>");
+  }
+
+  @Test
+  void aComparisonTranslatesAnOptionalToASet() {
+    var java = new State(List.of(Optional.empty(), Optional.of(new Pair(0, 1)), Option.of(2)));
+    var spec = ValueReader.parse("[x |-> <<{}, {<<0, 1>>}, {2}>>]");
+    assertEquals(spec, ByName.strictInferring().state(java, () -> Stream.of(spec)));
+    assertEquals(ValueReader.parse("{2}"), new ByName<>().value(Optional.of(2)));
   }
 
   @Test
