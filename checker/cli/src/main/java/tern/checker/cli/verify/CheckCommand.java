@@ -263,7 +263,12 @@ public final class CheckCommand extends BindingCommand {
     var progress = new StatusLine();
     var printer =
         new ViolationPrinter<>(
-            this, binding, formats, progress, /* otherViolations= */ _ -> List.of());
+            this,
+            binding,
+            formats,
+            progress,
+            new UntilHint(stop.untilFirst()),
+            /* otherViolations= */ _ -> List.of());
     Supplier<StateGraph<Object, Object>> search =
         () -> {
           try (progress) {

@@ -177,7 +177,9 @@ public final class ExploreCommand extends ProtocolCommand {
       Binding<S, N, E> binding, RunningCheck<S, E> check, Limits limits) {
     long begin = System.nanoTime();
     var progress = new StatusLine();
-    var printer = new ViolationPrinter<>(this, binding, formats, progress, check::newViolations);
+    var hint = new UntilHint(limitOptions.untilFirst());
+    var printer =
+        new ViolationPrinter<>(this, binding, formats, progress, hint, check::newViolations);
     StateGraph<S, E> graph;
     try {
       graph =
@@ -218,7 +220,7 @@ public final class ExploreCommand extends ProtocolCommand {
             .formatted(
                 holds ? "no violation so far" : "a violation",
                 binding.evaluatesLiveness() ? " Liveness was not checked." : ""));
-    if (!holds && !onSpark && why != Stop.VIOLATION) {
+    if (!holds && !onSpark && !limitOptions.untilFirst()) {
       report.println("To stop at the first violation, add --until first.");
     }
   }

@@ -56,6 +56,10 @@ final class ExploreLimits {
         states, time.limits(defaults).time(), maxMemory == null ? memory() : heap(maxMemory));
   }
 
+  boolean untilFirst() {
+    return stop.untilFirst();
+  }
+
   EarlyStop earlyStop() {
     return stop.earlyStop();
   }

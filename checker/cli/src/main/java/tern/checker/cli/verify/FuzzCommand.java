@@ -203,7 +203,8 @@ public final class FuzzCommand extends ProtocolCommand {
   }
 
   FuzzReport.Output output() {
-    return new FuzzReport.Output(out(), err(), json, detail(), options.output());
+    return new FuzzReport.Output(
+        out(), err(), json, detail(), options.output(), new UntilHint(options.untilFirst()));
   }
 
   /// Measures how quickly the fuzzer rediscovers known bugs: those named on the command line, or

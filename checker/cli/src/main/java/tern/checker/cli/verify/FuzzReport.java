@@ -36,7 +36,6 @@ final class FuzzReport {
   private final Output output;
   private final LongSupplier events;
   private final StatusLine progress = new StatusLine();
-  private final UntilHint hint = new UntilHint();
   private final long begin = System.nanoTime();
   private final List<String> lines = new ArrayList<>();
   private final List<ObjectNode> violations = new ArrayList<>();
@@ -53,7 +52,8 @@ final class FuzzReport {
       PrintWriter err,
       boolean json,
       Detail detail,
-      Optional<ViolationFiles> files) {}
+      Optional<ViolationFiles> files,
+      UntilHint hint) {}
 
   /// Prints the heading and starts the clock.
   ///
@@ -83,7 +83,7 @@ final class FuzzReport {
 
   /// Shows the number of steps per second and `status` in the terminal's progress line.
   void show(Supplier<String> status) {
-    hint.printIfDue();
+    output.hint.printIfDue();
     progress.show(() -> rate() + ", " + status.get());
   }
 
@@ -127,7 +127,7 @@ final class FuzzReport {
       TraceText trace,
       Supplier<List<ObjectNode>> steps) {
     progress.clear();
-    hint.violationFound();
+    output.hint.violationFound();
     var files = output.files.orElse(null);
     if (files == null) {
       if (output.json) {

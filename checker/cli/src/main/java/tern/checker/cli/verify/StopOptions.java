@@ -36,12 +36,16 @@ final class StopOptions {
               + "(default: no limit).")
   private @Nullable Integer depth;
 
+  boolean untilFirst() {
+    return until == Until.FIRST;
+  }
+
   EarlyStop earlyStop() {
     if (depth != null && depth < 1) {
       throw new UserError("--max-depth must be at least 1, but is " + depth);
     }
     return new EarlyStop(
         depth == null ? EarlyStop.NEVER.depth() : depth,
-        until == Until.FIRST ? 0 : EarlyStop.NEVER.afterViolation());
+        untilFirst() ? 0 : EarlyStop.NEVER.afterViolation());
   }
 }

@@ -9,7 +9,12 @@ import tern.tla.support.StatusLine;
 /// first violation.
 final class UntilHint {
   private @Nullable Deadline due;
-  private boolean printed;
+  private boolean isNeeded;
+
+  /// Creates the hint, which is never printed if the search already stops at its first violation.
+  UntilHint(boolean untilFirst) {
+    this.isNeeded = !untilFirst;
+  }
 
   synchronized void violationFound() {
     if (due == null) {
@@ -19,8 +24,8 @@ final class UntilHint {
 
   /// Prints the hint if its time has come. A search calls this while it is running.
   synchronized void printIfDue() {
-    if (!printed && due != null && due.isOver()) {
-      printed = true;
+    if (isNeeded && due != null && due.isOver()) {
+      isNeeded = false;
       System.err.println(
           StatusLine.CLEAR
               + "tern: the search goes on; --until first stops it at the first violation");

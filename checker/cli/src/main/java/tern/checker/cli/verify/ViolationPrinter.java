@@ -29,7 +29,7 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
   private final Set<String> printed = new HashSet<>();
   private final FoundSoFar withheld = new FoundSoFar();
   private final Function<Paper, List<String>> otherViolations;
-  private final UntilHint hint = new UntilHint();
+  private final UntilHint hint;
   private boolean hasOtherViolation;
 
   // The graph and the state in which an error has ended the search, if one has.
@@ -45,12 +45,14 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
       Binding<S, ?, E> binding,
       FormatOptions formats,
       StatusLine progress,
+      UntilHint hint,
       Function<Paper, List<String>> otherViolations) {
     this.otherViolations = otherViolations;
     this.command = command;
     this.binding = binding;
     this.formats = formats;
     this.progress = progress;
+    this.hint = hint;
     var expected = binding.expectedSize().stream().mapToLong(Binding.Size::states).findFirst();
     this.status = new ExploreStatus(progress, binding.name(), expected);
   }
