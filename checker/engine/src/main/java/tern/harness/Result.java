@@ -126,6 +126,17 @@ public record Result<S, E>(
     return summaryWith(clause(others, "holds", "hold"));
   }
 
+  /// Whether a property is an invariant that is violated by a failed assertion in its own code. The
+  /// violation is named like `Exclusive throws AssertionError`.
+  @Internal
+  public boolean failsAssertion(String property) {
+    return !goals().contains(property)
+        && graph.caught().stream()
+            .map(StateGraph.Caught::thrown)
+            .anyMatch(
+                it -> it.property().equals(property) && it.exception() instanceof AssertionError);
+  }
+
   private List<String> goals() {
     return graph.verdicts().stream()
         .filter(it -> it.kind() == Question.Kind.REACH)
@@ -172,8 +183,9 @@ public record Result<S, E>(
 
   private String verdict(Optional<String> holding) {
     if (!holds()) {
+      var open = undecided.stream().filter(it -> !failsAssertion(it)).toList();
       return (violations.isEmpty() ? "no violation so far" : violations.size() + " violated")
-          + (undecided.isEmpty() ? "" : "; not decided: " + Plain.of(String.join(", ", undecided)));
+          + (open.isEmpty() ? "" : "; not decided: " + Plain.of(String.join(", ", open)));
     }
     if (properties == 0) {
       return graph.state(StateGraph.INITIAL) instanceof SelfDescribing

@@ -82,6 +82,21 @@ class ThrowingTest {
   }
 
   @Test
+  void anInvariantThatFailsAnAssertionIsNotCalledUndecided() {
+    var counter = new Machine<Integer>(0, n -> List.of(new Step<>("Go", 1)));
+    var result =
+        Check.of(
+                counter,
+                Property.always("Asserts", n -> n == 0 || fail() > 0),
+                Property.always("Crashes", n -> n == 0 || Integer.parseInt("") > 0),
+                sometimes("Goal", n -> n == 1 && fail() > 0))
+            .run();
+    var text = result.toString();
+    assertTrue(text.contains("✗ Asserts throws after 1 step: AssertionError: lost"), text);
+    assertTrue(text.endsWith(": 3 violated; not decided: Crashes, Goal"), text);
+  }
+
+  @Test
   void aStepThatThrowsDoesNotHideALivenessViolation() {
     assertEquals(
         List.of("throws AssertionError: Down", "Zero: Go, Go, Go"),
