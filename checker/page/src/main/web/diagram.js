@@ -54,7 +54,7 @@ export function diagram(seen, at, go, failing) {
     </svg>
     <ol>${scenes.map(s => html`<li><button type="button" data-key="h${s.n}" class="row-step ${tense(s.n)} ${s.n === failing ? 'fails' : ''}" aria-current=${s.n === at ? 'step' : nothing}
       title=${s.label === s.title ? s.title : `${s.label}\n${s.title}`} @click=${() => go(s.n)}>
-      <span class="n">${s.n}</span><span class="unseen">${s.at}: </span><span class="label">${s.n === failing ? html`<b class="failing">fails</b> ` : nothing}${s.ignored ? html`<i>ignores</i> ` : nothing}${call(s.label)}<span class="paper"> ${s.reason}</span></span>
+      <span class="n">${s.n}</span><span class="unseen">${s.at}: </span><span class="label">${s.n === failing ? html`<b class="failing">fails</b> ` : nothing}${s.ignored ? html`<i>ignores</i> ` : nothing}${call(s.label)}${s.chosen ? ` ${s.chosen}` : nothing}<span class="paper"> ${s.reason}</span></span>
       ${s.arrival ? html`<span class="unseen">, sent by ${s.arrival.from} ${s.arrival.sentIn ? `in step ${s.arrival.sentIn}` : 'at the start'}</span>` : nothing}</button></li>`)}</ol>
   </div>${left ? jump(skipped + scenes.length + 1, 'Later steps') : nothing}</div>`;
 }

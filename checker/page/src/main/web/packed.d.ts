@@ -35,6 +35,8 @@ export interface Action {
   /** The name of the step in addresses and lessons; unique among the steps of a state. */
   title: string;
   label: string;
+  /** The values that the handler has chosen, as in "chooses s1". */
+  chosen?: string;
   /** The acting node, or -1. */
   at: number;
   /** A step that `throws` ends a trace, and has no effect. */

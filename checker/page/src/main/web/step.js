@@ -39,7 +39,7 @@ export function more(seen) {
 function told(scene, count) {
   const where = scene.arrival ? `from ${node(scene.arrival.from)} to ${scene.at}` : scene.at && `at ${node(scene.at)}`;
   return html`<p><span class="quiet">Step ${scene.n}${scene.n < count ? ` of ${count}` : ''}</span>${scene.n === state.trace?.failing ? html` <b class="failing">${state.seen?.ending ? 'The failing step' : 'The test fails here'}</b>` : nothing}
-    ${where ? html`${line(capital(where))}: ` : nothing}${isCeph() ? line(scene.label, false) : call(scene.label)}
+    ${where ? html`${line(capital(where))}: ` : nothing}${isCeph() ? line(scene.label, false) : call(scene.label)}${scene.chosen ? ` ${scene.chosen}` : nothing}
     ${scene.fate === 'DIED' ? nothing : html`<span class="reason">${line(scene.reason ?? scene.changes.join('; '))}</span>`}</p>`;
 }
 

@@ -11,6 +11,8 @@ export interface Scene {
   /** The state after this step; present only in a plain trace. */
   state?: unknown;
   arrival?: Arrival; changes: string[]; sent: string[]; fate?: string;
+  /** The values that the step's handler has chosen, as in "chooses s1". */
+  chosen?: string;
   /** Whether the step throws an exception instead of taking effect. */
   throws?: boolean;
   /** Whether the step delivers a message that has no effect. */

@@ -136,10 +136,10 @@ export class Walker {
     }));
   }
 
-  /** Describes each change and each message of an action. @param {Action} action */
-  effects({ at, sets, adds }) {
+  /** Describes the choices, each change and each message of an action. @param {Action} action */
+  effects({ at, chosen, sets, adds }) {
     const changes = sets.map(([node, field, text]) => [node === at ? '' : this.name(node), field, 'is', text ?? 'empty'].filter(Boolean).join(' '));
-    return [...changes, ...adds.map(it => this.letter(it, 0)).map(({ says, to }) => `sends ${says} to ${to}`)];
+    return [...(chosen ? [chosen] : []), ...changes, ...adds.map(it => this.letter(it, 0)).map(({ says, to }) => `sends ${says} to ${to}`)];
   }
 
   /** @param {number} node */
@@ -155,7 +155,8 @@ export class Walker {
 
   /** Describes a step that is about to be applied to the end of the run. @param {Action} action @param {number} n @returns {Scene} */
   scene(action, n) {
-    const { title, label, at, letter, fate } = action;
+    const { title, chosen, at, letter, fate } = action;
+    const label = chosen ? action.label.replace(/ \(\d+\)$/, '') : action.label;
     const subject = (/** @type {number} */ node) => (node === at ? '' : `${this.name(node)}: `);
     const change = (/** @type {Action['sets'][0]} */ [node, field, text]) => subject(node) + (field ? `${field} is now ${text ?? 'empty'}` : text ?? 'is up again');
     /** @type {Map<string, string[]>} */
@@ -169,7 +170,7 @@ export class Walker {
     const throws = action.kind === 'throws';
     const ignored = letter !== undefined && !fate && !throws && !action.sets.length && !receivers.size;
     return {
-      n, title, label, at: this.name(at), sent: sent(says => says), ignored, throws,
+      n, title, label, chosen, at: this.name(at), sent: sent(says => says), ignored, throws,
       changes: action.sets.length ? action.sets.map(change) : [throws ? 'its result is discarded' : 'nothing changes'],
       reason: throws ? 'The cards show the state before this step, because its result is discarded.' : fate ? `The message is ${fate}.` : ignored ? `${this.name(at)} ignores it: nothing changes.` : `${brief.join('; ') || 'Nothing changes'}.`,
       arrival: letter === undefined ? undefined : { ...this.letter(letter, this.end.mail[this.end.find(letter)]?.sentIn ?? 0), fate },

@@ -77,7 +77,11 @@ test('Find reaches a violation of a property of steps, and says when it has left
 
 test('buttons show what a step chooses', () => visit(browser, opened(`page ${MAZE} --set seed=3`), async page => {
   await says(page, step('Start 2'), /Start\s*room.* is 1/);
-  await visit(browser, opened(`page ${MAZE} --set seed=11`), other => says(other, step('room: Go(0)~2'), 'is 5'));
+  await visit(browser, opened(`page ${MAZE} --set seed=11`), async other => {
+    await says(other, step('room: Go(0)~2'), /chooses 5.*is 5/);
+    await click(other, step('room: Go(0)~2'));
+    await says(other, key('h1'), 'chooses 5');
+  });
 }));
 
 test('a served class with a lesson: branch, find a violation, and solve the lesson', { timeout: 300000 }, async () => {

@@ -2,6 +2,7 @@ package tern.harness;
 
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,7 @@ final class ActorNodes<M> {
 
   /// The last step whose handler has thrown on this thread, for [#failureOf]. An exception cannot
   /// carry it, as the JVM shares some exceptions.
-  private static final ThreadLocal<@Nullable ActorEvent> THROWING_STEP = new ThreadLocal<>();
+  private static final ThreadLocal<@Nullable FailedStep> THROWING_STEP = new ThreadLocal<>();
 
   /// The value of an actor's node while its `start` handler runs. No handler sees it.
   private static final ActorState NOT_STARTED = ActorState.of("");
@@ -50,16 +51,29 @@ final class ActorNodes<M> {
   private final long[] fingerprints;
 
   /// An exception of a protocol, with the step of an actor if that step's handler has thrown it.
-  record CallFailure(Throwable exception, Optional<ActorEvent> step) {}
+  record CallFailure(Throwable exception, Optional<FailedStep> step) {}
+
+  /// A step whose handler has thrown, with the values that it had chosen until then.
+  record FailedStep(ActorEvent event, List<@Nullable Object> chosen) {}
 
   private record Recent(ActorSystem<?> system, ActorNodes<?> nodes) {}
 
-  /// The states that the `start` handlers of some actors have returned, and their effects.
-  private record InitialState<M>(List<ActorState> nodes, List<Effect<Envelope<M>>> effects) {
+  /// The states that the `start` handlers of some actors have returned, their effects, and the
+  /// values that each has chosen.
+  private record InitialState<M>(
+      List<ActorState> nodes,
+      List<Effect<Envelope<M>>> effects,
+      List<List<@Nullable Object>> chosen) {
     InitialState<M> with(Outcome<M> nextActor) {
       var all = new ArrayList<>(effects);
       all.addAll(nextActor.effects());
-      return new InitialState<>(Copy.with(nodes, nextActor.next()), all);
+      return new InitialState<>(
+          Copy.with(nodes, nextActor.next()), all, Copy.with(chosen, nextActor.chosen()));
+    }
+
+    /// Returns the parts that must be equal on each run. A chosen value need not have `equals`.
+    List<?> result() {
+      return List.of(nodes, effects);
     }
   }
 
@@ -78,7 +92,10 @@ final class ActorNodes<M> {
             .toArray();
     initialStates = runStartHandlers();
     Mistakes.require(
-        initialStates.equals(runStartHandlers()),
+        initialStates.stream()
+            .map(InitialState::result)
+            .toList()
+            .equals(runStartHandlers().stream().map(InitialState::result).toList()),
         "an actor's start() returns a different state or message on each call",
         "use records or enums for states and messages, and keep handlers pure");
   }
@@ -136,10 +153,15 @@ final class ActorNodes<M> {
 
   /// Returns each combination of the outcomes of the actors' `start` handlers.
   private List<InitialState<M>> runStartHandlers() {
-    var all = List.of(new InitialState<M>(List.of(), List.of()));
+    var all = List.of(new InitialState<M>(List.of(), List.of(), List.of()));
     for (var actor : roster.addresses()) {
       var outcomes =
-          HandlerContext.outcomes(actors, actor, NOT_STARTED, roster.behaviour(actor)::start);
+          HandlerContext.outcomes(
+              actors,
+              actor,
+              NOT_STARTED,
+              new HandlerChoices(actor),
+              roster.behaviour(actor)::start);
       requireSameFields(actor);
       Mistakes.require(
           !outcomes.isEmpty()
@@ -184,6 +206,29 @@ final class ActorNodes<M> {
         .toList();
   }
 
+  /// Returns the values that each actor has chosen in its `start` handler.
+  List<List<@Nullable Object>> chosenAtStart(int start) {
+    return initialStates.get(start).chosen;
+  }
+
+  /// Runs the handler of an event again, and returns for each of its moves the values that it has
+  /// chosen. A move that several choices lead to gets the first of them. For one of an actor's own
+  /// steps, the result has the moves of all of them.
+  @SuppressWarnings("unchecked") // an event of this system has one of its messages
+  Map<Move<?, ?, ?>, List<@Nullable Object>> chosenIn(ActorEvent event, ActorState value) {
+    var chosen = new HashMap<Move<?, ?, ?>, List<@Nullable Object>>();
+    var moves = new Moves(event.actor(), value, chosen);
+    switch (event) {
+      case ActorEvent.Own unused -> moves.addOwnSteps();
+      case ActorEvent.Receive it ->
+          moves.addDelivery(new Envelope<>(it.from(), it.actor(), (M) it.message()));
+      case ActorEvent.Timeout it -> moves.addTimeout(it.timer());
+      case ActorEvent.Restart unused -> moves.addRestart();
+      default -> {} // a fault has no handler
+    }
+    return chosen;
+  }
+
   /// Throws if a handler has changed a field of its actor, as no state would record that change.
   private void requireSameFields(Address actor) {
     if (MutationFingerprint.differs(fingerprints[actor.node()], roster.behaviour(actor))) {
@@ -199,7 +244,7 @@ final class ActorNodes<M> {
     if (isHistoryVariable || value.status() == Status.CRASHED) {
       return List.of();
     }
-    var moves = new Moves(roster.addressOf(node), value);
+    var moves = new Moves(roster.addressOf(node), value, /* chosen= */ null);
     if (value.status() == Status.RESTARTING) {
       moves.addRestart();
     } else {
@@ -213,7 +258,7 @@ final class ActorNodes<M> {
   /// Returns the moves that deliver, lose or duplicate a message to an actor.
   List<Move<ActorState, Envelope<M>, ActorEvent>> receive(ActorState value, Envelope<M> mail) {
     var self = mail.to();
-    var moves = new Moves(self, value);
+    var moves = new Moves(self, value, /* chosen= */ null);
     var loss = new ActorEvent.Lose(self, mail.from(), mail.message());
     if (value.status() == Status.UP) {
       moves.addDelivery(mail);
@@ -250,7 +295,14 @@ final class ActorNodes<M> {
     private final Actor<Object, M> actor;
     private final ActorState value;
 
-    Moves(Address self, ActorState value) {
+    /// The map that gets the chosen values of each move, or null in a search.
+    private final @Nullable Map<Move<?, ?, ?>, List<@Nullable Object>> chosen;
+
+    Moves(
+        Address self,
+        ActorState value,
+        @Nullable Map<Move<?, ?, ?>, List<@Nullable Object>> chosen) {
+      this.chosen = chosen;
       this.directory = new ActorDirectory(roster, self);
       this.actor = roster.behaviour(self);
       this.value = value;
@@ -320,10 +372,24 @@ final class ActorNodes<M> {
       var moves =
           outcomes(event, before, handler).stream()
               .filter(it -> !it.ignored() || isMoveIfIgnored(event))
-              .map(it ->
-                  new Move<>(event, it.next(), effects(event, it), it.cost(), fair.appliesTo(it)));
+              .map(it -> move(event, it, fair));
       all.addAll(Details.distinct(moves));
       requireSameFields(self());
+    }
+
+    private Move<ActorState, Envelope<M>, ActorEvent> move(
+        ActorEvent event, Outcome<M> outcome, Fair fair) {
+      var move =
+          new Move<>(
+              event,
+              outcome.next(),
+              effects(event, outcome),
+              outcome.cost(),
+              fair.appliesTo(outcome));
+      if (chosen != null && !outcome.chosen().isEmpty()) {
+        chosen.putIfAbsent(move, outcome.chosen());
+      }
+      return move;
     }
 
     /// Whether an event changes the state even if its handler ignores it, as when it uses up a
@@ -336,11 +402,12 @@ final class ActorNodes<M> {
 
     private List<Outcome<M>> outcomes(
         ActorEvent event, ActorState before, Function<Actor.Context<M>, ?> handler) {
+      var choices = new HandlerChoices(self());
       Watchdog.beginStep(event);
       try {
-        return HandlerContext.outcomes(actors, self(), before, handler);
+        return HandlerContext.outcomes(actors, self(), before, choices, handler);
       } catch (RuntimeException | Error e) {
-        THROWING_STEP.set(event);
+        THROWING_STEP.set(new FailedStep(event, choices.chosen()));
         throw e;
       } finally {
         Watchdog.endStep();

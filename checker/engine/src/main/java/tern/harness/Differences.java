@@ -70,12 +70,10 @@ final class Differences {
           .forEach((name, it) -> compare(under(path, name), it, next.get(name)));
     } else if (before instanceof Map<?, ?> from && after instanceof Map<?, ?> to) {
       compareMaps(path, from, to);
-    } else if (before instanceof List<?> from
-        && after instanceof List<?> to
-        && from.size() == to.size()) {
-      for (int i = 0; i < from.size(); i++) {
-        compare(path + "[" + (i + 1) + "]", from.get(i), to.get(i));
-      }
+    } else if (before instanceof List<?> from && after instanceof List<?> to) {
+      lines.addAll(
+          ListChanges.<@Nullable Object>between(
+              path, from, to, ValueFormat::labelled, Differences::ofVariable));
     } else if (before instanceof Set<?> from && after instanceof Set<?> to) {
       addMissing(path, " gains ", to, from);
       addMissing(path, " loses ", from, to);
@@ -110,7 +108,8 @@ final class Differences {
     return path.equals(ROOT) ? name : path + "." + name;
   }
 
-  private static String brief(String text) {
+  /// Cuts a long value short, so that the rest of its line is still shown.
+  static String brief(String text) {
     return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "...";
   }
 }

@@ -1,7 +1,9 @@
 package tern.harness;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Text;
 
@@ -18,8 +20,8 @@ final class HandlerChoices {
   private final Address actor;
   private final List<Choice> choices = new ArrayList<>();
 
-  /// The number of choices that the current run has made.
-  private int made;
+  /// The options that the current run has taken so far.
+  private List<@Nullable Object> chosen = new ArrayList<>();
 
   private int runs = 1;
 
@@ -34,20 +36,29 @@ final class HandlerChoices {
     this.actor = actor;
   }
 
-  /// Returns the index of the option that the current run takes at its next choice.
-  int choose(int options) {
+  /// Returns the option that the current run takes at its next choice.
+  <T> T choose(Collection<T> options) {
+    int made = chosen.size();
     if (made == MAX_CHOICES) {
       throw tooMany();
     }
     if (made == choices.size()) {
-      choices.add(new Choice(0, options));
+      choices.add(new Choice(0, options.size()));
     }
-    var choice = choices.get(made++);
-    if (choice.options() != options) {
+    var choice = choices.get(made);
+    if (choice.options() != options.size()) {
       throw new InvalidProtocolException(
           actor + " has other choices when its handler runs again", "keep handlers pure");
     }
-    return choice.taken();
+    T option =
+        (options instanceof List<T> list ? list : new ArrayList<>(options)).get(choice.taken());
+    chosen.add(option);
+    return option;
+  }
+
+  /// Returns the options that the current run has taken, in order.
+  List<@Nullable Object> chosen() {
+    return chosen;
   }
 
   /// Moves on to the next combination, and returns whether there is one.
@@ -63,7 +74,7 @@ final class HandlerChoices {
     }
     var last = choices.removeLast();
     choices.add(new Choice(last.taken() + 1, last.options()));
-    made = 0;
+    chosen = new ArrayList<>();
     runs++;
     return true;
   }

@@ -43,8 +43,13 @@ final class HandlerContext<M> implements Actor.Context<M> {
   ///
   /// @param cost the index of the budget that the handler has spent from, or [Move#FREE]
   /// @param ignored whether the handler ended in [#ignore]
+  /// @param chosen the values that [#choose] has returned
   record Outcome<M>(
-      ActorState next, List<Effect<Envelope<M>>> effects, int cost, boolean ignored) {}
+      ActorState next,
+      List<Effect<Envelope<M>>> effects,
+      int cost,
+      boolean ignored,
+      List<@Nullable Object> chosen) {}
 
   /// Unwinds a handler. It is an error, so that it passes a handler's `catch (Exception e)`.
   private static final class Ended extends Error {
@@ -71,9 +76,12 @@ final class HandlerContext<M> implements Actor.Context<M> {
 
   /// Returns the outcomes of a handler for all combinations of its choices.
   static <M> List<Outcome<M>> outcomes(
-      Actors<M> actors, Address self, ActorState before, Function<Actor.Context<M>, ?> handler) {
+      Actors<M> actors,
+      Address self,
+      ActorState before,
+      HandlerChoices choices,
+      Function<Actor.Context<M>, ?> handler) {
     var outcomes = new ArrayList<Outcome<M>>();
-    var choices = new HandlerChoices(self);
     do {
       new HandlerContext<>(actors, self, before, choices).run(handler).ifPresent(outcomes::add);
     } while (choices.advance());
@@ -105,14 +113,18 @@ final class HandlerContext<M> implements Actor.Context<M> {
       throw Mistakes.withoutRemedy(self + " returns null as its state");
     }
     var next = new ActorState(state, timers, Status.UP, pending);
-    return new Outcome<>(next, effects, cost, end == End.IGNORED);
+    return new Outcome<>(next, effects, cost, end == End.IGNORED, choices.chosen());
   }
 
   /// Returns an outcome that throws `e` only if the budget lets the step be taken.
   private Outcome<M> deferring(Throwable e) {
     var failure = new DeferredFailure(Thrown.ofProtocol(e).description(), e);
     return new Outcome<>(
-        before, List.of(new Effect.Tell<>(self.node(), failure)), cost, /* ignored= */ false);
+        before,
+        List.of(new Effect.Tell<>(self.node(), failure)),
+        cost,
+        /* ignored= */ false,
+        choices.chosen());
   }
 
   @Override
@@ -156,11 +168,7 @@ final class HandlerContext<M> implements Actor.Context<M> {
 
   @Override
   public <T> T choose(Collection<T> options) {
-    if (options.isEmpty()) {
-      return later();
-    }
-    int index = choices.choose(options.size());
-    return (options instanceof List<T> list ? list : new ArrayList<>(options)).get(index);
+    return options.isEmpty() ? later() : choices.choose(options);
   }
 
   @Override

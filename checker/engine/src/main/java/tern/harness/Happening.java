@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param node the index of the node that took the step
 /// @param received the message that the step consumed, or null
 /// @param changes the changes to the node's value, one line each
-/// @param sent the step's effects, such as sent messages, one line each
+/// @param sent the step's effects, such as sent messages, one line each; a broadcast has one line
 /// @param fate the fate of the `received` message
 public record Happening(
     String event,

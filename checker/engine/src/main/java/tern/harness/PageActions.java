@@ -18,10 +18,17 @@ import tern.harness.PageState.Kind;
 final class PageActions<N, M, E> {
   private final NodeSystem<?, N, M, E> system;
   private final PageCards<N, M> cards;
+  private final ChosenValues chosen;
 
   PageActions(NodeSystem<?, N, M, E> system, PageCards<N, M> cards) {
     this.system = system;
     this.cards = cards;
+    this.chosen = new ChosenValues(system);
+  }
+
+  /// Returns the caption of the step that sets up one of several initial states.
+  Caption ofStart(String title, StateParts<N, M> start) {
+    return Caption.ofStart(title).choosing(chosen.atStart(start.nodes(), start.links()));
   }
 
   /// Returns the action of a step that leads from `before` to `after`.
@@ -35,6 +42,7 @@ final class PageActions<N, M, E> {
         new Caption(
             step.title().text(),
             label(event, message, step.title()),
+            chosen.inMove(step.before(), transition.move()).orElse(null),
             isAtSharedCard ? Caption.NO_NODE : transition.node(),
             kind(transition.move(), fate),
             isNetworkFault(event, Fault.REORDER) ? null : message, // a delayed one stays in flight
@@ -120,8 +128,11 @@ final class PageActions<N, M, E> {
     var message = received == null ? null : findInFlight(received, step.node(), from);
     var title = StepTitle.escaped(step.event());
     var label = message == null ? PageState.brief(title) : message.text();
-    var caption = new Caption(title, label, step.node(), Kind.THROWS, message, Fate.DELIVERED);
-    return new Action(caption, List.of(), List.of(), List.of());
+    var caption =
+        new Caption(
+            title, label, /* chosen= */ null, step.node(), Kind.THROWS, message, Fate.DELIVERED);
+    var choices = step.changes().subList(0, step.changes().size() - 1); // the last is the exception
+    return new Action(caption.choosing(choices), List.of(), List.of(), List.of());
   }
 
   /// Returns the message to `node` that a diagram describes as `received`, if it is in a channel.

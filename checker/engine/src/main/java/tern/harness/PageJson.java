@@ -130,6 +130,7 @@ public final class PageJson {
   private record ActionRow(
       String title,
       String label,
+      @Nullable String chosen,
       int at,
       String kind,
       @Nullable Integer letter,
@@ -230,6 +231,7 @@ public final class PageJson {
     return new ActionRow(
         it.title(),
         it.label(),
+        it.chosen(),
         it.at(),
         it.kind().name().toLowerCase(Locale.ROOT),
         it.message() == null ? null : number(messages, it.message()),

@@ -39,8 +39,15 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> i
   ///
   /// @param at the node that takes the step, or [#NO_NODE]
   /// @param message the message that the step receives, loses or duplicates
+  /// @param chosen the text about the values that the step's handler has chosen, or null
   public record Caption(
-      String title, String label, int at, Kind kind, @Nullable InFlightMessage message, Fate fate) {
+      String title,
+      String label,
+      @Nullable String chosen,
+      int at,
+      Kind kind,
+      @Nullable InFlightMessage message,
+      Fate fate) {
     public static final int NO_NODE = -1;
 
     /// Returns the caption of a step that sets up an initial state.
@@ -54,7 +61,15 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> i
 
     public static Caption of(
         String name, int at, Kind kind, @Nullable InFlightMessage message, Fate fate) {
-      return new Caption(StepTitle.escaped(name), brief(name), at, kind, message, fate);
+      return new Caption(
+          StepTitle.escaped(name), brief(name), /* chosen= */ null, at, kind, message, fate);
+    }
+
+    /// Returns this caption with the lines about its choices, if there are any.
+    public Caption choosing(List<String> lines) {
+      return lines.isEmpty()
+          ? this
+          : new Caption(title, label, brief(String.join("; ", lines)), at, kind, message, fate);
     }
   }
 

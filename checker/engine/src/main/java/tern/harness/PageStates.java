@@ -137,6 +137,11 @@ public final class PageStates<S, N, M, E> {
     return actions.of(step, before, after);
   }
 
+  /// Returns the caption of the step that sets up one of several initial states.
+  public PageState.Caption startCaption(String title, StateParts<N, M> start) {
+    return actions.ofStart(title, start);
+  }
+
   /// Returns the action of a step that throws in the state `from`.
   Action throwingAction(Happening step, StateParts<N, M> from) {
     return actions.ofThrowing(step, from);

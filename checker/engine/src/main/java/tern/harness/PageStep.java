@@ -9,11 +9,13 @@ import tern.harness.Interpreter.Transition;
 @Internal
 public final class PageStep<N, M, E> {
   private final StepTitle title;
+  private final N before;
   private final Transition<N, M, E> transition;
   private final StateParts<N, M> next;
 
-  PageStep(StepTitle title, Transition<N, M, E> transition, StateParts<N, M> next) {
+  PageStep(StepTitle title, N before, Transition<N, M, E> transition, StateParts<N, M> next) {
     this.title = title;
+    this.before = before;
     this.transition = transition;
     this.next = next;
   }
@@ -31,6 +33,11 @@ public final class PageStep<N, M, E> {
             title.withNumber(labelled),
             title.withNumber(title.name()))
         .anyMatch(it -> StepTitle.areSame(it, text));
+  }
+
+  /// Returns the value that the step's node has before the step.
+  N before() {
+    return before;
   }
 
   Transition<N, M, E> transition() {

@@ -59,7 +59,7 @@ final class PageSteps<S, N, M, E> {
       thrown = Optional.of(e);
       steps = enabled(interpreter, state, OnThrow.OMIT); // the other steps are still possible
     }
-    return new Listing<>(titled(sorted(steps)), thrown);
+    return new Listing<>(titled(state, sorted(steps)), thrown);
   }
 
   private List<UntitledStep<N, M, E>> enabled(
@@ -89,7 +89,7 @@ final class PageSteps<S, N, M, E> {
   }
 
   /// Gives each step the first title with its event's name that no earlier step has.
-  private List<PageStep<N, M, E>> titled(List<UntitledStep<N, M, E>> steps) {
+  private List<PageStep<N, M, E>> titled(StateParts<N, M> from, List<UntitledStep<N, M, E>> steps) {
     var titled = new ArrayList<PageStep<N, M, E>>();
     var taken = new HashSet<String>();
     for (var step : steps) {
@@ -98,7 +98,9 @@ final class PageSteps<S, N, M, E> {
       while (!taken.add(new StepTitle(name.withoutSpaces, occurrence).text())) {
         occurrence++;
       }
-      titled.add(new PageStep<>(new StepTitle(name.text, occurrence), step.transition, step.next));
+      var before = from.nodes().get(step.transition.node());
+      titled.add(
+          new PageStep<>(new StepTitle(name.text, occurrence), before, step.transition, step.next));
     }
     return titled;
   }

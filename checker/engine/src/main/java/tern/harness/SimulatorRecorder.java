@@ -56,7 +56,7 @@ final class SimulatorRecorder {
     final Optional<Mover> mover;
 
     final List<String> changeLines = new ArrayList<>();
-    final List<String> sentLines = new ArrayList<>();
+    final EffectLines sentLines = new EffectLines();
     Happening.@Nullable Received received;
     Fate fate = Fate.DELIVERED;
     final List<InFlightMessage> sentMessages = new ArrayList<>();
@@ -83,7 +83,7 @@ final class SimulatorRecorder {
     }
 
     Happening forDiagram() {
-      return new Happening(name, lifeline(), received, changeLines, sentLines, fate);
+      return new Happening(name, lifeline(), received, changeLines, sentLines.toList(), fate);
     }
 
     SimulatorPage.Step forPage() {
@@ -136,7 +136,7 @@ final class SimulatorRecorder {
   /// Records a message that the current step sends, and returns its description for [#received].
   Happening.Received sent(SimulatedNode from, SimulatedNode to, Supplier<String> message) {
     var text = String.valueOf(safely(message));
-    current.sentLines.add("sends " + text + " to " + to);
+    current.sentLines.addSend(text, to.name());
     current.sentMessages.add(new InFlightMessage(from.index, to.index, PageState.brief(text)));
     return new Happening.Received(from.index, text, entries.size());
   }

@@ -1,18 +1,17 @@
 package tern.harness;
 
-import static java.util.stream.Collectors.joining;
+import static java.util.Collections.nCopies;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.engine.Mail;
 import tern.checker.engine.NodeSystem;
 import tern.harness.ActorState.Status;
 
-/// Describes a whole state in a diagram: a line for each node and history variable, and one for the
-/// messages in flight. Long lines are cut short.
+/// Describes a whole state in a diagram: a line for each node, history variable and message in
+/// flight. Long lines are cut short.
 final class StateLines {
   private StateLines() {}
 
@@ -39,20 +38,32 @@ final class StateLines {
         lines.add(system.name(node) + ": " + node(it));
       }
     }
-    var inFlight =
-        IntStream.range(0, state.links().size())
-            .boxed()
-            .flatMap(link ->
-                state.links().get(link).stream()
-                    .map(it ->
-                        message(it.message())
-                            + " to "
-                            + system.name(system.links().get(link).to())))
-            .collect(joining(", "));
-    if (!inFlight.isEmpty()) {
-      lines.add("in flight: " + inFlight);
+    for (var value : state.nodes()) {
+      for (var inner = (Object) value;
+          inner instanceof Unreliable.Host<?, ?> host;
+          inner = host.node()) {
+        host.held()
+            .forEach(it ->
+                lines.addAll(
+                    nCopies(
+                        it.copies(), inFlight(system, it.link(), it.message()) + ", held back")));
+      }
+    }
+    for (int link = 0; link < state.links().size(); link++) {
+      for (var sent : state.links().get(link)) {
+        lines.add(inFlight(system, link, sent.message()));
+      }
     }
     return titled(title, lines);
+  }
+
+  private static String inFlight(NodeSystem<?, ?, ?, ?> system, int link, Object message) {
+    var channel = system.links().get(link);
+    return "in flight: %s from %s to %s"
+        .formatted(
+            Differences.brief(message(message)),
+            system.name(channel.sender(message)),
+            system.name(channel.to()));
   }
 
   /// Returns a title, followed by a line for each part of a state.
@@ -69,7 +80,7 @@ final class StateLines {
 
   private static String node(Object value) {
     return switch (value) {
-      case Unreliable.Host<?, ?> host when host.held().isEmpty() -> node(host.node());
+      case Unreliable.Host<?, ?> host -> node(host.node());
       case ActorState it -> actor(it);
       default -> ValueFormat.labelled(value);
     };

@@ -3,8 +3,10 @@ package tern.harness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.CurrentViolations;
+import tern.checker.engine.Move;
 import tern.checker.engine.Thrown;
 import tern.checker.engine.usercode.ThrowSite;
 import tern.harness.Interpreter.Delivery;
@@ -19,8 +21,13 @@ final class ThrowingStep<N, M, E> {
   /// A call of the protocol, with the parts of its description.
   ///
   /// @param event the step's name, unless an actor's handler throws, whose step has its own name
+  /// @param move the move whose effects the call applies, or null if it lists moves
   private record Candidate<M>(
-      String event, int node, @Nullable Delivery<M> delivery, Runnable call) {}
+      String event,
+      int node,
+      @Nullable Delivery<M> delivery,
+      @Nullable Move<?, ?, ?> move,
+      Runnable call) {}
 
   private ThrowingStep(Interpreter<?, N, M, E> interpreter, Snapshot<N, M> at, String conclusion) {
     this.interpreter = interpreter;
@@ -63,17 +70,20 @@ final class ThrowingStep<N, M, E> {
     for (int node = 0; node < at.nodes().size(); node++) {
       int mover = node;
       var event = system.name(node) + " lists its steps";
-      candidates.add(new Candidate<>(event, node, null, () -> interpreter.ownMoves(at, mover)));
+      candidates.add(
+          new Candidate<>(event, node, null, null, () -> interpreter.ownMoves(at, mover)));
     }
     for (var it : interpreter.deliveries(at)) {
       int node = interpreter.receiver(it);
       var event = system.name(node) + " receives " + StateLines.message(it.sent().message());
-      candidates.add(new Candidate<>(event, node, it, () -> interpreter.receivingMoves(at, it)));
+      candidates.add(
+          new Candidate<>(event, node, it, null, () -> interpreter.receivingMoves(at, it)));
     }
     for (var it : interpreter.enabled(at, OnThrow.OMIT)) {
       var event = StableText.labelled(it.move().event());
       candidates.add(
-          new Candidate<>(event, it.node(), it.delivery(), () -> interpreter.next(at, it)));
+          new Candidate<>(
+              event, it.node(), it.delivery(), it.move(), () -> interpreter.next(at, it)));
     }
     return candidates;
   }
@@ -88,11 +98,17 @@ final class ThrowingStep<N, M, E> {
   }
 
   private Happening describe(Candidate<M> candidate, ActorNodes.CallFailure failure) {
+    var move = candidate.move();
+    var chosen =
+        move == null
+            ? failure.step().flatMap(it -> ChosenValues.text(it.chosen()))
+            : new ChosenValues(interpreter.system()).inMove(at.nodes().get(candidate.node()), move);
     return new Happening(
-        failure.step().map(StableText::labelled).orElse(candidate.event()),
+        failure.step().map(it -> StableText.labelled(it.event())).orElse(candidate.event()),
         candidate.node(),
         new TransitionDescriber<>(interpreter.system()).received(candidate.delivery()),
-        List.of(Thrown.ofProtocol(failure.exception()).name()),
+        Stream.concat(chosen.stream(), Stream.of(Thrown.ofProtocol(failure.exception()).name()))
+            .toList(),
         List.of());
   }
 }

@@ -28,9 +28,10 @@ final class TransitionDescriber<N, M> {
     var changes =
         new ArrayList<>(Differences.between(from.nodes().get(transition.node()), move.next()));
     budgetLine(move.cost(), outcome.next()).ifPresent(changes::add);
-    var effects = outcome.effects().stream().flatMap(it -> effectLine(it).stream()).toList();
+    var effects = new EffectLines();
+    outcome.effects().forEach(it -> addEffect(it, effects));
     var event = StableText.labelled(move.event());
-    return new Happening(event, transition.node(), received, changes, effects, fate(move));
+    return new Happening(event, transition.node(), received, changes, effects.toList(), fate(move));
   }
 
   /// Describes the message that a transition takes, or returns null if it takes none.
@@ -62,16 +63,17 @@ final class TransitionDescriber<N, M> {
   }
 
   /// Describes an effect, unless the step's [Fate] shows it.
-  private Optional<String> effectLine(AppliedEffect<N, M> applied) {
-    return switch (applied.effect()) {
+  private void addEffect(AppliedEffect<N, M> applied, EffectLines lines) {
+    switch (applied.effect()) {
       case Effect.Send<M>(int link, M message) ->
-          Optional.of("sends " + StateLines.message(message) + " to " + receiverName(link));
-      case Effect.Empty<M> it -> Optional.of(discardLine(applied, it.link()));
-      case Effect.Disconnect<M> it -> Optional.of(discardLine(applied, it.link()));
-      case Effect.Tell<M>(int node, Object note) -> noteLine(applied, node, note);
-      case Effect.Lose<M>() -> Optional.empty();
-      case Effect.Duplicate<M>() -> Optional.empty();
-    };
+          lines.addSend(StateLines.message(message), receiverName(link));
+      case Effect.Empty<M> it -> lines.add(discardLine(applied, it.link()));
+      case Effect.Disconnect<M> it -> lines.add(discardLine(applied, it.link()));
+      case Effect.Tell<M>(int node, Object note) ->
+          noteLine(applied, node, note).ifPresent(lines::add);
+      case Effect.Lose<M>() -> {}
+      case Effect.Duplicate<M>() -> {}
+    }
   }
 
   private String discardLine(AppliedEffect<N, M> applied, int link) {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,8 +43,19 @@ public final class Walk<S, N, M, E> {
   /// A step with its number from 1, linked to the steps before it. Copies of a walk share it.
   ///
   /// @param title the source of the step's title in a diagram
+  /// @param chosen the source of the line about its handler's choices
   private record TakenStep(
-      @Nullable TakenStep previous, Happening happening, Supplier<String> title, int number) {}
+      @Nullable TakenStep previous,
+      Happening happening,
+      Supplier<String> title,
+      Supplier<Optional<String>> chosen,
+      int number) {
+    Happening named(String name) {
+      var it = happening;
+      var changes = Stream.concat(chosen.get().stream(), it.changes().stream()).toList();
+      return new Happening(name, it.node(), it.received(), changes, it.sent(), it.fate());
+    }
+  }
 
   /// An enabled step, and a copy of the walk that has taken it.
   @Internal
@@ -65,13 +77,17 @@ public final class Walk<S, N, M, E> {
 
   /// Creates a copy of a walk that has taken one more step.
   private Walk(
-      Walk<S, N, M, E> before, Happening step, Supplier<String> title, Snapshot<N, M> next) {
+      Walk<S, N, M, E> before,
+      Happening step,
+      Supplier<String> title,
+      Supplier<Optional<String>> chosen,
+      Snapshot<N, M> next) {
     this.system = before.system;
     this.interpreter = before.interpreter;
     this.initial = before.initial;
     this.shownStart = before.shownStart;
     this.current = next;
-    this.last = new TakenStep(before.last, step, title, before.length() + 1);
+    this.last = new TakenStep(before.last, step, title, chosen, before.length() + 1);
   }
 
   /// Returns a new walk for each distinct initial state.
@@ -109,9 +125,13 @@ public final class Walk<S, N, M, E> {
 
   /// Returns a description of each step taken so far.
   public List<Happening> happenings() {
+    return happeningsNamed(it -> it.happening().event());
+  }
+
+  private List<Happening> happeningsNamed(Function<TakenStep, String> name) {
     var happenings = new ArrayList<Happening>();
     for (var step = last; step != null; step = step.previous()) {
-      happenings.add(step.happening());
+      happenings.add(step.named(name.apply(step)));
     }
     return List.copyOf(happenings.reversed());
   }
@@ -128,10 +148,13 @@ public final class Walk<S, N, M, E> {
   @Internal
   public String diagram(TraceEnd end, Paper paper) {
     var text = new TraceText(sequence(end), paper);
-    List<String> beginning =
-        shownStart == null || last == null
-            ? List.of()
-            : StateLines.of("Initial state", system, shownStart, text.shown());
+    var beginning = new ArrayList<String>();
+    if (shownStart != null) {
+      beginning.addAll(new ChosenValues(system).atStart(shownStart.nodes(), shownStart.messages()));
+      if (last != null) {
+        beginning.addAll(StateLines.of("Initial state", system, shownStart, text.shown()));
+      }
+    }
     var title = last == null ? "Initial state" : "Final state";
     var ending = StateLines.of(title, system, current, text.shown());
     var history = historyFailure();
@@ -147,18 +170,8 @@ public final class Walk<S, N, M, E> {
   @Internal
   public SequenceDiagram sequence(TraceEnd end) {
     var names = IntStream.range(0, current.nodes().size()).mapToObj(system::name).toList();
-    return SequenceDiagram.of(names, system::isHiddenInDiagrams, titledHappenings(), end);
-  }
-
-  private List<Happening> titledHappenings() {
-    var titled = new ArrayList<Happening>();
-    for (var step = last; step != null; step = step.previous()) {
-      var it = step.happening();
-      titled.add(
-          new Happening(
-              step.title().get(), it.node(), it.received(), it.changes(), it.sent(), it.fate()));
-    }
-    return List.copyOf(titled.reversed());
+    var titled = happeningsNamed(it -> it.title().get());
+    return SequenceDiagram.of(names, system::isHiddenInDiagrams, titled, end);
   }
 
   /// Returns a walk whose diagram ends with the step that throws in the current state, if
@@ -166,7 +179,7 @@ public final class Walk<S, N, M, E> {
   @Internal
   public Walk<S, N, M, E> upToException(String conclusion) {
     return ThrowingStep.find(interpreter, current, conclusion)
-        .map(step -> new Walk<>(this, step, step::event, current))
+        .map(step -> new Walk<>(this, step, step::event, Optional::empty, current))
         .orElse(this);
   }
 
@@ -285,7 +298,10 @@ public final class Walk<S, N, M, E> {
         outcomes == 1 || initial instanceof SelfDescribing
             ? happening::event
             : () -> numbered(happening.event(), transition.move().event(), from, outcome.next());
-    return new Walk<>(this, happening, title, outcome.next());
+    Supplier<Optional<String>> chosen =
+        () ->
+            new ChosenValues(system).inMove(from.nodes().get(transition.node()), transition.move());
+    return new Walk<>(this, happening, title, chosen, outcome.next());
   }
 
   /// Adds the number by which the browser page and lessons tell an event's outcomes apart.

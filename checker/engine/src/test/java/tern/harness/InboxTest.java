@@ -99,7 +99,8 @@ class InboxTest {
               │              │              │   • correspondent0:\s
               │              │              │   • correspondent1:\s
               │              │              │   • receiver: a
-              │              │              │   • in flight: x to receiver, x to receiver
+              │              │              │   • in flight: x from correspondent1 to receiver
+              │              │              │   • in flight: x from correspondent1 to receiver
         """,
         diagram(
             Unreliable.of(system, 2, Fault.LOSS, Fault.DUPLICATION),

@@ -80,7 +80,7 @@ class VavrStateTest {
         TreeMap.of("a", new Peer(1, Vector.empty()), "b", new Peer(1, Vector.empty())),
         TreeMap.of("a", new Peer(2, Vector.of(7)), "c", new Peer(1, HashSet.of(2, 1))),
         "x[a].term: 1 → 2",
-        "x[a].log: <<>> → <<7>>",
+        "x[a].log gains 7 at position 1",
         "x[b]: Peer(term=1, log=<<>>) → nothing",
         "x[c]: nothing → Peer(term=1, log={1, 2})");
     assertChanges(TreeMap.empty(), TreeMap.of(1, TreeMap.of(2, 3)), "x[1]: nothing → [2: 3]");

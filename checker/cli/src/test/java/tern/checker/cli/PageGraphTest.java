@@ -114,6 +114,36 @@ final class PageGraphTest {
   }
 
   @Test
+  void aStepHasItsChosenValueAndKeepsItsTitle() {
+    Actor<Integer, Integer> die =
+        new Actor<>() {
+          @Override
+          public Integer start(Context<Integer> me) {
+            return -me.choose(List.of(2, 1));
+          }
+
+          @Override
+          public void steps(Integer state, Steps<Integer, Integer> steps) {
+            steps.add("Throw", me -> state < 0 ? me.choose(List.of(6, 5)) : me.later());
+          }
+
+          @Override
+          public Integer receive(
+              Integer state, Address from, Integer message, Context<Integer> me) {
+            return state;
+          }
+        };
+    ActorSystem<Integer> system = actors -> actors.add("die", die);
+    var graph = whole(system);
+    assertEquals(
+        List.of("Start 1", "Start 2", "die: Throw", "die: Throw~2"),
+        graph.actions("title").subList(0, 4));
+    assertEquals(
+        List.of("die chooses 1", "die chooses 2", "chooses 5", "chooses 6"),
+        graph.actions("chosen").subList(0, 4));
+  }
+
+  @Test
   void faultsAreNamedAndUseUpTheirBudgets() {
     var graph = whole(new Chatter(1));
     assertEquals(

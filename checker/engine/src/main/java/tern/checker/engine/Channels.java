@@ -21,6 +21,11 @@ public record Channels<T>(Function<T, ?> message) {
 
   /// Returns the distinct initial states of a system.
   public static <N, M> List<Start<N, M>> starts(NodeSystem<?, N, M, ?> system) {
+    return Details.distinct(declaredStarts(system).stream());
+  }
+
+  /// Returns an initial state for each of [NodeSystem#starts], even if some are equal.
+  public static <N, M> List<Start<N, M>> declaredStarts(NodeSystem<?, N, M, ?> system) {
     var links = system.links();
     var channels = new Channels<M>(it -> it);
     var starts = new ArrayList<Start<N, M>>();
@@ -33,7 +38,7 @@ public record Channels<T>(Function<T, ?> message) {
       }
       starts.add(new Start<>(nodes, List.copyOf(contents)));
     }
-    return Details.distinct(starts.stream());
+    return starts;
   }
 
   /// Returns entries in the canonical order. For a set, they must be distinct.

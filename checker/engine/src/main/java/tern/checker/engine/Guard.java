@@ -167,6 +167,11 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     return name.isEmpty() || system.getClass().isHidden() ? "the protocol" : name;
   }
 
+  /// Returns the protocol behind this guard.
+  public NodeSystem<S, N, M, E> guarded() {
+    return system;
+  }
+
   @Override
   public List<N> nodes() {
     return starts().getFirst();

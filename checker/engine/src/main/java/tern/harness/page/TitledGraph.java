@@ -23,7 +23,6 @@ import tern.harness.PageJson;
 import tern.harness.PageJson.Facts;
 import tern.harness.PageState;
 import tern.harness.PageState.Action;
-import tern.harness.PageState.Caption;
 import tern.harness.PageStates;
 import tern.harness.PageStep;
 import tern.harness.PageTrail;
@@ -150,7 +149,7 @@ final class TitledGraph<S, N, M, E> {
     sorted.sort(comparing(it -> sortKeys.computeIfAbsent(it, states::sortKey)));
     for (var start : sorted) {
       var to = vertex(start, Map.of());
-      var caption = Caption.ofStart("Start " + (choice.edges.size() + 1));
+      var caption = states.startCaption("Start " + (choice.edges.size() + 1), start);
       var action = choice.shown.to(to.shown, caption, /* consumes= */ false);
       choice.edges.add(new Edge(choice, action, to));
     }

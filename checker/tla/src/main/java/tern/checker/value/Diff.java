@@ -14,13 +14,26 @@ import tern.checker.engine.Internal;
 public final class Diff {
   private final List<Difference> differences = new ArrayList<>();
 
-  private Diff() {}
+  /// Whether two sequences of different lengths are one difference.
+  private final boolean keepsResizedWhole;
+
+  private Diff(boolean keepsResizedWhole) {
+    this.keepsResizedWhole = keepsResizedWhole;
+  }
 
   /// Returns all differences, in the order of the keys. The list is empty if `left` equals `right`.
   public static List<Difference> between(Value left, Value right) {
-    Diff diff = new Diff();
+    Diff diff = new Diff(/* keepsResizedWhole= */ false);
     diff.compare("", left, right);
     return List.copyOf(diff.differences);
+  }
+
+  /// Returns the changes of the value at `path` in a step. A sequence whose length changes is one
+  /// difference, because its elements may have moved.
+  static List<Difference> ofStep(String path, Value before, Value after) {
+    Diff diff = new Diff(/* keepsResizedWhole= */ true);
+    diff.compare(path, before, after);
+    return diff.differences;
   }
 
   private void compare(String path, Value left, Value right) {
@@ -29,6 +42,11 @@ public final class Diff {
     }
     if (left instanceof SetOf a && right instanceof SetOf b) {
       differences.add(new Difference(path + Difference.SET_SUFFIX, without(a, b), without(b, a)));
+    } else if (keepsResizedWhole
+        && left instanceof Tuple a
+        && right instanceof Tuple b
+        && a.size() != b.size()) {
+      differences.add(new Difference(path, left, right));
     } else if (isFunction(left) && isFunction(right) && related(left, right)) {
       compareByKey(path, mappings(left), mappings(right));
     } else {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
+import tern.harness.ListChanges;
 import tern.harness.SelfDescribing;
 
 /// A state of a TLA+ spec as the state of a protocol, which diagrams show in TLA+ notation.
@@ -33,14 +34,20 @@ public record SpecState(Value variables) implements SelfDescribing {
 
   @Override
   public List<String> changesTo(SelfDescribing next) {
-    return Diff.between(variables, ((SpecState) next).variables).stream()
-        .flatMap(it -> describe(it).stream())
-        .toList();
+    return changes("", variables, ((SpecState) next).variables);
+  }
+
+  private static List<String> changes(String path, Value before, Value after) {
+    return Diff.ofStep(path, before, after).stream().flatMap(it -> describe(it).stream()).toList();
   }
 
   /// Describes a difference whose left side is the state before a step. A set gets a line for each
   /// element that it gains or loses.
   public static List<String> describe(Difference change) {
+    if (change.left() instanceof Tuple before && change.right() instanceof Tuple after) {
+      return ListChanges.<Value>between(
+          change.path(), before.elements(), after.elements(), SpecState::text, SpecState::changes);
+    }
     var lines = new ArrayList<String>();
     if (!change.concernsSets()) {
       lines.add(change.path() + ": " + text(change.left()) + " → " + text(change.right()));
