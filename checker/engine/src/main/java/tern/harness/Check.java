@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -27,6 +28,7 @@ import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.usercode.Watchdog;
 import tern.harness.IgnoredDeclarations.Assumption;
+import tern.harness.LimitAdvice.Caller;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness
 /// properties.
@@ -368,7 +370,9 @@ public final class Check<S, E> {
 
   private Result<S, E> runUntil(EarlyStop stop) {
     var watchdog = new Watchdog(limits.time());
-    return requireEnded(buildResult(explore(protocol, stop), watchdog));
+    var result = buildResult(explore(protocol, stop), watchdog);
+    return requireEnded(
+        result, LimitAdviser.advise(this, result, Caller.TEST, List.of()), Caller.TEST);
   }
 
   private <N> StateGraph<S, E> explore(Protocol<S, N, E> searched, EarlyStop stop) {
@@ -404,11 +408,18 @@ public final class Check<S, E> {
   /// Returns `result`, or throws an [UnboundedException] if its search has reached a limit without
   /// finding a violation.
   @Internal
-  public Result<S, E> requireEnded(Result<S, E> result) {
+  public Result<S, E> requireEnded(
+      Result<S, E> result, Optional<LimitAdvice> advice, Caller caller) {
     if (!result.graph().complete() && result.violations().isEmpty()) {
-      throw new UnboundedException(result.graph(), limits);
+      throw new UnboundedException(result.graph(), limits, advice, caller);
     }
     return result;
+  }
+
+  LimitAdviser.Search<S> asSearch() {
+    var system = protocol.system();
+    return new LimitAdviser.Search<>(
+        system, Guard.within(system, bounds), properties, limits, symmetric, dropsStale);
   }
 
   /// Returns a check of only the liveness properties, with the protocol's own assumptions.

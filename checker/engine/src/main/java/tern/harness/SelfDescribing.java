@@ -11,6 +11,9 @@ public interface SelfDescribing {
   /// Returns the text of each part of this state by its name, in the order of display.
   Map<String, String> fields();
 
+  /// Returns the value of each variable, made of the JDK's numbers, strings, lists and maps.
+  Map<String, Object> plainVariables();
+
   /// Returns a line for each difference between this state and `next`, which has the same class.
   List<String> changesTo(SelfDescribing next);
 }

@@ -1,12 +1,13 @@
 package tern.harness;
 
+import java.util.Optional;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
 
 /// Thrown when a [Check] reaches a limit before it has explored all states or found a violation.
-/// The usual cause is a counter or list that grows without bound.
+/// Its message says what makes the search so large, and what may help.
 public final class UnboundedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
@@ -15,15 +16,35 @@ public final class UnboundedException extends RuntimeException {
     super("the time limit has passed before liveness was decided; raise it");
   }
 
-  UnboundedException(StateGraph<?, ?> graph, Limits limits) {
+  /// Creates the exception for a search that has stopped. Only a test's message has the figures,
+  /// since a command prints them with its result.
+  UnboundedException(
+      StateGraph<?, ?> graph,
+      Limits limits,
+      Optional<LimitAdvice> advice,
+      LimitAdvice.Caller caller) {
     super(
-        graph.stopped().filter(Stop.DEPTH::equals).isPresent()
-            ? Text.format(
-                "the search found no violation up to depth %,d, but is incomplete; raise or remove the limit on depth",
-                graph.depth())
-            : Text.format(
-                "the search is incomplete after expanding %,d states and reaching %s; bound values that keep growing, such as counters and lists, or raise that limit",
-                graph.extent().expanded(), reachedLimit(graph, limits)));
+        firstLine(graph, limits, advice)
+            + advice
+                .filter(unused -> caller == LimitAdvice.Caller.TEST)
+                .map(it -> "\n" + String.join("\n", it.figures()))
+                .orElse(""));
+  }
+
+  private static String firstLine(
+      StateGraph<?, ?> graph, Limits limits, Optional<LimitAdvice> advice) {
+    if (graph.stopped().filter(Stop.DEPTH::equals).isPresent()) {
+      return Text.format(
+          "the search found no violation up to depth %,d, but is incomplete; raise or remove the limit on depth",
+          graph.depth());
+    }
+    return Text.format(
+        "the search is incomplete after expanding %,d states and reaching %s; %s",
+        graph.extent().expanded(),
+        reachedLimit(graph, limits),
+        advice
+            .map(it -> String.join("; or ", it.remedies()))
+            .orElse("use smaller constants, or raise that limit"));
   }
 
   private static String reachedLimit(StateGraph<?, ?> graph, Limits limits) {

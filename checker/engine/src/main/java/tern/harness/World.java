@@ -49,6 +49,10 @@ public final class World<M> {
     this.unspent = unspent;
   }
 
+  Actors<M> actors() {
+    return actors;
+  }
+
   /// Returns this world with other inboxes and budgets.
   World<M> with(List<List<Envelope<M>>> otherLinks, List<Integer> otherUnspent) {
     return new World<>(actors, nodes, otherLinks, otherUnspent);

@@ -13,6 +13,7 @@ import tern.checker.binding.report.PropertyCase;
 import tern.checker.binding.report.PropertyCase.Outcome;
 import tern.checker.binding.report.ResultJson;
 import tern.harness.Check;
+import tern.harness.LimitAdvice;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.harness.Property;
@@ -27,17 +28,19 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param declared all properties of the protocol
 /// @param checked those that `check` has evaluated
 /// @param view explains a violation
+/// @param advice present if a limit has stopped a search that found no violation
 public record PropertyVerdicts<S, E>(
     Binding<S, ?, E> binding,
     List<Property<S>> declared,
     List<Property<S>> checked,
     Check<S, E> check,
     Result<S, E> result,
-    Function<Violation<S, E>, TraceView> view)
+    Function<Violation<S, E>, TraceView> view,
+    Optional<LimitAdvice> advice)
     implements CommandResult {
   @Override
   public boolean holds() {
-    return check.requireEnded(result).holds();
+    return check.requireEnded(result, advice, LimitAdvice.Caller.COMMAND).holds();
   }
 
   public CaseVerdict verdict() {
@@ -122,7 +125,8 @@ public record PropertyVerdicts<S, E>(
         + (passes ? constantsClause() : "")
         + (others.isEmpty() ? "" : "; not checked: " + others)
         + (binding.leftOut().isEmpty() ? "" : "; left out: " + String.join(", ", binding.leftOut()))
-        + "\n";
+        + "\n"
+        + advice.map(it -> CommandResult.text(it.figures())).orElse("");
   }
 
   /// Returns the constants to which a pass applies, in brackets.
@@ -191,6 +195,7 @@ public record PropertyVerdicts<S, E>(
     ResultJson.addIfAny(json, "neverHappened", result.neverHappened());
     ResultJson.addIfAny(json, "notChecked", unchecked());
     ResultJson.addIfAny(json, "leftOut", binding.leftOut());
+    advice.ifPresent(it -> addAdvice(it, json.putObject("tooLarge")));
     var violations = json.putArray("violations");
     for (var it : result.violations()) {
       var object = violations.addObject().put("property", it.property());
@@ -204,5 +209,13 @@ public record PropertyVerdicts<S, E>(
       object.putArray("trace").addAll(view.apply(it).steps());
     }
     return json;
+  }
+
+  private static void addAdvice(LimitAdvice advice, ObjectNode json) {
+    advice.levels().forEach(json.putArray("levels")::add);
+    var distinct = json.put("sampled", advice.sampled()).putObject("distinctValues");
+    advice.mostVaried().forEach(it -> distinct.put(it.getKey(), it.getValue()));
+    json.put("ignoredMessages", advice.ignoredMessages());
+    advice.remedies().forEach(json.putArray("remedies")::add);
   }
 }

@@ -13,7 +13,8 @@ import tern.checker.engine.store.PairMemo;
 /// duplicate the message. In a queue, an idle message must also let those behind it pass.
 ///
 /// Actor `i` is node `i`, and receives from link `i`. Thread-safe.
-final class IdleMessages<N, M, E> {
+@Internal
+public final class IdleMessages<N, M, E> {
   private static final int NO = 0;
   private static final int YES = 1;
 
@@ -73,7 +74,16 @@ final class IdleMessages<N, M, E> {
     return true;
   }
 
-  private boolean goesUnnoticed(Move<N, M, E> move, N before) {
+  /// Whether no delivery of a message would change an actor that has this value, or have an effect.
+  public static <N, M> boolean isIgnored(
+      NodeSystem<?, N, M, ?> system, int actor, N value, M message) {
+    return Boolean.TRUE.equals(
+        CurrentViolations.outcome(() ->
+            system.receive(actor, value, message, /* place= */ 1).stream()
+                .allMatch(it -> goesUnnoticed(it, value))));
+  }
+
+  private static <N> boolean goesUnnoticed(Move<N, ?, ?> move, N before) {
     boolean touchesOnlyMessage =
         move.effects().isEmpty()
             ? move.cost() == Move.FREE

@@ -43,6 +43,11 @@ public record LeftOutParts(SpecEvaluator spec) {
     return parts;
   }
 
+  /// Returns the entries by which TLC would visit fewer states than Tern does.
+  public List<String> reductions() {
+    return entries(Set.of("SYMMETRY", "VIEW"));
+  }
+
   /// Returns the actions and the parameterless state formulas that neither the spec nor its
   /// configuration uses, such as an action that `Next` lacks, or an invariant that is not listed.
   public List<String> unusedFormulas() {

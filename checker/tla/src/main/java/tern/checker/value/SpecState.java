@@ -24,6 +24,28 @@ public record SpecState(Value variables) implements SelfDescribing {
     return fields;
   }
 
+  @Override
+  public Map<String, Object> plainVariables() {
+    var plain = new LinkedHashMap<String, Object>();
+    Diff.mappings(variables).forEach((name, it) -> plain.put(((Str) name).text(), plain(it)));
+    return plain;
+  }
+
+  private static Object plain(Value value) {
+    return switch (value) {
+      case Bool it -> it.truth();
+      case Int it -> it.number();
+      case Str it -> it.text();
+      case SetOf it -> it.elements().stream().map(SpecState::plain).toList();
+      case Tuple it -> it.elements().stream().map(SpecState::plain).toList();
+      case Fn it -> {
+        var mappings = new LinkedHashMap<Object, Object>();
+        Diff.mappings(it).forEach((key, result) -> mappings.put(plain(key), plain(result)));
+        yield mappings;
+      }
+    };
+  }
+
   private static void split(String path, Value value, Map<String, String> fields) {
     if (Diff.isFunction(value) && (path.isEmpty() || text(value).length() > MAX_UNSPLIT_LENGTH)) {
       Diff.mappings(value).forEach((key, it) -> split(Diff.childPath(path, key), it, fields));

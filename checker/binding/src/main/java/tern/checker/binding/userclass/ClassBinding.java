@@ -21,6 +21,7 @@ import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.RunningCheck;
 import tern.checker.binding.TraceView;
 import tern.checker.conform.ComparisonOptions;
+import tern.checker.conform.LeftOutParts;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
@@ -35,6 +36,8 @@ import tern.checker.tlc.TlcJar;
 import tern.checker.value.SpecState;
 import tern.harness.Check;
 import tern.harness.Fault;
+import tern.harness.LimitAdvice;
+import tern.harness.LimitAdviser;
 import tern.harness.Paper;
 import tern.harness.Promises;
 import tern.harness.Property;
@@ -310,8 +313,12 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
       List<Property<Object>> checked,
       Check<Object, Object> check,
       StateGraph<Object, Object> graph) {
+    var result = check.evaluate(graph);
+    var reductionsLeftOut =
+        machine().map(it -> new LeftOutParts(it.spec()).reductions()).orElse(List.of());
+    var advice = LimitAdviser.advise(check, result, LimitAdvice.Caller.COMMAND, reductionsLeftOut);
     return new PropertyVerdicts<>(
-        this, properties(), checked, check, check.evaluate(graph), views()::ofViolation);
+        this, properties(), checked, check, result, views()::ofViolation, advice);
   }
 
   @Override

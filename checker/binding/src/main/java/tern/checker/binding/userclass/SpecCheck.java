@@ -186,7 +186,8 @@ final class SpecCheck implements RunningCheck<Object, Object> {
         checked,
         searched.check(),
         merged,
-        it -> views.containsKey(it) ? views.get(it) : searched.view().apply(it));
+        it -> views.containsKey(it) ? views.get(it) : searched.view().apply(it),
+        searched.advice().filter(_ -> violations.isEmpty()));
   }
 
   @Override
