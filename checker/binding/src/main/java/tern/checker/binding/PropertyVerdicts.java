@@ -147,7 +147,7 @@ public record PropertyVerdicts<S, E>(
   }
 
   private boolean isDecided(Property<S> property) {
-    return !result.undecided().contains(property.name());
+    return !result.undecided().contains(property.name()) || result.failsAssertion(property.name());
   }
 
   /// Returns a test case for each property, and for each violation that belongs to no property,
@@ -155,6 +155,10 @@ public record PropertyVerdicts<S, E>(
   public List<PropertyCase> cases() {
     var cases = new LinkedHashMap<String, PropertyCase>();
     for (var it : checked) {
+      // An invariant that fails an assertion gets the case of its violation, which has another name.
+      if (result.failsAssertion(it.name())) {
+        continue;
+      }
       var outcome = isDecided(it) ? Outcome.PASSED : Outcome.SKIPPED;
       cases.put(it.name(), new PropertyCase(it.name(), outcome, /* message= */ ""));
     }
@@ -172,7 +176,8 @@ public record PropertyVerdicts<S, E>(
     for (var it : checked) {
       var verdict = verdicts.addObject().put("name", it.name()).put("kind", it.kind().toString());
       boolean decided = isDecided(it);
-      verdict.put("holds", decided && !violated.contains(it.name())).put("decided", decided);
+      boolean fails = violated.contains(it.name()) || result.failsAssertion(it.name());
+      verdict.put("holds", decided && !fails).put("decided", decided);
     }
     json.put("livenessChecked", !result.fairness().isEmpty());
     if (!result.fairness().isEmpty()) {
