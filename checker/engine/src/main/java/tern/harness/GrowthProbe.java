@@ -18,8 +18,9 @@ final class GrowthProbe<S> {
   /// The number of such records after which the walk ends, if time has not run out before.
   private static final int MAX_RECORDS = 1_500;
 
-  /// The number of steps without a record after which the value counts as bounded.
-  private static final int PATIENCE = 400;
+  /// The numbers of steps without a record after which a walk gives up. All values get a short walk
+  /// first, so that a bounded one does not use up the time.
+  private static final List<Integer> PATIENCE = List.of(50, 400);
 
   /// The number of steps without a record after which the walk returns to an earlier record.
   private static final int DETOUR = 40;
@@ -34,17 +35,26 @@ final class GrowthProbe<S> {
     this.name = name;
   }
 
-  /// Returns a state with a very large value of this name, unless the value seems bounded.
-  static <S> Optional<S> climb(Walk<S, ?, ?, ?> start, String name, BooleanSupplier isTimeUp) {
-    return new GrowthProbe<S>(name).climb(start, isTimeUp);
+  /// Returns a state with a very large value for one of the names, unless all seem bounded.
+  static <S> Optional<S> climb(
+      Walk<S, ?, ?, ?> start, List<String> names, BooleanSupplier isTimeUp) {
+    for (int patience : PATIENCE) {
+      for (var name : names) {
+        var top = new GrowthProbe<S>(name).climb(start, patience, isTimeUp);
+        if (top.isPresent()) {
+          return top;
+        }
+      }
+    }
+    return Optional.empty();
   }
 
-  private Optional<S> climb(Walk<S, ?, ?, ?> start, BooleanSupplier isTimeUp) {
+  private Optional<S> climb(Walk<S, ?, ?, ?> start, int patience, BooleanSupplier isTimeUp) {
     var records = new ArrayList<Walk<S, ?, ?, ?>>(List.of(start));
     Walk<S, ?, ?, ?> walk = start;
     long best = magnitude(start);
     int sinceRecord = 0;
-    while (sinceRecord < PATIENCE && records.size() < MAX_RECORDS && !isTimeUp.getAsBoolean()) {
+    while (sinceRecord < patience && records.size() < MAX_RECORDS && !isTimeUp.getAsBoolean()) {
       var next = ++sinceRecord % DETOUR == 0 ? Optional.<Walk<S, ?, ?, ?>>empty() : step(walk);
       // The last records may lie where the protocol can only end, so some detours start further
       // back.
@@ -61,7 +71,7 @@ final class GrowthProbe<S> {
         sinceRecord = 0;
       }
     }
-    boolean grows = records.size() > MIN_RECORDS && sinceRecord < PATIENCE / 2;
+    boolean grows = records.size() > MIN_RECORDS && sinceRecord < patience / 2;
     return grows ? Optional.of(records.getLast().state()) : Optional.empty();
   }
 

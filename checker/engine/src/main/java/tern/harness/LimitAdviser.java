@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -30,8 +31,14 @@ import tern.harness.LimitAdvice.Caller;
 /// Measures what has made a search too large, and chooses the remedies.
 @Internal
 public final class LimitAdviser<S> {
-  /// The time for all measurements. Each has a share, by the end of which it stops.
+  /// The time for all measurements, of which each has a share.
   private static final Duration BUDGET = Duration.ofSeconds(1);
+
+  /// The states or steps for which a measurement may take [#MAX_OVERRUN] times its share. Otherwise
+  /// one pause of the garbage collector could change the advice.
+  private static final int MIN_WORK = 100;
+
+  private static final int MAX_OVERRUN = 4;
 
   private static final int MAX_PARTS = 4;
   private static final int MAX_REMEDIES = 2;
@@ -43,7 +50,6 @@ public final class LimitAdviser<S> {
   private final StateGraph<S, ?> graph;
   private final Caller caller;
   private final List<String> reductionsLeftOut;
-  private final long begin = System.nanoTime();
 
   /// The settings of a search.
   ///
@@ -57,7 +63,9 @@ public final class LimitAdviser<S> {
       boolean dropsStale) {}
 
   /// A remedy, with a guess at the factor by which it would shrink the search.
-  private record Reduction(String advice, double factor) {}
+  ///
+  /// @param applies false if only the user can tell whether it does
+  private record Reduction(String advice, double factor, boolean applies) {}
 
   private LimitAdviser(
       Search<S> search, StateGraph<S, ?> graph, Caller caller, List<String> reductionsLeftOut) {
@@ -95,20 +103,25 @@ public final class LimitAdviser<S> {
     return advice.get();
   }
 
-  private BooleanSupplier until(double share) {
-    return () -> System.nanoTime() - begin > share * BUDGET.toNanos();
+  /// Returns a test, to be asked before each state or step, of whether a share has been used up.
+  private static BooleanSupplier within(double share) {
+    long begin = System.nanoTime();
+    var work = new AtomicInteger();
+    return () ->
+        System.nanoTime() - begin
+            > share * BUDGET.toNanos() * (work.incrementAndGet() > MIN_WORK ? 1 : MAX_OVERRUN);
   }
 
   private LimitAdvice measure(LevelSizes levels) {
-    var sample = new StateSample<>(graph, graph.size(), until(0.25));
+    var sample = new StateSample<>(graph, graph.size(), within(0.25));
     double ignored =
         search.protocol() instanceof ActorSystem<?> actors && !search.dropsStale()
-            ? sample.ignoredMessages(actors, until(0.35))
+            ? sample.ignoredMessages(actors, within(0.1))
             : 0;
     var remedies = new ArrayList<String>();
     levels.likelyTotal().ifPresent(total -> remedies.add(higherLimit(total)));
     if (remedies.isEmpty()) {
-      bound(sample, new StateSample<>(graph, levels.early(), until(0.45))).ifPresent(remedies::add);
+      bound(sample, new StateSample<>(graph, levels.early(), within(0.1))).ifPresent(remedies::add);
     }
     if (!reductionsLeftOut.isEmpty()) {
       remedies.add(
@@ -116,18 +129,22 @@ public final class LimitAdviser<S> {
               + Plain.of(String.join(" and ", reductionsLeftOut))
               + " that Tern leaves out");
     }
-    Stream.concat(dropStale(ignored, sample).stream(), symmetry().stream())
-        .sorted(Comparator.comparingDouble(Reduction::factor).reversed())
-        .forEach(it -> remedies.add(it.advice()));
+    var reductions =
+        Stream.concat(dropStale(ignored, sample).stream(), symmetry().stream())
+            .sorted(Comparator.comparingDouble(Reduction::factor).reversed())
+            .toList();
+    boolean hasRemedy = !remedies.isEmpty() || reductions.stream().anyMatch(Reduction::applies);
+    reductions.forEach(it -> remedies.add(it.advice()));
+    if (!hasRemedy) {
+      remedies.add(lastResort());
+    }
     return new LimitAdvice(
         graph.depth(),
         levels.last(),
         sample.states.size(),
         sample.mostVaried().stream().limit(MAX_PARTS).toList(),
         ignored,
-        remedies.isEmpty()
-            ? List.of(lastResort())
-            : remedies.stream().limit(MAX_REMEDIES).toList());
+        remedies.stream().limit(MAX_REMEDIES).toList());
   }
 
   private String worded(String inTest, String inCommand) {
@@ -167,11 +184,11 @@ public final class LimitAdviser<S> {
     var growth = new TreeMap<String, Long>();
     all.largest.forEach((name, it) -> growth.put(name, it - early.largest.getOrDefault(name, 0L)));
     growth.values().removeIf(it -> it <= 0);
-    var start = new Walk<>(search.bounded());
-    return growth.keySet().stream()
-        .sorted(Comparator.comparing(growth::get, Comparator.reverseOrder()))
-        .flatMap(name -> GrowthProbe.climb(start, name, until(1)).stream())
-        .findFirst()
+    var names =
+        growth.keySet().stream()
+            .sorted(Comparator.comparing(growth::get, Comparator.reverseOrder()))
+            .toList();
+    return GrowthProbe.climb(new Walk<>(search.bounded()), names, within(0.55))
         .map(state -> boundOf(StateFields.magnitudes(state), early));
   }
 
@@ -203,7 +220,7 @@ public final class LimitAdviser<S> {
     var advice =
         worded("call dropStaleMessages()", "add --drop-stale")
             + ", since many messages are ignored";
-    return Optional.of(new Reduction(advice, Math.pow(2, 2 * ignored)));
+    return Optional.of(new Reduction(advice, Math.pow(2, 2 * ignored), /* applies= */ true));
   }
 
   /// Whether a search without stale messages would decide a property, and refuse none in a state.
@@ -228,7 +245,8 @@ public final class LimitAdviser<S> {
     }
     var option = worded("call symmetry()", "add --symmetry");
     if (!(search.protocol() instanceof ActorSystem<?> actors)) {
-      return Optional.of(new Reduction(option + ", which the protocol declares", 1))
+      return Optional.of(
+              new Reduction(option + ", which the protocol declares", 1, /* applies= */ true))
           .filter(unused -> search.protocol() instanceof Symmetric);
     }
     var groups = ActorNodes.of(actors).actors().roster().groups();
@@ -249,6 +267,8 @@ public final class LimitAdviser<S> {
         isDeclared
             ? option + ", since " + members + " are interchangeable"
             : "if " + members + " are interchangeable, add them with addSymmetric, and " + option;
-    return alike.isEmpty() ? Optional.empty() : Optional.of(new Reduction(advice, orders));
+    return alike.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Reduction(advice, orders, isDeclared));
   }
 }

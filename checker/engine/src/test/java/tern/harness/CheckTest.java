@@ -158,8 +158,7 @@ class CheckTest {
     var limits = new Limits(100, Duration.ofSeconds(9));
     var error = assertThrows(UnboundedException.class, () -> check.within(limits).run());
     assertTrue(
-        String.valueOf(error.getMessage())
-            .endsWith("such as counters and lists, or raise that limit"),
+        String.valueOf(error.getMessage()).contains("; bound the state, which keeps growing"),
         error.toString());
   }
 

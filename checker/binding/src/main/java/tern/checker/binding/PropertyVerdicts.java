@@ -155,7 +155,8 @@ public record PropertyVerdicts<S, E>(
   public List<PropertyCase> cases() {
     var cases = new LinkedHashMap<String, PropertyCase>();
     for (var it : checked) {
-      // An invariant that fails an assertion gets the case of its violation, which has another name.
+      // An invariant that fails an assertion gets the case of its violation, which has another
+      // name.
       if (result.failsAssertion(it.name())) {
         continue;
       }

@@ -20,6 +20,11 @@ import tern.harness.Copy;
 /// @param fixed whether a vote raises the promise too
 record PaxosPromise(int acceptors, int proposers, int ballots, boolean fixed)
     implements ActorSystem<PaxosPromise.Message> {
+  /// Creates the smallest size at which the bug is known.
+  PaxosPromise() {
+    this(3, 2, 3, false);
+  }
+
   /// A vote. Ballot 0 with the value 0 stands for "no vote". Proposer `n` wants the value `n`.
   record Vote(int ballot, int value) {}
 
