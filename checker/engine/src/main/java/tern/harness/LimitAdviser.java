@@ -239,6 +239,11 @@ public final class LimitAdviser<S> {
     }
   }
 
+  private boolean startAlike(List<Address> members) {
+    var start = (World<?>) graph.state(StateGraph.INITIAL);
+    return members.stream().map(it -> start.node(it).state()).distinct().count() == 1;
+  }
+
   private Optional<Reduction> symmetry() {
     if (search.usesSymmetry()) {
       return Optional.empty();
@@ -255,6 +260,7 @@ public final class LimitAdviser<S> {
         groups.stream()
             .filter(
                 it -> it.members().size() > (isDeclared ? 1 : 2) && it.symmetric() == isDeclared)
+            .filter(it -> isDeclared || startAlike(it.members()))
             .toList();
     double orders =
         alike.stream()

@@ -122,6 +122,28 @@ class LimitAdviceTest {
   }
 
   @Test
+  void actorsThatStartInDifferentStatesGetNoAdviceOnSymmetry() {
+    class Numbered implements Actor<Integer, String> {
+      @Override
+      public Integer start(Context<String> me) {
+        return me.self().node();
+      }
+
+      @Override
+      public Integer receive(Integer count, Address from, String message, Context<String> me) {
+        return me.ignore();
+      }
+
+      @Override
+      public void steps(Integer count, Steps<Integer, String> steps) {
+        steps.add("Count", me -> (count + 1) % 5);
+      }
+    }
+    ActorSystem<String> system = actors -> actors.add("c", 5, new Numbered());
+    assertEquals(LAST_RESORT, remedies(Check.of(system).maxStates(99)));
+  }
+
+  @Test
   void theAdviceAppearsAtTheLimitOfTheHeap() {
     var tiny = new Limits(Limits.MAX_STATES, Duration.ofMinutes(1), /* heap= */ 1);
     var first = lines(Check.of(new Grid(4, Integer.MAX_VALUE)).within(tiny)).getFirst();

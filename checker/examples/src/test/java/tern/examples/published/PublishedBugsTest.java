@@ -38,14 +38,6 @@ class PublishedBugsTest {
     verifiesTheFix(new Fix(new KafkaEpoch(2, 2, 3, true), 1_835));
   }
 
-  @Test
-  @Tag("exhaustive")
-  void theBenchmarkReportsWhatEachSearchFinds() {
-    assertEquals(
-        "| Kafka's leader epochs | 2,607 states | 1,359 states | 3 of 3 | 3 of 3 |",
-        PublishedBench.row(PublishedBench.BUGS.getFirst()));
-  }
-
   static Stream<Bug> bugs() {
     var quick =
         Stream.of(

@@ -1,12 +1,19 @@
 package tern.examples.published;
 
 import static java.util.stream.Collectors.joining;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import tern.checker.engine.Text;
 import tern.harness.ActorSystem;
 import tern.harness.Check;
@@ -14,9 +21,12 @@ import tern.harness.Fuzz;
 import tern.harness.UnboundedException;
 import tern.jqwik.Schedules;
 
-/// Prints the manual's table of the searches that find each published bug. The protocols are
-/// unfixed, and have the sizes of [PublishedBugsTest].
-final class PublishedBench {
+/// Prints the manual's table of the searches that find each published bug, and compares the manual
+/// with it. The protocols are unfixed, and have the sizes of [PublishedBugsTest].
+///
+/// Without `-Dpublished.slow=true`, it measures only the first row.
+@Tag("exhaustive")
+class PublishedTableTest {
   private static final int SEEDS = 3;
   private static final int FUZZ_EVENTS = 300_000;
   private static final int TRIES = 1_000;
@@ -24,7 +34,7 @@ final class PublishedBench {
 
   record Bug(String name, ActorSystem<?> protocol) {}
 
-  static final List<Bug> BUGS =
+  private static final List<Bug> BUGS =
       List.of(
           new Bug("Kafka's leader epochs", new KafkaEpoch(2, 2, 3, false)),
           new Bug("Paxos", new PaxosPromise()),
@@ -33,15 +43,20 @@ final class PublishedBench {
           new Bug("Raft's membership changes", new Reconfig(4, 4, 3, 2, false)),
           new Bug("Zyzzyva", new Zyzzyva(3, false)));
 
-  private PublishedBench() {}
-
-  static void main() {
-    System.out.println("| bug in | plain search | `--drop-stale` | `Fuzz` | jqwik |");
-    System.out.println("|---|--:|--:|--:|--:|");
-    BUGS.forEach(it -> System.out.println(row(it)));
+  static List<Bug> bugs() {
+    return Boolean.getBoolean("published.slow") ? BUGS : BUGS.subList(0, 1);
   }
 
-  static String row(Bug bug) {
+  @ParameterizedTest
+  @MethodSource("bugs")
+  void theManualHasTheMeasuredRow(Bug bug) throws IOException {
+    var row = row(bug);
+    System.out.println(row);
+    var manual = Path.of(System.getProperty("tern.home"), "docs/performance.md");
+    assertTrue(Files.readAllLines(manual).contains(row), row);
+  }
+
+  private static String row(Bug bug) {
     var protocol = bug.protocol;
     return Stream.of(
             bug.name,
