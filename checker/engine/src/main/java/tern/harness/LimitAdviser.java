@@ -195,11 +195,11 @@ public final class LimitAdviser<S> {
   /// Names the values that the probe has made large. The shortest names tend to be the causes.
   private String boundOf(Map<String, Long> probed, StateSample<S> early) {
     var names =
-        probed.keySet().stream()
-            .filter(it ->
-                probed.get(it) >= GrowthProbe.MIN_RECORDS / 2
-                    && probed.get(it) != (long) early.largest.getOrDefault(it, 0L))
-            .sorted(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()))
+        probed.entrySet().stream()
+            .filter(it -> it.getValue() >= GrowthProbe.MIN_RECORDS / 2)
+            .filter(it -> !it.getValue().equals(early.largest.get(it.getKey())))
+            .map(Map.Entry::getKey)
+            .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
             .limit(MAX_PARTS - 1)
             .toList();
     var means =

@@ -15,7 +15,8 @@ import tlc2.value.impl.Value;
 /// others. The argument is one of a step that the walk has just taken: a value that `\E` has bound,
 /// a field of such a value, as with the receiver of a message, or an action's parameter.
 ///
-/// The constants here were chosen by the benchmark of fuzzing a spec in `bench.md`.
+/// The constants here were tuned on specs whose bug needs one slow process, and on the four specs
+/// of `bench.md` with the most hits.
 final class ArgumentBias {
   /// While there is no bias, one in this many steps begins one.
   private static final int BEGIN_ODDS = 4;
