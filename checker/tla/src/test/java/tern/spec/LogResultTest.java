@@ -221,7 +221,8 @@ final class LogResultTest {
     assertEquals(
         List.of("  not checked: PROPERTY Done", "✗ step 2, on line 2, violates NotTwo"),
         result.toString().lines().skip(1).limit(2).toList());
-    assertTrue(result.json().contains("{\"property\":\"NotTwo\",\"line\":2,\"step\":2}"));
+    var violation = "{\"property\":\"NotTwo\",\"line\":2,\"step\":2,\"failingPart\":";
+    assertTrue(result.json().contains(violation), result::json);
   }
 
   @ParameterizedTest

@@ -60,9 +60,8 @@ final class ExplainedFailureTest {
   void theResultsComeLastWithTheFailingPart() throws IOException {
     var out = tern(1, "NEXT Pay INVARIANT TypeOK", "explore TMP/Bank.tla").out();
     assertHas("\n✗ TypeOK does not hold after 2 steps\n  " + PART + "\n", out);
-    var results =
-        ": 1 violated\n  ✗ TypeOK does not hold after 2 steps\n    %s\n  Warning: a deadlock after 3 steps\n";
-    assertTrue(out.endsWith(results.formatted(PART)), out);
+    var violation = ": 1 violated\n  ✗ TypeOK does not hold after 2 steps\n    " + PART;
+    assertTrue(out.endsWith(violation + "\n  Warning: a deadlock after 3 steps\n"), out);
     var stopped = tern(1, "NEXT Pay INVARIANT TypeOK", "explore TMP/Bank.tla --until first").out();
     assertTrue(stopped.matches("(?s).*Stopped by.*") && stopped.endsWith(PART + "\n"), stopped);
   }

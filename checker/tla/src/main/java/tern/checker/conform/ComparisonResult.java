@@ -2,6 +2,7 @@ package tern.checker.conform;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +66,7 @@ public record ComparisonResult(
 
   /// Returns the lines that describe the spec's violation; empty if none was found.
   public List<String> counterexample() {
-    var part = Stream.ofNullable(failingPart).map(Plain::of);
+    var part = Optional.ofNullable(failingPart).map(Plain::of).stream();
     return violation == null
         ? List.of()
         : Stream.concat(describe(violation).stream(), part).toList();

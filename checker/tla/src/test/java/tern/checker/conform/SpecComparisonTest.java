@@ -216,6 +216,7 @@ final class SpecComparisonTest {
               • x: 0 → 1
            2  Inc
               • x: 1 → 2
+        Count.tla:6  x < 2  is false where x = 2
         """,
         failure(count(4), spec(UP_TO_THREE + "Low == x < 2", "INVARIANT Low")));
   }
