@@ -66,7 +66,8 @@ final class ConformClassTest {
         """
         {"properties":["Still"],"deadlock":false,"trace":[\
         {"action":"Init","state":{"hour":1,"ticked":false}},\
-        {"action":"Tick","state":{"hour":2,"ticked":true}}]}\
+        {"action":"Tick","state":{"hour":2,"ticked":true}}],\
+        "failingPart":"Clock.tla:7  ~(ticked)  is false where ticked = TRUE"}\
         """,
         json.at("/specViolation").toString());
     assertEquals(
