@@ -91,7 +91,7 @@ final class OwnInvariantTest {
     assertContains(
         outcome.out(),
         "PairedInv, in 4 steps",
-        "✗ PairedInv is violated.\n  Guarantees.tla:3  ",
+        "✗ PairedInv is violated. Guarantees.tla:3  ",
         "where DOMAIN mds[0].exports = {}\nOneExportInv holds in every state.\nAll 48 built-in",
         "Not checked: EndsProp. Only TLC can check that:",
         "'PairedInv fails'");
@@ -104,7 +104,7 @@ final class OwnInvariantTest {
     checking("INVARIANT NoAckInv");
     assertContains(
         tern(1, "explore TMP/Guarantees.cfg --set MaxLocks=1 --set MaxStops=1").out(),
-        "✗ NoAckInv is violated.\n  Guarantees.tla:8  ",
+        "✗ NoAckInv is violated. Guarantees.tla:8  ",
         "where mds[1].imports[d].state = \"ACKING\"\n✗ ",
         "✗ StoppedReplicasInv is violated.\n",
         "✗ The assertion HandleExportCancelUnknown fails.\n",

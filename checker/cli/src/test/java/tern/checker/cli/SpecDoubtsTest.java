@@ -49,6 +49,7 @@ final class SpecDoubtsTest {
       Spec == Init /\\ [][Flip \\/ Slip]_<<n, k>> /\\ WF_n(Flip)
       Bound == n < 2
       Returns == []<>(n = 0)
+      CONSTANT Range
       ====
       """;
 
@@ -70,6 +71,7 @@ final class SpecDoubtsTest {
           new Row(Kind.DROPPED_OVERRIDE, "Doubtful", "the library's Java override of Twice"),
           new Row(Kind.CONSTRAINED_LIVENESS, "Doubtful", "Returns may hold merely because"),
           new Row(Kind.STATE_PROPERTY, "Doubtful", "Bound is a state predicate"),
+          new Row(Kind.REFUSED_CONSTANT, "Doubtful", "TLC itself cannot read the value of Range"),
           new Row(Kind.TLC_WARNING, "Doubtful", "n was changed while it is specified as UNCHANGED"),
           new Row(Kind.TLC_WARNING, "Doubtful", "TLC warns: The PlusCal algorithm"),
           new Row(Kind.NO_ACTION, "Empty", "the constants leave no action"));
@@ -154,7 +156,8 @@ final class SpecDoubtsTest {
     var behaviour = "SPECIFICATION Spec CHECK_DEADLOCK FALSE";
     Files.writeString(directory.resolve("Doubtful.tla"), DOUBTFUL);
     Files.writeString(
-        directory.resolve("Doubtful.cfg"), behaviour + " CONSTRAINT Bound PROPERTY Returns Bound");
+        directory.resolve("Doubtful.cfg"),
+        behaviour + " CONSTRAINT Bound PROPERTY Returns Bound CONSTANT Range = 1..2");
     Files.writeString(directory.resolve("Empty.tla"), EMPTY);
     Files.writeString(directory.resolve("Empty.cfg"), behaviour);
     Files.writeString(directory.resolve("log.ndjson"), "{\"state\": {\"n\": 1}}");
