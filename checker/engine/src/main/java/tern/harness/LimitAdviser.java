@@ -199,7 +199,8 @@ public final class LimitAdviser<S> {
             .filter(it -> it.getValue() >= GrowthProbe.MIN_RECORDS / 2)
             .filter(it -> !it.getValue().equals(early.largest.get(it.getKey())))
             .map(Map.Entry::getKey)
-            .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+            .sorted(
+                Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
             .limit(MAX_PARTS - 1)
             .toList();
     var means =
