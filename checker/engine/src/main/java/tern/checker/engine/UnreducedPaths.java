@@ -88,13 +88,13 @@ final class UnreducedPaths<S, E> {
     private final List<Step<S, E>> steps = new ArrayList<>();
     private int[] start = {};
 
-    /// The state of the graph.
+    /// The current state as the graph stores it.
     private int[] stored = {};
 
-    /// The same state, with the names that the actors had at the start.
+    /// The stored state, renamed so that the actors have their names of the initial state.
     private int[] named = {};
 
-    /// The same state again, with its stale messages.
+    /// The state of the unreduced protocol: `named` with its stale messages.
     private int[] real = {};
 
     /// The renaming that turns `stored` into `named`.

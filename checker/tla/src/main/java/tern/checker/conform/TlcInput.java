@@ -49,9 +49,8 @@ final class TlcInput implements AutoCloseable {
       writeModules(generated, assignments, modelValues);
     }
     var changed = config;
-    for (int i = assignments.size() - 1;
-        i >= 0;
-        i--) { // from the end, so that positions stay valid
+    // The last assignment is replaced first, so that the positions of the others stay valid.
+    for (int i = assignments.size() - 1; i >= 0; i--) {
       changed = changed.substituting(assignments.get(i), operator(i));
     }
     var text =
