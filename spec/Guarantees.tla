@@ -61,6 +61,8 @@ NoLostUpdate ==
 NoAbort ==
     /\ []NoAssertionInv
     /\ []AuditInv
+    /\ []CapSessionInv
+    /\ []LookupsInv
 
 (* No request, migration, recovery, stop or unmount waits forever.         *)
 (*                                                                         *)

@@ -111,6 +111,24 @@ ReferencesInv ==
            /\ \A d \in DOMAIN q.parents :
                   q.parents[d] \in DOMAIN q.splits => q.splits[q.parents[d]].dir \in Path[d]
 
+(* What a handler looks up without a test is there. A running rank caches  *)
+(* the root's inode, and a recovering rank the parent of each of its       *)
+(* dirfrags. A client whose reconnect is awaited has a durable session. A  *)
+(* pending journal entry that opens sessions still has them, and its       *)
+(* dirfrag is cached. A client's auth cap is one of its caps.              *)
+(* Without it: a server or a client crashes, because it uses an object     *)
+(* that it has freed.                                                      *)
+LookupsInv ==
+    /\ \A r \in {r \in Ranks : ~mds[r].halted /\ State(mds[r]) # "stopped"} :
+           LET m == mds[r]
+               has(entry) == /\ "sessions" \in DOMAIN entry => DOMAIN entry.sessions \subseteq DOMAIN Sessions(m)
+                             /\ entry.kind = "ESessions" => entry.dir \in Held(m)
+           IN /\ Root \in DOMAIN m.inodes
+              /\ State(m) \in Recovering => \A d \in Held(m) \ {Root} : Parent[d] \in Held(m)
+              /\ m.sessionMap.reconnectGather \subseteq DOMAIN Sessions(m) \cap DOMAIN m.sessionMap.durable
+              /\ \A i \in DOMAIN m.journal : has(m.journal[i])
+    /\ \A c \in Clients : \A d \in DOMAIN clients[c].authCap : HasCap(clients[c], d, clients[c].authCap[d])
+
 (* Every deferred cache expire belongs to a migration in progress. Every   *)
 (* session that is neither open nor stale waits for a pending journal      *)
 (* entry. The dirfrag of every pending EImportStart is cached.             *)

@@ -52,6 +52,11 @@ KnownCapInv ==
         \A d \in Tree.clients[c].caps \cup DOMAIN clients[c].authCap : \A r \in Servers(mds) :
             d \in Held(mds[r]) /\ CanAuthPin(mds[r], d) => c \in DOMAIN CapsOn(mds[r], d)
 
+(* Every cap that a rank has issued belongs to one of its sessions.        *)
+(* Without it: nothing removes the cap, and the next export of its file    *)
+(* crashes the server.                                                     *)
+CapSessionInv == \A r \in Ranks : ClientsIn(mds[r], Dirs) \subseteq DOMAIN Sessions(mds[r])
+
 (* Whether every client with a cap in d began with an auth cap. A cap that *)
 (* was gathered from a replica holder need not become one.                 *)
 LOCAL AllBeganWithAuthCap(d) == \A c \in Clients : FirstIssuers(c, d) # {} => d \in Tree.clients[c].caps

@@ -103,7 +103,9 @@ LOCAL Evict(t, c, lives) ==
         recorded == IF lives THEN [t EXCEPT !.mds.sessionMap.evicted = @ \cup {c}] ELSE t
         ended == IF SpareForcedSessions /\ forced THEN LogEnd(t, c, IF owns THEN "killing" ELSE "closing")
                  ELSE LogEnd(recorded, c, "killing")
-    IN IF c \in t.mds.sessionMap.reconnectGather THEN ReconnectGathered(ended, c) ELSE t
+    IN IF c \notin t.mds.sessionMap.reconnectGather THEN t
+       ELSE IF ~HasSession(t.mds, c) THEN Check(t, FALSE, "ReconnectTickSession")
+       ELSE ReconnectGathered(ended, c)
 
 LOCAL HandleSilence(t, c, message) == Evict(t, c, TRUE)
 

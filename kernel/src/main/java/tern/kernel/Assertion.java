@@ -391,7 +391,12 @@ public enum Assertion {
       "SimpleLock::set_state_rejoin"),
   /// An assertion of the repair [Repair#KeepOwnSubtrees], which Ceph does not have.
   HandleResolvePartialClaim(
-      "A resolve message claims only a part of an ambiguous import.", "MDCache::handle_resolve");
+      "A resolve message claims only a part of an ambiguous import.", "MDCache::handle_resolve"),
+  FlushClientSessionsSession(
+      "A client with a cap in the subtree to export has no session.",
+      "Server::flush_client_sessions"),
+  ReconnectTickSession(
+      "A client whose reconnect times out has no session.", "Server::reconnect_tick");
 
   private final String sentence;
   private final String ceph;

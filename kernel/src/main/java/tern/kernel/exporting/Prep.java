@@ -117,8 +117,12 @@ public final class Prep {
   /// sends no message and only delays the export. TLA+: `FlushClientSessions`. Ceph:
   /// `Server::flush_client_sessions`, `Migrator::get_export_client_set`.
   private static Step flushClientSessions(Step t, Dir d, Export.Prepping e) {
+    var files = withCaps(t, d);
+    if (!Flushing.haveSessions(t, files)) {
+      return t.die(Assertion.FlushClientSessionsSession);
+    }
     boolean others = t.rules().caps().exists(x -> FastPaths.isInSubtree(t.tree(), t.mds(), d, x));
-    var asked = Flushing.asked(t, withCaps(t, d));
+    var asked = Flushing.asked(t, files);
     if (!others && asked.isEmpty()) {
       return t;
     }

@@ -104,6 +104,14 @@ public final class ClientInvariants {
         });
   }
 
+  static boolean capSessionInv(Model model, Mds m) {
+    var sessions = m.sessionMap().sessions();
+    return m.sessionMap()
+        .caps()
+        .valuesIterator()
+        .forAll(caps -> caps.keysIterator().forAll(sessions::containsKey));
+  }
+
   static boolean sessionsAgreeInv(
       Model model, TreeMap<Rank, SessionView> ranks, TreeMap<Client, ClientState> clients) {
     return clients.forAll(client -> agreesOnSessions(ranks, client._1, client._2));

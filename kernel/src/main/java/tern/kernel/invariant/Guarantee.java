@@ -28,7 +28,7 @@ public enum Guarantee {
       "FencingInv",
       "EvictionInv",
       "KnownCapInv"),
-  NO_ABORT("no abort", "NoAssertionInv", "AuditInv"),
+  NO_ABORT("no abort", "NoAssertionInv", "AuditInv", "CapSessionInv", "LookupsInv"),
   NO_HANG(
       "no hang",
       "RestInv",

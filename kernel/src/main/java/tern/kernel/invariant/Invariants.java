@@ -121,6 +121,15 @@ public final class Invariants {
               "a request uses a trimmed object, or the wrong subtree is queued again.",
               eachServingRank(AttemptInvariants::referencesInv)),
           inv(
+              "LookupsInv",
+              "What a handler looks up without a test is there. A running rank caches the "
+                  + "root's inode, and a recovering rank the parent of each of its dirfrags. A "
+                  + "client whose reconnect is awaited has a durable session. A pending journal "
+                  + "entry that opens sessions still has them, and its dirfrag is cached. A "
+                  + "client's auth cap is one of its caps.",
+              "a server or a client crashes, because it uses an object that it has freed.",
+              new Check.OfEach(LookupInvariants::ofRank, LookupInvariants::ofClient)),
+          inv(
               "SessionsAccountedInv",
               "A session has one importing mark for each import in ACKING that brought "
                   + "caps of its client, and one for each pending journal entry that opens the "
@@ -198,6 +207,11 @@ public final class Invariants {
               "one client's cached writes are lost, or overwrite those of another client.",
               new Check.OfRanksAndClients<>(
                   ClientInvariants::writableCaps, ClientInvariants::knownCapInv)),
+          inv(
+              "CapSessionInv",
+              "Every cap that a rank has issued belongs to one of its sessions.",
+              "nothing removes the cap, and the next export of its file crashes the server.",
+              eachRank(ClientInvariants::capSessionInv)),
           inv(
               "SessionsAgreeInv",
               "In a quiescent state, a session that is open at a rank is also open at its "
