@@ -48,6 +48,10 @@ OneOwner ==
 (* model's clients. EvictionInv assumes that a live client reconnects in   *)
 (* time, and that no session times out during an import, during a          *)
 (* recovery, or while a cap waits in it for the client to connect.         *)
+(*                                                                         *)
+(* KnownCapInv assumes that a live client's session does not time out      *)
+(* during a rejoin. The wait of the repair FlushCapNotices would then end  *)
+(* before the client has heard the notice, and without fencing it.         *)
 NoLostUpdate ==
     /\ OneOwner
     /\ []JournalAuthInv
@@ -57,7 +61,8 @@ NoLostUpdate ==
     /\ []EvictionInv
     /\ []KnownCapInv
 
-(* No rank and no client fails an assertion. *)
+(* No rank and no client fails an assertion, or lacks an object that it    *)
+(* will look up.                                                           *)
 NoAbort ==
     /\ []NoAssertionInv
     /\ []AuditInv
@@ -67,11 +72,17 @@ NoAbort ==
 (* No request, migration, recovery, stop or unmount waits forever.         *)
 (*                                                                         *)
 (* These properties find a state in which work is left and no fair action  *)
-(* is enabled. They do not find steps that go on forever: a split export   *)
-(* whose parts are empty can send them back and forth without end. Nor do  *)
-(* they check that a starting rank becomes active, or that a request's     *)
-(* demand for a pin at another rank is answered if that rank has no waiter *)
-(* for it.                                                                 *)
+(* is enabled. They do not find steps that go on forever, such as those of *)
+(* a split export without the repair SkipEmptyParts; random walks look for *)
+(* these. Nor do they check that a starting rank becomes active, or that a *)
+(* request's demand for a pin at another rank is answered if that rank has *)
+(* no waiter for it.                                                       *)
+(*                                                                         *)
+(* RestInv needs two assumptions about clients, or an export can wait      *)
+(* forever for a client to connect (repair FlushUnconnected). A client     *)
+(* sends its releases of caps before it answers a flush, which Linux's     *)
+(* client does not. And a client never releases a cap unasked, which real  *)
+(* clients do.                                                             *)
 (*                                                                         *)
 (* RestInv exempts a failed rank without a standby, and an import that a   *)
 (* test option delays: Ceph continues when a daemon or client arrives.     *)

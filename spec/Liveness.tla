@@ -45,7 +45,8 @@ LOCAL Context(r) ==
     /\ \/ DispatchExportDir(r) \/ ExportFrozen(r)
        \/ ResumeExportDiscover(r) \/ ResumeExportPrep(r)
        \/ RetryDiscover(r) \/ RetryDiscoverPath(r) \/ RetrySlaveAuthPin(r)
-       \/ RetryExportDir(r) \/ RetryRequest(r) \/ RetryCapRelease(r) \/ EndLookUp(r)
+       \/ RetryExportDir(r) \/ RetryRequest(r) \/ RetryCapRelease(r) \/ RetryClientSession(r)
+       \/ EndLookUp(r)
 
 LOCAL JournalStep(r) ==
     /\ mds[r].journal # <<>>

@@ -132,7 +132,7 @@ LOCAL IsContext(c) ==
     CASE c.kind \in {"ResumeExportDiscover", "ResumeExportPrep", "RetryDiscover", "RetrySlaveAuthPin",
                      "RetryExportDir"} ->
              DOMAIN c = {"kind", "from", "message"} /\ c.from \in Ranks /\ IsMessage(c.message)
-      [] c.kind = "RetryCapRelease" ->
+      [] c.kind \in {"RetryCapRelease", "RetryClientSession"} ->
              DOMAIN c = {"kind", "client", "message"} /\ c.client \in Clients /\ IsMessage(c.message)
       [] OTHER -> \/ c \in [kind : {"DispatchExportDir"}, dir : Dirs, tid : Nat, count : Nat]
                   \/ c \in [kind : {"ExportFrozen"}, dir : Dirs, tid : Nat]

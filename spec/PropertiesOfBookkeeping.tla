@@ -112,10 +112,11 @@ ReferencesInv ==
                   q.parents[d] \in DOMAIN q.splits => q.splits[q.parents[d]].dir \in Path[d]
 
 (* What a handler looks up without a test is there. A running rank caches  *)
-(* the root's inode, and a recovering rank the parent of each of its       *)
-(* dirfrags. A client whose reconnect is awaited has a durable session. A  *)
-(* pending journal entry that opens sessions still has them, and its       *)
-(* dirfrag is cached. A client's auth cap is one of its caps.              *)
+(* the root's inode. A recovering rank caches the parent of each of its    *)
+(* dirfrags, and the root of each ambiguous import. A client whose         *)
+(* reconnect is awaited has a durable session. A pending journal entry     *)
+(* that opens sessions still has them, and its dirfrag is cached. A        *)
+(* client's auth cap is one of its caps.                                   *)
 (* Without it: a server or a client crashes, because it uses an object     *)
 (* that it has freed.                                                      *)
 LookupsInv ==
@@ -124,7 +125,8 @@ LookupsInv ==
                has(entry) == /\ "sessions" \in DOMAIN entry => DOMAIN entry.sessions \subseteq DOMAIN Sessions(m)
                              /\ entry.kind = "ESessions" => entry.dir \in Held(m)
            IN /\ Root \in DOMAIN m.inodes
-              /\ State(m) \in Recovering => \A d \in Held(m) \ {Root} : Parent[d] \in Held(m)
+              /\ State(m) \in Recovering =>
+                     {Parent[d] : d \in Held(m) \ {Root}} \cup DOMAIN m.ambiguousImports \subseteq Held(m)
               /\ m.sessionMap.reconnectGather \subseteq DOMAIN Sessions(m) \cap DOMAIN m.sessionMap.durable
               /\ \A i \in DOMAIN m.journal : has(m.journal[i])
     /\ \A c \in Clients : \A d \in DOMAIN clients[c].authCap : HasCap(clients[c], d, clients[c].authCap[d])

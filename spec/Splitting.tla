@@ -15,6 +15,10 @@ Nested(m, d) == {x \in Held(m) : Parent[x] = d /\ ~IsSubtreeRoot(m, x)}
 
 LOCAL Busy(m, d) == "EXPORTING" \in m.cache[d].state
 
+(* The nested dirfrags that the search visits. With the repair             *)
+(* SkipEmptyParts, it visits an empty one only if that is being exported.  *)
+LOCAL Searched(m, d) == {x \in Nested(m, d) : "SkipEmptyParts" \in Repairs /\ IsEmpty(m, x) => Busy(m, x)}
+
 (***************************************************************************)
 (* Searches d and its nested dirfrags, depth first. A dirfrag is busy if   *)
 (* it is being exported, and complete if nothing in it is busy. The search *)
@@ -44,7 +48,7 @@ Look(m, d, s) ==
             IF x.stopped THEN x
             ELSE IF Busy(m, c) THEN [x EXCEPT !.complete = FALSE]
             ELSE leave(x, c, Look(m, c, x))
-        all == FoldDown(take, enter, Nested(m, d))
+        all == FoldDown(take, enter, Searched(m, d))
     IN IF all.stopped THEN all
        ELSE IF ~all.complete
        THEN [all EXCEPT !.skipped = @ + Size(d), !.results = @ \o all.parts]

@@ -41,7 +41,6 @@
         <include>checker/page/src/main/lessons/**</include>
         <include>checker/ceph/src/test/java/tern/checker/ceph/replay/**</include>
         <include>checker/ceph/src/test/resources/traces/cancel-*.ndjson</include>
-        <include>checker/ceph/src/test/resources/traces/endless-split.ndjson</include>
         <include>checker/tools/bench.*</include>
         <include>checker/ceph/src/test/java/tern/checker/ceph/causes/WaitReasons.java</include>
         <include>kernel/src/test/java/tern/kernel/WholeMigrationTest.java</include>

@@ -41,4 +41,8 @@ public sealed interface Context {
 
   /// Ends a look-up of `dir` that belongs to no migration. Ceph: `C_MDS_RetryRequest`.
   record EndLookUp(Dir dir) implements Context {}
+
+  /// Retries a client's request to open or close its session, which arrived during a rejoin. Ceph:
+  /// `C_MDS_RetryMessage`.
+  record RetryClientSession(Client client, Call.FromClient message) implements Context {}
 }

@@ -295,6 +295,10 @@ public sealed interface Event {
   /// flush. Ceph: `Server::handle_client_session`.
   record HandleClientSession(Rank r, Client c) implements Hearing {}
 
+  /// A rank that has become active retries a client's request to open or close its session. Ceph:
+  /// `C_MDS_RetryMessage`.
+  record RetryClientSession(Rank r) implements RunsContext {}
+
   /// A rank accepts a new connection from a client. Ceph: `MDSDaemon::ms_handle_accept`.
   record HandleAccept(Rank r, Client c) implements Hearing {}
 
@@ -336,8 +340,8 @@ public sealed interface Event {
   /// A rank receives a client's release of a cap. Ceph: `Locker::_do_cap_release`.
   record HandleCapRelease(Rank r, Client c) implements Hearing {}
 
-  /// A rank retries a client's release of a cap, after the subtree has unfrozen. Ceph:
-  /// `C_Locker_RetryCapRelease`.
+  /// A rank retries a client's release of a cap, after the subtree has unfrozen or the rank has
+  /// become active. Ceph: `C_Locker_RetryCapRelease`.
   record RetryCapRelease(Rank r) implements RunsContext {}
 
   /// A rank that has restarted receives a client's reconnect message. Ceph:

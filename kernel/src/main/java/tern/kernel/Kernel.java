@@ -180,6 +180,8 @@ public final class Kernel {
 
       // A rank handles its clients' sessions.
       case Event.HandleClientSession e -> turn.hear(e, input, Sessions::handleClientSession);
+      case Event.RetryClientSession _ ->
+          turn.runContext(Context.RetryClientSession.class, Sessions::retryClientSession);
       case Event.HandleAccept e -> turn.hear(e, input, Sessions::handleAccept);
       case Event.FindIdleSessions(_, var c) -> Sessions.findIdleSessions(turn, c, input);
       case Event.KillSession(_, var c) -> Sessions.killSession(turn, c, input);

@@ -171,13 +171,13 @@ final class SpecNamesTest {
         .flatMap(it -> it.matches(".*(Inv|Prop)") ? TreeSet.of(it) : propertiesOf(it));
   }
 
+  /// A property that prevents a hang, an abort or a loss belongs to a guarantee, and not here.
   @Test
-  void aPropertyThatPreventsAHangOrALossChecksAGuarantee() {
-    var harm = Pattern.compile("forever|never|hang\\b|wait|cannot stop|no export starts|loses");
-    var missing =
-        Invariants.mustHold()
-            .filter(it -> harm.matcher(it.withoutIt()).find() && Guarantee.of(it.name()).isEmpty());
-    assertEquals(Vector.empty(), missing.map(Property::name));
+  void everyPropertyChecksAGuaranteeOrIsListedAsBookkeeping() {
+    assertEquals(
+        TreeSet.of("BlacklistProp", "CacheTreeInv", "CapsInv", "ClientCapsInv", "DirAuthByPhaseInv", "FrozenUnpinnedInv", "LocksExclusiveInv", "QuietSubtreesInv", "ReferencesInv", "SessionsAgreeInv"),
+        TreeSet.ofAll(Invariants.mustHold().map(Property::name))
+            .filter(it -> Guarantee.of(it).isEmpty()));
   }
 
   /// Returns some modules and all that they extend, except for the standard modules.

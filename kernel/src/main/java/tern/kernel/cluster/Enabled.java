@@ -133,6 +133,7 @@ public final class Enabled {
       case Context.RetryRequest _ -> new Event.RetryRequest(r);
       case Context.RetryExportDir _ -> new Event.RetryExportDir(r);
       case Context.RetryCapRelease _ -> new Event.RetryCapRelease(r);
+      case Context.RetryClientSession _ -> new Event.RetryClientSession(r);
       case Context.RetryDiscoverPath _ -> new Event.RetryDiscoverPath(r);
       case Context.EndLookUp _ -> new Event.EndLookUp(r);
     };

@@ -263,7 +263,7 @@ public final class Dispatch {
   /// The option is meant to make that child a subtree root, but Ceph applies it to `d` instead. `d`
   /// stays a subtree root even if its export fails. TLA+: `Thrash`. Ceph: `mds_thrash_exports`.
   private static Step thrash(Step t, Dir d) {
-    var nested = new HeldTree(t.rules(), t.mds()).nested(d);
+    var nested = new HeldTree(t.rules(), t.mds()).children(d);
     return t.rules().settings().thrashExports()
             && nested.exists(x -> !t.mds().dirfrag(x).inFreeze())
         ? Authority.adjustSubtreeAuth(

@@ -123,10 +123,10 @@ public final class Invariants {
           inv(
               "LookupsInv",
               "What a handler looks up without a test is there. A running rank caches the "
-                  + "root's inode, and a recovering rank the parent of each of its dirfrags. A "
-                  + "client whose reconnect is awaited has a durable session. A pending journal "
-                  + "entry that opens sessions still has them, and its dirfrag is cached. A "
-                  + "client's auth cap is one of its caps.",
+                  + "root's inode. A recovering rank caches the parent of each of its dirfrags, "
+                  + "and the root of each ambiguous import. A client whose reconnect is awaited "
+                  + "has a durable session. A pending journal entry that opens sessions still "
+                  + "has them, and its dirfrag is cached. A client's auth cap is one of its caps.",
               "a server or a client crashes, because it uses an object that it has freed.",
               new Check.OfEach(LookupInvariants::ofRank, LookupInvariants::ofClient)),
           inv(

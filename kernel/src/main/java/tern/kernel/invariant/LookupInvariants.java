@@ -21,7 +21,7 @@ final class LookupInvariants {
     }
     var map = m.sessionMap();
     return m.inodes().containsKey(Dir.ROOT)
-        && (!m.state().isRecovering() || holdsParents(model, m))
+        && (!m.state().isRecovering() || holdsParentsAndImports(model, m))
         && map.reconnectGather()
             .forAll(c -> map.sessions().containsKey(c) && map.durable().containsKey(c))
         && m.journal().forAll(entry -> hasObjectsOf(m, entry));
@@ -31,9 +31,10 @@ final class LookupInvariants {
     return k.authCap().forAll(auth -> k.caps().get(auth._1).exists(it -> it.containsKey(auth._2)));
   }
 
-  private static boolean holdsParents(Model model, Mds m) {
+  private static boolean holdsParentsAndImports(Model model, Mds m) {
     var tree = model.rules().tree();
-    return m.cache().keysIterator().forAll(d -> d.equals(Dir.ROOT) || m.holds(tree.parentOf(d)));
+    return m.cache().keysIterator().forAll(d -> d.equals(Dir.ROOT) || m.holds(tree.parentOf(d)))
+        && m.ambiguousImports().keysIterator().forAll(m::holds);
   }
 
   private static boolean hasObjectsOf(Mds m, Entry entry) {

@@ -8,7 +8,8 @@ import tern.kernel.Dir;
 ///
 /// Ceph: `CDir`, `CInode::get_nested_dirfrags`.
 public interface Nesting {
-  /// Returns the children of a dirfrag that are not subtree roots. TLA+: `Nested`.
+  /// Returns the children of a dirfrag that the search visits, none of which is a subtree root.
+  /// TLA+: `Searched`.
   TreeSet<Dir> nested(Dir d);
 
   /// Returns the size of a dirfrag, excluding its descendants. TLA+: `Size`.

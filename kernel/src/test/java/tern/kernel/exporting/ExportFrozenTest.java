@@ -1,5 +1,6 @@
 package tern.kernel.exporting;
 
+import tern.kernel.session.SessionMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static tern.kernel.Fixture.A;
 import static tern.kernel.Fixture.B;
@@ -164,5 +165,15 @@ final class ExportFrozenTest {
     var scene =
         frozen("one").with(R0, m -> m.withDirfrag(A, f -> f.withDirAuth(new DirAuth(R0, R1))));
     assertEquals(died(Assertion.ExportFrozenAuth), scene.step(FROZEN));
+  }
+
+  @Test
+  void aCapWithoutASessionAbortsTheExporter() {
+    var scene = frozen("client");
+    var map = scene.at(R0).sessionMap();
+    var orphaned = new SessionMap(TreeMap.empty(), map.caps(), map.lastCapId(), TreeMap.empty());
+    assertEquals(
+        died(Assertion.FlushClientSessionsSession),
+        scene.with(R0, m -> m.withSessionMap(orphaned)).step(FROZEN));
   }
 }

@@ -1,5 +1,7 @@
 package tern.kernel.exporting;
 
+import io.vavr.collection.Set;
+import tern.kernel.Repair;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -50,6 +52,27 @@ final class SplitExportTest {
     assertEquals(
         TreeMap.of(1, new ExportBase(A, R1, 2, 1, /* restart= */ false)), m.exportQueue().splits());
     assertEquals(TreeMap.of(B, 1, C, 1), m.exportQueue().parents());
+  }
+
+  @Test
+  void anEmptyDirfragIsAPartOnlyWithoutSkipEmptyParts() {
+    assertEquals(TreeSet.of(B, C), partsIfEmpty(B));
+    assertEquals(TreeSet.of(C), partsIfEmpty(B, Repair.SkipEmptyParts));
+  }
+
+  private static Set<Dir> partsIfEmpty(Dir d, Repair... repairs) {
+    return emptied(Fixture.of("split", repairs), d).then(ASK).at(R0).exports().keySet();
+  }
+
+  private static Fixture emptied(Fixture scene, Dir d) {
+    return scene.with(R0, m -> m.withDirfrag(d, f -> f.flag(Flag.EMPTY)));
+  }
+
+  @Test
+  void skipEmptyPartsLeavesThrashExportsUnchanged() {
+    var scene = emptied(Fixture.of("thrash", Repair.SkipEmptyParts), B);
+    var begun = scene.then(new Event.ExportDir(R0, A, R1));
+    assertTrue(begun.at(R0).dirfrag(A).state().contains(Flag.AUXSUBTREE));
   }
 
   @Test

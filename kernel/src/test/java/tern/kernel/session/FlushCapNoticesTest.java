@@ -1,5 +1,9 @@
 package tern.kernel.session;
 
+import tern.kernel.Waiter;
+import tern.kernel.Step;
+import tern.kernel.Dir;
+import tern.kernel.Context;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static tern.kernel.Fixture.A;
@@ -33,7 +37,7 @@ final class FlushCapNoticesTest {
   private record Run(Model model, Cluster state, TreeSet<String> violated) {
     static Run of(String shape, TreeSet<Repair> repairs) {
       var budget =
-          Vector.of(Kind.EXPORTS, Kind.FAILURES, Kind.STANDBYS, Kind.GONE, Kind.STOPS, Kind.DRAINS)
+          Vector.of(Kind.EXPORTS, Kind.FAILURES, Kind.STANDBYS, Kind.GONE, Kind.UNMOUNTS, Kind.STOPS, Kind.DRAINS)
               .foldLeft(Budget.NONE, (all, kind) -> all.with(kind, 2));
       var model = Model.of(Shapes.named(shape), budget, repairs);
       return new Run(model, Cluster.initial(model), TreeSet.empty());
@@ -147,5 +151,33 @@ final class FlushCapNoticesTest {
   @Test
   void aRankInRejoinTimesOutAClientThatNeverAnswers() {
     ownerFailsDuringRejoin().take(new Event.ClientGone(C1)).assertEndsWell();
+  }
+
+  @Test
+  void retryClientSessionClosesTheSessionOnlyAfterTheRejoin() {
+    var run =
+        ownerFailsDuringRejoin()
+            .take(new Event.ClientUnmount(C1))
+            .settle(new Event.RejoinOpenSessionsFinish(R1)::equals);
+    var rejoining = run.state.rank(R1);
+    assertEquals(State.REJOIN, rejoining.state());
+    assertTrue(rejoining.sessionMap().unconfirmed().isEmpty());
+    assertEquals(Session.State.OPEN, rejoining.sessionMap().session(C1).state());
+    assertTrue(rejoining.waiting().exists(it -> it.context() instanceof Context.RetryClientSession));
+
+    run.assertEndsWell();
+    assertTrue(run.settle(_ -> false).state.clients().get(C1).get().gone());
+  }
+
+  @Test
+  void aRankInRejoinKeepsAReleaseUntilItIsActive() {
+    var run = ownerFailsDuringRejoin();
+    var release = new Call.CapRelease(A, /* capId= */ 1, /* seq= */ 0);
+    var rejoining = run.state.rank(R1);
+    var waiter =
+        new Waiter(Waiter.On.Active, TreeSet.of(Dir.ROOT), new Context.RetryCapRelease(C1, release));
+    assertEquals(
+        rejoining.withWaiting(rejoining.waiting().append(waiter)),
+        CapReleases.handleCapRelease(Step.begin(run.model.rules(), rejoining), C1, release).mds());
   }
 }

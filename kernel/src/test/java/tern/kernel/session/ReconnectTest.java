@@ -1,5 +1,6 @@
 package tern.kernel.session;
 
+import tern.kernel.Assertion;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -238,6 +239,16 @@ final class ReconnectTest {
     var scene = waiting().then(new Event.ClientGone(C1), new Event.ReconnectTick(R0, C1));
     assertEquals(TreeSet.empty(), scene.at(R0).sessionMap().reconnectGather());
     assertEquals(TreeSet.empty(), scene.at(R0).sessionMap().evicted());
+  }
+
+  @Test
+  void reconnectTickAbortsARankThatAwaitsAClientWithoutASession() {
+    var scene =
+        waiting()
+            .then(new Event.ClientGone(C1))
+            .with(R0, m -> m.withSessionMap(m.sessionMap().remove(C1)));
+    assertEquals(
+        Fixture.died(Assertion.ReconnectTickSession), scene.step(new Event.ReconnectTick(R0, C1)));
   }
 
   @Test

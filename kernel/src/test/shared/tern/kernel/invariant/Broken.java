@@ -319,6 +319,11 @@ public record Broken(String invariant, String how, Model model, Cluster cluster)
             1,
             m -> Fixture.asking(m.withInodes(m.inodes().remove(B)), rank(0), B, true, Dir.NONE)),
         broken(
+            "LookupsInv",
+            "the inode of the root is trimmed",
+            1,
+            m -> m.withInodes(m.inodes().remove(Dir.ROOT))),
+        broken(
             "LocksExclusiveInv",
             "a request has a lock above a tree that is exported",
             0,

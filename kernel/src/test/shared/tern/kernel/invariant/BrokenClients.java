@@ -53,6 +53,11 @@ final class BrokenClients {
                 Broken.edit(START, 0, m -> m.withSessionMap(caps(TreeMap.empty()))),
                 ClientState.NEW.withFirstSessions(TreeSet.of(Broken.rank(0))))),
         atRank(
+            "CapSessionInv",
+            "a cap has outlived its session",
+            0,
+            map -> new SessionMap(TreeMap.empty(), map.caps(), map.lastCapId(), TreeMap.empty())),
+        atRank(
             "EvictionInv",
             "a client that is there is evicted",
             0,
@@ -137,6 +142,7 @@ final class BrokenClients {
                     true,
                     false))),
         atClient("ClientCapsInv", "a client lacks the cap that counts", held(0, 0), authCap(1)),
+        atClient("LookupsInv", "a client's auth cap is none of its caps", held(0, 0), authCap(1)),
         atClient("ClientCapsInv", "no cap of a client counts", held(0, 0), TreeMap.empty()),
         atClient(
             "ClientCapsInv",

@@ -110,6 +110,7 @@ final class KernelTypes {
         .tag(Context.class, new Codecs.Tagging("kind", Class::getSimpleName))
         .tag(Entry.class, new Codecs.Tagging("kind", Class::getSimpleName))
         .tag(Call.class, new Codecs.Tagging("type", Class::getSimpleName))
+        .tag(Call.FromClient.class, new Codecs.Tagging("type", Class::getSimpleName))
         .tag(Export.class, new Codecs.Tagging("state", KernelTypes::upperCase))
         .tag(Import.class, new Codecs.Tagging("state", KernelTypes::upperCase))
         .put(

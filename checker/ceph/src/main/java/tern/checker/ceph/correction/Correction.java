@@ -447,6 +447,18 @@ public enum Correction {
     boolean concerns(Model model) {
       return false; // changes only properties, and no step
     }
+  },
+
+  DEFERRED_IN_REJOIN(
+      /* revision= */ 7,
+      "With FlushCapNotices, a rank in rejoin keeps a client's requests and releases until it is active.",
+      Footprint.adding("RetryClientSession")) {
+    @Override
+    boolean concerns(Model model) {
+      return canFail(model)
+          && !model.shape().clients().isEmpty()
+          && model.repairs().contains(Repair.FlushCapNotices);
+    }
   };
 
   private final int revision;

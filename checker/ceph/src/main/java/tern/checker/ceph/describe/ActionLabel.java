@@ -346,6 +346,10 @@ record ActionLabel(String label, Explanation usual, Explanation refusal) {
           action(
               "Handle the session message of {c}",
               "The client asks to open or close its session, or acknowledges a session flush.");
+      case Event.RetryClientSession _ ->
+          action(
+              "Handle the session request now",
+              "The rank is active again, and handles a client's request to open or close its session.");
       case Event.HandleAccept _ ->
           action(
               "Send {c} what was waiting",
@@ -393,7 +397,7 @@ record ActionLabel(String label, Explanation usual, Explanation refusal) {
       case Event.RetryCapRelease _ ->
           action(
               "Take the cap back now",
-              "The subtree is no longer frozen, so the rank removes a cap that a client had released.");
+              "The freeze or the rejoin is over, so the rank removes a cap that a client had released.");
       case Event.HandleClientReconnect _ ->
           action(
               "Consider the reconnect of {c}",

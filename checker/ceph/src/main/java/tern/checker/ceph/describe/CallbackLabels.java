@@ -10,7 +10,7 @@ import tern.kernel.queue.Dentry;
 public final class CallbackLabels {
   private CallbackLabels() {}
 
-  /// Returns the dirfrag that a queued callback concerns.
+  /// Returns the dirfrag that a queued callback concerns, or the root if it concerns none.
   public static Dir dir(Context context) {
     return switch (context) {
       case Context.DispatchExportDir c -> c.dir();
@@ -22,6 +22,7 @@ public final class CallbackLabels {
       case Context.RetryRequest c -> c.dir();
       case Context.RetryExportDir c -> c.message().dir();
       case Context.RetryCapRelease c -> c.message().dir();
+      case Context.RetryClientSession _ -> Dir.ROOT;
       case Context.RetryDiscoverPath c -> c.dir();
       case Context.EndLookUp c -> c.dir();
     };
@@ -29,7 +30,8 @@ public final class CallbackLabels {
 
   /// Returns the title of a queued callback, such as `ExportFrozen /a`.
   static String title(Context context) {
-    return context.getClass().getSimpleName() + " " + dir(context);
+    var subject = context instanceof Context.RetryClientSession it ? it.client() : dir(context);
+    return context.getClass().getSimpleName() + " " + subject;
   }
 
   /// Describes the condition that a parked callback waits for, such as `/a is frozen`.

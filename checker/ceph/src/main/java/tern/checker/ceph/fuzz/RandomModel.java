@@ -1,5 +1,6 @@
 package tern.checker.ceph.fuzz;
 
+import tern.kernel.Event;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
@@ -24,6 +25,10 @@ public final class RandomModel {
   /// The model file to which the [#constants] apply.
   public static final String BASE = "handover";
 
+  /// A budget for fair steps that no walk uses up, so that a stop which is refused forever does not
+  /// come to rest.
+  private static final int PLENTY = 100_000;
+
   private enum Style {
     /// Few directories, exports and features, and two to four failures.
     DEEP,
@@ -32,18 +37,21 @@ public final class RandomModel {
     /// Many features at once.
     MIXED,
     /// Two nested directories that most ranks hold, few exports, and no features.
-    DENSE
+    DENSE,
+    /// Up to six directories with sizes, which tend to be siblings and are often empty.
+    BROAD
   }
 
   private final SplittableRandom random;
   private final Style style;
   private final Vector<Rank> ranks;
   private final Model model;
+  private final Vector<Event> opening;
 
   private RandomModel(SplittableRandom random, Style style) {
     this.random = random;
     this.style = style;
-    boolean mixed = style == Style.MIXED;
+    boolean mixed = style == Style.MIXED || style == Style.BROAD;
     ranks = Vector.range(0, mixed ? oneOf(2, 3, 3, 3, 4) : oneOf(3, 3, 3, 4)).map(Rank::new);
     var shape =
         tree(
@@ -52,15 +60,17 @@ public final class RandomModel {
               case NESTED -> oneOf(2, 2, 3);
               case MIXED -> oneOf(1, 1, 2, 2, 3, 4);
               case DENSE -> 2;
+              case BROAD -> oneOf(3, 4, 5, 6, 6, 6);
             });
     int clients = mixed ? oneOf(0, 0, 1, 1, 2, 3) : oneOf(0, 0, 0, 1);
     for (int client = style == Style.DENSE ? 0 : clients; client > 0; client--) {
       shape = withClient(shape, new Client("c" + client));
     }
+    opening = style == Style.BROAD ? emptyLeaves(shape) : Vector.empty();
     model =
         switch (style) {
           case DEEP -> Model.of(shape, budget(), TreeSet.empty());
-          case NESTED, MIXED -> Model.of(withFeatures(shape), budget(), TreeSet.empty());
+          case NESTED, MIXED, BROAD -> Model.of(withFeatures(shape), budget(), TreeSet.empty());
           case DENSE -> Model.of(shape, denseBudget(), TreeSet.empty());
         };
   }
@@ -79,6 +89,16 @@ public final class RandomModel {
   /// Draws a model for walks whose crashes a [CrashAim] chooses.
   public static RandomModel dense(long seed) {
     return new RandomModel(new SplittableRandom(seed), Style.DENSE);
+  }
+
+  /// Draws a model for a few walks, whose exports are often split.
+  public static RandomModel broad(long seed) {
+    return new RandomModel(new SplittableRandom(seed), Style.BROAD);
+  }
+
+  /// Returns the steps with which every walk begins. They empty directories.
+  public Vector<Event> opening() {
+    return opening;
   }
 
   /// Returns the topology and the budgets, as values of `--set` for the model [#BASE].
@@ -107,13 +127,11 @@ public final class RandomModel {
     var owners = TreeMap.of(Dir.ROOT, Rank.ROOT);
     var roots = owners;
     for (int i = 0; i < size; i++) {
-      var candidates = parent.keySet().toVector();
-      boolean nests = style == Style.NESTED || style == Style.DENSE;
-      var above = nests && i == 1 ? candidates.last() : any(candidates);
+      var above = parentOfNext(parent.keySet().toVector());
       // The directories are named a, b, c, ... in the order of their creation.
       var d = new Dir((above.equals(Dir.ROOT) ? "" : above.path()) + "/" + (char) ('a' + i));
       var inherited = owners.get(above).get();
-      var owner = chance(0.6) ? any(ranks) : inherited;
+      var owner = chance(style == Style.BROAD ? 0.2 : 0.6) ? any(ranks) : inherited;
       parent = parent.put(d, above);
       owners = owners.put(d, owner);
       roots = owner.equals(inherited) ? roots : roots.put(d, owner);
@@ -126,6 +144,25 @@ public final class RandomModel {
     var exports =
         ranks.flatMap(r -> dirs.flatMap(d -> ranks.remove(r).map(q -> new Rules.Wish(r, d, q))));
     return Shape.plain(ranks.size(), parent, roots, holds, TreeSet.ofAll(exports));
+  }
+
+  /// Draws the parent of the next directory. `dirs` begins with the root and the first directory.
+  private Dir parentOfNext(Vector<Dir> dirs) {
+    boolean belowFirst =
+        switch (style) {
+          case NESTED, DENSE -> dirs.size() == 2;
+          case BROAD -> dirs.size() > 1 && chance(0.8);
+          case DEEP, MIXED -> false;
+        };
+    return belowFirst ? dirs.get(1) : any(dirs);
+  }
+
+  /// Draws the steps that empty none, about half, or all of the directories without children.
+  private Vector<Event> emptyLeaves(Shape shape) {
+    var leaves = dirs(shape).removeAll(shape.parent().values());
+    return some(leaves, oneOf(0, 50, 100, 100) / 100.0)
+        .toVector()
+        .map(d -> new Event.EmptyDir(shape.ownerAtStart(d), d));
   }
 
   private static Vector<Dir> dirs(Shape shape) {
@@ -158,7 +195,7 @@ public final class RandomModel {
             .withLaggy(chance(0.15))
             .withRenames(chance(0.15))
             .withUnanswered(some(dirs, 0.05));
-    return (chance(0.25) ? shape.withSizing(sizes) : shape)
+    return (chance(style == Style.BROAD ? 0.75 : 0.25) ? shape.withSizing(sizes) : shape)
         .withCaps(some(dirs, chance(0.15) ? 0.6 : 0))
         .withUntargeted(some(links, chance(0.1) ? 0.3 : 0))
         .withUncommitted(some(dirs, chance(0.1) ? 0.5 : 0).removeAll(shape.owner().keySet()))
@@ -176,7 +213,7 @@ public final class RandomModel {
         switch (style) {
           case DEEP, DENSE -> oneOf(2, 3, 4);
           case NESTED -> oneOf(0, 1, 2, 3);
-          case MIXED -> oneOf(0, 0, 1, 2, 3, 5);
+          case MIXED, BROAD -> oneOf(0, 0, 1, 2, 3, 5);
         };
     int stops = style == Style.MIXED ? oneOf(0, 0, 0, 1, 2, 3) : oneOf(0, 0, 1);
     boolean deep = style == Style.DEEP;
@@ -184,10 +221,11 @@ public final class RandomModel {
         .with(Kind.EXPORTS, deep ? oneOf(2, 3, 4) : random.nextInt(4, 15))
         .with(Kind.TRIMS, deep ? oneOf(0, 0, 4) : oneOf(0, 8))
         .with(Kind.LOOKUPS, deep ? budget.lookups() : oneOf(0, 0, 8))
+        .with(Kind.EMPTIES, budget.empties() + opening.size())
         .with(Kind.FAILURES, failures)
-        .with(Kind.STANDBYS, failures)
+        .with(Kind.STANDBYS, deep ? failures : PLENTY)
         .with(Kind.STOPS, stops)
-        .with(Kind.DRAINS, 3 * stops)
+        .with(Kind.DRAINS, deep ? 3 * stops : PLENTY)
         .with(Kind.RESTARTS, chance(0.7) ? stops : 0);
   }
 
@@ -201,7 +239,7 @@ public final class RandomModel {
         .with(Kind.FAILURES, 2 * ranks.size())
         .with(Kind.STANDBYS, 2 * ranks.size())
         .with(Kind.STOPS, stops)
-        .with(Kind.DRAINS, 3 * stops)
+        .with(Kind.DRAINS, PLENTY)
         .with(Kind.RESTARTS, stops);
   }
 

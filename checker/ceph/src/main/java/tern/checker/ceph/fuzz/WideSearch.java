@@ -28,7 +28,7 @@ public final class WideSearch {
   /// The name of the violation in which fair steps go on without end.
   public static final String ENDLESS = "EndlessWalk";
 
-  /// The number of consecutive fair steps that make a walk endless, unless they spend a budget.
+  /// The number of consecutive fair steps that make a walk endless.
   public static final int ENDLESS_AFTER_STEPS = 2_000;
 
   /// The number of endless steps that a shrunk trace shows.
@@ -51,6 +51,7 @@ public final class WideSearch {
   private final SplittableRandom random;
   private final Map<String, Violation> violations = new LinkedHashMap<>();
   private @Nullable CrashAim aim;
+  private Vector<Event> opening = Vector.empty();
   private long stepsLeft;
   private long steps;
   private int walks;
@@ -81,10 +82,17 @@ public final class WideSearch {
     return this;
   }
 
+  /// Lets all further walks begin with those of the given steps that are enabled.
+  public WideSearch openingWith(Vector<Event> steps) {
+    opening = steps;
+    return this;
+  }
+
   /// Takes `count` walks. After `length` steps, a walk takes only fair steps until it is at rest.
   public WideSearch walk(int count, int length) {
     for (int i = 0; i < count && stepsLeft > 0; i++) {
       var walk = new LazyWalk(model, start, random.split(), aim);
+      opening.forEach(walk::take);
       boolean endedAtRest = takeAnySteps(walk, length);
       if (!endedAtRest) {
         settle(walk);
@@ -124,17 +132,14 @@ public final class WideSearch {
 
   /// Takes fair steps until the cluster is at rest, or the walk counts as endless.
   private void settle(LazyWalk walk) {
-    int lastSpent = walk.events().size();
-    while (canContinue(walk)) {
+    for (int taken = 1; canContinue(walk); taken++) {
       var before = walk.state();
       if (!walk.takeFair()) {
         check(INVARIANTS, walk);
         return;
       }
       countAndCheckStep(walk, before);
-      if (!walk.state().budget().equals(before.budget())) {
-        lastSpent = walk.events().size();
-      } else if (walk.events().size() - lastSpent == ENDLESS_AFTER_STEPS) {
+      if (taken == ENDLESS_AFTER_STEPS) {
         report(ENDLESS, walk.events());
         return;
       }

@@ -19,8 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.reduce.KernelViolation;
-import tern.kernel.Dir;
-import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.invariant.Guarantee;
 import tern.kernel.invariant.Invariants;
@@ -50,16 +48,6 @@ final class OpenViolationsTest {
     for (var path : StoredTraces.open()) {
       assertFalse(serious.contains(StoredTraces.violated(path)), path.toString());
     }
-  }
-
-  /// One requested export causes twenty attempts, and its directory has not moved.
-  @Test
-  void aSplitExportSendsItsEmptyPartsAgainAndAgain() {
-    var trace = TraceFile.read(StoredTraces.TESTS.resolve("endless-split.ndjson"));
-    var replay = TraceReplay.run(trace, new KernelMachine(StoredTraces.model(trace.head())));
-    var exporter = KernelMachine.path(replay.behaviour()).last().rank(Rank.ROOT);
-    assertEquals(20, exporter.lastTid());
-    assertTrue(exporter.dirfrag(new Dir("/a")).auth());
   }
 
   /// Follows a trace that once violated the repaired protocol for as long as its steps are allowed.

@@ -20,7 +20,8 @@ import tern.tla.trace.TraceHeader;
 
 /// A run of `tern fuzz --swarm`. It alternates between a *deep* half, which fuzzes one model after
 /// another at length, and a *wide* half, which takes a few cheap walks on each of many models.
-/// Every third of those is a small model whose crashes a [CrashAim] chooses.
+/// Every third of those is a small model whose crashes a [CrashAim] chooses, and every sixth has a
+/// broad tree.
 final class SwarmRun {
   /// The number of wide steps for each deep step. The work is divided by this ratio and not by the
   /// clock, so that a seed repeats a run.
@@ -30,6 +31,7 @@ final class SwarmRun {
   private static final int WALKS_OF_WIDE_MODEL = 4;
   private static final int WALKS_OF_AIMED_MODEL = 12;
   private static final int MODELS_PER_AIMED_MODEL = 3;
+  private static final int MODELS_PER_BROAD_MODEL = 6;
 
   /// The steps, walks and models of one half.
   private static final class Tally {
@@ -175,13 +177,15 @@ final class SwarmRun {
   private Searched drawWide(int number, long limit) {
     boolean aims = number % MODELS_PER_AIMED_MODEL == 0;
     long seed = wideSeeds.nextLong();
-    var drawn = aims ? RandomModel.dense(seed) : RandomModel.wide(seed);
+    boolean broad = number % MODELS_PER_BROAD_MODEL == 1;
+    var drawn =
+        aims ? RandomModel.dense(seed) : broad ? RandomModel.broad(seed) : RandomModel.wide(seed);
     var model = drawn.over(base.file(), base.config(), base.head().set().keySet());
     var search = new WideSearch(model, Cluster.initial(model), wideSeeds.nextLong(), limit);
     var fork = aim.fork();
     return aims
         ? new Searched(drawn, search.aimedBy(fork), WALKS_OF_AIMED_MODEL, fork)
-        : new Searched(drawn, search, WALKS_OF_WIDE_MODEL, fork);
+        : new Searched(drawn, search.openingWith(drawn.opening()), WALKS_OF_WIDE_MODEL, fork);
   }
 
   private void tally(Searched searched) {
