@@ -49,7 +49,7 @@ test('an old address opens, and a wrong one says what is wrong', () => visit(bro
     ['finding=unheard-recovery', 'unheard-recovery has been withdrawn'],
     ['lesson=gone', 'There is no lesson “gone”'],
     ['model=cancel&steps=ExportDir(r0,/a,r1);Halt(r0)', 'Step 2 of this address cannot be taken'],
-    ['model=stopping-recovers&set=MaxEpochs=1&steps=PublishStopping(r1);HandleMdsMap(r1,1);ShutdownTrimDirfrag(r1,/);ShutdownPass(r1);PublishEpoch;PublishStopped(r1)', 'correction of the model, newest-map'],
+    ['model=stopping-recovers&set=MaxEpochs=1&steps=PublishStopping(r1);HandleMdsMap(r1,1);ShutdownTrimDirfrag(r1,/);ShutdownPass(r1);PublishEpoch;PublishStopped(r1)', 'corrections of the model: newest-map'],
     ['model=cancel&repairs=Nothing', 'no repair “Nothing”'],
     ['model=cancel&set=MaxPinz=1', 'no such constant'],
     ['model=paxos&set=acceptors=9', '“paxos” with acceptors=9, which does not exist'],

@@ -175,7 +175,17 @@ final class SpecNamesTest {
   @Test
   void everyPropertyChecksAGuaranteeOrIsListedAsBookkeeping() {
     assertEquals(
-        TreeSet.of("BlacklistProp", "CacheTreeInv", "CapsInv", "ClientCapsInv", "DirAuthByPhaseInv", "FrozenUnpinnedInv", "LocksExclusiveInv", "QuietSubtreesInv", "ReferencesInv", "SessionsAgreeInv"),
+        TreeSet.of(
+            "BlacklistProp",
+            "CacheTreeInv",
+            "CapsInv",
+            "ClientCapsInv",
+            "DirAuthByPhaseInv",
+            "FrozenUnpinnedInv",
+            "LocksExclusiveInv",
+            "QuietSubtreesInv",
+            "ReferencesInv",
+            "SessionsAgreeInv"),
         TreeSet.ofAll(Invariants.mustHold().map(Property::name))
             .filter(it -> Guarantee.of(it).isEmpty()));
   }

@@ -61,8 +61,8 @@ final class PageSession {
   /// reason may be any correction of the model.
   String refusal(String title) {
     return Corrections.all(model)
-        .follow(behaviour(run.moves().size()))
-        .explain(title)
+        .after(behaviour(run.moves().size()))
+        .explain(title + " is not enabled")
         .map(Object::toString)
         .orElse(title + " cannot happen here.");
   }

@@ -1,9 +1,9 @@
 package tern.kernel.exporting;
 
-import tern.kernel.Repair;
 import io.vavr.collection.TreeSet;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
+import tern.kernel.Repair;
 import tern.kernel.Rules;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.queue.Nesting;

@@ -1,6 +1,5 @@
 package tern.kernel.exporting;
 
-import tern.kernel.session.SessionMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static tern.kernel.Fixture.A;
 import static tern.kernel.Fixture.B;
@@ -28,6 +27,7 @@ import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
+import tern.kernel.session.SessionMap;
 
 final class ExportFrozenTest {
   private static final Event.AtRank FROZEN = new Event.ExportFrozen(R0);

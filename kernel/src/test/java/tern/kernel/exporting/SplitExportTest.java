@@ -1,7 +1,5 @@
 package tern.kernel.exporting;
 
-import io.vavr.collection.Set;
-import tern.kernel.Repair;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +9,7 @@ import static tern.kernel.Fixture.R0;
 import static tern.kernel.Fixture.R1;
 import static tern.kernel.Fixture.ROOT;
 
+import io.vavr.collection.Set;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Fixture;
+import tern.kernel.Repair;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.queue.ExportBase;
 import tern.kernel.queue.Queued;

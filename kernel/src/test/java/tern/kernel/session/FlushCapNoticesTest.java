@@ -1,9 +1,5 @@
 package tern.kernel.session;
 
-import tern.kernel.Waiter;
-import tern.kernel.Step;
-import tern.kernel.Dir;
-import tern.kernel.Context;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static tern.kernel.Fixture.A;
@@ -15,10 +11,14 @@ import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import tern.kernel.Context;
+import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
+import tern.kernel.Step;
+import tern.kernel.Waiter;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Cluster;
@@ -37,7 +37,14 @@ final class FlushCapNoticesTest {
   private record Run(Model model, Cluster state, TreeSet<String> violated) {
     static Run of(String shape, TreeSet<Repair> repairs) {
       var budget =
-          Vector.of(Kind.EXPORTS, Kind.FAILURES, Kind.STANDBYS, Kind.GONE, Kind.UNMOUNTS, Kind.STOPS, Kind.DRAINS)
+          Vector.of(
+                  Kind.EXPORTS,
+                  Kind.FAILURES,
+                  Kind.STANDBYS,
+                  Kind.GONE,
+                  Kind.UNMOUNTS,
+                  Kind.STOPS,
+                  Kind.DRAINS)
               .foldLeft(Budget.NONE, (all, kind) -> all.with(kind, 2));
       var model = Model.of(Shapes.named(shape), budget, repairs);
       return new Run(model, Cluster.initial(model), TreeSet.empty());
@@ -163,7 +170,8 @@ final class FlushCapNoticesTest {
     assertEquals(State.REJOIN, rejoining.state());
     assertTrue(rejoining.sessionMap().unconfirmed().isEmpty());
     assertEquals(Session.State.OPEN, rejoining.sessionMap().session(C1).state());
-    assertTrue(rejoining.waiting().exists(it -> it.context() instanceof Context.RetryClientSession));
+    assertTrue(
+        rejoining.waiting().exists(it -> it.context() instanceof Context.RetryClientSession));
 
     run.assertEndsWell();
     assertTrue(run.settle(_ -> false).state.clients().get(C1).get().gone());
@@ -175,7 +183,8 @@ final class FlushCapNoticesTest {
     var release = new Call.CapRelease(A, /* capId= */ 1, /* seq= */ 0);
     var rejoining = run.state.rank(R1);
     var waiter =
-        new Waiter(Waiter.On.Active, TreeSet.of(Dir.ROOT), new Context.RetryCapRelease(C1, release));
+        new Waiter(
+            Waiter.On.Active, TreeSet.of(Dir.ROOT), new Context.RetryCapRelease(C1, release));
     assertEquals(
         rejoining.withWaiting(rejoining.waiting().append(waiter)),
         CapReleases.handleCapRelease(Step.begin(run.model.rules(), rejoining), C1, release).mds());

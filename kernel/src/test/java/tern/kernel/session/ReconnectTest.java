@@ -1,6 +1,5 @@
 package tern.kernel.session;
 
-import tern.kernel.Assertion;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +12,7 @@ import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
+import tern.kernel.Assertion;
 import tern.kernel.Event;
 import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;

@@ -99,13 +99,8 @@ public interface FuzzTarget {
   }
 
   /// Explains why `step` cannot follow the steps `taken` of a file from an older `revision` of the
-  /// protocol, if a correction of the protocol is the cause.
+  /// protocol, if a correction of the protocol may be the cause.
   default Optional<String> correctionAt(String step, List<String> taken, int revision) {
-    return Optional.empty();
-  }
-
-  /// Describes the last correction since `revision` that has changed the effect of a step `taken`.
-  default Optional<String> lastCorrection(List<String> taken, int revision) {
     return Optional.empty();
   }
 

@@ -226,16 +226,10 @@ final class CephFuzzTarget implements FuzzTarget {
 
   @Override
   public Optional<String> correctionAt(String step, List<String> taken, int revision) {
-    return corrections(taken, revision).explain(step).map(Object::toString);
-  }
-
-  @Override
-  public Optional<String> lastCorrection(List<String> taken, int revision) {
-    return corrections(taken, revision).lastChange().map(Object::toString);
-  }
-
-  private Corrections corrections(List<String> taken, int revision) {
-    return new Corrections(ceph.model(), revision).follow(target.behaviour(taken));
+    return new Corrections(ceph.model(), revision)
+        .after(target.behaviour(taken))
+        .explain(step + " is not enabled")
+        .map(Object::toString);
   }
 
   @Override

@@ -42,8 +42,8 @@ record CephPage(CephBinding binding, ValuePath behaviour) {
         moves.add(findEnabled(machine.moves(state), step, moves.size() + 1));
       } catch (UserError e) {
         throw Corrections.all(binding.model())
-            .follow(new ValuePath(machine.initial(), moves))
-            .explain(step.strip())
+            .after(new ValuePath(machine.initial(), moves))
+            .explain(step.strip() + " is not enabled")
             .map(it -> new UserError("--steps: step " + (moves.size() + 1) + ": " + it, e))
             .orElse(e);
       }

@@ -3,9 +3,7 @@ package tern.checker.scenario;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tern.checker.ceph.correction.Attribution;
 import tern.checker.ceph.correction.Corrections;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.reduce.KernelViolation;
@@ -103,32 +101,18 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
                       event,
                       guard,
                       cluster.enabled(model).mkString(", "),
-                      hint(corrections().explain(Actions.call(event).toString()))));
+                      hint(event)));
     };
   }
 
-  /// Follows the events so far with all corrections of the model, since a test does not record
+  /// Names the corrections of the model that may have disabled an event. A test does not record
   /// which version of Tern wrote it.
-  private Corrections corrections() {
-    var corrections = Corrections.all(model);
-    var state = Cluster.initial(model);
-    for (int i = 0; i < happened.size(); i++) {
-      if (state.apply(model, happened.get(i)) instanceof Outcome.Happened(var next)) {
-        corrections.followStep(i + 1, state, new Cluster.Step(happened.get(i), next));
-        state = next;
-      }
-    }
-    return corrections;
-  }
-
-  private static String hint(Optional<Attribution> cause) {
-    return cause
+  private String hint(Event event) {
+    return Corrections.all(model)
+        .after(happened)
+        .explain(Actions.call(event) + " is not enabled")
         .map(it -> "\nIf this test was written for an earlier version of Tern: " + it)
         .orElse("");
-  }
-
-  private AssertionError unexpectedEnding(String message) {
-    return new AssertionError(message + hint(corrections().lastChange()));
   }
 
   /// Asserts that the rank has aborted on this assertion, and returns this scenario.
@@ -144,7 +128,7 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
 
   private Scenario requireAbort(String who, @Nullable Assertion found, Assertion assertion) {
     if (found != assertion) {
-      throw unexpectedEnding(
+      throw new AssertionError(
           "%s should have aborted on %s; found: %s".formatted(who, assertion, violations()));
     }
     return this;
@@ -154,7 +138,7 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
   /// scenario.
   public Scenario thenViolates(String property) {
     if (!violations().contains(property)) {
-      throw unexpectedEnding(property + " should be violated; found: " + violations());
+      throw new AssertionError(property + " should be violated; found: " + violations());
     }
     return this;
   }
@@ -163,7 +147,7 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
   /// step violates a property. Returns this scenario.
   public Scenario thenNothingIsWrong() {
     if (!violations().isEmpty()) {
-      throw unexpectedEnding(
+      throw new AssertionError(
           "no assertion should fail and no property should be violated; found: " + violations());
     }
     return this;

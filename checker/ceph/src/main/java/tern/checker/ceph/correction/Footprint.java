@@ -1,24 +1,31 @@
 package tern.checker.ceph.correction;
 
 import io.vavr.collection.Vector;
+import java.util.function.Predicate;
+import tern.kernel.cluster.Model;
 
-/// The names and the parts of the state by which a [Correction] shows in a trace.
+/// Where a [Correction] can show in an older trace.
 ///
+/// @param models tests whether the correction can forbid or change a step of a model
+/// @param properties the properties whose violation the correction can remove from a trace
 /// @param additions the optional fields and the actions that the correction adds
-/// @param changes pieces of the paths at which a changed step leaves another value in the state, or
-///   the names of the changed properties
-record Footprint(Vector<String> additions, Vector<String> changes) {
-  static final Footprint NONE = new Footprint(Vector.empty(), Vector.empty());
+record Footprint(Predicate<Model> models, Vector<String> properties, Vector<String> additions) {
+  /// The footprint of a correction that only allows more steps.
+  static final Footprint NONE = ofSteps(_ -> false);
 
-  static Footprint adding(String... additions) {
-    return new Footprint(Vector.of(additions), Vector.empty());
+  static Footprint ofSteps(Predicate<Model> models) {
+    return new Footprint(models, Vector.empty(), Vector.empty());
   }
 
-  static Footprint changing(String... changes) {
-    return NONE.andChanging(changes);
+  static Footprint ofProperties(String... properties) {
+    return NONE.changing(properties);
   }
 
-  Footprint andChanging(String... more) {
-    return new Footprint(additions, changes.appendAll(Vector.of(more)));
+  Footprint changing(String... names) {
+    return new Footprint(models, Vector.of(names), additions);
+  }
+
+  Footprint adding(String... names) {
+    return new Footprint(models, properties, Vector.of(names));
   }
 }

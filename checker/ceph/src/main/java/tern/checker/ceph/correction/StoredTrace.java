@@ -4,17 +4,11 @@ import io.vavr.collection.Vector;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.describe.KernelMachine;
-import tern.checker.value.Diff;
-import tern.checker.value.Difference;
 import tern.checker.value.Fn;
 import tern.checker.value.SetOf;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
-import tern.kernel.Assertion;
-import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.Fields;
 import tern.tla.trace.Trace;
@@ -27,11 +21,9 @@ public final class StoredTrace {
   /// The lowest result of [#fit].
   public static final int NO_FIT = 0;
 
-  private static final ClusterCodec CLUSTERS = new ClusterCodec();
-
   private final Trace trace;
   private final Model model;
-  private final int revision;
+  private final Corrections corrections;
   private final Vector<String> newFields;
 
   /// Determines the revision that a trace was written for. TLC's output has no header, so the
@@ -39,13 +31,9 @@ public final class StoredTrace {
   public StoredTrace(Trace trace, Model model) {
     this.trace = trace;
     this.model = model;
-    this.revision =
-        Correction.after(trace.head().revision())
-            .filter(it -> uses(trace, it.additions()))
-            .map(Correction::revision)
-            .max()
-            .getOrElse(trace.head().revision());
-    this.newFields = Correction.after(revision).flatMap(Correction::additions);
+    this.corrections =
+        new Corrections(model, trace.head().revision()).givenUseOf(names -> uses(trace, names));
+    this.newFields = corrections.additions();
   }
 
   private static boolean uses(Trace trace, Vector<String> names) {
@@ -57,41 +45,33 @@ public final class StoredTrace {
                         && !withoutFields(names, it.state()).equals(it.state())));
   }
 
-  /// Replays the trace on the kernel. If a correction is the reason for a failure, the result names
-  /// it.
+  /// Replays the trace on the kernel. If corrections may be the reason for a failure, the result
+  /// names them.
   public TraceReplay.Outcome replay() {
     var outcome = TraceReplay.run(trace, new OlderKernel());
     if (!(outcome instanceof TraceReplay.Divergence failed) || failed.step() == 0) {
       return outcome;
     }
-    var behaviour = failed.behaviour();
-    boolean tookEveryStep = behaviour.moves().size() == failed.step();
-    if (tookEveryStep) { // only the return to the start of the trace's loop has failed
-      return attributed(
-          failed, correctionsAlong(behaviour).explainEnding("the loop does not close"));
+    return corrections
+        .explain(describe(failed))
+        .map(it -> divergence(failed.behaviour(), failed.line(), failed.step(), it))
+        .orElse(failed);
+  }
+
+  private String describe(TraceReplay.Divergence failed) {
+    if (failed.behaviour().moves().size() == failed.step()) { // every step was taken
+      return "the loop does not close";
     }
     // A trace with states begins with the initial state, so its first step has the index 1.
-    var step = trace.steps().get(failed.step() - (trace.hasStates() ? 0 : 1));
-    var state = CLUSTERS.decode(behaviour.last());
-    return attributed(
-        failed,
-        correctionsAlong(behaviour)
-            .explainRejection(state, step.call(), it -> differences(step.state(), it)));
+    var call = trace.steps().get(failed.step() - (trace.hasStates() ? 0 : 1)).call();
+    return (call == null ? "the step" : call) + " is not allowed";
   }
 
   /// Explains why `behaviour`, the replay of the whole trace, lacks the violation that the trace's
-  /// header names. The result is empty unless a correction has changed one of the steps, or has
-  /// added a step after the last.
+  /// header names. The result is empty unless a correction may be the reason.
   public Optional<TraceReplay.Outcome> withoutViolation(ValuePath behaviour) {
-    var violated = trace.head().violates();
-    var failure = "the trace does not end in " + violated;
-    var corrections = correctionsAlong(behaviour);
-    boolean aborts = Vector.of(Assertion.values()).exists(it -> it.toString().equals(violated));
-    // An added step can remove a violation that needs a final state, but not a failed assertion.
     return corrections
-        .explainAddedStep(CLUSTERS.decode(behaviour.last()), failure)
-        .filter(_ -> !aborts)
-        .or(() -> corrections.explainEnding(failure))
+        .explainMissing(String.valueOf(trace.head().violates()))
         .map(it ->
             divergence(
                 new ValuePath(behaviour.initial(), behaviour.moves()),
@@ -117,26 +97,6 @@ public final class StoredTrace {
                 && behaviour.moves().stream()
                     .anyMatch(it -> !withoutFields(Vector.of(name), it.next()).equals(it.next())))
         .toJavaList();
-  }
-
-  /// Returns the corrections after the given steps. If the trace has states, they prove that no
-  /// correction has changed one of these steps.
-  private Corrections correctionsAlong(ValuePath behaviour) {
-    var corrections = new Corrections(model, revision);
-    return trace.hasStates() ? corrections : corrections.follow(behaviour);
-  }
-
-  private List<Difference> differences(@Nullable Value recorded, Cluster state) {
-    return recorded == null
-        ? List.of()
-        : Diff.between(recorded, withoutFields(newFields, CLUSTERS.encode(state)));
-  }
-
-  private static TraceReplay.Divergence attributed(
-      TraceReplay.Divergence failed, Optional<Attribution> cause) {
-    return cause
-        .map(it -> divergence(failed.behaviour(), failed.line(), failed.step(), it))
-        .orElse(failed);
   }
 
   private static TraceReplay.Divergence divergence(

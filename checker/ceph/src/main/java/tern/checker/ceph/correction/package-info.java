@@ -1,4 +1,5 @@
-/// Reads traces that predate a correction of the model, and names the correction that stops one.
+/// Reads traces that predate a correction of the model, and names the corrections that may have
+/// stopped one.
 @Internal
 @NullMarked
 package tern.checker.ceph.correction;

@@ -8,7 +8,7 @@ import tern.kernel.Repair;
 import tern.kernel.cluster.Calls;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.kernel.session.Call;
+import tern.kernel.session.Flushing;
 
 /// Takes the steps of a finding's trace in a model with more repairs. The repair `FlushCapNotices`
 /// adds flushes, and if the trace lacks them, each is answered as early as possible.
@@ -58,17 +58,16 @@ public final class RepairedRun {
     }
   }
 
-  /// Returns the steps that receive the flush of a notice, or its answer. With the repair
-  /// `MatchFlushAck`, only these have negative numbers.
+  /// Returns the steps that receive the flush of a notice, or its answer.
   private List<Event> flushSteps() {
     var steps = new ArrayList<Event>();
     for (var c : state.clients().keySet()) {
       for (var r : state.mds().keySet()) {
         var line = Calls.line(state.calls(), c, r);
-        if (line.heard() instanceof Call.FlushMsg(var seq) && seq < 0) {
+        if (Flushing.isOfNotice(line.heard())) {
           steps.add(new Event.ClientHandleSession(c, r));
         }
-        if (line.up().headOption().getOrNull() instanceof Call.FlushMsgAck(var seq) && seq < 0) {
+        if (Flushing.isOfNotice(line.up().headOption().getOrNull())) {
           steps.add(new Event.HandleClientSession(r, c));
         }
       }

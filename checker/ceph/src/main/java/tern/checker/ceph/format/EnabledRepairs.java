@@ -21,7 +21,14 @@ import tern.tla.trace.TraceHeader;
 public record EnabledRepairs(EnumSet<Repair> repairs, boolean reef) {
   /// For a revision of traces, the first repair that no release with that revision had.
   private static final NavigableMap<Integer, Repair> FIRST_REPAIR_AFTER =
-      new TreeMap<>(Map.of(4, Repair.ReleaseBeforeExport, 5, Repair.RespawnReadonlyImporter, 6, Repair.SkipEmptyParts));
+      new TreeMap<>(
+          Map.of(
+              4,
+              Repair.ReleaseBeforeExport,
+              5,
+              Repair.RespawnReadonlyImporter,
+              6,
+              Repair.SkipEmptyParts));
 
   /// Returns the repairs of a model, and the release to which they apply.
   public static EnabledRepairs of(Model model) {

@@ -1,6 +1,5 @@
 package tern.checker.ceph.fuzz;
 
-import tern.kernel.Event;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
@@ -10,6 +9,7 @@ import java.util.SplittableRandom;
 import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.model.ModelFile;
 import tern.kernel.Dir;
+import tern.kernel.Event;
 import tern.kernel.Rank;
 import tern.kernel.Rules;
 import tern.kernel.Settings;

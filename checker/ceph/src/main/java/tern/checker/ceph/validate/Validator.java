@@ -33,9 +33,6 @@ import tern.tla.trace.TraceHeader;
 /// Checks a log against the kernel. A log that is consistent with more than [#MAX_CANDIDATES]
 /// states is refused as too ambiguous.
 public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validator.Taken>> {
-  /// The maximum number of candidates in which a correction is sought as the cause of a mismatch.
-  private static final int MAX_ATTRIBUTED = 100;
-
   private static final Seq<Taken> NO_STEPS = io.vavr.collection.List.empty();
 
   private final Model model;
@@ -43,7 +40,7 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
   private final Mode mode;
   private final LoggedSteps lines;
   private final PropertyCheck properties;
-  private final Corrections corrections;
+  private Corrections corrections;
   private final List<String> warnings = new ArrayList<>();
 
   /// The use that is made of a validation.
@@ -163,13 +160,11 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
     return attributed(mismatch.because(mismatch.what() + cause, /* correction= */ null), logged);
   }
 
-  /// Names the correction of the model that causes a mismatch in an older log, if one does.
+  /// Names the corrections of the model that may cause a mismatch in an older log.
   private RejectedLine attributed(RejectedLine mismatch, LoggedStep logged) {
-    return candidates.stream()
-        .limit(MAX_ATTRIBUTED)
-        .flatMap(it ->
-            corrections.explainRejection(it.state(), logged.call(), logged::differences).stream())
-        .findFirst()
+    var call = logged.call();
+    return corrections
+        .explain((call == null ? "the step" : call) + " is not allowed")
         .map(cause -> mismatch.because(cause.toString(), cause.correction()))
         .orElse(mismatch);
   }
@@ -218,7 +213,7 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
       return candidate;
     }
     var after = candidate.state();
-    corrections.followStep(step, before, new Cluster.Step(candidate.past().head().event(), after));
+    corrections = corrections.after(List.of(candidate.past().head().event()));
     return mode == Mode.GENERATED
         ? candidate
         : withOwnViolations(

@@ -1,7 +1,6 @@
 package tern.checker.ceph.correction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -12,6 +11,7 @@ import tern.checker.binding.Installation;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.kernel.Dir;
+import tern.kernel.Event;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Model;
@@ -30,12 +30,32 @@ final class CorrectionsTest {
           Budget.NONE,
           TreeSet.empty());
 
+  private static final Model FAILING = MODEL.within(Budget.NONE.with(Budget.Kind.FAILURES, 1));
+
+  private static Optional<String> candidates(Corrections corrections) {
+    return corrections.explain("a step is not enabled").map(Attribution::correction);
+  }
+
   @Test
   void onlyTheCorrectionsThatConcernTheModelAreListed() {
-    var listed = new Corrections(MODEL, 0).listed(0, "Halt(r0) is not enabled").orElseThrow();
-    var first = Vector.of(Correction.values()).filter(it -> it.revision() == 1);
-    assertEquals(first.mkString(", "), listed.correction());
-    assertTrue(listed.text().startsWith("Halt(r0) is not enabled; the trace predates"));
+    assertEquals(Optional.empty(), candidates(Corrections.all(MODEL)));
+    assertEquals(
+        Optional.of(
+            "newest-map, always-reconnect, snapshot-table, recovered-root, pending-discovers, rejoin-nonces, rejoin-ends-once"),
+        candidates(Corrections.all(FAILING)));
+  }
+
+  @Test
+  void aCorrectedPropertyIsListedOnlyIfItsViolationIsMissing() {
+    var corrections = new Corrections(MODEL, 5);
+    assertEquals("halted-stop", corrections.explainMissing("RestInv").orElseThrow().correction());
+    assertEquals(Optional.empty(), corrections.explainMissing("SingleOwnerInv"));
+  }
+
+  @Test
+  void aTraceWithAnAddedActionDoesNotPredateItsRevision() {
+    var steps = Vector.of(new Event.ReissueCaps(Rank.ROOT));
+    assertEquals(Optional.empty(), candidates(Corrections.all(FAILING).after(steps)));
   }
 
   @Test
@@ -44,11 +64,14 @@ final class CorrectionsTest {
     assertEquals(
         "ExportFrozen(r0) is not enabled; the trace predates a correction of the model, delayed-prep: "
             + Correction.DELAYED_PREP.sentence(),
-        new Corrections(sound, 3).explain("ExportFrozen(r0)").orElseThrow().text());
+        new Corrections(sound, 3)
+            .explain("ExportFrozen(r0) is not enabled")
+            .orElseThrow()
+            .toString());
   }
 
   @Test
   void aCurrentTracePredatesNoCorrection() {
-    assertEquals(Optional.empty(), new Corrections(MODEL, TraceHeader.REVISION).listed(0, ""));
+    assertEquals(Optional.empty(), candidates(new Corrections(FAILING, TraceHeader.REVISION)));
   }
 }

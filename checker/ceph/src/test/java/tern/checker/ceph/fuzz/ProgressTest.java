@@ -99,13 +99,15 @@ final class ProgressTest {
     var base = ModelFile.find(StoredTraces.MODELS, RandomModel.BASE);
     var config = base.changed(List.of(), Protocol.SOUND, List.of());
     var found =
-        Vector.range(0, 200).iterator().flatMap(seed -> {
-          var drawn = RandomModel.broad(seed);
-          var sound = drawn.over(base, config, Set.of());
-          var model = sound.repairedBy(sound.repairs().remove(Repair.SkipEmptyParts));
-          var search = new WideSearch(model, Cluster.initial(model), seed, Long.MAX_VALUE);
-          return search.openingWith(drawn.opening()).walk(2, 100).violations();
-        });
+        Vector.range(0, 200)
+            .iterator()
+            .flatMap(seed -> {
+              var drawn = RandomModel.broad(seed);
+              var sound = drawn.over(base, config, Set.of());
+              var model = sound.repairedBy(sound.repairs().remove(Repair.SkipEmptyParts));
+              var search = new WideSearch(model, Cluster.initial(model), seed, Long.MAX_VALUE);
+              return search.openingWith(drawn.opening()).walk(2, 100).violations();
+            });
     assertEquals(WideSearch.ENDLESS, found.next().name());
   }
 }

@@ -13,7 +13,6 @@ import tern.checker.cli.command.Subcommand;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Causes;
 import tern.harness.Fault;
-import tern.harness.Plain;
 import tern.tla.UserError;
 
 /// A run of `tern fuzz --replay`, which takes the steps of a [StepsFile] and prints their diagram.
@@ -62,9 +61,6 @@ final class FuzzReplay {
       return true;
     }
     draw("no violation", schedule);
-    target
-        .lastCorrection(schedule, saved.head().revision())
-        .ifPresent(correction -> command.note(Plain.of(file + ": " + correction)));
     return false;
   }
 
