@@ -548,6 +548,12 @@ final class LauncherTest {
     "findings unknown-cancel --write, false",
     "ceph crash large, false",
     "ceph log checker, false",
+    "explain pom.xml, true",
+    "explain pom.xml --waiting, false",
+    "explain large, false",
+    "validate pom.xml --spec pom.xml, true",
+    "validate large, false",
+    "validate -, false",
     "explore cancel, true",
     "explore late, false",
     "explore cancel --set MaxExports=9, false",
@@ -560,5 +566,21 @@ final class LauncherTest {
     Files.write(home().resolve("large"), new byte[2 << 20]);
     script("jdk/bin/java", "[[ $* == *TieredStopAtLevel=1* ]] && echo true || echo false");
     assertEquals(quick + "\n", shell("checker/tern " + words).out());
+  }
+
+  @ParameterizedTest
+  @Tag("exhaustive")
+  @CsvSource({
+    "validate pom.xml, -Dtern.tlc.options=-XX:TieredStopAtLevel=1, true",
+    "replay pom.xml, -Dtern.tlc.options, false",
+    "explore Lock.java, -XX:Tier4InvocationThreshold, true",
+    "fuzz Lock.java --time 1m, -XX:Tier4InvocationThreshold, true",
+    "explore my.cfg, -XX:Tier4InvocationThreshold, true",
+    "explore late, -XX:Tier4InvocationThreshold, false",
+  })
+  void aCommandGetsTheCompilerOptionsThatSuitIt(String words, String option, boolean gets)
+      throws Exception {
+    script("jdk/bin/java", "[[ $* == *" + option + "* ]] && echo true || echo false");
+    assertEquals(gets + "\n", shell("checker/tern " + words).out());
   }
 }
