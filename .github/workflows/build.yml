@@ -1,4 +1,4 @@
-# Runs the README's two commands. .ci/run is the complete check.
+# Runs the README's two commands, the format check and the lint. .ci/run is the complete check.
 name: build
 
 on: [push, pull_request]
@@ -19,3 +19,19 @@ jobs:
           cache: maven
       - run: checker/tern check cancel
       - run: mvn -B verify
+
+  sources:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    env:
+      # Error Prone runs inside Maven's JVM, which loads it again for each module.
+      MAVEN_OPTS: -XX:+UseSerialGC -Xms2g -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: mvn -B -q -ntp -Pformat,spark,proof,studies spotless:check
+      - run: mvn -B -q package -Pfull -Dmaven.javadoc.skip=false -DskipTests -Dpage.skip -Ddistribution.skip
