@@ -67,6 +67,7 @@ final class LivenessResults<S, E> {
       var lasso = found.get(i).lasso();
       if (lasso.isPresent()) {
         fair.unfairStep(it.name(), goal(it), lasso.get(), graph).ifPresent(warnings::add);
+        warnIfOnceTrue(it, lasso.get());
       } else if (it.kind() == Kind.LEADS_TO && isNeverTrue(premise(it)) && !throwing.contains(it)) {
         warnings.add("the premise of " + it.name() + " is true in none of the states found");
       } else if (graph.outside() > 0 && !throwing.contains(it)) {
@@ -77,6 +78,25 @@ final class LivenessResults<S, E> {
       warnOfVacuous(passedWithinBound);
     }
     return found;
+  }
+
+  /// Points to `inevitably` if the goal of an `eventually` has become true in its counterexample. A
+  /// goal that is true at the start cannot mean "at least once", which would hold trivially.
+  private void warnIfOnceTrue(Property<S> property, Lasso<S, E> lasso) {
+    var goal = goal(property);
+    if (property.kind() != Kind.EVENTUALLY
+        || throwing.contains(property)
+        || goal.test(lasso.stem().initial())) {
+      return;
+    }
+    var steps = lasso.stem().steps();
+    IntStream.range(0, steps.size())
+        .filter(i -> goal.test(steps.get(i).next()))
+        .findFirst()
+        .ifPresent(i ->
+            warnings.add(
+                "in its counterexample, %s is true after step %s, but eventually means \"again and again\"; if once is enough, use inevitably"
+                    .formatted(property.name(), i + 1)));
   }
 
   /// Warns of each property that still holds with an impossible goal, and so applies to no
@@ -177,7 +197,7 @@ final class LivenessResults<S, E> {
   }
 
   /// Returns a sentence for each declaration, premise or property that has had no effect, and for
-  /// each counterexample that may be due to missing fairness.
+  /// each counterexample that may be due to missing fairness or to the wrong kind of property.
   List<String> warnings() {
     return warnings;
   }

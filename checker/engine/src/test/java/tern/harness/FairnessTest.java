@@ -277,6 +277,24 @@ class FairnessTest {
   }
 
   @Test
+  void aCounterexampleToEventuallyPointsToInevitablyIfTheGoalHasBecomeTrue() {
+    var failure =
+        assertThrows(AssertionError.class, counter().eventually("Two", s -> s == 2)::requireHolds);
+    var message = String.valueOf(failure.getMessage());
+    assertTrue(
+        message.contains(
+            "Two is true after step 2, but eventually means \"again and again\"; if once is enough, use inevitably"),
+        message);
+    for (var check :
+        List.of(
+            counter().eventually("Four", s -> s == 4),
+            counter().eventually("Small", s -> s < 2),
+            counter().eventuallyAlways("Two", s -> s == 2))) {
+      assertFalse(check.run().toString().contains("inevitably"));
+    }
+  }
+
+  @Test
   void aGoalCountsOnlyInOrAfterTheStateOfThePremise() {
     var result =
         counter().leadsTo("Reaches", List.of(1, 2, 3), (s, n) -> s == 2, Integer::equals).run();
