@@ -4,12 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.util.List;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.lifecycle.AfterContainer;
+import net.jqwik.api.lifecycle.BeforeContainer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import tern.checker.scenario.Scenario;
 import tern.harness.Check;
@@ -23,8 +29,23 @@ import tern.kernel.cluster.Cluster;
 
 /// Checks an invariant that is written in Java, as `docs/verify.md` shows it.
 final class JavaInvariantTest {
+  private static final PrintStream STANDARD_ERROR = System.err;
+
   private final ClusterSystem system =
       new ClusterSystem(Scenario.given("attempts").allowing(Kind.EXPORTS, 2).model());
+
+  /// Hides the notes of a pass, since Maven shows this module's output for the sake of the replay.
+  @BeforeAll
+  @BeforeContainer
+  static void hideNotes() {
+    System.setErr(new PrintStream(OutputStream.nullOutputStream()));
+  }
+
+  @AfterAll
+  @AfterContainer
+  static void showNotes() {
+    System.setErr(STANDARD_ERROR);
+  }
 
   private static boolean isPaired(Cluster cluster) {
     for (Mds importer : cluster.mds().values()) {

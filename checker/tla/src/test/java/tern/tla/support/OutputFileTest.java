@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,12 +90,16 @@ final class OutputFileTest {
   }
 
   @Test
-  void aWriteProtectedFileStaysAsItWas() throws Exception {
+  void onlyRootMayReplaceAWriteProtectedFile() throws Exception {
     var file = Files.writeString(directory.resolve("x"), "old");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r--r--"));
-    assumeFalse(Files.isWritable(file), "this user may write everything");
-    assertRefused("it is write-protected", file);
-    assertEquals("old", Files.readString(file));
+    if (Files.isWritable(file)) { // the tests run as root
+      OutputFile.write(file, "new");
+      assertEquals("new", Files.readString(file));
+    } else {
+      assertRefused("it is write-protected", file);
+      assertEquals("old", Files.readString(file));
+    }
   }
 
   @Test

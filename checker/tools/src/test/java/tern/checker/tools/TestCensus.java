@@ -25,9 +25,6 @@ final class TestCensus {
   /// The measurements that only the profiles `mutants` and `kills` run.
   private static final String MEASUREMENTS = "(MutationAnalysis|FieldTrials)#.*";
 
-  /// The one test that skips itself for root, who may write to every file.
-  private static final String NOT_AS_ROOT = "OutputFileTest#aWriteProtectedFileStaysAsItWas";
-
   private TestCensus() {}
 
   /// Exits with 1 if a test has not run. The arguments are the modules' `target` directories.
@@ -61,7 +58,7 @@ final class TestCensus {
         // JUnit reports the package of a class, and jqwik does not.
         var type = test.getAttribute("classname").replaceFirst(".*\\.", "");
         var name = type + "#" + test.getAttribute("name").split("\\W", 2)[0];
-        if (test.getElementsByTagName("skipped").getLength() == 0 || name.equals(NOT_AS_ROOT)) {
+        if (test.getElementsByTagName("skipped").getLength() == 0) {
           if (!tests.remove(name)) { // an inherited test is reported under the subclass
             tests.remove(superclasses.get(type) + name.substring(type.length()));
           }

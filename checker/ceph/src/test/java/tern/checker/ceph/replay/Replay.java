@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static tern.checker.ceph.replay.SharedTlc.TLC;
 
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -15,7 +17,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import net.jqwik.api.Reporter;
+import net.jqwik.api.lifecycle.AroundContainerHook;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
+import net.jqwik.api.lifecycle.ContainerLifecycleContext;
 import net.jqwik.api.lifecycle.PerProperty;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
@@ -33,11 +37,14 @@ import tern.testing.TestSeed;
 
 /// Connects the replay to jqwik, which runs one property at a time. As a hook, it prints what a
 /// property has covered, and replaces jqwik's report of a failure.
-final class Replay implements AroundPropertyHook {
+final class Replay implements AroundPropertyHook, AroundContainerHook {
   static final Set<String> ACTIONS = new EventCodec().names().keySet();
 
   /// The number of walked steps between two lines of a long run.
   private static final long PROGRESS_INTERVAL = 10_000_000;
+
+  /// The standard output, which [#beforeContainer] hides from the library.
+  private static final PrintStream OUT = System.out;
 
   private static Run run = new Run();
 
@@ -87,7 +94,7 @@ final class Replay implements AroundPropertyHook {
               compared, excluded, failed);
       assertTrue(
           compared >= 0.8 * (compared + excluded + failed), "Under 80 % were compared. " + line);
-      System.out.println(line);
+      OUT.println(line);
     }
   }
 
@@ -126,7 +133,7 @@ final class Replay implements AroundPropertyHook {
     }
     run.walked += Walks.STEPS;
     if (run.walked % PROGRESS_INTERVAL == 0) {
-      System.out.println("So far: " + summaryOfWalks());
+      OUT.println("So far: " + summaryOfWalks());
     }
   }
 
@@ -151,6 +158,8 @@ final class Replay implements AroundPropertyHook {
     var graph = new Explorer(1).explore(system, List.of(), Limits.NONE, ExploreProgress.NONE);
     assertEquals(coverage.states(), graph.size(), "states of the spec and of the kernel");
     assertEquals(coverage.edges(), graph.transitions(), "steps of the spec and of the kernel");
+    OUT.println(
+        Text.format("Spec and kernel agree on all %,d steps of one model.", coverage.edges()));
   }
 
   @Override
@@ -164,11 +173,23 @@ final class Replay implements AroundPropertyHook {
       return result.mapToFailed(report(failure.get(), context));
     }
     if (run.traces > 0) {
-      System.out.println(summary(run.traces, run.steps, run.actions.size()));
+      OUT.println(summary(run.traces, run.steps, run.actions.size()));
     } else if (run.walked > 0) {
-      System.out.println(summaryOfWalks());
+      OUT.println(summaryOfWalks());
     }
     return result;
+  }
+
+  /// Hides the library's lines on coverage. Each counts the actions of one model, and so would seem
+  /// to contradict the line on all actions.
+  @Override
+  public void beforeContainer(ContainerLifecycleContext context) {
+    System.setOut(new PrintStream(OutputStream.nullOutputStream()));
+  }
+
+  @Override
+  public void afterContainer(ContainerLifecycleContext context) {
+    System.setOut(OUT);
   }
 
   static String summary(long traces, long steps, int actions) {
@@ -207,7 +228,7 @@ final class Replay implements AroundPropertyHook {
       return new AssertionError(failure.getMessage() + "\n" + repeat, failure);
     }
     var report = new FailureReport(PathShrinker.shrunk(mismatch.get()));
-    System.out.println(report.beginning() + "\n" + report.diagram(method) + repeat);
+    OUT.println(report.beginning() + "\n" + report.diagram(method) + repeat);
     var error = new AssertionError(report.beginning() + "\n" + repeat);
     error.setStackTrace(new StackTraceElement[0]);
     return error;
