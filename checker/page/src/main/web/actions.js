@@ -176,9 +176,7 @@ export function choose(step) {
   moment();
   state.place.expect = '';
   state.notice = null;
-  arrive(true);
-  const scene = state.seen?.scenes[state.place.at - 1];
-  state.said = scene ? `${scene.at}: ${scene.reason}` : '';
+  return arrive(true);
 }
 
 /** Adds a history entry, so that the browser's Back button restores the current run. */
@@ -194,8 +192,6 @@ export function go(at) {
   state.place.expect = '';
   show(at);
   arrive(next);
-  const scene = state.seen?.scenes[at - 1];
-  state.said = scene ? `Step ${at} of ${state.place.steps.length}: ${scene.reason || scene.title}` : 'The beginning';
 }
 
 /** Restarts the exercise or the free play. */
@@ -203,7 +199,6 @@ export function restart() {
   const { place } = state;
   const exercise = exerciseOf(place);
   if (place.steps.length) keep();
-  state.said = 'Started again';
   if (exercise && !sameRules(exercise, place)) return open({ ...START, view: place.view, id: place.id, part: place.part });
   moment();
   begin(place);
@@ -236,7 +231,6 @@ export function replay(remedy) {
     ? `With ${remedy}, your step ${stopped + 1} can no longer happen: ${label}.`
     : state.seen?.ending ? `Even with ${remedy}, this goes wrong.` : `With ${remedy}, the same steps do no harm.`;
   state.replayed = { text, links: [back] };
-  state.said = text;
 }
 
 /**

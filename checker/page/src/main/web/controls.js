@@ -16,5 +16,5 @@ export function controls() {
     ${player()}
     ${place.view === 'trace'
       ? html`<input type="range" data-key="slider" aria-label="Step" max=${steps.length} .value=${String(at)} @input=${(/** @type {Event} */ event) => go(/** @type {HTMLInputElement} */ (event.target).valueAsNumber)}>`
-      : html`<span class="gap"></span>${moved ? html`<button type="button" class="act" data-key="restart" @click=${restart}>Restart</button>` : nothing}${hintButton()}`}</div>`;
+      : html`<span class="gap"></span>${moved ? html`<button type="button" class="act" data-key="restart" @click=${restart}>Start over</button>` : nothing}${hintButton()}`}</div>`;
 }

@@ -72,4 +72,4 @@ function dismiss() {
 }
 
 /** Renders the result of the last vote while its step is shown. */
-const told = () => (classroom.outcome ? html`<p class="verdict" role="status"><b>${classroom.outcome}</b></p>` : nothing);
+const told = () => (classroom.outcome ? html`<p class="verdict"><b>${classroom.outcome}</b></p>` : nothing);

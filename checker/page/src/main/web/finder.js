@@ -36,8 +36,8 @@ export const finder = () => html`<form class="find" @submit=${submit}>
   <div class="row">${query.job
     ? html`<button type="button" class="act" data-key="find" @click=${stop}>Stop</button>`
     : html`<button class="go" data-key="find">Find</button>${state.place.at ? html`<button type="button" class="act" data-key="here" @click=${() => find(true)}>Find from here</button>` : nothing}`}</div>
-  ${query.job ? html`<p class="verdict" role="status">Trying every order of events … ${query.states.toLocaleString('en')} states</p>` : nothing}
-  ${query.note && query.place === state.place ? html`<p class="verdict" role="status">${query.note}</p>` : nothing}</form>${liveness()}`;
+  ${query.job ? html`<p class="verdict">Trying every order of events … ${query.states.toLocaleString('en')} states</p>` : nothing}
+  ${query.note && query.place === state.place ? html`<p class="verdict">${query.note}</p>` : nothing}</form>${liveness()}`;
 
 /** Renders the verdict on each liveness property of a graph, with a button that shows its counterexample. */
 const liveness = () => currentGraph()?.properties.filter(it => it.verdict).map(({ name, counterexample: it }) => html`<p class="quiet">${name} ${it ? 'can be put off forever.' : `holds in every fair run${currentGraph()?.bounded || currentGraph()?.facts.some(facts => facts.cut) ? ' within the protocol’s bound' : ''}.`}

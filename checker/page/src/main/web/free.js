@@ -77,7 +77,7 @@ function variants() {
   const { place } = state;
   const { repairs } = catalogue();
   const known = ['', 'all', ...repairs.map(r => `all -${r.name}`)].includes(place.repairs);
-  return html`<label>Protocol<select data-key="protocol" @change=${(/** @type {Event} */ e) => change({ repairs: chosen(e) })}>
+  return html`<label>Variant<select data-key="protocol" @change=${(/** @type {Event} */ e) => change({ repairs: chosen(e) })}>
       ${option('', 'modelled on Ceph 14.2.9', place.repairs)}${option('all', 'with every repair', place.repairs)}
       ${known ? nothing : option(place.repairs, `with ${place.repairs}`, place.repairs)}
       <optgroup label="With every repair except">${repairs.map(r => option(`all -${r.name}`, `${r.name}: ${r.sentence}`, place.repairs))}</optgroup></select></label>

@@ -2,6 +2,7 @@
 import { render } from 'lit-html';
 import { go, open } from 'tern/actions.js';
 import { read, write } from 'tern/address.js';
+import { announce } from 'tern/announce.js';
 import { data } from 'tern/data.js';
 import { soFar, task } from 'tern/hint.js';
 import { isThere } from 'tern/kernel.js';
@@ -15,7 +16,6 @@ import { listen, openGiven, reopen } from 'tern/trace.js';
 import { watch } from 'tern/tutor.js';
 
 const root = /** @type {HTMLElement} */ (document.getElementById('page'));
-const said = /** @type {HTMLElement} */ (document.getElementById('said'));
 let shown = '';
 /** @type {Element | null | undefined} */
 let followed;
@@ -35,7 +35,7 @@ function draw() {
   follow();
   const hash = write(place);
   if ((location.hash || '#') !== hash) history.replaceState(null, '', hash);
-  if (said.textContent !== state.said) said.textContent = state.said;
+  announce(root);
   if (where !== shown) arrived(place.view === 'lesson' && shown.startsWith(`lesson ${place.id} `));
   shown = where;
   const exercise = task();
@@ -68,6 +68,10 @@ function keys(event) {
   if (event.target.matches('input, select, textarea, pre')) return;
   if (event.key === 'ArrowLeft') go(state.place.at - 1);
   if (event.key === 'ArrowRight') go(state.place.at + 1);
+  if (/^Page(Up|Down)$/.test(event.key) && state.place.steps.length) { // presenters' remotes send these keys
+    event.preventDefault();
+    go(state.place.at + (event.key === 'PageUp' ? -1 : 1));
+  }
   if (event.key === 'Enter' && event.repeat) event.preventDefault();
 }
 
@@ -100,6 +104,15 @@ function follow() {
   const news = root.querySelector('.moves .hint') ?? root.querySelector('.talk :is(.verdict, .ending, .expect)');
   if (news !== announced) news?.scrollIntoView({ block: 'nearest' });
   announced = news;
+  markCutOff();
+}
+
+/** Marks the list of possible steps while one of them is mostly below its edge. */
+function markCutOff() {
+  const list = root.querySelector('.moves');
+  const edge = list?.getBoundingClientRect().bottom ?? 0;
+  const steps = [...list?.querySelectorAll('[data-take]') ?? []].map(it => it.getBoundingClientRect());
+  list?.toggleAttribute('data-cut', steps.some(it => it.top + it.height / 2 > edge));
 }
 
 /** Returns the distance from the top of a scrolling element's content to a descendant. @param {Element} inner @param {Element} outer */
@@ -115,6 +128,7 @@ function begin() {
   addEventListener('hashchange', event => openAddress(new URL(event.newURL).hash));
   document.addEventListener('keydown', keys);
   for (const type of ['click', 'keydown']) document.addEventListener(type, closeMenu);
+  root.addEventListener('scroll', markCutOff, { capture: true });
   addEventListener('resize', () => { enlarge(); fit(); follow(); });
   if (location.hash.length > 1) openAddress(location.hash);
   else openDefault();

@@ -21,7 +21,8 @@ export function moves(seen) {
     return html`<div class="inbox ${colour(name)}" role="group" aria-label="At ${name}">
       <div>${letters.map(it => html`<div class="move">${message(seen, it)}</div>`)}</div>
       <div>${steps.map(it => html`<div class="move">${step(it)}</div>`)}</div></div>`;
-  })}${others.length ? html`<div class="row">${others.map(step)}</div>` : nothing}${remark(seen)}</section>`;
+  })}${others.length ? html`<div class="row">${others.map(step)}</div>` : nothing}${remark(seen)}</section>
+    <p class="below" aria-hidden="true"><span>More steps below ↓</span></p>`;
 }
 
 /** @param {Look} seen */

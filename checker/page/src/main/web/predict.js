@@ -19,7 +19,7 @@ export function predict(exercise) {
   const choice = (/** @type {boolean} */ yes, /** @type {string} */ text) => html`<button type="button" class="act" data-key=${text} aria-pressed=${state.guess === yes}
     @click=${() => guess(exercise, yes)}>${text}</button>`;
   return html`<div class="row">${choice(true, 'Yes, it can happen')}${choice(false, 'No, never')}</div>
-    ${state.guess !== null && !state.answer ? html`<p class="verdict" role="status">Trying every order of events … ${states.toLocaleString('en')} states</p>` : nothing}
+    ${state.guess !== null && !state.answer ? html`<p class="verdict">Trying every order of events … ${states.toLocaleString('en')} states</p>` : nothing}
     ${state.answer ? verdict(exercise) : nothing}`;
 }
 
@@ -51,9 +51,9 @@ function mark() {
 function verdict(exercise) {
   const { answer, guess: yes, place } = state;
   if (!answer) return nothing;
-  if (answer.problem || (!answer.found && !answer.complete)) return html`<p class="verdict" role="status">${answer.problem ?? 'There are too many states for the browser to check.'}</p>`;
+  if (answer.problem || (!answer.found && !answer.complete)) return html`<p class="verdict">${answer.problem ?? 'There are too many states for the browser to check.'}</p>`;
   const length = answer.way.length;
-  return html`<div class="verdict ${answer.found === yes ? 'good' : 'other'}" role="status"><p><b>${answer.found === yes ? 'Right.' : 'Wrong.'}</b>
+  return html`<div class="verdict ${answer.found === yes ? 'good' : 'other'}"><p><b>${answer.found === yes ? 'Right.' : 'Wrong.'}</b>
       ${answer.found ? `This can happen, after ${plural(length, 'step')}.` : `This never happens ${exercise.begin.length ? 'from here' : 'in this model'}: ${covered(answer)}.`}</p>
     ${conclusion(exercise, answer.found && place.steps.length < exercise.begin.length + length ? html`<button type="button" class="act" data-key="way" @click=${() => { restart(); walk(answer.way); }}>Show me</button>` : nothing)}</div>`;
 }

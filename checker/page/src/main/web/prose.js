@@ -20,6 +20,9 @@ export function colour(name) {
 /** @param {string} name */
 export const chip = name => html`<b class="who ${colour(name)}">${name}</b>`;
 
+/** Tells screen readers that the last step has changed the text before. @param {boolean | undefined} isNew */
+export const change = isNew => (isNew ? html`<span class="unseen"> (changed)</span>` : nothing);
+
 /** @param {string[]} texts @returns {string} a pattern that matches the longest of the texts, or nothing if there are none */
 const anyOf = texts => texts.toSorted((a, b) => b.length - a.length).map(it => it.replace(/[^\w\s]/g, '\\$&').replace(/\s+/g, '\\s+')).join('|') || '(?!)';
 

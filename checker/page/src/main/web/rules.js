@@ -33,7 +33,7 @@ function inside(seen) {
   const { at } = state.place;
   const all = list(ask('invariants', at));
   const waits = list(ask('waits', at));
-  return html`<p>After each step the checker tests ${all.length} invariants. The main ones are that no server crashes, that every directory has an owner, and that only one server may change it.</p>
+  return html`<p>After each step the checker tests ${all.length} invariants. The main ones are that no server reaches a case that its code treats as impossible, that every directory has an owner, and that at most one server may change it.</p>
     <ul class="laws">${all.filter(rule => !rule.holds).map(law)}</ul>
     <h4>Who waits for whom</h4>
     ${waits.length ? html`${circle(waits)}<ul>${waits.map(w => html`<li>${line(`${w.who}, ${w.task}: waits for ${w.what}`, false)}${w.ends || w.undecided ? html`. <span class="quiet">${line(capital(w.ending), false)}</span>` : html`. <b class="broken">This wait never ends</b>`}.</li>`)}</ul>` : html`<p>Nobody waits for anything.</p>`}

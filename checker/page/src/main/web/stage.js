@@ -4,7 +4,7 @@
  */
 import { html, nothing } from 'lit-html';
 import { isSafety } from 'tern/graph.js';
-import { chip, colour } from 'tern/prose.js';
+import { change, chip, colour } from 'tern/prose.js';
 import { isCeph } from 'tern/run.js';
 import { state } from 'tern/state.js';
 import { isEndingShown } from 'tern/step.js';
@@ -32,8 +32,9 @@ const group = node => node.name.replace(/\s*\d+$/, '');
 /** @param {Look} seen @param {Node} node @param {Node | undefined} old the node before the last step */
 function card(seen, node, old) {
   const peers = seen.nodes.filter(it => group(it) === group(node)).length;
+  const isNew = old && node.status !== '' && old.status !== node.status;
   return html`<article class="node ${colour(node.name)} of${Math.min(peers, 5)} ${node.down ? 'down' : ''}" data-node=${node.name} aria-label=${node.name}>
-    <header>${chip(node.name)}<span class=${old && old.status !== node.status ? 'new' : ''}>${node.status}</span></header>
+    <header>${chip(node.name)}<span class=${isNew ? 'new' : ''}>${node.status}${change(isNew)}</span></header>
     ${node.rank ? server(node.rank, old?.rank) : fields(node, old)}</article>`;
 }
 
@@ -46,6 +47,6 @@ function fields(node, old) {
   const badges = node.fields.filter(([, text]) => isConstant(text));
   return html`<dl class="fields">${node.fields.map(([name, text]) => {
     const isNew = old && before.get(name) !== text;
-    return html`<div class=${isNew ? 'new' : ''} title=${isNew && before.has(name) ? `Before this step: ${before.get(name)}` : nothing}><dt class=${badges.length === 1 && badges[0][0] === name ? 'unseen' : ''}>${name}</dt><dd>${value(text)}${isNew ? html`<span class="unseen"> (changed)</span>` : nothing}</dd></div>`;
+    return html`<div class=${isNew ? 'new' : ''} title=${isNew && before.has(name) ? `Before this step: ${before.get(name)}` : nothing}><dt class=${badges.length === 1 && badges[0][0] === name ? 'unseen' : ''}>${name}</dt><dd>${value(text)}${change(isNew)}</dd></div>`;
   })}</dl>`;
 }

@@ -33,8 +33,6 @@ export const state = {
   trace: null,
   /** Whether the page is waiting for states from `tern serve`. */
   fetching: false,
-  /** The text for screen readers to announce. */
-  said: '',
 };
 
 /** Schedules a redraw. Several calls in the same task cause only one. */

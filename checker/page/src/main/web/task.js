@@ -39,13 +39,13 @@ function askHint() {
 export function hint() {
   if (!state.hint || state.solved) return nothing;
   const far = toGo();
-  if (!far) return html`<p class="advice" role="status">Trying every order of events … ${(looking() ?? 0).toLocaleString('en')} states</p>`;
-  if ('problem' in far) return html`<p class="advice" role="status">${far.problem}</p>`;
+  if (!far) return html`<p class="advice">Trying every order of events … ${(looking() ?? 0).toLocaleString('en')} states</p>`;
+  if ('problem' in far) return html`<p class="advice">${far.problem}</p>`;
   if (!('way' in far)) return nothing;
   const next = state.seen?.offers.find(o => tight(o.title) === tight(far.way[0]));
   const letter = state.seen?.letters[next?.letter ?? -1];
   const what = letter ? html`${call(letter.says)} from ${line(node(letter.from), false)}${next?.mishap ? ` (${next.mishap})` : ''}` : call(next?.label ?? '');
-  return html`<p class="advice" role="status">${capital(plural(far.way.length, 'step'))} to go.
+  return html`<p class="advice">${capital(plural(far.way.length, 'step'))} to go.
     ${next ? html`Next${next.at ? html`, at ${line(node(next.at), false)}` : nothing}: ${what}.` : nothing} ${skip(far.way)}</p>`;
 }
 
@@ -54,10 +54,10 @@ function closed(exercise) {
   const { place, seen } = state;
   const by = closedBy(exercise, soFar());
   const scene = by === undefined ? undefined : seen?.scenes[by - 1];
-  if (!by || !scene) return html`<p class="verdict other" role="status">The goal cannot be reached from here.</p>`;
+  if (!by || !scene) return html`<p class="verdict other">The goal cannot be reached from here.</p>`;
   const before = distance(exercise, place.steps.slice(0, by - 1));
   const lost = before && 'way' in before ? before.way.length : 0;
-  return html`<div class="verdict other" role="status"><p>You can no longer reach the goal from here. Step ${by} made the goal unreachable:
+  return html`<div class="verdict other"><p>You can no longer reach the goal from here. Step ${by} made the goal unreachable:
       ${scene.arrival && !scene.arrival.fate ? html`${line(scene.at)} got ${nameOf(scene.label)}` : html`“${scene.label}”${scene.at ? html` at ${line(node(scene.at))}` : nothing}`}. ${isCeph() ? line(scene.reason) : nothing}
       ${lost ? `Before it, ${plural(lost, 'step')} would have been enough.` : nothing}</p>
     <div class="row"><button type="button" class="go" data-key="undo" @click=${() => go(by - 1)}>Go back to before step ${by}</button></div></div>`;
@@ -73,7 +73,7 @@ function solved(exercise) {
   const compared = least === undefined ? '.' : taken > least ? `; ${least} ${least === 1 ? 'is' : 'are'} enough.` : '. There is no shorter path.';
   const remedy = exercise.rule.length ? 'the rule in force' : 'Tern’s repairs';
   const again = isCeph() && exercise.part === 'break' && (place.repairs !== 'all' || place.rules);
-  return html`<div class="verdict good" role="status"><p><b>${exercise.part === 'break' ? 'You broke it' : 'Done'}</b> in ${plural(taken, 'step')}${compared}</p>
+  return html`<div class="verdict good"><p><b>${exercise.part === 'break' ? 'You broke it' : 'Done'}</b> in ${plural(taken, 'step')}${compared}</p>
     ${conclusion(exercise, again ? html`<button type="button" class="act" data-key="again" @click=${() => replay(remedy)}>Replay with ${remedy}</button>` : nothing)}</div>`;
 }
 
@@ -81,6 +81,6 @@ function solved(exercise) {
 const skip = way => (way.length < 8 ? nothing
   : html`<button type="button" class="link" data-key="skip" @click=${() => walk(way.slice(0, -3))}>Take the next ${way.length - 3} steps for me</button>`);
 
-const replayed = () => html`${state.replayed ? html`<div class="verdict good" role="status"><p>${line(state.replayed.text, false)}</p></div>`
-  : html`<p class="verdict">This run has other settings than the task. Restart to do the task.</p>`}
+const replayed = () => html`${state.replayed ? html`<div class="verdict good"><p>${line(state.replayed.text, false)}</p></div>`
+  : html`<p class="verdict">This run has other settings than the task. Start over to do the task.</p>`}
   <div class="row">${onward()}${links(state.replayed?.links)}</div>`;

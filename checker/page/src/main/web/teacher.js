@@ -34,7 +34,7 @@ const sheet = () => html`<div class="sheet">
       <label>and the words<input id="wording" placeholder="What the student should do"></label>
       <button class="act" data-key="exercise">Copy a link to the exercise</button></form>
     <button type="button" class="act" data-key="steps" ?disabled=${!state.place.at} @click=${() => copy(`- begin: ${soFar().join('; ')}`, 'Paste it into a lesson file.')}>Copy the steps for a lesson</button>`}
-  ${classroom.note && classroom.address === write(state.place) ? html`<p class="quiet" role="status">${classroom.note}${classroom.copy ? html`<input readonly aria-label="The text to copy" .value=${classroom.copy} @focus=${select}>` : nothing}</p>` : nothing}
+  ${classroom.note && classroom.address === write(state.place) ? html`<p class="quiet note">${classroom.note}${classroom.copy ? html`<input readonly aria-label="The text to copy" .value=${classroom.copy} @focus=${select}>` : nothing}</p>` : nothing}
   <label class="check"><input type="checkbox" .checked=${classroom.asks} @change=${asks}> Ask “What do you expect?” before each step</label>
   <label class="check"><input type="checkbox" .checked=${classroom.large} @change=${large}> Large type</label>
   ${document.fullscreenEnabled ? html`<button type="button" class="act" data-key="full" @click=${full}>Full screen</button>` : nothing}

@@ -3,7 +3,7 @@
  * @import {Dir, Look, Rank} from 'tern/types.js'
  */
 import { html, nothing, svg } from 'lit-html';
-import { chip, colour, line } from 'tern/prose.js';
+import { change, chip, colour, line } from 'tern/prose.js';
 import { state } from 'tern/state.js';
 import { doing, owners, plural } from 'tern/words.js';
 
@@ -27,9 +27,11 @@ export const server = (rank, old) => html`${rank.state === 'halted' ? html`<p cl
 /** Renders the last entries of a journal, oldest first, with those that are not on disk yet. @param {Rank} rank @param {Rank | undefined} old */
 function journal({ durable, journal: pending }, old) {
   const skipped = Math.max(0, durable.length - ENTRIES);
+  const isWritten = (/** @type {number} */ i) => old && skipped + i >= old.durable.length;
+  const isAdded = (/** @type {string} */ entry) => old && !old.journal.includes(entry);
   return html`<div class="journal"><b>Journal</b>${durable.length + pending.length ? nothing : ' empty'}${skipped ? ` after ${skipped} more` : nothing}
-    <ol class="cells">${durable.slice(skipped).map((entry, i) => html`<li class="cell ${old && skipped + i >= old.durable.length ? 'new' : ''}">${entry}</li>`)}
-      ${pending.map(entry => html`<li class="cell pending ${old && !old.journal.includes(entry) ? 'new' : ''}">${entry} <small>not on disk yet</small></li>`)}</ol></div>`;
+    <ol class="cells">${durable.slice(skipped).map((entry, i) => html`<li class="cell ${isWritten(i) ? 'new' : ''}">${entry}${change(isWritten(i))}</li>`)}
+      ${pending.map(entry => html`<li class="cell pending ${isAdded(entry) ? 'new' : ''}">${entry} <small>not on disk yet</small>${change(isAdded(entry))}</li>`)}</ol></div>`;
 }
 
 /** @param {string} path */
@@ -39,7 +41,7 @@ const parent = path => (path === '/' ? '' : path.slice(0, path.lastIndexOf('/'))
 function tree(rank, old, above) {
   const children = rank.dirs.filter(it => parent(it.dir) === above);
   const isNew = (/** @type {Dir} */ it) => old && JSON.stringify(old.dirs.find(d => d.dir === it.dir)) !== JSON.stringify(it);
-  return children.length ? html`<ul class="tree">${children.map(it => html`<li><div class="dir ${it.freeze ?? ''} ${isNew(it) ? 'new' : ''}">${dir(it)}</div>${tree(rank, old, it.dir)}</li>`)}</ul>` : nothing;
+  return children.length ? html`<ul class="tree">${children.map(it => html`<li><div class="dir ${it.freeze ?? ''} ${isNew(it) ? 'new' : ''}">${dir(it)}${change(isNew(it))}</div>${tree(rank, old, it.dir)}</li>`)}</ul>` : nothing;
 }
 
 /** @param {Dir} it */
@@ -63,5 +65,5 @@ export function writers(seen) {
     const free = serving.filter(r => r.dirs[i].freeze !== 'frozen' || state.place.rules.includes('freeze'));
     const why = serving.length ? html` (<span class="ice">frozen</span>)` : own.length ? ` (${own[0].name} ${own[0].state === 'stopped' ? 'has left' : 'is not active'})` : nothing;
     return html`<span><code>${path}</code> ${free.length ? free.map(r => chip(r.name)) : html`<b>nobody</b>${why}`}</span>`;
-  })}<span class="legend">${folder('owned', [])} owned ${folder('copy', [])} copy</span></p>`;
+  })}<span class="legend">${folder('owned', [])} owned ${folder('copy', [])} copy <span class="new">changed</span></span></p>`;
 }

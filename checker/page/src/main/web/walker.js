@@ -9,6 +9,12 @@ import { isConstant, parse } from 'tern/term.js';
 const MISHAPS = { lost: 'lose it', duplicated: 'duplicate it' };
 const BUDGETS = 'budgets left';
 
+/** The length of the longest value that the description of a step quotes. */
+const LONGEST_VALUE = 50;
+
+/** Returns a value without the names of its records' fields. @param {string} text */
+const shortened = text => (parse(text).kind === 'atom' ? text : text.replace(/(?<=\(|, )\w+=/g, ''));
+
 /** The fields of each node and the messages in flight, which actions change in place. */
 class World {
   /** @param {Graph} graph @param {Action[]} actions the steps from the initial state */
@@ -164,9 +170,9 @@ export class Walker {
     for (const { says, to } of fate ? [] : action.adds.map(it => this.letter(it, n))) receivers.set(says, [...(receivers.get(says) ?? []), to]);
     const sent = (/** @type {(says: string) => string} */ text) => [...receivers].map(([says, all]) => `sends ${text(says)} to ${all.join(', ')}`);
     const told = action.sets.filter(([node]) => this.name(node) !== BUDGETS);
-    const compound = told.filter(([, field, text]) => field && parse(text ?? '').kind !== 'atom');
-    const brief = [...told.filter(it => !compound.includes(it)).map(it => (this.graph.nodes[it[0]].shared && it[2] ? `${it[1]}: ${it[2]}` : change(it))),
-      ...(compound.length ? [`changes ${compound.map(([, field]) => field).join(', ')}`] : []), ...sent(says => parse(says).name || says)];
+    const long = told.filter(([, field, text]) => field && shortened(text ?? '').length > LONGEST_VALUE);
+    const brief = [...told.filter(it => !long.includes(it)).map(([node, field, text]) => (this.graph.nodes[node].shared && text ? `${field}: ${shortened(text)}` : change([node, field, text && shortened(text)]))),
+      ...(long.length ? [`changes ${long.map(([, field]) => field).join(', ')}`] : []), ...sent(says => parse(says).name || says)];
     const throws = action.kind === 'throws';
     const ignored = letter !== undefined && !fate && !throws && !action.sets.length && !receivers.size;
     return {

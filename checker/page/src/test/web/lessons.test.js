@@ -89,7 +89,7 @@ test('the reader of the register shows the value that it has returned', () => vi
 }));
 
 test('the commit point is appended to the journal, and a crash keeps it', () => visit(browser, `${FILE}#lesson=journal&part=break`, async page => {
-  const journal = rank => page.locator(`[data-node=${rank}] .cell:not(.pending)`).allInnerTexts();
+  const journal = rank => page.locator(`[data-node=${rank}] .cell:not(.pending)`).evaluateAll(all => all.map(it => it.textContent.replace(' (changed)', '')));
   await page.waitForSelector('.journal');
   const before = await journal('r0');
   for (const title of ['ImportLoggedStart(r1)~unsaved', 'HandleExportAck(r0, r1)', 'ExportLoggedFinish(r0)', 'Halt(r0)']) await click(page, step(title));
@@ -186,4 +186,37 @@ test('a class votes on a prepared moment', () => visit(browser, `${FILE}#model=c
   await page.reload();
   for (const name of ['vote0', 'vote0', 'vote3', 'reveal']) await click(page, key(name));
   await says(page, '.verdict', 'r0 sends a message. 2 of 3 expected it.');
+}));
+
+const said = page => page.locator('#said > p').allTextContents();
+
+test('a screen reader is told each step with its number, and each hint and verdict', () => visit(browser, `${FILE}#lesson=two-phase-commit`, async page => {
+  for (const title of ['manager1: Prepare', 'manager2: Prepare', 'coordinator receives Prepared from manager1', 'coordinator receives Prepared from manager2']) await click(page, step(title));
+  await click(page, key('hint'));
+  await says(page, '#said', '3 steps to go');
+  assert.match((await said(page))[0], /^Step 4 From manager2 to coordinator: Prepared\. prepared is now \{manager1, manager2\}/);
+  await page.getByRole('button', { name: 'Abort' }).click();
+  await says(page, '#said', 'You can no longer reach the goal');
+  await click(page, key('undo'));
+  await solve(page, click, { steps: 3 });
+  assert.match((await said(page)).join('\n'), /^Step 7 .*\nDone in 7 steps.*\nThe coordinator could commit only[^\n]*$/);
+}));
+
+test('Page Up and Page Down step through a run', () => visit(browser, `${FILE}#model=cancel&steps=ExportDir(r0,/a,r1);HandleExportDiscover(r1,r0)`, async page => {
+  await page.waitForURL(/at=2$/);
+  await page.keyboard.press('PageUp');
+  await page.waitForURL(/at=1$/);
+  await page.keyboard.press('PageDown');
+  await page.waitForURL(/at=2$/);
+}));
+
+test('in free play, Raft elects a new leader after a crash of the first', () => visit(browser, `${FILE}#lesson=free`, async page => {
+  const elect = async (server, term) => {
+    for (const title of [`${server}: timeout election`, `server3 receives RequestVote(${term}) from ${server}`, `${server} receives Vote(${term}) from server3`]) await click(page, step(title));
+    await says(page, `[data-node=${server}]`, 'LEADER');
+  };
+  await page.selectOption(key('model'), 'raft-election (elections=2, restarts=1)');
+  await elect('server1', 1);
+  for (const title of ['server2 receives RequestVote(1) from server1', 'server1 crashes']) await click(page, step(title));
+  await elect('server2', 2);
 }));

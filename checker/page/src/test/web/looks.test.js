@@ -36,6 +36,58 @@ function hidden() {
   return parts.filter(it => scrollY || document.querySelector('#stage').scrollTop || !isSeen(it)).map(it => it.className);
 }
 
+/** Runs in the page, and returns whether the steps cover a card although there is room below them. */
+function coversNeedlessly() {
+  const bottom = selector => Math.max(...[...document.querySelectorAll(selector)].map(it => it.getBoundingClientRect().bottom));
+  const steps = document.querySelector('.moves').getBoundingClientRect();
+  return bottom('.node') > steps.top + 1 && steps.bottom > bottom('.moves > *') + 12;
+}
+
+/** Takes the hinted steps of a task, and calls `check` before each. */
+async function followHints(page, id, part, check) {
+  await page.goto(`${FILE}#lesson=${id}&part=${part}`);
+  await page.waitForURL(new RegExp(`lesson=${id}&part=${part}&model=`));
+  for (let left = data.lessons.find(it => it.id === id).parts[part].steps; left > 0; left--) {
+    await check(`${id}, ${left} steps before the goal`);
+    await click(page, key('hint'));
+    await click(page, '[data-take].hint');
+  }
+}
+
+test('in a laptop’s window, the steps cover no card while there is room', () => visit(browser, FILE, async page => {
+  for (const id of ['raft-log', 'journal', 'late']) await followHints(page, id, 'break', async where => assert.equal(await page.evaluate(coversNeedlessly), false, where));
+}, { viewport: { width: 1366, height: 650 } }));
+
+const CRASHED_VOTER = ['server3 receives RequestVote(1) from server1', 'server1 receives Vote(1) from server3', 'server3 crashes'];
+
+test('on a phone, a list that hides a step says so, and no control has the name of a step', () => visit(browser, `${FILE}#lesson=raft-election&part=break`, async page => {
+  for (const title of CRASHED_VOTER) await click(page, step(title));
+  await page.locator('.moves').evaluate(it => it.scrollTo(0, 0));
+  await page.locator('.below span').waitFor();
+  assert.doesNotMatch(await page.innerText('.controls'), /Restart/);
+  assert.ok((await page.locator('.controls').boundingBox()).height < 88, 'the controls take one row');
+  await page.locator('.moves').evaluate(it => it.scrollTo(0, it.scrollHeight));
+  await page.locator('.below span').waitFor({ state: 'hidden' });
+}, { viewport: { width: 390, height: 844 } }));
+
+const styleOf = (page, selector, property, pseudo) => page.locator(selector).first().evaluate((it, [name, part]) => getComputedStyle(it, part)[name], [property, pseudo]);
+
+test('with forced colours, a change, the hint, the current lesson and a finished one are still marked', () => visit(browser, `${FILE}#lesson=owners`, async page => {
+  await click(page, key('hint'));
+  assert.equal(await styleOf(page, '.moves .hint', 'outlineStyle'), 'dashed');
+  assert.equal(await styleOf(page, '.dot[aria-current]', 'textDecorationLine'), 'underline');
+  for (const part of ['try', 'break']) await followHints(page, 'owners', part, () => {});
+  assert.equal(await styleOf(page, '.dir.new', 'outlineStyle'), 'solid');
+  assert.match(await page.textContent('.dir.new'), /\(changed\)/);
+  await page.goto(`${FILE}#lesson=owners&part=predict`);
+  await click(page, key('No, never'));
+  assert.equal(await styleOf(page, '.dot.all', 'content', '::after'), '"✓"');
+}, { forcedColors: 'active' }));
+
+test('a placeholder has the colour of other quiet text', () => visit(browser, `${FILE}#model=cancel`, async page => {
+  assert.equal(await styleOf(page, '#situation', 'color', '::placeholder'), await styleOf(page, '.quiet', 'color'));
+}, { colorScheme: 'dark' }));
+
 for (const [width, height] of [[1366, 768], [390, 844]]) {
   test(`${width} × ${height}: each lesson shows its task, its state and its first move without scrolling`, () => visit(browser, FILE, async page => {
     const faults = [];

@@ -61,6 +61,7 @@ public final class PageData {
     add(course, home.resolve(LESSONS).resolve("textbook"), i -> Character.toString('A' + i));
     add(course, home.resolve(LESSONS), i -> String.valueOf(i + 1));
     files(home.resolve(LESSONS).resolve("former")).forEach(course::addStates);
+    files(home.resolve(LESSONS).resolve("free-play")).forEach(course::addStates);
     return course;
   }
 

@@ -2,9 +2,10 @@
 /// files.
 ///
 /// Ceph's lessons are in `src/main/lessons`, and the others in its directory `textbook`. The tasks
-/// in `former` are not shown: their states keep old addresses working. The build checks each lesson
-/// as `tern page --lesson` does. For each `Break it` task on Ceph, the tests also check that the
-/// goal is unreachable while the rule is in force, and that the browser can search all states.
+/// in `former` and `free-play` are not shown: their states keep old addresses working, and add
+/// models to free play. The build checks each lesson as `tern page --lesson` does. For each `Break
+/// it` task on Ceph, the tests also check that the goal is unreachable while the rule is in force,
+/// and that the browser can search all states.
 ///
 /// The exercises come from `spec/findings.json`, one for each repair, with the titles and groups in
 /// `exercises.json`. An exercise starts five steps before the end of the first counterexample that

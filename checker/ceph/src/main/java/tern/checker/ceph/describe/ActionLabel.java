@@ -153,7 +153,7 @@ record ActionLabel(String label, Explanation usual, Explanation refusal) {
           action(
               "Take over",
               "The exporter has finished, so the importer takes over. The exporter's last message ends the import.",
-              "{p} has let go. Unless it is told to wait for one more message, {r} lets clients in.");
+              "{p} has let go. {r} lets clients in, unless other servers must first hear of the move.");
       case Event.JournalSafe _ ->
           action(
               "Finish writing to the journal",
