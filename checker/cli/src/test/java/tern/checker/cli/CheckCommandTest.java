@@ -61,10 +61,11 @@ class CheckCommandTest {
     var outcome = MainTest.tern("check", "tiny", "--protocol", "sound");
     assertEquals(1, outcome.status());
     assertContains("The TLA+ spec and the Java code differ,", outcome);
-    assertContains("steps  in the spec only", outcome);
+    assertContains("  - (in the spec only)\n", outcome);
     assertContains("●", outcome);
     assertContains(" is violated.\n", outcome);
-    assertContains("no lost update  sound: JournalAuthInv fails (in the spec only)", outcome);
+    assertContains("\nJournalAuthInv      no lost update", outcome);
+    assertContains("no lost update  fails in the spec only\n", outcome);
     assertFalse(outcome.out().contains("tern find"), outcome.out());
   }
 
@@ -76,8 +77,8 @@ class CheckCommandTest {
     home.replace("spec/models/tiny.cfg", "Repairs = {}", "PROPERTY OwnershipProp");
     var outcome = MainTest.tern("check", "tiny", "--protocol", "seed");
     assertEquals(1, outcome.status());
-    assertContains("of module PropertiesOfOwnership  1 step", outcome);
-    assertFalse(outcome.out().contains(": holds"), outcome.out());
+    assertContains("of module PropertiesOfOwnership  -           1  ", outcome);
+    assertFalse(outcome.out().contains("  holds"), outcome.out());
   }
 
   @Test
@@ -92,7 +93,8 @@ class CheckCommandTest {
     home.replace(
         "spec/Liveness.tla", "\\notin DOMAIN mds[r].imports", "\\in DOMAIN mds[r].imports");
     var outcome = MainTest.tern("check", "tiny", "--protocol", "seed");
-    assertContains("other properties that fail under seed: ImportEndsProp\n", outcome);
+    assertContains("\nImportEndsProp ", outcome);
+    assertContains("no hang         not established (because of ImportEndsProp)\n", outcome);
   }
 
   @Test

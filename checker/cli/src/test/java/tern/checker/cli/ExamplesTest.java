@@ -37,7 +37,7 @@ final class ExamplesTest {
   @Tag("exhaustive")
   void checkNamesTheGuaranteesAndListsThePropertiesOnlyOnRequest() {
     var brief = tern("check", "cancel", "--kernel-only").out();
-    assertTrue(brief.contains("no abort        seed: NoAssertionInv fails; sound: holds\n"), brief);
+    assertTrue(brief.contains("no abort        fails           holds\n"), brief);
     assertFalse(brief.contains("SingleOwnerInv") || brief.contains("agree"), brief);
     var full = tern("check", "cancel", "--kernel-only", "--verbose").out();
     assertTrue(full.contains("SingleOwnerInv"), full);
@@ -48,8 +48,8 @@ final class ExamplesTest {
   @Tag("exhaustive")
   void aModelThatViolatesOneOwnerAlsoViolatesNoLostUpdate() {
     var brief = tern("check", "recovers-again", "--protocol", "seed", "--kernel-only").out();
-    assertTrue(brief.contains("one owner       seed: DurableOwnerInv"), brief);
-    assertTrue(brief.contains("no lost update  seed: DurableOwnerInv"), brief);
+    assertTrue(brief.contains("one owner       fails\nno lost update  fails\n"), brief);
+    assertTrue(brief.contains("\nDurableOwnerInv "), brief);
   }
 
   @Test

@@ -199,7 +199,7 @@ final class RefereeCase {
     var text = run("check").out().replaceAll("\n {4,}", " ");
     var lines = text.lines().filter(it -> it.contains(status)).toList();
     return Stream.of("one owner", "no lost update", "no abort", "no hang")
-        .filter(name -> lines.stream().anyMatch(it -> it.startsWith("  " + name + "  ")))
+        .filter(name -> lines.stream().anyMatch(it -> it.startsWith(name + "  ")))
         .toList();
   }
 

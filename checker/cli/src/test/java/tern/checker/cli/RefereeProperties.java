@@ -88,7 +88,7 @@ class RefereeProperties {
   private static void adviceShowsWhatItPromises(RefereeCase drawn) {
     var outcomes =
         List.of(
-            drawn.run("check"),
+            drawn.run("check", "--verbose"),
             drawn.run("explore"),
             drawn.run("explore", "--max-states", "20"),
             drawn.run("fuzz", FUZZING));
@@ -217,7 +217,7 @@ class RefereeProperties {
   private static void noLostUpdateHoldsOnlyWhereTlcLosesNone(RefereeCase drawn) {
     var binding = drawn.binding();
     boolean crashes = binding.model().bounds().failures() > 0 || !binding.model().kills().isEmpty();
-    if (!crashes || !drawn.guarantees(": holds").contains("no lost update")) {
+    if (!crashes || !drawn.guarantees("  holds").contains("no lost update")) {
       return;
     }
     var config =

@@ -68,7 +68,10 @@ record VerdictComparison(RefereeCase drawn) {
     var explored = drawn.json("explore");
     assertEquals(states(), checked.at("/kernel/distinct").asInt());
     assertEquals(lengths(explored), lengths(checked));
-    lengths(checked).forEach(it -> assertTrue(text("check").contains(it + " step"), it));
+    var rows =
+        text("check")
+            .replaceAll(" (one owner|no lost update|no abort|no hang|bookkeeping|-) ", " ");
+    lengths(checked).forEach(it -> assertTrue(rows.contains(" " + it + " "), it));
     names(explored).forEach(it -> assertTrue(text("explore").contains(it + ", in "), it));
     assertEquals(names(explored).isEmpty() ? 0 : 1, drawn.run("explore").status());
     boolean passes = names(checked).isEmpty() || drawn.binding().expected().isPresent();
@@ -76,9 +79,8 @@ record VerdictComparison(RefereeCase drawn) {
     for (var command : List.of("check", "explore", "liveness")) {
       assertEquals(drawn.run(command).status(), drawn.run(command, "--json").status(), command);
     }
-    boolean holdsAnyway = !drawn.guarantees(": holds").isEmpty();
-    assertEquals(
-        aborts() && holdsAnyway, text("check").contains("after an abort"), "check's aborts");
+    var verbose = drawn.run("check", "--verbose").out();
+    assertEquals(aborts(), verbose.contains("traces early"), "check's aborts");
     assertEquals(aborts(), text("explore").contains("traces early"), "explore's aborts");
   }
 
@@ -138,10 +140,11 @@ record VerdictComparison(RefereeCase drawn) {
     assertTrue(aborts() || !answers.contains("unless a rank dies"), "no rank aborts in check");
     var violated = names(drawn.json("check"));
     assertFalse(violated.contains("RestInv") && answers.equals(Set.of("holds")), "RestInv");
-    if (drawn.guarantees(": holds").contains("no hang")) {
+    if (drawn.guarantees("  holds").contains("no hang")) {
       assertFalse(violated.contains("ExportEndsProp"), "no hang holds beside a hang");
       assertTrue(
-          !answers.contains("VIOLATED") || text("check").contains("with exemptions"),
+          !answers.contains("VIOLATED")
+              || text("check").contains("Some waits do not count as hangs"),
           "no hang holds without an exemption, but liveness fails");
     }
     if (liveness.at("/properties/4/answer").asString().equals("holds")
@@ -181,7 +184,7 @@ record VerdictComparison(RefereeCase drawn) {
 
   private void theSummaryAgreesWithTheJson() {
     var established = drawn.json("check").path("established");
-    assertEquals(guarantees(established, "holds", "exempted"), drawn.guarantees(": holds"));
+    assertEquals(guarantees(established, "holds", "exempted"), drawn.guarantees("  holds"));
     assertEquals(guarantees(established, "violated"), drawn.guarantees(" fail"));
     assertEquals(guarantees(established, "left out"), drawn.guarantees("not established"));
     assertEquals(drawn.needsTlc ? 2 : 1, established.path("sides").size());

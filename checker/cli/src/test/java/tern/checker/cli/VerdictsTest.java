@@ -41,19 +41,27 @@ class VerdictsTest {
     assertEquals(
         """
         Only the Java code was checked, and not the TLA+ spec.
-        Bounds: 2 ranks, 2 directories, no client, no crash; at most 1 requested export, 1 lock taken, 1
-          remote waiter, 1 stop; other budgets are 0.
-        "seed" is the model of Ceph 14 (Nautilus), with its bugs. "sound" is the model of Ceph 14 (Nautilus)
-          with all of Tern's repairs. Properties test each guarantee indirectly. Within these bounds:
-          one owner       seed: holds (not checked after an abort); sound: holds
-          no lost update  seed: holds (not checked after an abort); sound: holds
-          no abort        seed: NoAssertionInv fails; sound: holds
-          no hang         seed: StoppedReplicasInv fails; sound: holds with exemptions
-        Not checked: liveness. To check liveness: checker/tern liveness cancel --protocol sound
+
+        guarantee       seed (Ceph 14)  sound (with Tern's repairs)
+        one owner       holds           holds
+        no lost update  holds           holds
+        no abort        fails           holds
+        no hang         fails           holds
+
+        violation in seed          breaks    steps  repair
+        HandleExportCancelUnknown  no abort      7  IgnoreUnknownCancel
+        StoppedReplicasInv         no hang       8  DropStoppedReplicas
+        ShutdownPassMigration      no abort     10  AwaitMigrations
+
+        Bounds: 2 ranks, 2 directories, 1 export, 1 stop; no client, no crash.
+        Not checked: liveness. Some waits do not count as hangs; --verbose has the details.
         For a diagram: checker/tern find cancel --protocol seed 'any aborted on HandleExportCancelUnknown'
         """,
         out.substring(out.indexOf("Only the Java code")));
     var verbose = text(0, "check cancel --kernel-only --verbose");
+    assertContains("at most 1 requested export, 1 lock taken, 1 remote waiter, 1 stop;", verbose);
+    assertContains("An abort ends some traces early", verbose);
+    assertContains("To check liveness: checker/tern liveness cancel --protocol sound", verbose);
     assertContains("Not counted as a hang: a freeze that can time out; a stop that", verbose);
     assertContains("2 cases as expected: the counts and 3 known violations are", verbose);
   }
@@ -69,6 +77,15 @@ class VerdictsTest {
   void checkCountsTheCasesOfSeveralModels() {
     var text = text(0, "check client drain --protocol sound --kernel-only");
     assertContains("2 cases as expected", text);
+  }
+
+  @Test
+  void checkListsCasesAndViolationsInTheOrderOfItsArguments() {
+    var text = text(0, "check stopping-recovers client --protocol reef --kernel-only");
+    assertTrue(text.matches(".* result stopping-recovers reef .* client reef .*"), text);
+    assertContains("guarantee reef (Ceph 18) one owner holds", text);
+    assertContains("model violation in reef breaks steps repair stopping-recovers Stopped", text);
+    assertContains("1 failure, 1 standby that takes over; no client. Bounds of client:", text);
   }
 
   @Test
@@ -213,13 +230,13 @@ class VerdictsTest {
   void adviceKeepsTheOptions() {
     assertContains(
         "tern liveness client --protocol sound --set MaxFailures=1 ",
-        text(0, "check client --protocol sound --set MaxFailures=1 --kernel-only"));
+        text(0, "check client --protocol sound --set MaxFailures=1 --kernel-only --verbose"));
   }
 
   @Test
   void aRepairThatLeavesTheTraceIsNotNamedAlone() {
     assertContains(
-        "RestInv 13 steps repair FinishEmptyResolve",
+        "RestInv no hang 13 FinishEmptyResolve",
         text(0, "check stopping-recovers --protocol reef --kernel-only"));
     assertContains("only together with ReleaseSessions", text(0, "findings ignored-close"));
   }
@@ -229,7 +246,7 @@ class VerdictsTest {
     write("Reef.cfg", "SPECIFICATION Spec CONSTANTS Reef = TRUE Shape = \"one\" MaxStops = 1");
     var text = text(0, "diff TMP/Reef.cfg seed reef");
     assertContains("equal under reef and reef", text);
-    assertContains("compares a protocol with itself", text);
+    assertContains("compares a variant with itself", text);
   }
 
   @Test
@@ -249,8 +266,8 @@ class VerdictsTest {
   @Test
   void noLostUpdateNeedsOneOwner() {
     var text = text(0, "check recovers-again --protocol seed --kernel-only");
-    assertContains("one owner seed: DurableOwnerInv, ", text);
-    assertContains("no lost update seed: DurableOwnerInv, ", text);
+    assertContains("one owner fails no lost update fails", text);
+    assertContains("DurableOwnerInv one owner", text);
   }
 
   @Test

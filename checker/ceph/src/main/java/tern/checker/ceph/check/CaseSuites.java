@@ -14,6 +14,7 @@ import tern.checker.binding.report.PropertyCase;
 import tern.checker.binding.report.PropertyCase.Outcome;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.ceph.model.Manifest;
+import tern.checker.ceph.verdict.GuaranteeText;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.Text;
@@ -181,9 +182,10 @@ public final class CaseSuites {
 
   /// Returns the summary that the command prints for this case, on one line.
   private static String summary(CaseReport report) {
-    var lines = Summary.ofGuarantees(List.of(report.established()), Integer.MAX_VALUE, Detail.FULL);
-    return lines.stream()
-        .map(it -> it.strip().replaceFirst(" {2,}", ", ") + (it.startsWith(" ") ? "." : ""))
-        .collect(Collectors.joining(" "));
+    var runs = List.of(report.established());
+    var lines = new ArrayList<>(GuaranteeText.comparison(runs, Integer.MAX_VALUE));
+    lines.add(GuaranteeText.statuses(report.established()));
+    lines.addAll(Summary.ofCheck(runs, Integer.MAX_VALUE, Detail.FULL));
+    return lines.stream().map(String::strip).collect(Collectors.joining(" "));
   }
 }

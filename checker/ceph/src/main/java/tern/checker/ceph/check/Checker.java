@@ -29,10 +29,8 @@ public record Checker(
 
   /// Checks all cases and returns their reports in the same order.
   ///
-  /// @param whenReady receives each report as soon as it is ready
   /// @param inOrder receives the reports in the order of `cases`, each as early as possible
-  public List<CaseReport> check(
-      List<Case> cases, Consumer<CaseReport> whenReady, Consumer<CaseReport> inOrder) {
+  public List<CaseReport> check(List<Case> cases, Consumer<CaseReport> inOrder) {
     var progressLine =
         new ProgressLine(progress, cases.size(), cases.stream().mapToLong(Case::cost).sum());
     var waiting = new HashMap<Integer, CaseReport>();
@@ -51,7 +49,6 @@ public record Checker(
         var report = ManifestCheck.check(work, done.found(), version, done.warnings());
         progressLine.finish(work, work.cost());
         progress.clear();
-        whenReady.accept(report);
         waiting.put(done.number(), report);
         while (waiting.containsKey(reports.size())) {
           var next = waiting.get(reports.size());

@@ -9,9 +9,9 @@ import tern.checker.engine.Text;
 import tern.harness.Plain;
 
 /// Formats reports as the rows of a table. Column widths are computed in advance from the expected
-/// counts in `manifest.json`, so each row can be printed as soon as its report is ready.
+/// counts in `manifest.json`, so a row can be printed before the later reports are ready.
 public final class ReportTable {
-  private static final String MODEL = "model, protocol";
+  private static final String MODEL = "model, variant";
   private static final String LARGEST = "999,999";
   private static final String UNKNOWN = "?";
 
@@ -23,14 +23,14 @@ public final class ReportTable {
   public ReportTable(List<Case> cases) {
     modelWidth =
         cases.stream().mapToInt(work -> name(work).length()).reduce(MODEL.length(), Math::max);
-    statesWidth = width(cases, Expected::distinct);
-    stepsWidth = width(cases, Expected::transitions);
+    statesWidth = width("states", cases, Expected::distinct);
+    stepsWidth = width("steps", cases, Expected::transitions);
   }
 
-  private static int width(List<Case> cases, ToLongFunction<Expected> count) {
+  private static int width(String header, List<Case> cases, ToLongFunction<Expected> count) {
     return cases.stream()
         .mapToInt(work -> number(work.expected(), count).length())
-        .reduce("states".length(), Math::max);
+        .reduce(header.length(), Math::max);
   }
 
   private static String number(@Nullable Expected expected, ToLongFunction<Expected> count) {
@@ -44,7 +44,7 @@ public final class ReportTable {
       return List.of(row);
     }
     hasHeader = true;
-    return List.of(line(MODEL, "states", "steps", "depth", "equal", "s", "result"), row);
+    return List.of(line(MODEL, "states", "steps", "depth", "equal", "seconds", "result"), row);
   }
 
   private String row(CaseReport report) {
@@ -61,7 +61,7 @@ public final class ReportTable {
 
   private String line(Object... cells) {
     var format =
-        "%%-%ss  %%%ds  %%%ds  %%5s  %%-5s  %%5s  %%s"
+        "%%-%ss  %%%ds  %%%ds  %%5s  %%-5s  %%7s  %%s"
             .formatted(modelWidth, statesWidth, stepsWidth);
     return format.formatted(cells).stripTrailing();
   }

@@ -1,5 +1,8 @@
 package tern.checker.ceph.check;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,13 +13,15 @@ import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.TextTable;
 import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.verdict.GuaranteeText;
 import tern.checker.ceph.verdict.Summary;
 import tern.checker.conform.MismatchStory;
 import tern.checker.engine.Text;
 import tern.harness.Paper;
 import tern.harness.Plain;
 
-/// Formats the text below the table of `tern check`: violations, unexpected results and a summary.
+/// Formats the text below the table of `tern check`: unexpected results, the guarantees, the
+/// violations, and the limits of the verdict.
 public final class ReportText {
   private final List<CaseReport> reports;
   private final Paper paper;
@@ -32,29 +37,58 @@ public final class ReportText {
   /// Returns the lines that `tern check` prints below its table of `reports`.
   public static List<String> of(List<CaseReport> reports, Paper paper, Detail detail) {
     var text = new ReportText(reports, paper, detail);
-    text.addViolations();
     text.addCounterexamples();
     text.addUndecided();
     text.addDifferences("Changed counts and hashes", /* onlyGraphChanged= */ true);
     text.addDifferences("Unexpected results", /* onlyGraphChanged= */ false);
     text.addWarnings();
     text.addProperties();
-    text.addGuarantees();
+    var runs = reports.stream().map(CaseReport::established).toList();
+    text.addParagraph(GuaranteeText.comparison(runs, paper.width()));
+    text.addParagraph(GuaranteeText.table(runs));
+    text.addViolations();
+    text.addParagraph(Summary.ofCheck(runs, paper.width(), detail));
     if (detail == Detail.FULL || !text.isOneModelAsExpected()) {
       text.addSummary();
     }
     return text.lines.stream().map(Plain::of).toList();
   }
 
+  /// Adds a table for each variant that has violations.
   private void addViolations() {
-    var found = new ArrayList<String>();
-    for (var report : reports) {
-      if (!report.violations().isEmpty()) {
-        found.add("Violations in " + report.work());
-        found.addAll(violationRows(report));
+    reports.stream()
+        .filter(report -> !report.violations().isEmpty())
+        .collect(groupingBy(report -> report.work().protocol(), LinkedHashMap::new, toList()))
+        .forEach((variant, group) -> addParagraph(violationTable(variant, group)));
+  }
+
+  private List<String> violationTable(String variant, List<CaseReport> group) {
+    var rows = new ArrayList<List<String>>();
+    rows.add(List.of("model", "violation in " + variant, "breaks", "steps", "repair"));
+    for (var report : group) {
+      for (var violation : report.violations()) {
+        rows.add(
+            List.of(
+                report.work().model(),
+                violation.property(),
+                report.established().brokenBy(violation.property()),
+                String.valueOf(violation.steps()),
+                repairOrNote(report, violation)));
       }
     }
-    addParagraph(found);
+    boolean isOneModel = reports.stream().map(it -> it.work().model()).distinct().count() == 1;
+    var table = new TextTable(/* headerRows= */ 1);
+    rows.forEach(row -> table.add(row.stream().skip(isOneModel ? 1 : 0).toArray(String[]::new)));
+    return table.lines();
+  }
+
+  private static String repairOrNote(CaseReport report, Counterexample violation) {
+    var repair = report.repair(violation);
+    var note = report.established().note(violation.property());
+    if (!repair.isEmpty()) {
+      return repair;
+    }
+    return note.isEmpty() ? "-" : "- (" + note + ")";
   }
 
   /// Adds a section with a diagram of each violation that only TLC has found.
@@ -67,18 +101,6 @@ public final class ReportText {
         }
       }
     }
-  }
-
-  private static List<String> violationRows(CaseReport report) {
-    var table = new TextTable(/* headerRows= */ 0);
-    for (var violation : report.violations()) {
-      var repair = report.repair(violation);
-      table.add(
-          "  " + violation.property(),
-          Text.count(violation.steps(), "step"),
-          repair.isEmpty() ? report.established().note(violation.property()) : "repair " + repair);
-    }
-    return table.lines();
   }
 
   /// Adds the section that lists the cases that ran out of time.
@@ -163,11 +185,6 @@ public final class ReportText {
     if (!names.isEmpty()) {
       addSection(title, Paper.wrap("  " + String.join(", ", names), paper.width(), 2));
     }
-  }
-
-  private void addGuarantees() {
-    var established = reports.stream().map(CaseReport::established).toList();
-    addParagraph(Summary.ofGuarantees(established, paper.width(), detail));
   }
 
   /// Whether the table already shows at a glance what [#addSummary] would count.

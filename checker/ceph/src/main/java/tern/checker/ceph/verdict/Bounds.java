@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import tern.checker.ceph.describe.SpentBudget;
 import tern.checker.engine.Text;
 import tern.harness.Fault;
@@ -20,6 +21,9 @@ import tools.jackson.databind.node.ObjectNode;
 public record Bounds(Model model, List<Fault> network, int networkFaults) {
   /// The budget with which a generated cluster allows any number of actions.
   private static final int UNLIMITED = Integer.MAX_VALUE;
+
+  /// The events by which ordinary requests delay a migration.
+  private static final Set<Kind> ROUTINE = Set.of(Kind.PINS, Kind.LOCKS, Kind.WAITERS);
 
   /// Creates the bounds of a model with a reliable network.
   public Bounds(Model model) {
@@ -108,6 +112,33 @@ public record Bounds(Model model, List<Fault> network, int networkFaults) {
     parts.add(
         limited.isEmpty() && unlimited.isEmpty() ? "every budget is 0" : "other budgets are 0");
     return String.join("; ", parts);
+  }
+
+  /// Returns a phrase such as `2 ranks, 2 directories, 1 stop; no client, no crash`. It omits the
+  /// budgets of [#ROUTINE] events and the [#disturbances], and so claims less than the model
+  /// covers.
+  String briefWords() {
+    int clients = model.shape().clients().size();
+    var present = new ArrayList<String>();
+    var absent = new ArrayList<String>();
+    present.add(Text.count(ranks(), "rank"));
+    present.add(Text.format("%,d directories", model.shape().parent().size()));
+    if (clients == 0) {
+      absent.add("no client");
+    } else {
+      present.add(Text.count(clients, "client"));
+    }
+    for (var kind : Kind.values()) {
+      if (budget(kind) > 0 && !ROUTINE.contains(kind)) {
+        present.add(
+            kind == Kind.EXPORTS ? Text.count(budget(kind), "export") : count(budget(kind), kind));
+      }
+    }
+    present.addAll(crashesWithoutBudget());
+    if (!allowCrash()) {
+      absent.add("no crash");
+    }
+    return String.join(", ", present) + (absent.isEmpty() ? "" : "; " + String.join(", ", absent));
   }
 
   /// Returns the waits that may never end in this model, but do not violate `property`, because

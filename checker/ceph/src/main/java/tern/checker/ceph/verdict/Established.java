@@ -99,6 +99,15 @@ public record Established(
         .toList();
   }
 
+  /// Groups runs by their variant, in the order of each variant's first run.
+  static List<List<Established>> byVariant(List<Established> runs) {
+    return runs.stream()
+        .map(Established::protocol)
+        .distinct()
+        .map(variant -> runs.stream().filter(it -> it.protocol().equals(variant)).toList())
+        .toList();
+  }
+
   public Established on(Sides examined) {
     return new Established(
         head, protocol, bounds, isSelectable, examined, byName, listed, vacuities);
@@ -206,6 +215,14 @@ public record Established(
   public static String violatedBy(String name) {
     boolean isAbort = KernelViolation.named(name).orElse(null) instanceof KernelViolation.Death;
     return isAbort ? NO_ASSERTION : name;
+  }
+
+  /// Returns the guarantee that a named violation breaks, `bookkeeping` for any other built-in
+  /// safety property, and otherwise `-`.
+  public String brokenBy(String violation) {
+    var property = violatedBy(violation);
+    boolean isSafety = byName.get(property).exists(it -> it.origin() == Origin.SAFETY);
+    return isSafety ? Guarantee.describe(property) : "-";
   }
 
   public List<PropertyStatus> properties() {

@@ -5,25 +5,26 @@ import static java.util.stream.Collectors.joining;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
+import tern.checker.binding.report.TextTable;
 import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
+import tern.checker.engine.Text;
+import tern.harness.Paper;
 import tern.kernel.invariant.Guarantee;
 
-/// Says in sentences what the results of `tern check` mean, for a reader who does not know Tern.
-final class GuaranteeText {
-  /// The width of the column in which the [#statuses] name the guarantees.
-  static final int NAME_WIDTH = 16;
-
+/// Says what the results of `tern check` mean, for a reader who does not know Tern.
+public final class GuaranteeText {
   private GuaranteeText() {}
 
   /// Returns a sentence for each outcome that the comparison of spec and kernel has in some run.
-  static List<String> comparison(List<Established> runs) {
+  public static List<String> comparison(List<Established> runs, int width) {
     var lines = new ArrayList<String>();
     for (var sides : Sides.values()) {
       long count = runs.stream().filter(it -> it.sides() == sides).count();
-      var scope = count == runs.size() ? "" : " in %s of %s cases".formatted(count, runs.size());
+      var scope = count == runs.size() ? "" : " (%s of %s cases)".formatted(count, runs.size());
       if (count > 0) {
-        lines.add(sentence(sides).formatted(scope));
+        lines.addAll(Paper.wrap(sentence(sides).formatted(scope), width, 2));
       }
     }
     return lines;
@@ -31,61 +32,68 @@ final class GuaranteeText {
 
   private static String sentence(Sides sides) {
     return switch (sides) {
-      case EQUAL -> "The TLA+ spec and the Java code agree%s: they have the same states and steps.";
-      case DIFFERENT -> "The TLA+ spec and the Java code differ%s, in a step or in a property.";
+      case EQUAL -> "The TLA+ spec and the Java code agree in every state and step%s.";
+      case DIFFERENT -> "The TLA+ spec and the Java code differ, in a step or in a property%s.";
       case UNFINISHED -> "Time ran out before the TLA+ spec and the Java code were compared%s.";
-      case KERNEL -> "Only the Java code was checked%s, and not the TLA+ spec.";
+      case KERNEL -> "Only the Java code was checked, and not the TLA+ spec%s.";
       case TOO_LARGE ->
-          "Only the Java code was checked%s, and not the TLA+ spec: the manifest marks the model as large, so that needs --large.";
+          "Only the Java code was checked, and not the TLA+ spec%s: the manifest marks the model as large, so that needs --large.";
     };
   }
 
-  /// Returns the sentences that introduce the [#statuses].
-  static String heading(List<List<Established>> byProtocol) {
-    return byProtocol.stream()
-            .map(runs -> runs.getFirst().protocol())
-            .map(it -> "\"%s\" is %s. ".formatted(it.word(), subject(it)))
-            .collect(joining())
-        + "Properties test each guarantee indirectly. Within these bounds:";
-  }
-
-  /// Returns a line for each guarantee with its status under each protocol, and then a line for
-  /// each protocol that violates other properties.
-  static List<String> statuses(List<List<Established>> byProtocol) {
-    var lines = new ArrayList<String>();
+  /// Returns a table with the weakest status of each guarantee in the runs of each variant.
+  public static List<String> table(List<Established> runs) {
+    var variants = Established.byVariant(runs);
+    var table = new TextTable(/* headerRows= */ 1);
+    table.add(row("guarantee", variants.stream().map(it -> title(it.getFirst().protocol()))));
     for (var guarantee : Guarantee.values()) {
-      var name = guarantee.toString();
-      lines.add(
-          byProtocol.stream()
-              .map(runs -> protocol(runs) + ": " + status(guarantee, runs))
-              .collect(joining("; ", name + " ".repeat(NAME_WIDTH - name.length()), "")));
+      table.add(row(guarantee.toString(), variants.stream().map(it -> status(guarantee, it))));
     }
-    for (var runs : byProtocol) {
-      var others = String.join(", ", otherViolations(runs));
-      if (!others.isEmpty()) {
-        lines.add("other properties that fail under %s: %s".formatted(protocol(runs), others));
-      }
-    }
-    return lines;
+    return table.lines();
   }
 
-  private static String protocol(List<Established> runs) {
-    return runs.getFirst().protocol().word();
+  private static String[] row(String first, Stream<String> others) {
+    return Stream.concat(Stream.of(first), others).toArray(String[]::new);
   }
 
-  /// Returns the status of a guarantee in some runs of one protocol.
+  /// Returns the status of each guarantee in one run, as a sentence.
+  public static String statuses(Established run) {
+    return Stream.of(Guarantee.values())
+        .map(it -> it + ": " + status(it, List.of(run)))
+        .collect(joining("; ", "Guarantees: ", "."));
+  }
+
+  /// Returns a variant's name with a short explanation, such as `seed (Ceph 14)`.
+  private static String title(EnabledRepairs variant) {
+    int count = variant.repairs().size();
+    var repairs = "with " + (variant.isAll() ? "Tern's repairs" : Text.count(count, "repair"));
+    var ofNautilus = count == 0 ? "Ceph 14" : repairs;
+    var ofReef = count == 0 ? "Ceph 18" : "Ceph 18 " + repairs;
+    return "%s (%s)".formatted(variant.word(), variant.reef() ? ofReef : ofNautilus);
+  }
+
+  /// Returns the sentences that explain the [#table] in full detail.
+  static String explanation(List<Established> runs) {
+    return runs.stream()
+            .map(Established::protocol)
+            .distinct()
+            .map(it -> "The variant %s models %s. ".formatted(it.word(), subject(it)))
+            .collect(joining())
+        + "Properties test each guarantee indirectly.";
+  }
+
+  /// Returns the status of a guarantee in some runs of one variant.
   private static String status(Guarantee guarantee, List<Established> runs) {
-    var scope = runs.stream().anyMatch(Established::aborts) ? " (not checked after an abort)" : "";
     return switch (weakest(guarantee, runs)) {
-      case HOLDS -> "holds" + scope;
-      case EXEMPTED -> "holds with exemptions" + scope;
-      case VIOLATED -> failure(guarantee, runs);
+      case HOLDS, EXEMPTED -> "holds";
+      case VIOLATED ->
+          failsOnlyInSpec(guarantee, runs) ? "fails " + Established.SPEC_ONLY : "fails";
       case SAMPLED, LEFT_OUT -> "not established" + doubt(guarantee, runs);
     };
   }
 
   private static String subject(EnabledRepairs protocol) {
-    var release = "the model of Ceph " + (protocol.reef() ? "18 (Reef)" : "14 (Nautilus)");
+    var release = "Ceph " + (protocol.reef() ? "18 (Reef)" : "14 (Nautilus)");
     if (protocol.repairs().isEmpty()) {
       return release + ", with its bugs";
     }
@@ -99,17 +107,11 @@ final class GuaranteeText {
         .orElseThrow();
   }
 
-  /// Names the violated properties of a guarantee.
-  private static String failure(Guarantee guarantee, List<Established> runs) {
-    var violated =
-        runs.stream()
-            .flatMap(it -> it.checking(guarantee))
-            .filter(it -> it.status() == Status.VIOLATED)
-            .toList();
-    var names = violated.stream().map(PropertyStatus::name).distinct().toList();
-    boolean isSpecOnly = violated.stream().allMatch(it -> it.note().equals(Established.SPEC_ONLY));
-    var side = isSpecOnly ? " (" + Established.SPEC_ONLY + ")" : "";
-    return String.join(", ", names) + (names.size() == 1 ? " fails" : " fail") + side;
+  private static boolean failsOnlyInSpec(Guarantee guarantee, List<Established> runs) {
+    return runs.stream()
+        .flatMap(it -> it.checking(guarantee))
+        .filter(it -> it.status() == Status.VIOLATED)
+        .allMatch(it -> it.note().equals(Established.SPEC_ONLY));
   }
 
   /// Names the violations that speak against a guarantee, in brackets; empty if there are none.
@@ -121,15 +123,5 @@ final class GuaranteeText {
             .distinct()
             .collect(joining(", "));
     return names.isEmpty() ? "" : " (because of " + names + ")";
-  }
-
-  /// Returns the violated properties that check no guarantee.
-  private static List<String> otherViolations(List<Established> runs) {
-    return runs.stream()
-        .flatMap(it -> it.properties().stream())
-        .filter(it -> it.status() == Status.VIOLATED && Guarantee.of(it.name()).isEmpty())
-        .map(PropertyStatus::name)
-        .distinct()
-        .toList();
   }
 }

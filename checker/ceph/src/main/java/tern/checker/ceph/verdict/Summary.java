@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.binding.Detail;
@@ -35,6 +36,8 @@ public final class Summary {
   private static final String SPEC = "the TLA+ spec";
 
   private static final String INDENT = "  ";
+
+  private static final Predicate<PropertyStatus> IS_LIVENESS = it -> it.origin() == Origin.LIVENESS;
 
   private final List<Established> runs;
   private final int width;
@@ -89,15 +92,23 @@ public final class Summary {
         summary.ownLeftOut());
   }
 
-  /// Returns the lines that end the report of `tern check`, with the status of each guarantee.
-  public static List<String> ofGuarantees(List<Established> runs, int width, Detail detail) {
+  /// Returns the lines that end the report of `tern check`. In brief, they leave out the
+  /// qualifications that would not change a reader's decision.
+  public static List<String> ofCheck(List<Established> runs, int width, Detail detail) {
     var summary = new Summary(runs, width);
+    if (detail != Detail.FULL) {
+      return join(
+          summary.vacuities(),
+          summary.bounds(Bounds::briefWords, /* pointer= */ ""),
+          summary.briefLeftOut(),
+          summary.ownLeftOut());
+    }
     return join(
-        GuaranteeText.comparison(runs).stream().flatMap(summary::wrap),
-        summary.bounds(),
-        summary.guarantees(),
+        summary.wrap(GuaranteeText.explanation(runs)),
         summary.vacuities(),
-        summary.exemptions(it -> detail == Detail.FULL && it.status(Guarantee.NO_HANG).isTrue()),
+        summary.bounds(),
+        summary.aborts(),
+        summary.exemptions(it -> it.status(Guarantee.NO_HANG).isTrue()),
         summary.builtInLeftOut(List.of()),
         summary.ownLeftOut());
   }
@@ -119,21 +130,6 @@ public final class Summary {
     return Paper.wrap(sentence, width, INDENT.length()).stream();
   }
 
-  /// Names the protocols, and indents the status of each guarantee below that.
-  private Stream<String> guarantees() {
-    int hang = INDENT.length() + GuaranteeText.NAME_WIDTH;
-    return Stream.concat(
-        wrap(GuaranteeText.heading(byProtocol())),
-        GuaranteeText.statuses(byProtocol()).stream()
-            .flatMap(it -> Paper.wrap(INDENT + it, width, hang).stream()));
-  }
-
-  private List<List<Established>> byProtocol() {
-    var groups =
-        runs.stream().collect(groupingBy(Established::protocol, LinkedHashMap::new, toList()));
-    return List.copyOf(groups.values());
-  }
-
   /// Warns of each condition that did not arise, and names the runs unless it concerns them all.
   private Stream<String> vacuities() {
     var runsByText = new LinkedHashMap<String, List<String>>();
@@ -153,6 +149,13 @@ public final class Summary {
   }
 
   private Stream<String> bounds() {
+    return bounds(Bounds::words, " --json has the bounds of each.");
+  }
+
+  /// States the bounds of each model.
+  ///
+  /// @param pointer the text that follows the bounds if there are too many models to list
+  private Stream<String> bounds(Function<Bounds, String> words, String pointer) {
     var byModel = new LinkedHashMap<String, Bounds>();
     for (var run : runs) {
       if (run.bounds() != null) {
@@ -163,15 +166,16 @@ public final class Summary {
       var all = byModel.values();
       return wrap(
           Text.format(
-              "Bounds: %d models of at most %d ranks, each with a few external events; %d of them allow no crash. --json has the bounds of each.",
+              "Bounds: %d models of at most %d ranks, each with a few external events; %d of them allow no crash.%s",
               all.size(),
               all.stream().mapToInt(Bounds::ranks).max().orElseThrow(),
-              all.stream().filter(it -> !it.allowCrash()).count()));
+              all.stream().filter(it -> !it.allowCrash()).count(),
+              pointer));
     }
     return byModel.entrySet().stream()
         .flatMap(it -> {
           var ofModel = byModel.size() == 1 ? "" : " of " + it.getKey();
-          return wrap("Bounds%s: %s.".formatted(ofModel, it.getValue().words()));
+          return wrap("Bounds%s: %s.".formatted(ofModel, words.apply(it.getValue())));
         });
   }
 
@@ -228,30 +232,46 @@ public final class Summary {
     return listing("Not counted as a hang", waits);
   }
 
-  /// Names the built-in checks that were left out, and the commands that run them.
-  ///
-  /// @param first the parts to name before any property
-  private Stream<String> builtInLeftOut(List<String> first) {
-    var parts = new ArrayList<>(first);
+  /// Names the groups of built-in properties that were left out.
+  private List<String> groupsLeftOut() {
+    var parts = new ArrayList<String>();
     var safety = leftOut(it -> it.origin() == Origin.SAFETY);
     if (!safety.isEmpty()) {
       boolean isFew = safety.size() <= MAX_LISTED_PROPERTIES;
       parts.add(isFew ? String.join(", ", safety) : "whether the invariants hold");
     }
-    Predicate<PropertyStatus> isLiveness = it -> it.origin() == Origin.LIVENESS;
-    var liveness = leftOut(isLiveness);
+    var liveness = leftOut(IS_LIVENESS);
     if (!liveness.isEmpty()) {
-      long all = runs.getFirst().properties().stream().filter(isLiveness).count();
+      long all = runs.getFirst().properties().stream().filter(IS_LIVENESS).count();
       parts.add(liveness.size() == all ? "liveness" : "the remaining liveness properties");
     }
+    return parts;
+  }
+
+  /// Names the built-in checks that were left out, and says whether "no hang" has exemptions.
+  private Stream<String> briefLeftOut() {
+    var parts = String.join(", ", groupsLeftOut());
+    boolean exempts = runs.stream().anyMatch(it -> it.status(Guarantee.NO_HANG) == Status.EXEMPTED);
+    return wrap(
+        (parts.isEmpty() ? "" : "Not checked: " + parts + ". ")
+            + (exempts ? "Some waits do not count as hangs; " : "")
+            + "--verbose has the details.");
+  }
+
+  /// Names the built-in checks that were left out, and the commands that run them.
+  ///
+  /// @param first the parts to name before any property
+  private Stream<String> builtInLeftOut(List<String> first) {
+    var parts = new ArrayList<>(first);
+    parts.addAll(groupsLeftOut());
     runs.stream()
         .filter(run -> run.properties().stream().anyMatch(it -> it.note().equals(KERNEL_ONLY)))
         .map(it -> "the spec's action properties under " + it.protocol().word())
         .distinct()
         .forEach(parts::add);
     var livenessAdvice =
-        byProtocol().stream()
-            .filter(group -> !liveness.isEmpty() && deservesLiveness(group))
+        Established.byVariant(runs).stream()
+            .filter(group -> !leftOut(IS_LIVENESS).isEmpty() && deservesLiveness(group))
             .map(group -> "To check liveness: " + command("liveness", group));
     return notChecked(parts, livenessAdvice);
   }

@@ -171,20 +171,23 @@ class CaseReportTest {
     var report = unfinished(new Expected(1500, 2600, 12, "ab", List.of(), List.of()));
     assertEquals(
         """
-        model, protocol  states   steps  depth  equal      s  result
-        cancel seed       1,500   2,600     12  -        1.5  out of time
+        model, variant  states  steps  depth  equal  seconds  result
+        cancel seed      1,500  2,600     12  -          1.5  out of time
 
         Out of time
           cancel seed: 3 of 4 properties are undecided
 
         Time ran out before the TLA+ spec and the Java code were compared.
+
+        guarantee       seed (Ceph 14)
+        one owner       not established
+        no lost update  not established
+        no abort        not established
+        no hang         not established
+
+        The variant seed models Ceph 14 (Nautilus), with its bugs. Properties test each guarantee
+          indirectly.
         Bounds: 2 ranks, 2 directories, no client, no crash; every budget is 0.
-        "seed" is the model of Ceph 14 (Nautilus), with its bugs. Properties test each guarantee indirectly.
-          Within these bounds:
-          one owner       seed: not established
-          no lost update  seed: not established
-          no abort        seed: not established
-          no hang         seed: not established
         Not checked: liveness.
 
         1 case out of time
@@ -229,21 +232,24 @@ class CaseReportTest {
   void aLargeModelHasNoCountsOfTheSpec() {
     assertEquals(
         """
-        model, protocol  states   steps  depth  equal      s  result
-        cancel sound      1,500   2,600     12  -        0.8  1 property holds
+        model, variant  states  steps  depth  equal  seconds  result
+        cancel sound     1,500  2,600     12  -          0.8  1 property holds
 
         Properties that hold
           NoAssertionInv
 
         Only the Java code was checked, and not the TLA+ spec: the manifest marks the model as large, so
           that needs --large.
+
+        guarantee       sound (with Tern's repairs)
+        one owner       not established
+        no lost update  not established
+        no abort        not established
+        no hang         not established
+
+        The variant sound models Ceph 14 (Nautilus) with all of Tern's repairs. Properties test each
+          guarantee indirectly.
         Bounds: 2 ranks, 2 directories, no client, no crash; every budget is 0.
-        "sound" is the model of Ceph 14 (Nautilus) with all of Tern's repairs. Properties test each
-          guarantee indirectly. Within these bounds:
-          one owner       sound: not established
-          no lost update  sound: not established
-          no abort        sound: not established
-          no hang         sound: not established
         Not checked: whether the invariants hold, liveness.
 
         1 case as expected: the counts are those in spec/models/manifest.json
@@ -265,12 +271,9 @@ class CaseReportTest {
   void theTextReportIsATable() {
     assertEquals(
         """
-        model, protocol   states    steps  depth  equal      s  result
-        cancel seed        1,500    2,600     12  yes      3.5  1 known violation
-        cancel sound       1,500    2,600     12  no       4.0  different
-
-        Violations in cancel seed
-          HandleExportCancelUnknown  1 step  repair IgnoreUnknownCancel
+        model, variant   states    steps  depth  equal  seconds  result
+        cancel seed       1,500    2,600     12  yes        3.5  1 known violation
+        cancel sound      1,500    2,600     12  no         4.0  different
 
         Unexpected results
           cancel sound: spec and kernel differ, after 7 equal states
@@ -280,15 +283,22 @@ class CaseReportTest {
         Warnings
           Own.tla:9: this TLC can be wrong about EXCEPT (tlaplus issue 1145): use a TLC that has the fix, with --tlc or a TlcJar
 
-        The TLA+ spec and the Java code agree in 1 of 2 cases: they have the same states and steps.
-        The TLA+ spec and the Java code differ in 1 of 2 cases, in a step or in a property.
+        The TLA+ spec and the Java code agree in every state and step (1 of 2 cases).
+        The TLA+ spec and the Java code differ, in a step or in a property (1 of 2 cases).
+
+        guarantee       seed (Ceph 14)   sound (with Tern's repairs)
+        one owner       not established  not established
+        no lost update  not established  not established
+        no abort        fails            not established
+        no hang         not established  not established
+
+        violation in seed          breaks    steps  repair
+        HandleExportCancelUnknown  no abort      1  IgnoreUnknownCancel
+
+        The variant seed models Ceph 14 (Nautilus), with its bugs. The variant sound models Ceph 14
+          (Nautilus) with all of Tern's repairs. Properties test each guarantee indirectly.
         Bounds: 2 ranks, 2 directories, no client, no crash; every budget is 0.
-        "seed" is the model of Ceph 14 (Nautilus), with its bugs. "sound" is the model of Ceph 14 (Nautilus)
-          with all of Tern's repairs. Properties test each guarantee indirectly. Within these bounds:
-          one owner       seed: not established; sound: not established
-          no lost update  seed: not established; sound: not established
-          no abort        seed: NoAssertionInv fails; sound: not established
-          no hang         seed: not established; sound: not established
+        An abort ends some traces early, so no step after it was checked.
         Not checked: whether the invariants hold, liveness.
 
         1 case as expected: the counts and 1 known violation are those in spec/models/manifest.json

@@ -50,7 +50,7 @@ class CheckerTest {
   private static CaseReport check(Case work, TlcUse use, Duration time) {
     try (var progress = new StatusLine()) {
       return new Checker(TlcJar.bundled(), use, 1, Long.MAX_VALUE, Deadline.in(time), progress)
-          .check(List.of(work), _ -> {}, _ -> {})
+          .check(List.of(work), _ -> {})
           .getFirst();
     }
   }

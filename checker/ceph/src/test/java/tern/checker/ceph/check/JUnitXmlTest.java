@@ -59,12 +59,11 @@ final class JUnitXmlTest {
               <system-out>violated in 1 step, as expected; repaired by IgnoreUnknownCancel</system-out>
             </testcase>
             <testcase classname="cancel.seed" name="as the manifest says" time="3.500">
-              <system-out>1,500 states, 2,600 steps, depth 12. The TLA+ spec and the Java code agree: they have the same states and steps. \
+              <system-out>1,500 states, 2,600 steps, depth 12. The TLA+ spec and the Java code agree in every state and step. \
+        Guarantees: one owner: not established; no lost update: not established; no abort: fails; no hang: not established. \
+        The variant seed models Ceph 14 (Nautilus), with its bugs. Properties test each guarantee indirectly. \
         Bounds: 2 ranks, 2 directories, no client, no crash; every budget is 0. \
-        "seed" is the model of Ceph 14 (Nautilus), with its bugs. \
-        Properties test each guarantee indirectly. Within these bounds: \
-        one owner, seed: not established. no lost update, seed: not established. \
-        no abort, seed: NoAssertionInv fails. no hang, seed: not established. \
+        An abort ends some traces early, so no step after it was checked. \
         Not checked: whether the invariants hold, liveness.</system-out>
             </testcase>
           </testsuite>

@@ -35,16 +35,14 @@ record CaseCheckRun(
 
   /// Checks the cases, and prints a line of JSON for each, in the order of the cases.
   List<CaseReport> checkAndPrintJson() {
-    return check(
-        /* whenReady= */ _ -> {}, /* inOrder= */ report -> command.print(ReportJson.line(report)));
+    return check(report -> command.print(ReportJson.line(report)));
   }
 
-  /// Checks the cases, and prints a row for each as soon as it is ready. Then prints the summary,
-  /// and suggests a command that shows a violation.
+  /// Checks the cases, and prints a row for each, in the order of the cases. Then prints the
+  /// summary, and suggests a command that shows a violation.
   List<CaseReport> checkAndPrintTable(Paper paper) {
     var table = new ReportTable(cases);
-    var reports =
-        check(/* whenReady= */ report -> command.print(table.next(report)), /* inOrder= */ _ -> {});
+    var reports = check(report -> command.print(table.next(report)));
     command.print(ReportText.of(reports, paper, command.detail()));
     reports.stream()
         .filter(report -> !report.violations().isEmpty())
@@ -81,13 +79,13 @@ record CaseCheckRun(
   }
 
   /// Checks the cases, and passes on each report as [Checker#check] does.
-  private List<CaseReport> check(Consumer<CaseReport> whenReady, Consumer<CaseReport> inOrder) {
+  private List<CaseReport> check(Consumer<CaseReport> inOrder) {
     List<CaseReport> reports;
     long memory =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     try (var progress = new StatusLine()) {
       var checker = new Checker(jar, tlcUse, Subcommand.CORES, memory, deadline, progress);
-      reports = checker.check(cases, whenReady, inOrder);
+      reports = checker.check(cases, inOrder);
     }
     if (tlcUse instanceof TlcUse.Cached(var cache, _)) {
       cache.problem().ifPresent(problem -> command.note(Plain.of(problem)));
