@@ -82,7 +82,8 @@ import tern.tla.trace.TraceFormatException;
       "  tern findings unknown-cancel  show a bug in Ceph as a sequence diagram",
       "  tern page                     open the lessons in a browser",
       "",
-      "For a command's options, run tern help COMMAND. Scripts default to check.",
+      "For a command's options, run tern help COMMAND.",
+      "Without a terminal, tern alone runs tern check.",
       "To replay a spec's traces on Java code with jqwik, see docs/testing-code.md.",
     })
 public final class Main {

@@ -92,7 +92,7 @@ final class BadModelTest {
           "set":{"Shape":"ones"}         | Shape="ones": Shape: no shape is named ones; valid names:
           "set":{"MaxOars":1}            | no constant MaxOars; valid names: Shape
           "set":[1]                      | expected an object, found [1]
-          "protocol":"best"              | no protocol best; valid names: seed, sound, reef
+          "protocol":"best"              | no variant best; valid names: seed, sound, reef
           "repairs":["Nail"]             | Repairs={"Nail"}: Repairs: {"Nail"} is not a set of repairs; valid names:
           "repairs":"MatchCancel"        | expected a list of repairs, found "MatchCancel"
           """)

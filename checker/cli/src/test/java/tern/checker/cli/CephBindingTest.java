@@ -25,7 +25,7 @@ final class CephBindingTest {
       home.replace("spec/models/tiny.cfg", "Repairs = {}", "Repairs = {\"MatchCancel\"}");
       var way = home.file("way.ndjson").toString();
       assertPrints(
-          "Model tiny, protocol seed with MatchCancel: One export.",
+          "Model tiny, variant seed with MatchCancel: One export.",
           "find",
           "tiny",
           "r0 exporting /a",

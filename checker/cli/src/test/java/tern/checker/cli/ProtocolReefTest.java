@@ -60,7 +60,7 @@ final class ProtocolReefTest {
   @Test
   void aSettingThatContradictsReefIsRefused() {
     assertEquals(
-        "tern: Reef=FALSE contradicts the protocol reef; for Nautilus, use --protocol seed\n",
+        "tern: Reef=FALSE contradicts the variant reef; for Nautilus, use --protocol seed\n",
         tern(2, "explore cancel --protocol reef --set Reef=FALSE").err());
   }
 }

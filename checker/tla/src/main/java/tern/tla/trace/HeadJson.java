@@ -79,7 +79,7 @@ public final class HeadJson {
         .findFirst()
         .orElseThrow(() ->
             member.error(
-                "no protocol %s; valid names: %s".formatted(name, String.join(", ", PROTOCOLS))));
+                "no variant %s; valid names: %s".formatted(name, String.join(", ", PROTOCOLS))));
   }
 
   private static SortedMap<String, String> set(@Nullable JsonMember member) {

@@ -91,7 +91,7 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
       lines.add("The initial states differ.");
       return lines;
     }
-    lines.add("Actions that differ in states that both protocols reach:");
+    lines.add("Actions that differ in states that both sides reach:");
     var changes = new TextTable(0);
     for (var change : diff.changes()) {
       changes.add(

@@ -66,7 +66,7 @@ public record EnabledRepairs(EnumSet<Repair> repairs, boolean reef) {
     }
     var newer = repairs.stream().filter(it -> it.compareTo(first.getValue()) >= 0).toList();
     return Optional.of(
-        "the file was written when the protocol sound had fewer repairs, so one of these may be the cause: "
+        "the file was written when the variant sound had fewer repairs, so one of these may be the cause: "
             + list(newer));
   }
 
@@ -93,16 +93,16 @@ public record EnabledRepairs(EnumSet<Repair> repairs, boolean reef) {
         : joined(reef ? "reef" : "seed", "+", repairs);
   }
 
-  /// Names this set of repairs for use in a sentence, such as `protocol seed` (no repairs),
-  /// `protocol seed with MatchCancel` or `all repairs but MatchCancel`.
+  /// Names this set of repairs for use in a sentence, such as `variant seed` (no repairs), `variant
+  /// seed with MatchCancel` or `all repairs but MatchCancel`.
   public String words() {
     if (isAll()) {
-      return reef ? "protocol reef with all repairs" : "protocol sound";
+      return reef ? "variant reef with all repairs" : "variant sound";
     }
     if (isMost()) {
-      return (reef ? "protocol reef with " : "") + "all repairs but " + list(missing());
+      return (reef ? "variant reef with " : "") + "all repairs but " + list(missing());
     }
-    return (reef ? "protocol reef" : "protocol seed")
+    return (reef ? "variant reef" : "variant seed")
         + (repairs.isEmpty() ? "" : " with " + list(repairs));
   }
 

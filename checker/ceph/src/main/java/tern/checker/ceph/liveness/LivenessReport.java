@@ -78,7 +78,7 @@ public record LivenessReport(
     var table = new TextTable(/* headerRows= */ 1);
     table.add(
         "model",
-        "protocol",
+        "variant",
         "states",
         "rest",
         "exports",

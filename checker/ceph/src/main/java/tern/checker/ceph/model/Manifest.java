@@ -61,7 +61,7 @@ public record Manifest(List<Entry> models) {
           .filter(protocol -> protocol.name().equalsIgnoreCase(withoutAlias(word)))
           .findFirst()
           .orElseThrow(
-              () -> new UserError("no protocol " + word + "; valid names: seed, sound, reef"));
+              () -> new UserError("no variant " + word + "; valid names: seed, sound, reef"));
     }
 
     /// Returns the protocol by which a trace's header names these repairs. The header lists the

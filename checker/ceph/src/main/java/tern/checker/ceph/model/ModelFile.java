@@ -154,7 +154,7 @@ public record ModelFile(
     }
     if (assignments.stream().anyMatch(it -> it.matches("\\s*Reef\\s*=\\s*FALSE\\s*"))) {
       throw new UserError(
-          "Reef=FALSE contradicts the protocol reef; for Nautilus, use --protocol seed");
+          "Reef=FALSE contradicts the variant reef; for Nautilus, use --protocol seed");
     }
     return changed.with(ModelCodec.REEF, Value.of(true));
   }

@@ -20,9 +20,9 @@ final class EnabledRepairsTest {
     var one = EnumSet.of(Repair.MatchCancel);
     assertEquals(
         List.of(
-            "reef+MatchCancel: protocol reef with MatchCancel",
-            "reef+all: protocol reef with all repairs",
-            "reef+all-MatchCancel: protocol reef with all repairs but MatchCancel"),
+            "reef+MatchCancel: variant reef with MatchCancel",
+            "reef+all: variant reef with all repairs",
+            "reef+all-MatchCancel: variant reef with all repairs but MatchCancel"),
         Stream.of(one, EnumSet.allOf(Repair.class), EnumSet.complementOf(one))
             .map(repairs -> new EnabledRepairs(repairs, true))
             .map(it -> it.word() + ": " + it.words())
@@ -31,12 +31,12 @@ final class EnabledRepairsTest {
 
   @Test
   void aLabelListsTheEnabledOrTheDisabledRepairsWhicheverAreFewer() {
-    assertLabelled(EnumSet.noneOf(Repair.class), "seed", "protocol seed");
-    assertLabelled(EnumSet.allOf(Repair.class), "sound", "protocol sound");
+    assertLabelled(EnumSet.noneOf(Repair.class), "seed", "variant seed");
+    assertLabelled(EnumSet.allOf(Repair.class), "sound", "variant sound");
     assertLabelled(
         EnumSet.of(Repair.MatchCancel, Repair.ForgetStopped),
         "seed+MatchCancel+ForgetStopped",
-        "protocol seed with MatchCancel, ForgetStopped");
+        "variant seed with MatchCancel, ForgetStopped");
     assertLabelled(
         EnumSet.complementOf(EnumSet.of(Repair.MatchCancel)),
         "sound-MatchCancel",

@@ -71,7 +71,7 @@ final class JsonTraceTest {
   void protocolNamesAreCaseInsensitive() {
     assertSame(PLAIN.replace("\"seed\"", "\"Seed\""));
     assertEquals(
-        "t:1: no protocol best; valid names: seed, sound, reef",
+        "t:1: no variant best; valid names: seed, sound, reef",
         refusal(PLAIN.replace("\"seed\"", "\"best\"")));
   }
 

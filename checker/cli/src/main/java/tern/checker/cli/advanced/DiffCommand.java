@@ -34,7 +34,7 @@ import tern.tla.trace.TraceHeader;
 @Command(
     name = "diff",
     description = {
-      "Compares the state graphs of a model under two protocols.",
+      "Compares the state graphs of a model in two variants.",
       "A and B are variants of Ceph's migration protocol. Counts, by action, the states "
           + "and transitions that only A or only B has. Then shows where the graphs diverge, in"
           + " states that both A and B reach: prints a shortest trace for each kind of step "
@@ -86,7 +86,7 @@ public final class DiffCommand extends BindingCommand {
     }
     refuseClassOptions();
     if (words.size() < 2) {
-      throw new UserError("expected two protocols, such as seed sound (see tern diff --help)");
+      throw new UserError("expected two variants, such as seed sound (see tern diff --help)");
     }
     if (words.size() > 3) {
       throw new UserError("unexpected argument: " + words.get(3) + " (see tern diff --help)");
@@ -142,7 +142,7 @@ public final class DiffCommand extends BindingCommand {
   private TraceHeader head(String protocol) {
     if (ModelFile.isThere(Installation.models(), protocol)) {
       throw new UserError(
-          "%s is a model, not a protocol; put the model before the two protocols, as in tern diff %1$s seed sound (see tern diff --help)"
+          "%s is a model, not a variant; put the model before the two variants, as in tern diff %1$s seed sound (see tern diff --help)"
               .formatted(protocol));
     }
     return NamedProtocol.parse(protocol).head(set.over(Map.of()));
@@ -200,7 +200,7 @@ public final class DiffCommand extends BindingCommand {
     var protocol = established.getFirst().protocol();
     if (protocol.equals(established.getLast().protocol())) {
       print(
-          "With this model's constants, both variants are %s: this compares a protocol with itself."
+          "With this model's constants, both variants are %s: this compares a variant with itself."
               .formatted(protocol.word()));
     }
     print(Summary.ofSearch(established, formats.paper().width()));

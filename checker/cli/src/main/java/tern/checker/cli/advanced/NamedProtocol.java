@@ -62,7 +62,7 @@ record NamedProtocol(EnumSet<Repair> repairs, boolean reef) {
   private static UserError unknown(String text, String name) {
     var known = Stream.concat(Stream.of("seed", "sound", "reef"), Repairs.NAMES.stream()).toList();
     return new UserError(
-        "%s: %s is neither a protocol nor a repair%s; expected %s"
+        "%s: %s is neither a variant nor a repair%s; expected %s"
             .formatted(
                 text,
                 name.isEmpty() ? "\"\"" : name,

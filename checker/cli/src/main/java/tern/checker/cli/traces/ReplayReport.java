@@ -45,7 +45,7 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
     } else if (violated != null
         && outcome instanceof TraceReplay.Agreement
         && !binding.isDescribedBy(trace.head())) {
-      warnings.add(uncheckedViolationWarning(violated, "another model or protocol"));
+      warnings.add(uncheckedViolationWarning(violated, "another model or variant"));
     }
     return warnings;
   }

@@ -68,7 +68,7 @@ record TraceModel(ModelOptions options) {
     if (!best.protocol().equals(chosen.protocol())) {
       options.note(
           Plain.of(
-              "%s was written when the protocol sound had fewer repairs; reading it as %s"
+              "%s was written when the variant sound had fewer repairs; reading it as %s"
                   .formatted(trace.file(), best.protocol())));
     }
     return best;

@@ -231,7 +231,7 @@ public final class ValidateCommand extends Subcommand {
         chosen.isDescribedBy(head)
             ? validator.checkHeader()
             : Optional.ofNullable(claimed)
-                .map(it -> ReplayReport.uncheckedViolationWarning(it, "another model or protocol"));
+                .map(it -> ReplayReport.uncheckedViolationWarning(it, "another model or variant"));
     return violationWarning.isEmpty() && log.loops()
         ? Optional.of(Warning.of("the log ends in a loop, which only tern replay checks").line())
         : violationWarning;

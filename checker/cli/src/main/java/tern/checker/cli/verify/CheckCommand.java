@@ -68,9 +68,9 @@ import tern.tla.support.StatusLine;
           + "unexpected; 2 bad input, or a limit cut the search short.",
     },
     footer = {
-      "  tern check                              all small models, both protocols",
-      "  tern check attempts --protocol seed     one model under one protocol",
-      "  tern check cancel --repair MatchCancel  the Nautilus model with one repair",
+      "  tern check                              all small models, both variants",
+      "  tern check attempts --protocol seed     one model in one variant",
+      "  tern check cancel --repair MatchCancel  the variant seed with one repair",
       "  tern check --all --time 30m             every model, for at most 30 minutes",
       "  tern check --all --shard 3/16 --fresh   part 3 of 16, ignoring the cache",
       "  tern check --junit-xml tern.xml         also write a JUnit XML report",

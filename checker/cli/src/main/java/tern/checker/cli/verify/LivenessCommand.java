@@ -37,8 +37,8 @@ import tern.tla.trace.TraceHeader;
           + " a limit cut the search short.",
     },
     footer = {
-      "  tern liveness                               all small models, both protocols",
-      "  tern liveness handover --protocol sound     one model under one protocol",
+      "  tern liveness                               all small models, both variants",
+      "  tern liveness handover --protocol sound     one model in one variant",
       "  tern liveness handover --without channels   let messages stay in flight",
     })
 public final class LivenessCommand extends BindingCommand {

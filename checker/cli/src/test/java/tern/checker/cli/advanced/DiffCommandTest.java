@@ -43,10 +43,10 @@ class DiffCommandTest {
   @Test
   void badInputIsOneLine() {
     assertEquals(
-        "tern: expected two protocols, such as seed sound (see tern diff --help)\n",
+        "tern: expected two variants, such as seed sound (see tern diff --help)\n",
         MainTest.tern("diff", "cancel").err());
     assertEquals(
-        "tern: sond: sond is neither a protocol nor a repair, did you mean sound or seed?; expected "
+        "tern: sond: sond is neither a variant nor a repair, did you mean sound or seed?; expected "
             + NamedProtocol.GRAMMAR
             + "\n",
         MainTest.tern("diff", "cancel", "seed", "sond").err());
@@ -60,7 +60,7 @@ class DiffCommandTest {
         "tern: no model cancl, did you mean cancel?\n",
         MainTest.tern("diff", "cancl", "seed", "sound").err());
     assertEquals(
-        "tern: client is a model, not a protocol; put the model before the two protocols,"
+        "tern: client is a model, not a variant; put the model before the two variants,"
             + " as in tern diff client seed sound (see tern diff --help)\n",
         MainTest.tern("diff", "client", "seed").err());
     assertEquals(

@@ -167,7 +167,7 @@ public final class LogCheck {
           case FOLLOWED -> "followed with departures from the kernel";
           case LOST -> "lost: the kernel cannot follow the run";
         };
-    return "%s (Ceph %s, protocol %s)".formatted(finding, release, protocol());
+    return "%s (Ceph %s, variant %s)".formatted(finding, release, protocol());
   }
 
   /// Describes the departures of one kind by the first of them.
