@@ -51,7 +51,7 @@ public record Bulletin(
   }
 
   /// Returns what is wrong with a journal of rank `r`, if it is not the one that the monitor knows.
-  Option<String> objection(Rank r, Lineage journal) {
+  Option<Lineage.Objection> objection(Rank r, Lineage journal) {
     return journals.get(r).flatMap(known -> journal.objection(known, lives.get(r).get()));
   }
 

@@ -134,11 +134,10 @@ public final class ClientNode {
     observer.accept(
         new Stepped(event, line.isEmpty() ? Option.none() : Option.some(line.remove()), state));
     if (!(reaction instanceof Reaction.Taken(_, var said))) {
-      throw new StopException(
-          client
-              + (state.gone()
-                  ? " has left the cluster"
-                  : " aborts on assertion " + state.assertion()));
+      throw state.gone()
+          ? new StopException(client + " has left the cluster")
+          : new StopException(
+              ExitCause.ABORTED, client + " " + ExitCause.ABORTS_ON + state.assertion());
     }
     said.forEach(say ->
         transport.send(

@@ -21,9 +21,20 @@ public record Lineage(
       new Lineage(
           /* journal= */ 0, TreeMap.empty(), /* records= */ 0, /* seen= */ 0, /* storage= */ 0);
 
-  static final String OUTDATED =
-      "has an outdated journal, which lacks what the rank has acknowledged since;"
-          + " restore the latest journal";
+  static final Objection OUTDATED =
+      new Objection(
+          ExitCause.OUTDATED_JOURNAL,
+          "has an outdated journal, which lacks what the rank has acknowledged since;"
+              + " restore the latest journal");
+
+  private static final Objection FOREIGN =
+      new Objection(
+          ExitCause.OTHER,
+          "has lost its journal, or its journal and the monitor's belong to different clusters;"
+              + " restore the right journal");
+
+  /// A reason why a rank must not run with its journal.
+  record Objection(ExitCause cause, String why) {}
 
   /// Returns the lineage of a new journal.
   static Lineage create(long storage) {
@@ -56,14 +67,12 @@ public record Lineage(
 
   /// Returns what is wrong with this journal, if it does not continue the journal `known` that the
   /// appointed process, number `life`, has reported to the monitor.
-  Option<String> objection(Lineage known, int life) {
+  Option<Objection> objection(Lineage known, int life) {
     // A monitor without lineages has recorded nothing to compare. It has started the cluster,
     // though, so a journal that shows no sign of that was created afterwards.
     boolean recorded = !known.equals(NONE);
     if (journal != 0 && (recorded ? journal != known.journal : seen == 0)) {
-      return Option.some(
-          "has lost its journal, or its journal and the monitor's belong to different clusters;"
-              + " restore the right journal");
+      return Option.some(FOREIGN);
     }
     return Option.when(
         recorded

@@ -121,6 +121,11 @@ public final class Node {
     }
   }
 
+  /// Returns the cause of the [Ready#end].
+  ExitCause exitCause() {
+    return shared.exitCause;
+  }
+
   /// Handles a bulletin from the monitor. Repeated and outdated bulletins are ignored.
   public void published(Bulletin bulletin) {
     int currentProcess = bulletin.lives().get(shared.mds.rank()).get();
@@ -128,7 +133,7 @@ public final class Node {
         bulletin
             .objection(shared.mds.rank(), shared.lineage)
             .orElse(Option.when(currentProcess > shared.life, Lineage.OUTDATED));
-    objection.forEach(shared::stop);
+    objection.forEach(it -> shared.stop(it.cause(), it.why()));
     if (objection.isDefined() || bulletin.number() <= seen) {
       return;
     }
@@ -242,7 +247,8 @@ public final class Node {
     }
     var event = Enabled.map(m, /* k= */ 1);
     if (maps.head().stateOf(m.rank()) == State.FAILED) {
-      shared.stop("sent no beacon in time, and the monitor has given it up as failed");
+      shared.stop(
+          ExitCause.GIVEN_UP, "sent no beacon in time, and the monitor has given it up as failed");
     } else if (!stepper.tryTake(event)) {
       // The rank has stopped and this map does not restart it, so discard the map.
       inbox.consume(event);

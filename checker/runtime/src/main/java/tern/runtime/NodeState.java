@@ -33,6 +33,8 @@ final class NodeState {
   /// The reason why the process must end, once there is one.
   Option<String> end = Option.none();
 
+  ExitCause exitCause = ExitCause.OTHER;
+
   NodeState(Rules rules, Mds mds, Storage storage) {
     this.rules = rules;
     this.mds = mds;
@@ -48,8 +50,11 @@ final class NodeState {
     answers.add(new Ready.Answered(request, answer));
   }
 
-  void stop(String why) {
-    end = end.orElse(Option.some(name() + " " + why));
+  void stop(ExitCause cause, String why) {
+    if (end.isEmpty()) {
+      end = Option.some(name() + " " + why);
+      exitCause = cause;
+    }
   }
 
   Ready ready(Mds before) {

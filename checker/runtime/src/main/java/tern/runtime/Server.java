@@ -84,7 +84,7 @@ public final class Server {
     ready.answers().forEach(it -> host.requests().answer(it.request(), it.answer()));
     ready.warnings().forEach(host.warnings());
     if (ready.end().isDefined()) {
-      throw new StopException(ready.end().get());
+      throw new StopException(node.exitCause(), ready.end().get());
     }
     // Write-back pauses during a migration if it can, because its syncs would prolong the freeze.
     if (host.storage().isBehind()

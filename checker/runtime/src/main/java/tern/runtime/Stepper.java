@@ -69,7 +69,7 @@ final class Stepper {
       }
       case Transition.Died(var assertion) -> {
         shared.mds = before.withAssertion(assertion);
-        shared.stop("aborts on assertion " + assertion);
+        shared.stop(ExitCause.ABORTED, ExitCause.ABORTS_ON + assertion);
       }
       case Transition.Taken(var next, _) when reserveOrDecline(event, next) -> {
         return Option.none();
@@ -170,7 +170,7 @@ final class Stepper {
         // itself: the replay driver decides how much of the journal survives, and then kills the
         // process.
         if (!shared.isManual) {
-          shared.stop("has reached a kill point");
+          shared.stop(ExitCause.OTHER, "has reached a kill point");
         }
       }
     }

@@ -47,7 +47,9 @@ final class TreeVote {
       shared.treeVersion++;
       journalQueue.demandCheckpoint();
     } else if (bulletin.treeVersion() > shared.treeVersion) {
-      shared.stop("cannot start: its journal misses more than one change of the directory tree");
+      shared.stop(
+          ExitCause.OTHER,
+          "cannot start: its journal misses more than one change of the directory tree");
     }
   }
 

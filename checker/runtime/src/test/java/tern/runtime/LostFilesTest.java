@@ -30,8 +30,10 @@ class LostFilesTest {
   }
 
   private void assertStops(String start) {
-    var line = assertThrows(StopException.class, () -> cluster.pass(300)).getMessage();
-    assertTrue(String.valueOf(line).startsWith(start), line);
+    var stop = assertThrows(StopException.class, () -> cluster.pass(300));
+    assertTrue(String.valueOf(stop.getMessage()).startsWith(start), stop::getMessage);
+    assertEquals(
+        start.equals(OUTDATED) ? ExitCause.OUTDATED_JOURNAL : ExitCause.OTHER, stop.exitCause());
   }
 
   /// Asserts that r0 stops with the journal `wrong` however often it is restarted, and that it

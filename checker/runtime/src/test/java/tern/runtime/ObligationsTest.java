@@ -94,9 +94,10 @@ class ObligationsTest {
   void aRankWithAStoppedClockIsMarkedFailed() {
     var cluster = new MemoryCluster(1, Option.none());
     cluster.member("r1").clockStopsAt = 200;
+    var stop = assertThrows(StopException.class, () -> cluster.pass(4000));
     assertEquals(
-        "r1 sent no beacon in time, and the monitor has given it up as failed",
-        assertThrows(StopException.class, () -> cluster.pass(4000)).getMessage());
+        "r1 sent no beacon in time, and the monitor has given it up as failed", stop.getMessage());
+    assertEquals(ExitCause.GIVEN_UP, stop.exitCause());
   }
 
   @Test

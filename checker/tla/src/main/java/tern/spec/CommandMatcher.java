@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Text;
 import tern.checker.tlc.ActionCall;
@@ -27,7 +27,7 @@ final class CommandMatcher {
   private final Class<?> type;
   private final DriverMethods methods;
   private final List<Method> lifecycle;
-  private final StringLiterals literals;
+  private final Predicate<String> performKnows;
   private final Spec.Source source;
   private final LazyGraph graph;
 
@@ -37,17 +37,18 @@ final class CommandMatcher {
   /// Creates a matcher.
   ///
   /// @param lifecycle the driver's `init`, `observe` and `close`, which perform no action
+  /// @param performKnows whether the driver has a method `perform`, and mentions a name
   CommandMatcher(
       Class<?> type,
       DriverMethods methods,
       List<Method> lifecycle,
-      StringLiterals literals,
+      Predicate<String> performKnows,
       Spec.Source source,
       LazyGraph graph) {
     this.type = type;
     this.methods = methods;
     this.lifecycle = lifecycle;
-    this.literals = literals;
+    this.performKnows = performKnows;
     this.source = source;
     this.graph = graph;
   }
@@ -55,33 +56,8 @@ final class CommandMatcher {
   /// Returns the call of the method that is named after the step, or else after one of its other
   /// actions, or else the call of `perform`.
   Command match(NamedStep step) {
-    var named = named(step);
-    return named.isPresent() && !isLeftToPerform(step)
-        ? ofOwnMethod(step, named.get())
-        : ofPerform(step);
-  }
-
-  /// Whether `perform` knows a step by its name in version 1.2, which saw only direct calls.
-  private boolean isLeftToPerform(NamedStep step) {
-    return methods.names().contains("perform")
-        && literals.has(step.listedAction().name())
-        && step.calls().stream().limit(step.direct()).noneMatch(this::hasMethod);
-  }
-
-  /// Returns the best name of a step for which the driver has a method.
-  private Optional<ActionCall> named(NamedStep step) {
-    if (hasMethod(step.listedAction())) {
-      boolean prefersWritten = step.isListedAsInnerAction() && hasMethod(step.action());
-      return Optional.of(prefersWritten ? step.action() : step.listedAction());
-    }
-    for (var call : step.calls()) {
-      if (hasMethod(call)) {
-        return Stream.concat(Stream.of(step.action()), step.names())
-            .filter(this::hasMethod)
-            .findFirst();
-      }
-    }
-    return Optional.empty();
+    var named = step.name().forMethod(this::hasMethod, performKnows);
+    return named.isPresent() ? ofOwnMethod(step, named.get()) : ofPerform(step);
   }
 
   private boolean hasMethod(ActionCall call) {
@@ -92,14 +68,9 @@ final class CommandMatcher {
     return Objects.requireNonNull(methods.find(DriverMethods.methodName(call.name())));
   }
 
-  /// Tries the meanings that a method had in earlier releases before those with choices.
+  /// Tries the meanings of a method without choices before the one with them.
   private Command ofOwnMethod(NamedStep step, ActionCall named) {
-    var best = named.name().equals(step.action().name()) ? step.action() : named;
-    var meanings =
-        new ArrayList<>(step.names().filter(it -> it.name().equals(named.name())).toList());
-    // In a driver for version 1.1, a method that does not fit may be a helper.
-    meanings.addAll(List.of(best, step.formerAction(), step.action()));
-    for (var call : meanings) {
+    for (var call : step.name().meanings(named)) {
       var command = cache.get(call);
       if (command == null && hasMethod(call) && takesParameters(call)) {
         command = bindIfTypesFit(call);
@@ -108,6 +79,7 @@ final class CommandMatcher {
         return command;
       }
     }
+    var best = step.name().withWrittenArguments(named);
     var choices =
         new ChoiceParameters(
             method(best), best, step.choicesOf(best.name()), graph.signature(best.name()));
@@ -158,11 +130,7 @@ final class CommandMatcher {
           "has no method for the action %s: add %s, neither private nor static%s"
               .formatted(step.action(), wanted, near.orElse("")));
     }
-    var action = step.listedAction();
-    var former = step.formerAction();
-    boolean usesFormerName =
-        !former.equals(action) && literals.has(former.name()) && !literals.has(action.name());
-    return new Command(type, perform, usesFormerName ? former : action, null);
+    return new Command(type, perform, step.name().forPerform(performKnows), null);
   }
 
   private Command bind(ActionCall call) {

@@ -37,8 +37,8 @@ final class CoverageCount {
   /// The other outcomes that the code may have taken.
   private final Set<Outcome> ambiguous = new HashSet<>();
 
-  /// The number of further edges for which a call of `perform` stands. It receives an action as
-  /// version 1.2 has named it, and so may take several edges to one state at once.
+  /// The number of further edges for which a call of `perform` stands. It receives an alias of the
+  /// action, and so may take several edges to one state at once.
   private final Map<Call, Integer> extraEdges = new HashMap<>();
 
   /// The visited states whose edges have yet to be counted.
@@ -69,7 +69,7 @@ final class CoverageCount {
       this(
           edge.from.state,
           command,
-          command.isGeneral() ? edge.step.written() : null,
+          command.isGeneral() ? edge.step.name().written() : null,
           edge.to.state);
     }
   }
@@ -192,7 +192,7 @@ final class CoverageCount {
     var written = new HashMap<Call, List<Edge>>();
     for (var edge : edges) {
       var command = driver.command(edge);
-      if (command.isGeneral() && edge.step.written() != null) {
+      if (command.isGeneral() && edge.step.name().written() != null) {
         var call = new Call(edge.from.state, command.call());
         written.computeIfAbsent(call, unused -> new ArrayList<>()).add(edge);
       }

@@ -24,6 +24,9 @@ final class DriverUse {
   /// The actions that `perform` has received.
   private final Set<String> passedToPerform = new TreeSet<>();
 
+  /// A phrase such as `MCAdd for Add` for each alias that `perform` has received.
+  private final Set<String> aliases = new TreeSet<>();
+
   /// The names that `observe` has returned so far, and those that it has left out since.
   private final Set<String> observed = new HashSet<>();
 
@@ -43,11 +46,29 @@ final class DriverUse {
   private long uncertainSteps;
   private long disabledSteps;
 
-  synchronized void countCall(Command command) {
+  /// A warning about a series of traces.
+  ///
+  /// @param key the warning's identity, which stays the same while further traces add details
+  record Caveat(String key, String sentence) {
+    Caveat(String sentence) {
+      this(sentence, sentence);
+    }
+
+    /// Returns a warning whose `details` take the place of `%s` in the template.
+    static Caveat of(String template, String details) {
+      return new Caveat(template, template.replace("%s", details));
+    }
+  }
+
+  synchronized void countCall(Command command, ActionCall written) {
     hasCalls = true;
     hasCompared |= command.hasInformativeResult();
     if (command.isGeneral()) {
-      passedToPerform.add(command.call().name());
+      var received = command.call().name();
+      passedToPerform.add(received);
+      if (!received.equals(written.name())) {
+        aliases.add(received + " for " + written.name());
+      }
       hasIgnoredResults |= command.method().getReturnType() != void.class;
     } else {
       performed.add(DriverMethods.methodName(command.call().name()));
@@ -94,8 +115,8 @@ final class DriverUse {
     return performed.isEmpty() ? List.of() : List.copyOf(passedToPerform);
   }
 
-  /// Returns a sentence for each reason to doubt the traces that have run.
-  synchronized List<String> warnings() {
+  /// Returns each reason to doubt the traces that have run.
+  synchronized List<Caveat> warnings() {
     var warnings = new ArrayList<>(otherStart().toList());
     if (hasCalls && !hasCompared) {
       warnings.add(
@@ -111,17 +132,26 @@ final class DriverUse {
       warnings.add(
           "the result of perform is ignored: make it void, and give each action with a result a method of its own.");
     }
+    var all = new ArrayList<>(warnings.stream().map(Caveat::new).toList());
+    if (!aliases.isEmpty()) {
+      all.add(
+          Caveat.of(
+              "perform receives other names than the written ones (%s): move each such action from perform to a method of its own.",
+              String.join(", ", aliases)));
+    }
     if (uncertainSteps > 0) {
-      warnings.add(
-          "skipped %s that only some of the code's possible states allow: return more from observe()."
-              .formatted(Text.count(uncertainSteps, "step")));
+      all.add(
+          Caveat.of(
+              "skipped %s that only some of the code's possible states allow: return more from observe().",
+              Text.count(uncertainSteps, "step")));
     }
     if (disabledSteps > 0) {
-      warnings.add(
-          "skipped %s, because the code had taken another outcome that the spec allows."
-              .formatted(Text.count(disabledSteps, "step")));
+      all.add(
+          Caveat.of(
+              "skipped %s, because the code had taken another outcome that the spec allows.",
+              Text.count(disabledSteps, "step")));
     }
-    return warnings;
+    return all;
   }
 
   private Stream<String> otherStart() {
@@ -136,13 +166,13 @@ final class DriverUse {
     var byCall = new HashMap<ActionCall, Set<String>>();
     for (var edge : edges) {
       var command = driver.command(edge);
-      if (!edge.step.isListedBy(command.call().name())) {
+      var name = edge.step.name();
+      if (!name.isListedBy(command.call().name())) {
         var served =
             command.isGeneral()
                 ? byCall.computeIfAbsent(command.call(), unused -> new TreeSet<>())
                 : byMethod.computeIfAbsent(command.method(), unused -> new TreeSet<>());
-        boolean isWritten = driver.servesWrittenAction(edge);
-        served.add(isWritten ? edge.step.qualifiedWrittenName() : edge.step.qualifiedName());
+        served.add(command.isGeneral() ? name.qualifiedListed() : name.servedBy(command.call()));
       }
       noteBypassed(driver, edge);
     }

@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import tern.checker.tlc.ActionCall;
 import tern.spec.LazyGraph.Edge;
 import tern.spec.LazyGraph.Node;
+import tern.tla.support.ActionWeights;
 
 /// Chooses the steps of one random behaviour.
 ///
@@ -24,10 +25,9 @@ import tern.spec.LazyGraph.Node;
 /// when they are made. They would interrupt nearly every exchange of messages. Once it has met such
 /// a call, every other walk therefore prefers the calls that its own steps have enabled, the more
 /// recently the better.
+///
+/// No benchmark in `bench.md` measures the constants here.
 final class RandomWalk {
-  /// The weight of an action that is switched off. It runs only if no other is enabled.
-  private static final double OFF = 1e-9;
-
   /// The largest ratio between the weights of two actions that are switched on.
   private static final double SPREAD = 30;
 
@@ -40,9 +40,8 @@ final class RandomWalk {
   private final SplittableRandom random;
   private final Node start;
   private final boolean choices;
-  private final double shareOfActionsOff;
   private final double preference;
-  private final Map<String, Double> actionWeights = new HashMap<>();
+  private final ActionWeights weights;
   private final Set<ActionCall> enabledAtStart = new HashSet<>();
   private final Map<ActionCall, Integer> timesMade = new HashMap<>();
 
@@ -59,7 +58,8 @@ final class RandomWalk {
     this.choices = choices;
     this.random = random;
     this.start = start;
-    this.shareOfActionsOff = random.nextInt(3) / 4.0; // none, a quarter or half
+    double shareOff = random.nextInt(3) / 4.0; // none, a quarter or half
+    this.weights = new ActionWeights(random, SPREAD, () -> random.nextDouble() < shareOff);
     this.preference = PREFERENCES[random.nextInt(PREFERENCES.length)];
     start.distinctEdges(choices).forEach(edge -> enabledAtStart.add(callOf(edge)));
   }
@@ -100,20 +100,13 @@ final class RandomWalk {
     double total = 0;
     for (var edge : edges) {
       var action = edge.call().name();
-      double weight = weightOf(action) / counts.getOrDefault(action, 1L) + bonus(callOf(edge));
+      double weight = weights.of(action) / counts.getOrDefault(action, 1L) + bonus(callOf(edge));
       total += weight;
       if (random.nextDouble() * total <= weight) {
         chosen = edge;
       }
     }
     return chosen;
-  }
-
-  private double weightOf(String action) {
-    return actionWeights.computeIfAbsent(
-        action,
-        unused ->
-            random.nextDouble() < shareOfActionsOff ? OFF : Math.pow(SPREAD, random.nextDouble()));
   }
 
   /// Returns the extra weight of a call that the walk has enabled. It falls as the call is passed

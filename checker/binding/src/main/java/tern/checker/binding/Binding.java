@@ -94,7 +94,7 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
 
   /// Returns the text with which [#evaluate] will report a violation that a running search has
   /// found, or empty if it will not report it under this name.
-  Optional<String> violationText(String violation, StateGraph<S, E> graph, Paper paper);
+  Optional<ViolationText> violationText(String violation, StateGraph<S, E> graph, Paper paper);
 
   /// Checks the liveness properties; throws a [tern.tla.UserError] if a limit is reached.
   CommandResult liveness(Limits limits);

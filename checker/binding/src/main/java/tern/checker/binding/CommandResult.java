@@ -14,9 +14,9 @@ public interface CommandResult {
 
   /// Returns the result as text that ends in a line break.
   ///
-  /// @param printed the [texts of violations][Binding#violationText] that the user has seen during
-  ///   the search, and that the result leaves out
-  String text(Paper paper, Detail detail, Set<String> printed);
+  /// @param printed the [violations][Binding#violationText] that the user has seen during the
+  ///   search, and that the result leaves out
+  String text(Paper paper, Detail detail, Set<ViolationText.Key> printed);
 
   /// Returns the text for the terminal if the counterexample goes to a file.
   default String verdict(Paper paper) {

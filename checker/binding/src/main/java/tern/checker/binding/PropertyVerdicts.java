@@ -57,11 +57,15 @@ public record PropertyVerdicts<S, E>(
   }
 
   /// Returns the part of the text that shows the violation of `property`, if there is one.
-  public Optional<String> violationText(String property, Paper paper) {
+  public Optional<ViolationText> violationText(String property, Paper paper) {
     return result.violations().stream()
         .filter(it -> it.property().equals(property))
         .findFirst()
-        .map(it -> textOf(it, paper));
+        .map(it -> new ViolationText(key(it), textOf(it, paper)));
+  }
+
+  public static ViolationText.Key key(Violation<?, ?> violation) {
+    return new ViolationText.Key(violation.property(), violation.path().length());
   }
 
   private String textOf(Violation<S, E> violation, Paper paper) {
@@ -72,7 +76,7 @@ public record PropertyVerdicts<S, E>(
   }
 
   @Override
-  public String text(Paper paper, Detail detail, Set<String> printed) {
+  public String text(Paper paper, Detail detail, Set<ViolationText.Key> printed) {
     return violations(paper, printed) + summary() + resultsAfterSummary(List.of());
   }
 
@@ -111,9 +115,9 @@ public record PropertyVerdicts<S, E>(
   }
 
   /// Returns the diagrams of the violations, apart from those that have been printed.
-  public String violations(Paper paper, Set<String> printed) {
-    var violations = result.violations().stream().map(it -> textOf(it, paper));
-    return violations.filter(it -> !printed.contains(it)).collect(joining());
+  public String violations(Paper paper, Set<ViolationText.Key> printed) {
+    var violations = result.violations().stream().filter(it -> !printed.contains(key(it)));
+    return violations.map(it -> textOf(it, paper)).collect(joining());
   }
 
   /// Returns the text that follows the diagrams.

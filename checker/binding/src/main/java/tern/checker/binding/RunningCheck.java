@@ -21,7 +21,7 @@ public interface RunningCheck<S, E> extends AutoCloseable {
 
   /// Returns the texts of the violations that have been found beside the search since the last
   /// call.
-  default List<String> newViolations(Paper paper) {
+  default List<ViolationText> newViolations(Paper paper) {
     return List.of();
   }
 

@@ -25,6 +25,7 @@ import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.Installation;
 import tern.checker.binding.PageStart;
 import tern.checker.binding.TraceView;
+import tern.checker.binding.ViolationText;
 import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.check.Case;
@@ -172,7 +173,7 @@ public record CephBinding(
   }
 
   @Override
-  public Optional<String> violationText(
+  public Optional<ViolationText> violationText(
       String violation, StateGraph<Cluster, Event> graph, Paper paper) {
     requireEvaluable(graph);
     return ExploreReport.violationText(violation, graph);

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
+import tern.checker.binding.ViolationText;
 import tern.checker.ceph.liveness.LivenessReport;
 import tern.checker.engine.Warning;
 import tern.harness.Paper;
@@ -20,7 +21,7 @@ record CephLiveness(CephBinding binding, LivenessReport report) implements Comma
   }
 
   @Override
-  public String text(Paper paper, Detail detail, Set<String> printed) {
+  public String text(Paper paper, Detail detail, Set<ViolationText.Key> printed) {
     return CommandResult.text(Stream.concat(report.lines().stream(), warning().stream()).toList())
         + counterexample().map(it -> "\n" + it.diagram(paper, detail)).orElse("");
   }

@@ -9,14 +9,22 @@ public final class ExplorationException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final int state;
+  private final String place;
 
   ExplorationException(int state, Throwable cause) {
-    this(state, "the protocol threw " + cause, cause);
+    this(state, "the protocol threw " + cause, /* place= */ "", cause);
   }
 
-  private ExplorationException(int state, String message, @Nullable Throwable cause) {
+  private ExplorationException(int state, String message, String place, @Nullable Throwable cause) {
     super(message, cause);
     this.state = state;
+    this.place = place;
+  }
+
+  /// Returns a clause that says in which state the code threw, such as `, after Inc, Inc`.
+  @Internal
+  public String place() {
+    return place;
   }
 
   int state() {
@@ -32,6 +40,7 @@ public final class ExplorationException extends RuntimeException {
       return tooLarge;
     }
     var path = steps.isEmpty() ? "no step" : steps;
-    return new ExplorationException(state, getMessage() + ", after " + path, getCause());
+    var clause = steps.isEmpty() ? ", in the initial state" : ", after " + steps;
+    return new ExplorationException(state, getMessage() + ", after " + path, clause, getCause());
   }
 }

@@ -168,14 +168,6 @@ final class MachineChoices<N, E> {
 
   /// Returns the name that earlier releases gave each of the enabled steps.
   List<String> formerNames(List<Option<N, E>> options) {
-    var names = new HashMap<Option<N, E>, String>();
-    var counts = new HashMap<String, Integer>();
-    for (var option : options.stream().sorted(Comparator.comparingInt(it -> it.listed)).toList()) {
-      var name = texts.formerName(option.move.event());
-      int namesakes = counts.getOrDefault(name, 0);
-      counts.put(name, namesakes + 1);
-      names.put(option, StepOrder.numbered(name, namesakes));
-    }
-    return options.stream().map(it -> Objects.requireNonNull(names.get(it))).toList();
+    return StepOrder.formerNames(options, texts, it -> it.listed, it -> it.move.event());
   }
 }

@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import tern.checker.engine.Subject.Choice;
@@ -125,14 +127,17 @@ final class StepOrder<E> {
   }
 
   /// Returns the name that earlier releases gave each of the enabled steps.
-  List<String> formerNames(List<EnabledMove> enabled) {
+  ///
+  /// @param listed returns the position of a step in the system's own list
+  static <T, E> List<String> formerNames(
+      List<T> enabled, StepTexts<E> texts, ToIntFunction<T> listed, Function<T, E> event) {
     var names = new String[enabled.size()];
     var counts = new HashMap<String, Integer>();
     IntStream.range(0, names.length)
         .boxed()
-        .sorted(Comparator.comparingInt(step -> enabled.get(step).listed()))
+        .sorted(Comparator.comparingInt(step -> listed.applyAsInt(enabled.get(step))))
         .forEachOrdered(step -> {
-          var name = texts.formerName(cache.event(enabled.get(step).event()));
+          var name = texts.formerName(event.apply(enabled.get(step)));
           names[step] = numbered(name, counts.merge(name, 1, Integer::sum) - 1);
         });
     return List.of(names);

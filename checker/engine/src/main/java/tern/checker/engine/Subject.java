@@ -217,7 +217,7 @@ public interface Subject {
   /// Returns a step's name as it is written to a file or a terminal: on one line, with a Unicode
   /// escape for each invisible character.
   static String written(String name) {
-    return PrintableText.of(name);
+    return PrintableText.ofStep(name);
   }
 
   /// Returns the index of the enabled step whose name is `schedule.get(index)`.

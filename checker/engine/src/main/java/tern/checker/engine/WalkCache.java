@@ -36,7 +36,7 @@ final class WalkCache<S, N, M, E> {
   /// The indices of the initial states, in the order in which the first step lists them.
   final int[] starts;
 
-  private final Outline<N, M, E> summaries;
+  final Outline<N, M, E> summaries;
   private final PairTable nodeCombinations = new PairTable();
 
   /// For each place of a state vector, the results of [#outline] by the id in that place.

@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -68,15 +67,10 @@ public final class Walker<S, N, M, E> implements Subject {
     private final Set<Walker<S, N, M, E>> walkers =
         Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-    /// Returns walkers at the given nodes that use the former names, if the system is [Renamed].
-    private final Function<List<N>, Stream<Walker<S, N, M, E>>> formerWalkers;
-
     Shared(
         List<Question<S, N>> questions,
         Supplier<WalkCache<S, N, M, E>> newWalkCache,
-        Function<List<N>, Stream<Walker<S, N, M, E>>> formerWalkers,
         @Nullable Census census) {
-      this.formerWalkers = formerWalkers;
       this.questions = questions;
       this.newWalkCache = newWalkCache;
       this.census = census;
@@ -118,7 +112,6 @@ public final class Walker<S, N, M, E> implements Subject {
         new Shared<>(
             questions,
             () -> new WalkCache<>(system, questions, outline, /* texts= */ null),
-            /* formerWalkers= */ nodes -> Stream.empty(),
             census));
   }
 
@@ -129,16 +122,10 @@ public final class Walker<S, N, M, E> implements Subject {
       List<Question<S, N>> questions,
       Outline<N, M, E> outline,
       StepTexts<E> texts) {
-    Function<List<N>, Stream<Walker<S, N, M, E>>> formerWalkers =
-        nodes ->
-            Renamed.former(system)
-                .map(it -> Guard.from(it, nodes, /* links= */ List.of(), /* budget= */ List.of()))
-                .map(it -> sorting(it, /* questions= */ List.of(), outline, texts));
     return new Walker<>(
         new Shared<S, N, M, E>(
             questions,
             () -> new WalkCache<>(Guard.of(system), questions, outline, texts),
-            formerWalkers,
             /* census= */ null));
   }
 
@@ -333,17 +320,23 @@ public final class Walker<S, N, M, E> implements Subject {
     if (!hasBegun()) {
       return IntStream.range(0, steps()).mapToObj(this::listedStart).toList().indexOf(stored);
     }
-    var formerNames = order.formerNames(enabled().steps());
-    return formerNames.contains(stored) ? formerNames.indexOf(stored) : resolveByEffect(stored);
+    var steps = enabled().steps();
+    step =
+        StepOrder.formerNames(steps, order.texts, EnabledMove::listed, this::event).indexOf(stored);
+    return step != NO_STEP ? step : resolveByEffect(stored, order.texts);
   }
 
-  /// Returns the index of a step that has the effect of the one that was once called `stored`, or
-  /// [#NO_STEP].
-  private int resolveByEffect(String stored) {
+  private E event(EnabledMove step) {
+    return transitions().event(step.event());
+  }
+
+  /// Returns the index of a step that has the effect of the one that was called `stored` before the
+  /// system was [Renamed], or [#NO_STEP].
+  private int resolveByEffect(String stored, StepTexts<E> texts) {
     var former =
-        shared
-            .formerWalkers
-            .apply(nodes())
+        Renamed.former(transitions().system)
+            .map(it -> Guard.from(it, nodes(), /* links= */ List.of(), /* budget= */ List.of()))
+            .map(it -> sorting(it, /* questions= */ List.of(), shared.walkCache.summaries, texts))
             .filter(it -> it.resolve(stored) != NO_STEP)
             .findFirst()
             .orElse(null);

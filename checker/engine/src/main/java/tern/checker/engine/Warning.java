@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 /// @param isOfAbsence whether it says that no walk did something, which further walks may refute
 @Internal
 public record Warning(String text, boolean outlastsViolation, boolean isOfAbsence) {
+  /// The mark of a warning among the notes of a result. It is part of the stable API, whose records
+  /// keep notes and warnings in one list of strings.
   private static final String PREFIX = "Warning: ";
 
   /// Returns a reason why a check may have missed a violation.

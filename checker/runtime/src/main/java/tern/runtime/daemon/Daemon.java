@@ -19,7 +19,7 @@ import tern.runtime.wire.Wire;
 /// The main class of each process that `tern run` starts. Its arguments are the run's directory and
 /// the name of the process, which selects the monitor, a rank or a client. The process exits when
 /// its standard input closes, so it never outlives its parent. On a fatal error it prints one line
-/// and exits with code 2.
+/// and exits with the code of its [tern.runtime.ExitCause].
 public final class Daemon {
   /// The prefix of each line of the error output that is no reason to exit.
   public static final String WARNING = "warning: ";
@@ -32,7 +32,7 @@ public final class Daemon {
       run(Path.of(args[0]), args[1]);
     } catch (StopException e) {
       System.err.println(e.getMessage());
-      System.exit(2);
+      System.exit(e.exitCause().code);
     }
   }
 

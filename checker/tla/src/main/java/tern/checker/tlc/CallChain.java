@@ -17,8 +17,8 @@ import tern.checker.value.ValueDecoder;
 ///   choose among other actions, and those after it are its helpers
 /// @param direct the number of calls that the step makes directly. Those after them are passed to a
 ///   wrapper, or are another spelling of a call
-/// @param written as in [NamedStep]
-/// @param writtenNames as in [NamedStep]
+/// @param written as in [StepName]
+/// @param writtenNames as in [StepName]
 /// @param choices the values that the step has chosen, if they were requested
 @Internal
 public record CallChain(
@@ -56,7 +56,7 @@ public record CallChain(
       var writtenNames = new HashMap<String, String>();
       for (int left = in.readCount(); left > 0; left--) {
         writtenNames.put(
-            in.readString().intern(), StepNamer.withoutInstance(in.readString()).intern());
+            in.readString().intern(), StepName.withoutInstance(in.readString()).intern());
       }
       var choices = in.readList(() -> Choice.read(in, values));
       chains.add(new CallChain(calls, main, direct, written, writtenNames, choices));

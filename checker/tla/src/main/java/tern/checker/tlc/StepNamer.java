@@ -36,7 +36,7 @@ final class StepNamer {
     }
     helpers = Set.copyOf(in.readList(in::readString));
     sharedNames = in.readList(in::readString);
-    stepNames = Set.copyOf(in.readList(() -> withoutInstance(in.readString())));
+    stepNames = Set.copyOf(in.readList(() -> StepName.withoutInstance(in.readString())));
     signatures = ActionSignature.read(in);
   }
 
@@ -82,17 +82,9 @@ final class StepNamer {
     calls.addAll(chain.calls());
     int named = namingIndex(calls.subList(0, direct), main);
     boolean stutters = chain.written() == null && isGroup(calls, named) && to.equals(from);
-    return new NamedStep(
-        calls,
-        named,
-        direct,
-        chain.mainCall(),
-        chain.written(),
-        chain.writtenNames(),
-        chain.choices(),
-        to,
-        step.withinConstraints(),
-        stutters);
+    var name =
+        new StepName(calls, named, direct, chain.mainCall(), chain.written(), chain.writtenNames());
+    return new NamedStep(name, chain.choices(), to, step.withinConstraints(), stutters);
   }
 
   /// Whether an operator only lists actions, so that no step is named after it.
@@ -114,9 +106,5 @@ final class StepNamer {
     // The call I!Send of an instance is followed by its spelling for Java, Send.
     boolean respelt = calls.get(index).name().contains("!") && index + 1 < calls.size();
     return respelt ? index + 1 : index;
-  }
-
-  static String withoutInstance(String name) {
-    return name.substring(name.lastIndexOf('!') + 1);
   }
 }

@@ -51,8 +51,8 @@ final class PieceSplitterTest {
         .map(step ->
             List.of(
                 step.action(),
-                step.qualifiedName(),
-                helpers.contains(step.formerAction().name()) ? step.action() : step.formerAction(),
+                step.name().qualifiedListed(),
+                helpers.contains(step.name().main().name()) ? step.action() : step.name().main(),
                 step.state(),
                 step.stutters(),
                 step.choices(),

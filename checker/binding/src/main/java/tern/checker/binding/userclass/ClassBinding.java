@@ -20,6 +20,7 @@ import tern.checker.binding.PageStart;
 import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.RunningCheck;
 import tern.checker.binding.TraceView;
+import tern.checker.binding.ViolationText;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.conform.LeftOutParts;
 import tern.checker.conform.SpecEvaluator;
@@ -298,7 +299,7 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
   }
 
   @Override
-  public Optional<String> violationText(
+  public Optional<ViolationText> violationText(
       String violation, StateGraph<Object, Object> graph, Paper paper) {
     return safetyVerdicts(check(), graph).violationText(violation, paper);
   }

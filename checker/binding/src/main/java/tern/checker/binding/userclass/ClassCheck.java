@@ -11,6 +11,7 @@ import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.TraceView;
+import tern.checker.binding.ViolationText;
 import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.JUnitXml;
@@ -145,7 +146,7 @@ public final class ClassCheck implements CommandResult {
   }
 
   @Override
-  public String text(Paper paper, Detail detail, Set<String> printed) {
+  public String text(Paper paper, Detail detail, Set<ViolationText.Key> printed) {
     return explored.text(paper, detail, printed) + comparisonText(detail);
   }
 

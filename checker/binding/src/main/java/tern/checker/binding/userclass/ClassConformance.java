@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
+import tern.checker.binding.ViolationText;
 import tern.checker.binding.report.ResultJson;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.conform.ComparisonResult;
@@ -107,7 +108,7 @@ final class ClassConformance {
     }
 
     @Override
-    public String text(Paper paper, Detail detail, Set<String> printed) {
+    public String text(Paper paper, Detail detail, Set<ViolationText.Key> printed) {
       return (detail == Detail.FULL ? fullText() : result.brief(sides())) + "\n";
     }
 

@@ -202,9 +202,10 @@ final class ClassReplayTarget implements ReplayTarget {
     var from = (SpecState) candidates.getFirst().state();
     var missingStates =
         new HashSet<>(
-            origin.isModelChecker()
-                ? machine.successorsByAnyName(from, call)
-                : machine.successorsByFormerName(from, call));
+            machine.successors(
+                from,
+                call,
+                name -> origin.isModelChecker() ? name.all() : name.aliases().stream()));
     found.forEach(it -> missingStates.remove(it.step.next()));
     var steps = new ArrayList<>(found);
     for (var extension : extensions()) {

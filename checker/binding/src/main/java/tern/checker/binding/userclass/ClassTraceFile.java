@@ -1,19 +1,17 @@
 package tern.checker.binding.userclass;
 
-import static java.util.stream.Collectors.joining;
-
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Path;
 import tern.checker.engine.Warning;
+import tern.checker.engine.usercode.PrintableText;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.harness.SpecMapping;
@@ -42,10 +40,6 @@ record ClassTraceFile(ClassBinding binding) {
   private static final String ACTION = "action";
   private static final String PARAMS = "params";
 
-  /// The characters that a terminal does not show, or that UTF-8 cannot encode.
-  private static final Pattern INVISIBLE =
-      Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}&&[^\\n]]");
-
   /// Returns a path as NDJSON. The text has the states only if the actions do not determine them.
   String ndjson(Path<Object, Object> path, TraceEnd end) {
     var behaviour = behaviour(path, end);
@@ -53,7 +47,7 @@ record ClassTraceFile(ClassBinding binding) {
     ambiguity.warnIfUnresolvable();
     var moves =
         behaviour.moves().stream().map(it -> new ValuePath.Move(escaped(it.call()), it.next()));
-    return visible(
+    return PrintableText.ofJson(
         NdjsonTrace.write(
             binding.head(),
             new ValuePath(behaviour.initial(), moves.toList(), behaviour.repeated()),
@@ -99,7 +93,8 @@ record ClassTraceFile(ClassBinding binding) {
         hasVariables(path)
             ? ClassSchemas.ofVariables(path.initial())
             : Map.<String, ValueSchema>of(ClassSteps.WHOLE, ValueSchema.Atom.OTHER);
-    return visible(ItfTrace.write(binding.head(), behaviour, variables, NamedCall::plain));
+    return PrintableText.ofJson(
+        ItfTrace.write(binding.head(), behaviour, variables, NamedCall::plain));
   }
 
   private static ValuePath behaviour(Path<Object, Object> path, TraceEnd end) {
@@ -120,15 +115,6 @@ record ClassTraceFile(ClassBinding binding) {
         && Stream.of(type.getInterfaces()).noneMatch(Class::isSealed)
         && !ClassSchemas.ofVariables(path.initial()).containsKey(TraceSpec.COUNTER)
         && path.steps().stream().allMatch(it -> it.next().getClass() == type);
-  }
-
-  /// Replaces the invisible characters in JSON text with escape sequences.
-  private static String visible(String json) {
-    return INVISIBLE
-        .matcher(json)
-        .replaceAll(it ->
-            Matcher.quoteReplacement(
-                it.group().chars().mapToObj("\\u%04x"::formatted).collect(joining())));
   }
 
   /// Returns a call in the form in which a file stores it.

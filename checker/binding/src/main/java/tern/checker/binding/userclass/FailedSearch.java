@@ -10,6 +10,7 @@ import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.TraceView;
+import tern.checker.binding.ViolationText;
 import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
@@ -73,7 +74,7 @@ record FailedSearch(
   }
 
   @Override
-  public String text(Paper paper, Detail detail, Set<String> printed) {
+  public String text(Paper paper, Detail detail, Set<ViolationText.Key> printed) {
     return verdicts.violations(paper, printed)
         + trace.diagram(paper, detail)
         + (hasViolation() ? "\n" : "")

@@ -2,6 +2,7 @@ package tern.checker.binding.userclass;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tern.checker.binding.BooleanParser;
 import tern.checker.binding.userclass.Relations.Relation;
 import tern.checker.binding.userclass.Relations.Strings;
 import tern.checker.conform.ByName;
@@ -21,15 +24,12 @@ import tern.tla.trace.ValueReader;
 /// Parses a predicate on the states of a user's class. Values are written in TLA+ syntax.
 ///
 /// ```text
-/// predicate = atom | ( predicate ) | not predicate
-///           | predicate and predicate | predicate or predicate
-/// atom      = term (= | # | < | > | <= | >= | \in | \notin) term | term | PROPERTY (fails | holds)
-/// term      = VARIABLE { "[" term "]" | "." FIELD } | value
+/// atom = term (= | # | < | > | <= | >= | \in | \notin) term | term | PROPERTY (fails | holds)
+/// term = VARIABLE { "[" term "]" | "." FIELD } | value
 /// ```
 ///
-/// `~`, `/\` and `\/` are synonyms for `not`, `and` and `or`. An atom is false if it asks a map for
-/// a key that is absent.
-final class PredicateParser {
+/// An atom is false if it asks a map for a key that is absent.
+final class PredicateParser extends BooleanParser<StateVariables> {
   private static final Pattern NAME = Pattern.compile("[\\p{L}_]\\w*");
 
   /// Matches a number that [ValueReader] cannot read: a decimal, or an integer that may exceed 32
@@ -63,6 +63,9 @@ final class PredicateParser {
   /// @param strings `BY_TEXT` if the term is a value that has been written with a string
   private record Operand(StateVariables.Term term, Strings strings) {}
 
+  /// A key or field of a term, with the range of the term's text up to and including this key.
+  private record Key(Operand operand, int start, int end) {}
+
   private PredicateParser(String text, Set<String> variableNames, Set<String> properties) {
     this.text = text;
     this.values = new ValueReader(text, 0);
@@ -76,39 +79,16 @@ final class PredicateParser {
   /// @param properties the names of the protocol's properties
   static Parsed parse(String text, Set<String> variableNames, Set<String> properties) {
     var parser = new PredicateParser(text, variableNames, properties);
-    var predicate = parser.disjunction();
+    var predicate = parser.disjunction(/* depth= */ 0);
     if (parser.skipWhitespace() < text.length()) {
       throw parser.expected("'and', 'or' or the end");
     }
     return new Parsed(predicate, parser.namedProperties, parser.lookUps);
   }
 
-  private Predicate<StateVariables> disjunction() {
-    var predicate = conjunction();
-    while (accept("\\/") || acceptWord("or")) {
-      predicate = predicate.or(conjunction());
-    }
-    return predicate;
-  }
-
-  private Predicate<StateVariables> conjunction() {
-    var predicate = unary();
-    while (accept("/\\") || acceptWord("and")) {
-      predicate = predicate.and(unary());
-    }
-    return predicate;
-  }
-
-  private Predicate<StateVariables> unary() {
-    if (accept("~") || acceptWord("not")) {
-      return unary().negate();
-    }
-    if (accept("(")) {
-      var predicate = disjunction();
-      expect(")");
-      return predicate;
-    }
-    return acceptProperty().orElseGet(this::comparison);
+  @Override
+  protected Predicate<StateVariables> atom(int depth) {
+    return acceptProperty().orElseGet(() -> comparison(depth));
   }
 
   /// Reads `PROPERTY fails` or `PROPERTY holds`, if that follows. A property may share its name
@@ -130,11 +110,12 @@ final class PredicateParser {
     return Optional.empty();
   }
 
-  private Predicate<StateVariables> comparison() {
-    var left = term(/* isSet= */ false);
+  private Predicate<StateVariables> comparison(int depth) {
+    var left = term(/* isSet= */ false, depth);
     for (var relation : Relation.values()) {
       if (relation.symbols.stream().anyMatch(this::accept)) {
-        var right = term(/* isSet= */ relation == Relation.IN || relation == Relation.NOT_IN);
+        var right =
+            term(/* isSet= */ relation == Relation.IN || relation == Relation.NOT_IN, depth);
         var strings = left.strings() == Strings.BY_TEXT ? Strings.BY_TEXT : right.strings();
         return variables -> {
           var first = left.term().of(variables);
@@ -151,7 +132,7 @@ final class PredicateParser {
   /// Reads a term.
   ///
   /// @param isSet whether the term must be a set
-  private Operand term(boolean isSet) {
+  private Operand term(boolean isSet, int depth) {
     int start = skipWhitespace();
     var name = acceptName().orElse(null);
     if (name == null || BOOLEANS.contains(name)) {
@@ -161,21 +142,28 @@ final class PredicateParser {
       return new Operand(_ -> value, quoted ? Strings.BY_TEXT : Strings.BY_VALUE);
     }
     requireVariable(name);
-    var key = acceptKey();
-    if (key.isEmpty() && isSet) {
+    var keys = new ArrayList<Key>();
+    for (var key = acceptKey(depth); key.isPresent(); key = acceptKey(depth)) {
+      keys.add(new Key(key.get(), start, position));
+    }
+    if (keys.isEmpty() && isSet) {
       return new Operand(variables -> Optional.of(variables.asSet(name)), Strings.BY_VALUE);
     }
-    StateVariables.Term term = variables -> Optional.of(variables.variable(name));
-    for (; key.isPresent(); key = acceptKey()) {
-      term = at(term, key.get(), text.substring(start, position).strip());
-    }
+    StateVariables.Term term =
+        variables -> {
+          var part = variables.variable(name);
+          for (var key : keys) {
+            part = at(part, key, variables);
+          }
+          return Optional.ofNullable(part);
+        };
     return new Operand(term, Strings.BY_VALUE);
   }
 
   /// Reads `[term]` or `.FIELD`, if that follows.
-  private Optional<Operand> acceptKey() {
+  private Optional<Operand> acceptKey(int depth) {
     if (accept("[")) {
-      var key = term(/* isSet= */ false);
+      var key = term(/* isSet= */ false, deeper(depth));
       expect("]");
       return Optional.of(key);
     }
@@ -187,21 +175,18 @@ final class PredicateParser {
     return Optional.empty();
   }
 
-  /// Returns the term `function[key]`, which the predicate writes as `written`.
-  private StateVariables.Term at(StateVariables.Term function, Operand key, String written) {
-    return variables -> {
-      var whole = function.of(variables).orElse(null);
-      var argument = key.term().of(variables).orElse(null);
-      if (whole == null || argument == null) {
-        return Optional.empty();
-      }
-      var relations = new Relations(variables, key.strings());
-      boolean isAbsent = relations.lacks(whole, argument);
-      if (variables.isMap(whole)) {
-        lookUps.merge(written, !isAbsent, Boolean::logicalOr);
-      }
-      return isAbsent ? Optional.empty() : Optional.of(relations.at(whole, argument));
-    };
+  /// Returns `whole[key]`. Null stands for a value that is missing because a map lacks a key.
+  private @Nullable Value at(@Nullable Value whole, Key key, StateVariables variables) {
+    var argument = key.operand().term().of(variables).orElse(null);
+    if (whole == null || argument == null) {
+      return null;
+    }
+    var relations = new Relations(variables, key.operand().strings());
+    boolean isAbsent = relations.lacks(whole, argument);
+    if (variables.isMap(whole)) {
+      lookUps.merge(text.substring(key.start(), key.end()).strip(), !isAbsent, Boolean::logicalOr);
+    }
+    return isAbsent ? null : relations.at(whole, argument);
   }
 
   private void requireVariable(String name) {
@@ -269,7 +254,13 @@ final class PredicateParser {
     return Optional.of(name.group());
   }
 
-  private boolean accept(String token) {
+  @Override
+  protected boolean acceptOperator(String word, String symbol) {
+    return accept(symbol) || acceptWord(word);
+  }
+
+  @Override
+  protected boolean accept(String token) {
     if (text.startsWith(token, skipWhitespace())) {
       position += token.length();
       return true;
@@ -286,7 +277,8 @@ final class PredicateParser {
     return false;
   }
 
-  private void expect(String token) {
+  @Override
+  protected void expect(String token) {
     if (!accept(token)) {
       throw expected(token);
     }
@@ -295,7 +287,12 @@ final class PredicateParser {
   private UserError expected(String what) {
     var rest = OneLine.name(text.substring(skipWhitespace()));
     var found = rest.isEmpty() ? "the end" : rest;
-    return new UserError(withPosition("expected " + what + ", found " + found));
+    return error("expected " + what + ", found " + found);
+  }
+
+  @Override
+  protected UserError error(String problem) {
+    return new UserError(withPosition(problem));
   }
 
   private String withPosition(String problem) {

@@ -12,6 +12,7 @@ import tern.checker.binding.Detail;
 import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.RunningCheck;
 import tern.checker.binding.TraceView;
+import tern.checker.binding.ViolationText;
 import tern.checker.binding.report.ResultJson;
 import tern.checker.conform.LeftOutParts;
 import tern.checker.conform.TemporalCheck;
@@ -21,6 +22,7 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.checker.tlc.wire.Doubt;
 import tern.harness.DeclaredActions;
 import tern.harness.Paper;
@@ -48,13 +50,15 @@ final class SpecCheck implements RunningCheck<Object, Object> {
   }
 
   @Override
-  public List<String> newViolations(Paper paper) {
-    var texts = new ArrayList<String>();
+  public List<ViolationText> newViolations(Paper paper) {
+    var texts = new ArrayList<ViolationText>();
     temporal
         .answers()
         .forEach((name, answer) -> {
           if (answer instanceof Answer.Violated violated && announced.add(name)) {
-            texts.add(counterexample(name, violated).view().diagram(paper, Detail.BRIEF) + "\n");
+            var found = counterexample(name, violated);
+            var text = found.view().diagram(paper, Detail.BRIEF) + "\n";
+            texts.add(new ViolationText(PropertyVerdicts.key(found.violation()), text));
           }
         });
     return texts;
@@ -212,7 +216,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     }
 
     @Override
-    public String text(Paper paper, Detail detail, Set<String> printed) {
+    public String text(Paper paper, Detail detail, Set<ViolationText.Key> printed) {
       return verdicts.violations(paper, printed)
           + deadlock.map(it -> it.diagram(paper, detail)).orElse("")
           + DeclaredActions.lineOfUnused(unused).map(it -> it + "\n").orElse("")
@@ -232,7 +236,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
 
     private List<String> deadlockResult() {
       return deadlock.stream()
-          .map(it -> "Warning: a deadlock after " + Text.count(it.length(), "step"))
+          .map(it -> Warning.of("a deadlock after " + Text.count(it.length(), "step")).line())
           .toList();
     }
 

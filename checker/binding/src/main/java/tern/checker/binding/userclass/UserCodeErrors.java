@@ -59,7 +59,8 @@ public final class UserCodeErrors {
       cause = cause.getCause();
     }
     var message = location(name, cause).orElse(name) + ": " + describe(cause);
-    return new UserError(message + path(failure), failure);
+    var place = failure instanceof ExplorationException e ? e.place() : "";
+    return new UserError(message + place, failure);
   }
 
   private static String describe(Throwable cause) {
@@ -73,18 +74,6 @@ public final class UserCodeErrors {
       return type;
     }
     return cause instanceof UserError ? message : type + ": " + message;
-  }
-
-  /// Returns the steps that led to the failure, taken from the end of an [ExplorationException]'s
-  /// message; empty for any other failure.
-  private static String path(Throwable failure) {
-    var message = String.valueOf(failure.getMessage());
-    int path = message.lastIndexOf(", after ");
-    if (!(failure instanceof ExplorationException) || path < 0) {
-      return "";
-    }
-    var steps = message.substring(path);
-    return steps.equals(", after no step") ? ", in the initial state" : steps;
   }
 
   /// Returns the `FILE:LINE` of the innermost stack frame in the user's code, which is the package

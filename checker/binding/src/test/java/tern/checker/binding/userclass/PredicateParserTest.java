@@ -147,6 +147,23 @@ class PredicateParserTest {
   }
 
   @Test
+  void aChainMayHaveAnyLength() {
+    int many = 100_000;
+    assertTrue(test("FALSE or ".repeat(many) + "TRUE /\\ ".repeat(many) + "TRUE"));
+    assertTrue(test("~".repeat(many + 1) + "FALSE"));
+    assertTrue(test("not phase[3]" + ".a".repeat(many)));
+  }
+
+  @Test
+  void bracketsMayBeNestedAThousandLevelsDeep() {
+    assertTrue(test("~(FALSE or TRUE and ".repeat(1_000) + "TRUE" + ")".repeat(1_000)));
+    assertTrue(test("queue[".repeat(1_000) + "1" + "]".repeat(1_000) + " = 1"));
+    var tooDeep = "in the predicate, character %s: nested more than 1,000 levels deep";
+    assertEquals(tooDeep.formatted(1_002), refusal("(".repeat(100_000)));
+    assertEquals(tooDeep.formatted(6_002), refusal("(" + "queue[".repeat(100_000)));
+  }
+
+  @Test
   void aVariableOfAStateThatIsNoRecordIsAnError() {
     var error =
         assertThrows(UserError.class, () -> PredicateParser.parse("x = 1", Set.of(), Set.of()));

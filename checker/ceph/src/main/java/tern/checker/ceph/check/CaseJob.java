@@ -254,7 +254,7 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
       if (expected == null
           || expected.violations().stream().noneMatch(it -> it.property().equals(violation))) {
         var text = ExploreReport.violationText(violation, (StateGraph<Cluster, Event>) graph);
-        foundSoFar.add(text.map(it -> work + ": " + it).orElse(""));
+        foundSoFar.add(text.map(it -> work + ": " + it.text()).orElse(""));
       }
     }
   }

@@ -11,6 +11,7 @@ import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
+import tern.checker.binding.ViolationText;
 import tern.checker.binding.report.MemoryReport;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.TextTable;
@@ -58,11 +59,16 @@ public final class ExploreReport implements CommandResult {
   }
 
   /// Returns the text of one violation, unless the report has no violation of that name.
-  public static Optional<String> violationText(String property, StateGraph<Cluster, Event> graph) {
+  public static Optional<ViolationText> violationText(
+      String property, StateGraph<Cluster, Event> graph) {
     return PropertyResults.violations(graph).stream()
         .filter(it -> it.property().equals(property))
         .findFirst()
-        .map(ExploreReport::text);
+        .map(it -> new ViolationText(key(it), text(it)));
+  }
+
+  private static ViolationText.Key key(Counterexample violation) {
+    return new ViolationText.Key(violation.property(), violation.steps());
   }
 
   private static String text(Counterexample violation) {
@@ -93,7 +99,7 @@ public final class ExploreReport implements CommandResult {
   }
 
   @Override
-  public String text(Paper paper, Detail detail, Set<String> printed) {
+  public String text(Paper paper, Detail detail, Set<ViolationText.Key> printed) {
     var lines = new ArrayList<String>();
     lines.add(
         Text.format(
@@ -105,7 +111,7 @@ public final class ExploreReport implements CommandResult {
             graph.depth(),
             completeness()));
     for (var violation : violations) {
-      if (!printed.contains(text(violation))) {
+      if (!printed.contains(key(violation))) {
         lines.add("");
         lines.addAll(violation.lines());
       }

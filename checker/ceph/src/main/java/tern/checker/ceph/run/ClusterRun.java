@@ -156,7 +156,7 @@ public final class ClusterRun {
   /// the run instead, as it is terminal in the model, and so does a journal that has lost records.
   private void replace(String name) {
     var reason = processes.whyEnded(name);
-    switch (ExitCause.of(reason)) {
+    switch (processes.exitCause(name)) {
       case ABORTED, OUTDATED_JOURNAL -> throw new RunFailure(reason);
       case OTHER -> throw new UserError(reason);
       case GIVEN_UP -> out.accept(reason);

@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import tern.runtime.Answer;
+import tern.runtime.ExitCause;
 import tern.runtime.Operation;
 import tern.runtime.daemon.ControlCommand;
 import tern.runtime.daemon.Daemon;
@@ -34,9 +35,6 @@ import tern.tla.support.TextFiles;
 /// Manages the processes of a run: starts them, kills them, and sends them requests. A run has a
 /// single thread, so it must do all its waiting in this class, which polls the sockets meanwhile.
 final class ProcessGroup implements AutoCloseable {
-  /// The exit code of a process that stops itself.
-  private static final int STOPPED_ITSELF = 2;
-
   /// The number of ticks that a wait may last, on a disk that is not slowed down.
   private static final int MAX_TICKS = 450;
 
@@ -139,19 +137,23 @@ final class ProcessGroup implements AutoCloseable {
     return processes.keySet().stream().filter(name -> !process(name).isAlive()).toList();
   }
 
+  ExitCause exitCause(String name) {
+    return ExitCause.of(process(name).exitValue()).orElse(ExitCause.OTHER);
+  }
+
   /// Returns one line that says why a process has exited.
   String whyEnded(String name) {
     return whyEnded(name, process(name).exitValue(), TextFiles.peek(outputFile(name)));
   }
 
   /// Returns one line that says why a process has exited, given its exit code and output. A process
-  /// that stops itself exits with code 2 after such a line. Any other output is from the JVM.
+  /// that stops itself prints such a line last. Any other output is from the JVM.
   static String whyEnded(String name, int code, String output) {
     var lines =
         Vector.ofAll(output.lines())
             .reject(
                 line -> line.isBlank() || line.startsWith("\t") || line.startsWith(Daemon.WARNING));
-    if (code == STOPPED_ITSELF && !lines.isEmpty()) {
+    if (ExitCause.of(code).isPresent() && !lines.isEmpty()) {
       return lines.last();
     }
     var exit = "%s exited with code %s".formatted(name, code);

@@ -16,6 +16,7 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Model;
 import tern.kernel.journal.Entry;
+import tern.runtime.ExitCause;
 import tern.runtime.Names;
 import tern.runtime.daemon.ControlCommand;
 import tern.runtime.daemon.ProcessStatus;
@@ -94,7 +95,7 @@ public final class TraceDriver {
     var ended = processes.ended();
     if (!ended.isEmpty()) {
       var reason = processes.whyEnded(ended.getFirst());
-      throw ExitCause.of(reason) == ExitCause.ABORTED
+      throw processes.exitCause(ended.getFirst()) == ExitCause.ABORTED
           ? new RunFailure(reason)
           : new UserError(reason);
     }
@@ -143,7 +144,7 @@ public final class TraceDriver {
   /// Makes a process take the step in which the model fails `assertion`. The process should exit,
   /// which [#requireNoExit] reports as a [RunFailure]; here that failure is the expected result.
   private Ending expectAbort(Event event, Assertion assertion, int step) {
-    var words = processOf(event) + " aborts on assertion " + assertion;
+    var words = processOf(event) + " " + ExitCause.ABORTS_ON + assertion;
     try {
       execute(processOf(event), event);
     } catch (RunFailure e) {

@@ -15,7 +15,7 @@ public record Completion(int from, List<String> words) {
       from--;
     }
     var begun = text.substring(from);
-    var before = new SituationLexer(text.substring(0, from));
+    var before = new SituationLexer(text.substring(0, from), vocabulary.names());
     try {
       var _ = new SituationParser(before, vocabulary).parse();
     } catch (Situation.BadSituation _) {

@@ -19,7 +19,7 @@ public record Situation(Predicate<PredicateInput> test) {
       """
       predicate = claim | ( predicate ) | not predicate
                 | predicate and predicate | predicate or predicate
-                  (precedence, highest first: not, and, or)
+                  (precedence, highest first: not, and, or; also ~, /\\, \\/)
       claim     = RANK [not] exporting DIR [to RANK] [is PHASE]
                 | RANK [not] importing DIR [from RANK] [is PHASE]
                 | RANK sees DIR as (0) | (0,1) | inherited | (?)
@@ -47,7 +47,8 @@ public record Situation(Predicate<PredicateInput> test) {
   /// Parses `text`. Throws [BadSituation], with the position and the expected words, if it is
   /// invalid.
   public static Situation parse(String text, Vocabulary vocabulary) {
-    return new Situation(new SituationParser(new SituationLexer(text), vocabulary).parse());
+    var lexer = new SituationLexer(text, vocabulary.names());
+    return new Situation(new SituationParser(lexer, vocabulary).parse());
   }
 
   /// Returns a thread-safe test that evaluates this predicate on a state of `model`.

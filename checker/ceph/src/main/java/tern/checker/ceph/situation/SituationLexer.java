@@ -6,12 +6,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tern.checker.binding.BooleanParser;
+import tern.checker.ceph.codec.ModelIdentifiers;
 import tern.checker.ceph.situation.Situation.BadSituation;
 import tern.harness.OneLine;
 import tern.tla.support.Suggestions;
 
 /// Splits a predicate into words. Case is ignored, and so are quotation marks, which often come
-/// with pasted text.
+/// with pasted text. The symbol of an operator is a word, unless it is part of a name in the model.
 final class SituationLexer {
   private static final String SINGLE = "(),";
   private static final String QUOTES = "\"'`´";
@@ -21,11 +23,13 @@ final class SituationLexer {
   record Word(String text, int position) {}
 
   private final String text;
+  private final ModelIdentifiers names;
   private final Set<String> expectedAtEnd = new LinkedHashSet<>();
   private Word next;
 
-  SituationLexer(String text) {
+  SituationLexer(String text, ModelIdentifiers names) {
     this.text = text;
+    this.names = names;
     this.next = wordFrom(0);
   }
 
@@ -44,7 +48,24 @@ final class SituationLexer {
         end += Character.charCount(text.codePointAt(end));
       }
     }
-    return new Word(text.substring(start, end), start);
+    var whole = text.substring(start, end);
+    return new Word(isName(whole) ? whole : upToSymbol(start, end), start);
+  }
+
+  private boolean isName(String word) {
+    return names.dirs().contains(word) || names.clients().stream().anyMatch(word::equalsIgnoreCase);
+  }
+
+  /// Returns the symbol at `start`, or else the text up to the first symbol before `end`.
+  private String upToSymbol(int start, int end) {
+    for (int i = start; i < end; i++) {
+      for (var symbol : BooleanParser.SYMBOLS) {
+        if (text.startsWith(symbol, i)) {
+          return i == start ? symbol : text.substring(start, i);
+        }
+      }
+    }
+    return text.substring(start, end);
   }
 
   private static boolean continuesWord(int c, boolean isPath) {
@@ -121,6 +142,11 @@ final class SituationLexer {
       take();
     }
     return is;
+  }
+
+  /// Consumes the symbol of an operator if it is next. Auto-completion suggests no symbol.
+  boolean acceptSymbol(String symbol) {
+    return next.text().equals(symbol) && !isName(symbol) && accept(symbol);
   }
 
   void expect(String word) {

@@ -1,18 +1,15 @@
 package tern.checker.ceph.situation;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Predicate;
+import tern.checker.binding.BooleanParser;
 import tern.checker.engine.Text;
 
-/// Parses the boolean operators and parentheses of a [Situation] by recursive descent.
-final class SituationParser {
-  private static final int MAX_DEPTH = 200;
+/// Parses a [Situation], whose atoms are [claims][SituationClaim].
+final class SituationParser extends BooleanParser<PredicateInput> {
   private static final int MAX_CLAIMS = 10_000;
 
   private final SituationLexer lexer;
   private final SituationClaim claim;
-  private int depth;
   private int claims;
 
   SituationParser(SituationLexer lexer, Vocabulary vocabulary) {
@@ -21,50 +18,38 @@ final class SituationParser {
   }
 
   Predicate<PredicateInput> parse() {
-    Predicate<PredicateInput> situation = disjunction();
+    Predicate<PredicateInput> situation = disjunction(/* depth= */ 0);
     if (!lexer.peek().text().isEmpty()) {
       throw lexer.expected("\"and\", \"or\" or the end of the predicate");
     }
     return situation;
   }
 
-  private Predicate<PredicateInput> disjunction() {
-    List<Predicate<PredicateInput>> parts = new ArrayList<>();
-    do {
-      parts.add(conjunction());
-    } while (lexer.accept("or"));
-    return parts.size() == 1
-        ? parts.getFirst()
-        : input -> parts.stream().anyMatch(part -> part.test(input));
+  @Override
+  protected Predicate<PredicateInput> atom(int depth) {
+    if (++claims > MAX_CLAIMS) {
+      throw error(Text.format("more than %,d claims", MAX_CLAIMS));
+    }
+    return claim.parse();
   }
 
-  private Predicate<PredicateInput> conjunction() {
-    List<Predicate<PredicateInput>> parts = new ArrayList<>();
-    do {
-      parts.add(negation());
-    } while (lexer.accept("and"));
-    return parts.size() == 1
-        ? parts.getFirst()
-        : input -> parts.stream().allMatch(part -> part.test(input));
+  @Override
+  protected boolean acceptOperator(String word, String symbol) {
+    return lexer.accept(word) || lexer.acceptSymbol(symbol);
   }
 
-  private Predicate<PredicateInput> negation() {
-    if (++depth > MAX_DEPTH) {
-      throw lexer.errorAt(lexer.peek(), "nested more than " + MAX_DEPTH + " levels deep");
-    }
-    Predicate<PredicateInput> situation;
-    if (lexer.accept("not")) {
-      situation = negation().negate();
-    } else if (lexer.accept("(")) {
-      situation = disjunction();
-      lexer.expect(")");
-    } else {
-      if (++claims > MAX_CLAIMS) {
-        throw lexer.errorAt(lexer.peek(), Text.format("more than %,d claims", MAX_CLAIMS));
-      }
-      situation = claim.parse();
-    }
-    depth--;
-    return situation;
+  @Override
+  protected boolean accept(String token) {
+    return lexer.accept(token);
+  }
+
+  @Override
+  protected void expect(String token) {
+    lexer.expect(token);
+  }
+
+  @Override
+  protected RuntimeException error(String problem) {
+    return lexer.errorAt(lexer.peek(), problem);
   }
 }

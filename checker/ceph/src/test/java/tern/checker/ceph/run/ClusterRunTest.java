@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Shape;
+import tern.runtime.ExitCause;
 import tern.runtime.daemon.Setup;
 import tern.tla.UserError;
 
@@ -68,7 +69,9 @@ class ClusterRunTest {
   @Test
   void aWarningIsNotTakenForTheReasonOfAnExit() {
     var warning = "warning: r0 has no connection to r1: Connection refused\n";
-    assertEquals("r0 stops", ProcessGroup.whyEnded("r0", 2, warning + "r0 stops\n"));
+    for (var cause : ExitCause.values()) {
+      assertEquals("r0 stops", ProcessGroup.whyEnded("r0", cause.code, warning + "r0 stops\n"));
+    }
     assertEquals(
         "r0 exited with code 137 and no error message", ProcessGroup.whyEnded("r0", 137, warning));
     assertEquals(

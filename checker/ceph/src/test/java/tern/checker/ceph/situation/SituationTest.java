@@ -1,5 +1,6 @@
 package tern.checker.ceph.situation;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -294,10 +295,30 @@ final class SituationTest {
   }
 
   @Test
+  void theOperatorsMayBeWrittenAsInTla() {
+    assertHolds("r0 died /\\ r0 died \\/ r1 died");
+    assertHoldsNot("r1 died /\\ ~ r1 died");
+    assertHolds("~r0 died/\\~(r0 died\\/~r1 died)");
+    assertHolds("r0 exporting /a/\\r0 exporting /a\\/r0 died");
+  }
+
+  @Test
+  void aNameMayContainTheSymbolOfAnOperator() {
+    var names = new ModelIdentifiers(2, Set.of("~", "~c"), Set.of("/", "/a~\\/b", "/\\"));
+    var vocabulary = new Vocabulary(names, Set.of("Audit"), Set.of("RestInv"));
+    assertDoesNotThrow(() -> Situation.parse("~ is gone or ~C is gone", vocabulary));
+    for (var dir : names.dirs()) {
+      assertFalse(Situation.parse("r0 doubts " + dir, vocabulary).test().test(VIEW), dir);
+    }
+  }
+
+  @Test
   void anOversizedPredicateIsRefusedWithItsPosition() {
     int many = 100_000;
-    assertWrong("(".repeat(many), 201, "nested more than 200 levels deep");
-    assertWrong("not ".repeat(many) + "r0 died", 801, "nested more than 200 levels deep");
+    assertWrong("(".repeat(many), 1002, "nested more than 1,000 levels deep");
+    assertWrong("not (".repeat(many) + "r0 died", 5006, "nested more than 1,000 levels deep");
+    assertHolds("not (r0 died or r1 died and ".repeat(1_000) + "r1 died" + ")".repeat(1_000));
+    assertHolds("not ".repeat(many) + "r1 died");
     assertWrong("r0 died or ".repeat(many) + "r1 died", 110_001, "more than 10,000 claims");
     assertWrong("r0 died and ".repeat(many) + "r1 died", 120_001, "more than 10,000 claims");
     assertHolds("r0 died or ".repeat(9_999) + "r1 died");

@@ -3,6 +3,7 @@ package tern.checker.cli.command;
 import java.util.Set;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.TraceView;
+import tern.checker.binding.ViolationText;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
 import tern.harness.Paper;
@@ -14,9 +15,9 @@ public record ResultPrinter(BindingCommand command, FormatOptions formats) {
     return printRest(result, Set.of());
   }
 
-  /// Prints a result without the violations whose texts have been `printed`, and returns whether no
+  /// Prints a result without the violations that have been `printed`, and returns whether no
   /// property is violated.
-  public boolean printRest(CommandResult result, Set<String> printed) {
+  public boolean printRest(CommandResult result, Set<ViolationText.Key> printed) {
     if (command.json) {
       command.print(result.json().toString());
     } else if (formats.printsDiagram()) {
@@ -38,7 +39,7 @@ public record ResultPrinter(BindingCommand command, FormatOptions formats) {
     }
   }
 
-  private void printText(CommandResult result, Set<String> printed) {
+  private void printText(CommandResult result, Set<ViolationText.Key> printed) {
     command.out().print(result.text(formats.paper(), command.detail(), printed));
     var pageCommand = result.pageCommand();
     if (pageCommand.isPresent()) {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.RunningCheck;
+import tern.checker.binding.ViolationText;
 import tern.checker.cli.command.BindingCommand;
 import tern.checker.cli.command.FormatOptions;
 import tern.checker.cli.command.ResultPrinter;
@@ -26,9 +27,9 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
   private final FormatOptions formats;
   private final StatusLine progress;
   private final ExploreStatus status;
-  private final Set<String> printed = new HashSet<>();
+  private final Set<ViolationText.Key> printed = new HashSet<>();
   private final FoundSoFar withheld = new FoundSoFar();
-  private final Function<Paper, List<String>> otherViolations;
+  private final Function<Paper, List<ViolationText>> otherViolations;
   private final UntilHint hint;
   private boolean hasOtherViolation;
 
@@ -46,7 +47,7 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
       FormatOptions formats,
       StatusLine progress,
       UntilHint hint,
-      Function<Paper, List<String>> otherViolations) {
+      Function<Paper, List<ViolationText>> otherViolations) {
     this.otherViolations = otherViolations;
     this.command = command;
     this.binding = binding;
@@ -108,13 +109,13 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
     return isText() ? formats.paper() : Paper.PLAIN;
   }
 
-  private void print(String violation) {
+  private void print(ViolationText violation) {
     hint.violationFound();
     if (!isText()) {
-      withheld.add(violation);
-    } else if (printed.add(violation)) {
+      withheld.add(violation.text());
+    } else if (printed.add(violation.key())) {
       progress.clear();
-      formats.print(_ -> violation, command.out());
+      formats.print(_ -> violation.text(), command.out());
     }
   }
 

@@ -31,7 +31,7 @@ public final class HangException extends RuntimeException {
   }
 
   private static String message(String call, Object position, StackTraceElement[] stack) {
-    var steps = PrintableText.of(describe(position));
+    var steps = PrintableText.ofStep(describe(position));
     return "the time limit has passed, but %s has not returned; steps so far: %s; stack: %s"
         .formatted(
             call,

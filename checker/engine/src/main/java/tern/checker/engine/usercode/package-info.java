@@ -1,5 +1,5 @@
-/// Supervises calls of a user's code: enforces a time limit on them, and finds the place from which
-/// an exception comes.
+/// Supervises calls of a user's code: enforces a time limit on them, finds the place from which an
+/// exception comes, and escapes the texts that they return.
 @Internal
 @NullMarked
 package tern.checker.engine.usercode;

@@ -3,14 +3,13 @@ package tern.checker.tlc.child;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.wire.StepDetail;
+import tern.tla.support.ActionWeights;
 import tlc2.tool.ITool;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
@@ -18,6 +17,8 @@ import tlc2.tool.TLCState;
 /// Evaluates the actions of a spec in a random order, and only until a successor is accepted. The
 /// order follows a weight for each action's name, so that an action with many arguments does not
 /// crowd out the others. Some walks also have an [ArgumentBias].
+///
+/// The constants here were tuned on the first table of "Fuzzing a spec" in `bench.md`.
 final class WeightedSteps {
   /// The largest ratio between two weights, of which each walk draws one.
   private static final List<Integer> SPREADS = List.of(4, 32, 1_000);
@@ -36,8 +37,7 @@ final class WeightedSteps {
 
   private final SplittableRandom random;
   private final List<Group> actions;
-  private final Map<String, Double> weights = new HashMap<>();
-  private int spread;
+  private ActionWeights weights;
   private @Nullable ArgumentBias bias;
 
   /// The answer to an offered successor.
@@ -61,12 +61,12 @@ final class WeightedSteps {
             spec, new StepDetail(/* helpers= */ false, /* choices= */ true, /* enclosed= */ false));
     this.random = random;
     this.actions = groups(spec.actions().stream().map(Piece::whole).toList(), /* areWhole= */ true);
+    this.weights = weights(SPREADS.getFirst());
   }
 
   /// Gives each name a new weight, and decides whether the next walk has a bias.
   void redraw() {
-    weights.clear();
-    spread = SPREADS.get(random.nextInt(SPREADS.size()));
+    weights = weights(SPREADS.get(random.nextInt(SPREADS.size())));
     bias = random.nextInt(BIAS_ODDS) == 0 ? new ArgumentBias(random) : null;
   }
 
@@ -92,13 +92,13 @@ final class WeightedSteps {
   private Answer offer(
       List<Group> groups, TLCState from, BiFunction<Piece, TLCState, Answer> judge) {
     double[] left = new double[groups.size()];
-    Arrays.setAll(left, i -> weight(groups.get(i).name));
+    Arrays.setAll(left, i -> weights.of(groups.get(i).name));
     var result = Answer.REFUSED;
     for (int tried = 0; tried < left.length && result != Answer.ACCEPTED; tried++) {
       var group = groups.get(drawAndRemove(left));
       var answer = offer(group, from, judge);
       if (answer == Answer.CUT_OFF) {
-        weights.put(group.name, Math.max(1, weight(group.name)) / PENALTY);
+        weights.lower(group.name, PENALTY);
       }
       result = answer == Answer.REFUSED ? result : answer;
     }
@@ -149,8 +149,8 @@ final class WeightedSteps {
     return List.copyOf(byName.values());
   }
 
-  private double weight(String name) {
-    return weights.computeIfAbsent(name, unused -> StrictMath.pow(spread, random.nextDouble()));
+  private ActionWeights weights(int spread) {
+    return new ActionWeights(random, spread, /* switchesOff= */ () -> false);
   }
 
   /// Draws an index in proportion to its weight, and sets that weight to 0.
