@@ -1,5 +1,6 @@
 package tern.checker.ceph.findings;
 
+import java.util.EnumSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -135,9 +136,10 @@ final class FindingsTest {
             .anyMatch(breach -> breach.name().equals(finding.property()));
   }
 
+  /// No invariant fails without `SkipEmptyParts`, so `ProgressTest` shows that it is needed.
   @Test
   void eachRepairHasAFindingAndEvidenceThatItIsNeeded() {
-    for (var repair : Repair.values()) {
+    for (var repair : EnumSet.complementOf(EnumSet.of(Repair.SkipEmptyParts))) {
       assertTrue(FINDINGS.all().stream().anyMatch(f -> f.repair() == repair), repair.toString());
       assertTrue(FINDINGS.needs().stream().anyMatch(n -> n.repair() == repair), repair.toString());
     }

@@ -113,7 +113,7 @@ final class EvidenceTest {
 
   @Test
   void aReportSaysHowItsRepairFaredInCeph() {
-    assertEquals(List.of(Repair.values()), FINDINGS.builds().stream().map(Build::repair).toList());
+    assertEquals(FINDINGS.all().stream().map(Finding::repair).distinct().sorted().toList(), FINDINGS.builds().stream().map(Build::repair).toList());
     assertHas(report(FINDINGS.named("unknown-cancel")), "With this change alone", "Method: ");
     assertHas(
         report(FINDINGS.named("late-discover")), "needed: `IgnoreUnknownCancel`. An importer");
