@@ -25,9 +25,9 @@ public final class RandomModel {
   /// The model file to which the [#constants] apply.
   public static final String BASE = "handover";
 
-  /// A budget for fair steps that no walk uses up, so that a stop which is refused forever does not
-  /// come to rest.
-  private static final int PLENTY = 100_000;
+  /// More passes of a stopping rank than any walk takes, so that a stop which is refused forever
+  /// does not come to rest.
+  private static final int MANY_DRAINS = 100_000;
 
   private enum Style {
     /// Few directories, exports and features, and two to four failures.
@@ -223,9 +223,9 @@ public final class RandomModel {
         .with(Kind.LOOKUPS, deep ? budget.lookups() : oneOf(0, 0, 8))
         .with(Kind.EMPTIES, budget.empties() + opening.size())
         .with(Kind.FAILURES, failures)
-        .with(Kind.STANDBYS, deep ? failures : PLENTY)
+        .with(Kind.STANDBYS, deep ? failures : failures + budget.errors()) // a read-only rank may respawn
         .with(Kind.STOPS, stops)
-        .with(Kind.DRAINS, deep ? 3 * stops : PLENTY)
+        .with(Kind.DRAINS, deep ? 3 * stops : MANY_DRAINS)
         .with(Kind.RESTARTS, chance(0.7) ? stops : 0);
   }
 
@@ -239,7 +239,7 @@ public final class RandomModel {
         .with(Kind.FAILURES, 2 * ranks.size())
         .with(Kind.STANDBYS, 2 * ranks.size())
         .with(Kind.STOPS, stops)
-        .with(Kind.DRAINS, PLENTY)
+        .with(Kind.DRAINS, MANY_DRAINS)
         .with(Kind.RESTARTS, stops);
   }
 
