@@ -34,18 +34,14 @@ final class BlockingMonitor {
   private final AtomicBoolean isPolling = new AtomicBoolean();
   private final AtomicLong steps = new AtomicLong();
 
-  /// The warnings of the simulation whose step is running, or null between steps.
-  private volatile @Nullable SimulationWarnings running;
-
-  /// The delays of the walk whose step is running, or null between steps.
-  private volatile @Nullable WalkDelays delays;
+  /// The walk whose step is running, or null between steps.
+  private volatile @Nullable WalkDelays running;
 
   /// Notes that the current thread begins a step, and returns its monitor.
-  static BlockingMonitor beginStep(SimulationWarnings warnings, WalkDelays delays) {
+  static BlockingMonitor beginStep(WalkDelays walk) {
     var monitor = OF_THREAD.get();
     monitor.steps.incrementAndGet();
-    monitor.delays = delays;
-    monitor.running = warnings;
+    monitor.running = walk;
     if (!monitor.isPolling.getAndSet(true)) {
       Thread.ofPlatform()
           .daemon()
@@ -57,9 +53,8 @@ final class BlockingMonitor {
   }
 
   synchronized void endStep() {
-    var ended = delays;
+    var ended = running;
     running = null;
-    delays = null;
     if (ended != null) {
       ended.endStep();
     }
@@ -79,56 +74,56 @@ final class BlockingMonitor {
     while (true) {
       long before = steps.get();
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
-      var warnings = running;
+      var walk = running;
       var state = watched.getState();
       boolean isSameStep = steps.get() == before;
       boolean waits = state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
       waitingMillis = isSameStep && waits ? waitingMillis + POLL_MILLIS : 0;
-      if (warnings == null) {
+      if (walk == null) {
         if (isSameStep) {
           return;
         }
         continue;
       }
-      var walk = delays;
-      boolean isDelayed = waits && walk != null && walk.holdsTask();
-      if (walk != null && waitingMillis > 0) {
+      var context = walk.context;
+      boolean isDelayed = waits && walk.holdsTask();
+      if (waitingMillis > 0) {
         var callers = callers();
         boolean isParked = LockSupport.getBlocker(watched) != null;
         boolean mayTimeOut = state == Thread.State.TIMED_WAITING && isParked && !walk.isReplay;
-        if (isDelayed && waitingMillis > millisUntilRelease(warnings, callers, mayTimeOut)) {
+        if (isDelayed && waitingMillis > millisUntilRelease(context, callers, mayTimeOut)) {
           release(before, callers);
         } else if (!isDelayed && !wasDelayed && (isParked || !walk.isAbandoned())) {
           // A released step gets a whole sample to wake up, and one that sleeps may be polling.
-          warnings.delayPolicy.noteUnrelated(callers);
+          context.delayPolicy.noteUnrelated(callers);
         }
       }
       wasDelayed = isDelayed;
-      if (state == Thread.State.TIMED_WAITING && (walk == null || !walk.isAbandoned())) {
-        boolean counts = isSameStep || !warnings.hasCoroutine;
-        long total = warnings.timedWaitMillis.addAndGet(counts ? POLL_MILLIS : 0);
+      if (state == Thread.State.TIMED_WAITING && !walk.isAbandoned()) {
+        boolean counts = isSameStep || !context.hasCoroutine;
+        long total = context.timedWaitMillis.addAndGet(counts ? POLL_MILLIS : 0);
         if ((awaitsFuture() && !isDelayed) || total > patience / 5) {
-          warn(warnings);
+          warn(context);
         }
       } else if (waitingMillis > patience) {
-        warn(warnings);
+        warn(context);
       }
     }
   }
 
   private static long millisUntilRelease(
-      SimulationWarnings warnings, List<String> callers, boolean mayTimeOut) {
+      SimulationContext context, List<String> callers, boolean mayTimeOut) {
     long patience = Watchdog.patienceMillis();
-    if (warnings.hasCoroutine || warnings.delayPolicy.isUnrelated(callers)) {
+    if (context.hasCoroutine || context.delayPolicy.isUnrelated(callers)) {
       return patience / 2;
     }
-    boolean isKnownToWait = warnings.delayPolicy.allowed() != WalkDelays.Level.ALL;
+    boolean isKnownToWait = context.delayPolicy.allowed() != DelayPolicy.Level.ALL;
     return mayTimeOut || isKnownToWait ? 0 : patience / 10;
   }
 
   /// Releases the step with this number, unless it has ended.
   private synchronized void release(long step, List<String> callers) {
-    var walk = delays;
+    var walk = running;
     if (walk != null && steps.get() == step) {
       walk.release(callers);
     }
@@ -146,14 +141,14 @@ final class BlockingMonitor {
   }
 
   /// Prints the warning at once, since the step may never return.
-  private void warn(SimulationWarnings warnings) {
-    if (!warnings.hasBlocked) {
+  private void warn(SimulationContext context) {
+    if (!context.hasBlocked) {
       var warning =
           Warning.lasting(
               "a step blocks in %s, and no task runs and no message arrives meanwhile; if it waits for one, use a callback"
                   .formatted(callers().getFirst()));
-      warnings.noteMistake(warning);
-      warnings.hasBlocked = true;
+      context.warnings.noteMistake(warning);
+      context.hasBlocked = true;
       System.err.println(Plain.of(warning.sentence()));
     }
   }

@@ -5,12 +5,30 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import tern.checker.engine.Warning;
-import tern.harness.WalkDelays.Level;
 
-/// Decides which delays the walks of a simulation may still choose. Each walk that is abandoned
-/// limits them, until the wait that ended it turns out to have another cause. This class is
-/// thread-safe.
+/// Decides which delays the walks of a simulation may still choose.
+///
+/// A task without a delay runs at the end of the step that submits it, unless its node is *busy*.
+/// It is then a step of its own, which the scheduler may put off like any other. A node becomes
+/// busy through the optional steps `Busy` and `StayBusy`. Each step has a [level][Level], and
+/// [SimulatorSubject] lists only those that this policy allows.
+///
+/// At first all are allowed. Each walk that [WalkDelays] abandons lowers the level, until the wait
+/// that ended it turns out to have another cause. This class is thread-safe.
 final class DelayPolicy {
+  /// The delays that a step may cause. Each level includes those before it.
+  enum Level {
+    NONE,
+    /// The step `Busy`, while a node's tasks and timers keep their order.
+    IN_ORDER,
+    /// Also the step `StayBusy`, and a task or timer that overtakes another of its node.
+    ALL;
+
+    boolean exceeds(Level other) {
+      return compareTo(other) > 0;
+    }
+  }
+
   private final List<Limit> limits = new ArrayList<>();
 
   /// The waits that a step has been in while no task was delayed.

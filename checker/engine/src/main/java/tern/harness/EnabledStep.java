@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.harness.DelayPolicy.Level;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject.Choice.Kind;
@@ -13,6 +14,7 @@ import tern.harness.Simulator.Budget;
 ///   node's earlier enabled timers with the same name
 /// @param budget the budget of which the step uses one unit, or null if it is free
 /// @param due the time at which the calm phase takes the step, or null if it never does
+/// @param delays the delays of tasks that the step causes
 record EnabledStep(
     SimulatedStep event,
     SimulatedNode node,
@@ -22,6 +24,7 @@ record EnabledStep(
     @Nullable Budget budget,
     Kind kind,
     @Nullable Duration due,
+    Level delays,
     Runnable effect) {
   private static final String NO_LABEL = "";
 
@@ -35,7 +38,7 @@ record EnabledStep(
   static EnabledStep delivery(Packet<?> it, int earlier, Runnable effect) {
     var event = new SimulatedStep.Deliver(it.from().name(), it.to().name(), it.message());
     return new EnabledStep(
-        event, it.to(), it.from(), it.kind(), earlier, FREE, Kind.PLAIN, it.due(), effect);
+        event, it.to(), it.from(), it.kind(), earlier, FREE, Kind.PLAIN, it.due(), Level.NONE, effect);
   }
 
   /// Returns a fault that strikes a message.
@@ -45,25 +48,25 @@ record EnabledStep(
         new SimulatedStep.NetworkFault(fault, it.from().name(), it.to().name(), it.message());
     var label = fault == Fault.RESET ? NO_LABEL : it.kind();
     return new EnabledStep(
-        event, it.to(), it.from(), label, earlier, budget, Kind.FAULT, NEVER, effect);
+        event, it.to(), it.from(), label, earlier, budget, Kind.FAULT, NEVER, Level.NONE, effect);
   }
 
   static EnabledStep timeout(
-      SimulatedNode node, String timer, int earlier, Duration due, Runnable effect) {
+      SimulatedNode node, String timer, int earlier, Duration due, Level delays, Runnable effect) {
     var event = new SimulatedStep.Timeout(node.name(), timer);
     return new EnabledStep(
-        event, node, /* from= */ null, timer, earlier, FREE, Kind.TIMER, due, effect);
+        event, node, /* from= */ null, timer, earlier, FREE, Kind.TIMER, due, delays, effect);
   }
 
   static EnabledStep crash(SimulatedNode node, Budget budget, Runnable effect) {
     var event = new SimulatedStep.Crash(node.name());
-    return withoutMessage(event, node, NO_LABEL, budget, Kind.FAULT, NEVER, effect);
+    return withoutMessage(event, node, NO_LABEL, budget, Kind.FAULT, NEVER, Level.NONE, effect);
   }
 
   /// Returns the restart of a node, which the calm phase takes before any other step.
   static EnabledStep restart(SimulatedNode node, Runnable effect) {
     var event = new SimulatedStep.Restart(node.name());
-    return withoutMessage(event, node, NO_LABEL, FREE, Kind.TIMER, Duration.ZERO, effect);
+    return withoutMessage(event, node, NO_LABEL, FREE, Kind.TIMER, Duration.ZERO, Level.NONE, effect);
   }
 
   /// Returns a step that concerns no message.
@@ -74,9 +77,19 @@ record EnabledStep(
       @Nullable Budget budget,
       Kind kind,
       @Nullable Duration due,
+      Level delays,
       Runnable effect) {
     return new EnabledStep(
-        event, node, /* from= */ null, label, /* earlier= */ 0, budget, kind, due, effect);
+        event, node, /* from= */ null, label, /* earlier= */ 0, budget, kind, due, delays, effect);
+  }
+
+  /// Whether this is one of the simulator's steps `Busy` and `StayBusy`.
+  boolean makesBusy() {
+    return event instanceof SimulatedStep.Local && delays != Level.NONE;
+  }
+
+  boolean isStayBusy() {
+    return makesBusy() && delays == Level.ALL;
   }
 
   /// Returns the first word of the step's name, or an empty string for a user's step.

@@ -75,7 +75,7 @@ public final class Fuzz<S, E> {
   /// fresh instance in the initial state on each call.
   public static <S extends Simulation> Fuzz<S, String> of(Supplier<S> start) {
     return new Fuzz<>(
-        new SystemUnderTest.OfSimulation<>(start, new SimulationWarnings()), List.of());
+        new SystemUnderTest.OfSimulation<>(start, new SimulationContext(new DelayPolicy())), List.of());
   }
 
   /// Creates a fuzzer for real code that runs in a [Simulator]. For each walk, `start` adds the
@@ -83,7 +83,7 @@ public final class Fuzz<S, E> {
   /// [AutoCloseable], it is closed when its walk ends.
   public static <S> Fuzz<S, SimulatedStep> simulate(Function<Simulator, S> start) {
     return new Fuzz<>(
-        new SystemUnderTest.OfSimulator<>(start, new CalmPhase<>(), new SimulationWarnings()),
+        new SystemUnderTest.OfSimulator<>(start, new CalmPhase<>(), new SimulationContext(new DelayPolicy())),
         List.of());
   }
 
@@ -290,7 +290,7 @@ public final class Fuzz<S, E> {
     if (slowReplayer == null || !walks.longest().isEmpty()) {
       DeterminismCheck.warning(plainReplayer().subject, walks.longest()).ifPresent(warnings::add);
     }
-    warnings.addAll(system.warnings());
+    warnings.addAll(system.endRun());
     warnings.addAll(Warning.all(declarationWarnings()));
     if (system.lacksResults() && !walks.isRemote()) {
       warnings.add(Warning.ofAbsence(History.NO_RESULT));
@@ -370,7 +370,12 @@ public final class Fuzz<S, E> {
   /// Returns a sampler that generates random schedules of the protocol one at a time, by this
   /// fuzzer's strategy, and checks its `always` properties on each.
   public Sampler<S, E> sampler() {
-    var copy = new Fuzz<>(system.separate(), properties).strategy(strategy);
+    return sampler(new DelayPolicy());
+  }
+
+  /// Returns a sampler whose simulations obey a policy that other samplers may share.
+  Sampler<S, E> sampler(DelayPolicy delayPolicy) {
+    var copy = new Fuzz<>(system.separate(delayPolicy), properties).strategy(strategy);
     return new Sampler<>(copy, strategy);
   }
 

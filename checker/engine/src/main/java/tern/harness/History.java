@@ -187,7 +187,7 @@ public final class History<O, R extends @Nullable Object> {
   }
 
   private synchronized List<String> warnings() {
-    return hasResult || SimulationWarnings.isSimulating() ? List.of() : List.of(NO_RESULT);
+    return hasResult || CurrentStep.exists() ? List.of() : List.of(NO_RESULT);
   }
 
   /// Checks that this history is linearizable. Intended for tests. Prints a warning on standard
@@ -199,7 +199,7 @@ public final class History<O, R extends @Nullable Object> {
   }
 
   private synchronized Optional<Linearizer.Failure<O, R>> failure(Sequential<?, O, R> model) {
-    SimulationWarnings.noteHistory(hasResult);
+    CurrentStep.warnings().ifPresent(it -> it.noteHistory(hasResult));
     if (lastSearch == null || !model.equals(lastSearch.model())) {
       var failure = Linearizer.check(calls(), model, () -> {});
       requireUnchangedValues();

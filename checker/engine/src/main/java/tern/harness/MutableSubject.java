@@ -16,7 +16,7 @@ abstract class MutableSubject<S> implements Subject {
   private static final String NO_PROPERTY = "";
 
   final List<Property<S>> invariants;
-  final SimulationWarnings warnings;
+  final SimulationContext context;
   final CurrentViolations violated = new CurrentViolations();
 
   /// Whether the walks take a user's stored steps, and not random ones.
@@ -30,9 +30,9 @@ abstract class MutableSubject<S> implements Subject {
   private boolean failed;
   private boolean isAbandoned;
 
-  MutableSubject(List<Property<S>> invariants, SimulationWarnings warnings) {
+  MutableSubject(List<Property<S>> invariants, SimulationContext context) {
     this.invariants = invariants;
-    this.warnings = warnings;
+    this.context = context;
     for (var it : invariants) {
       if (it.kind() == Kind.EVERY_STEP) {
         throw new InvalidProtocolException(
@@ -66,7 +66,7 @@ abstract class MutableSubject<S> implements Subject {
     failed = false;
     var delays = delays();
     try {
-      warnings.during(
+      CurrentStep.run(
           delays,
           () -> {
             change.run();
@@ -102,7 +102,7 @@ abstract class MutableSubject<S> implements Subject {
 
   /// Returns the delays of the current walk.
   WalkDelays delays() {
-    return WalkDelays.none(warnings);
+    return WalkDelays.none(context);
   }
 
   @Override
@@ -145,7 +145,7 @@ abstract class MutableSubject<S> implements Subject {
     instance = null;
     enabled = List.of();
     if (last instanceof AutoCloseable closeable) {
-      var monitor = BlockingMonitor.beginStep(warnings, delays());
+      var monitor = BlockingMonitor.beginStep(delays());
       try {
         closeable.close();
       } catch (Throwable e) {

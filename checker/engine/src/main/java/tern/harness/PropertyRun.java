@@ -42,7 +42,9 @@ public final class PropertyRun {
   /// For each warning that a single schedule cannot justify, the number of samplers that gave it.
   private final Map<Warning, Long> ofSingleSchedules = new HashMap<>();
 
+  /// The policy of all samplers, since each would block to learn the limits for itself.
   private final DelayPolicy delayPolicy = new DelayPolicy();
+
   private long samplers;
   private boolean isBounded;
   private WalkCount count = WalkCount.NONE;
@@ -52,7 +54,7 @@ public final class PropertyRun {
   /// limit, so two properties must not share one.
   @SuppressWarnings("unchecked") // a copy has the types of its original
   public synchronized <S, E> Sampler<S, E> copyOf(Sampler<S, E> original) {
-    var copy = copies.computeIfAbsent(original, it -> it.fuzz.sampler());
+    var copy = copies.computeIfAbsent(original, it -> it.fuzz.sampler(delayPolicy));
     copies.putLast(original, copy);
     if (copies.size() > KEPT) {
       collect(copies.pollFirstEntry().getValue());
@@ -63,7 +65,6 @@ public final class PropertyRun {
   /// Draws a schedule from the [copy][#copyOf] of a sampler.
   public synchronized <S, E> Schedule<S, E> draw(Sampler<S, E> original, long seed, int steps) {
     var sampler = copyOf(original);
-    shareDelayPolicy(sampler.fuzz.system);
     var schedule = sampler.draw(seed, steps);
     if (seeds.add(seed)) {
       count = count.plus(sampler.isCutOff, steps);
@@ -77,13 +78,6 @@ public final class PropertyRun {
         .whenRead(() -> names.forEach(violations::tick))
         .whenItHolds(() -> sampler.earlyWarnings().forEach(this::printOnce))
         .withDiagramAsCause();
-  }
-
-  /// Gives all simulations one policy, since each sampler would block to learn its limits.
-  private void shareDelayPolicy(SystemUnderTest<?, ?> system) {
-    if (system instanceof SystemUnderTest.OfSimulator<?> simulation) {
-      simulation.collected().delayPolicy = delayPolicy;
-    }
   }
 
   private void collect(Sampler<?, ?> sampler) {

@@ -117,12 +117,12 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
       if (node.isUp()) {
         waiting.add(this);
         time.noteTimer();
-        simulator.warnings.declared.noteScheduled(body.getClass(), () -> describe(body));
+        simulator.declared.noteScheduled(body.getClass(), () -> describe(body));
       }
     }
 
     private void expire() {
-      simulator.warnings.declared.noteExpired(body.getClass());
+      simulator.declared.noteExpired(body.getClass());
       fire();
     }
 
@@ -180,14 +180,14 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
       if (!hasResult || isFatal(e)) {
         failure = e; // a real pool would hide it in a future that is rarely read
       } else {
-        unreadWarning = simulator.warnings.declared.warningOf(body.getClass(), e);
-        simulator.warnings.declared.failures.expect(unreadWarning);
+        unreadWarning = simulator.declared.warningOf(body.getClass(), e);
+        simulator.declared.failures.expect(unreadWarning);
       }
     }
 
     private void noteRead() {
       if (unreadWarning != null) {
-        simulator.warnings.declared.failures.tick(unreadWarning);
+        simulator.declared.failures.tick(unreadWarning);
       }
     }
 
@@ -286,7 +286,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
     if (!simulator.hasTakenStep()) {
       simulator.startedWithTasks.add(node.name());
     } else if (node.couldNotBeBusy()) {
-      simulator.warnings.noteMistake(
+      simulator.warn(
           Warning.of(
               "the first executor of "
                   + node
@@ -344,7 +344,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
   /// Throws a task's exception at the end of the step, where a caller that waits cannot catch it.
   /// Outside a step, as in `close`, it is thrown at once.
   private void throwAfterStep(Throwable thrown) {
-    if (SimulationWarnings.isSimulating()) {
+    if (CurrentStep.exists()) {
       simulator.tasks.add(() -> rethrow(thrown));
     } else {
       rethrow(thrown);
@@ -359,13 +359,13 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
   }
 
   private void noteWait() {
-    simulator.warnings.noteMistake(
+    simulator.warn(
         Warning.lasting(
             "the code has waited for a task that could only run later, so a successful wait was never tried; use a callback"));
   }
 
   private void noteUntriedTimeout(String method) {
-    simulator.warnings.noteMistake(
+    simulator.warn(
         Warning.of(
             "the timeout of %s never expired, since Tern ran the delayed task instead, so the code for that timeout was not tested; use a timer and a callback"
                 .formatted(method)));
@@ -479,7 +479,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
 
   @Override
   public boolean awaitTermination(long timeout, TimeUnit unit) {
-    if (timeout > 0 && SimulationWarnings.isSimulating()) {
+    if (timeout > 0 && CurrentStep.exists()) {
       if (!isRunning && waiting.stream().anyMatch(Task::isHeldSinceStart)) {
         runBacklog();
         if (unit.toNanos(timeout) < FOREVER && isTerminated()) {

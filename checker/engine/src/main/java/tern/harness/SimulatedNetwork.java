@@ -40,7 +40,7 @@ public final class SimulatedNetwork<M> {
   SimulatedNetwork(Simulator simulator, boolean ordered) {
     this.simulator = simulator;
     this.ordered = ordered;
-    this.comparesMessages = simulator.warnings.samplesNextNetwork();
+    this.comparesMessages = simulator.context.samplesNextNetwork();
   }
 
   /// Allows a fault for as long as a budget lasts. [Fault#REORDER] moves the first message of a
@@ -49,7 +49,7 @@ public final class SimulatedNetwork<M> {
     simulator.noteReplaced(faults.put(fault, requireNonNull(budget, "budget")), "allow()");
     budget.attach(/* toDelays= */ false);
     if (ordered || fault != Fault.REORDER) {
-      simulator.warnings.declared.noteOffered(fault.action());
+      simulator.declared.noteOffered(fault.action());
     }
     return this;
   }
@@ -86,7 +86,7 @@ public final class SimulatedNetwork<M> {
       var description =
           recorder == null ? null : recorder.sent(from, to, () -> texts.apply(message));
       channel.add(new Packet<>(from, to, message, kind, fingerprint(message), due, description));
-      simulator.warnings.declared.noteSent(message);
+      simulator.declared.noteSent(message);
       simulator.timelines.sent(kind);
     }
   }
@@ -180,12 +180,12 @@ public final class SimulatedNetwork<M> {
           "set one with listen()");
     }
     if (fingerprint(packet.message()) != packet.fingerprint()) {
-      simulator.warnings.noteMistake(
+      simulator.warn(
           Warning.lasting(
               "a message of the kind %s changed in flight, which a real network would not show; send a copy, let the receiver change only a copy, and mark a cache as transient"
                   .formatted(OneLine.name(packet.kind()))));
     }
-    simulator.warnings.declared.noteReceived(packet.message());
+    simulator.declared.noteReceived(packet.message());
     recordFate(packet, Fate.DELIVERED);
     listener.accept(packet.from(), packet.message());
   }

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.harness.DelayPolicy.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,12 +35,6 @@ public final class SimulatedNode implements Executor {
   /// The view of a node that has not called [#show].
   static final Object NO_VIEW = "";
 
-  /// The step after which a node is busy for a while.
-  static final String BUSY = "Busy";
-
-  /// The step after which a node is busy for the rest of the walk.
-  static final String STAY_BUSY = "StayBusy";
-
   /// The number of alarms that the [#backlogHash] covers.
   private static final int HASHED_ALARMS = 4;
 
@@ -62,7 +57,7 @@ public final class SimulatedNode implements Executor {
 
   private boolean staysBusy;
 
-  /// The step [#STAY_BUSY], once the node has an executor.
+  /// The step `StayBusy`, once the node has an executor.
   private @Nullable Action stayBusy;
 
   private long alarmsSet;
@@ -123,7 +118,9 @@ public final class SimulatedNode implements Executor {
 
     private EnabledStep asStep(int namesakes) {
       var time = due.compareTo(earliest) > 0 ? due : earliest;
-      return EnabledStep.timeout(SimulatedNode.this, label, namesakes, time, this::fire);
+      boolean overtakes = namesakes > 0 || !label.equals(timers.first().label);
+      var delays = overtakes ? Level.ALL : Level.NONE;
+      return EnabledStep.timeout(SimulatedNode.this, label, namesakes, time, delays, this::fire);
     }
 
     private void fire() {
@@ -143,9 +140,10 @@ public final class SimulatedNode implements Executor {
     private @Nullable Budget budget;
     private Kind kind = Kind.PLAIN;
     private boolean fair;
+    private Level delays = Level.NONE;
 
-    /// Whether the warning about steps that are never taken knows of this one.
-    private boolean isKnownToWarnings;
+    /// Whether the node's steps have been listed while this one was within its budget.
+    private boolean wasOffered;
 
     private Duration lastTaken = simulator.time.now();
 
@@ -164,10 +162,13 @@ public final class SimulatedNode implements Executor {
     /// Makes the step use one unit of a budget, and disables it once the budget is spent.
     public Action costs(Budget budget) {
       noteOtherUse(budget);
-      return limitedBy(budget);
+      this.budget = budget;
+      return this;
     }
 
-    private Action limitedBy(Budget budget) {
+    /// Makes this one of the steps `Busy` and `StayBusy`.
+    private Action delaying(Level delays, Budget budget) {
+      this.delays = delays;
       this.budget = budget;
       return this;
     }
@@ -194,7 +195,7 @@ public final class SimulatedNode implements Executor {
       var step = new SimulatedStep.Local(name, event);
       var due = fair ? lastTaken.plus(SimulatedTime.LATENCY) : null;
       return EnabledStep.withoutMessage(
-          step, SimulatedNode.this, label, budget, kind, due, this::take);
+          step, SimulatedNode.this, label, budget, kind, due, delays, this::take);
     }
 
     private void take() {
@@ -238,7 +239,7 @@ public final class SimulatedNode implements Executor {
     var alarm = setAlarm(this, timer, due, task);
     if (up) {
       simulator.time.noteTimer();
-      simulator.warnings.declared.noteOffered(timer);
+      simulator.declared.noteOffered(timer);
     }
     return alarm;
   }
@@ -282,22 +283,6 @@ public final class SimulatedNode implements Executor {
     }
     discarded.remove().run();
     return true;
-  }
-
-  /// Returns the delays that this node allows by taking one of its enabled steps.
-  WalkDelays.Level delaysOf(EnabledStep step) {
-    return switch (step.event()) {
-      case SimulatedStep.Local it when stayBusy != null && it.event().equals(STAY_BUSY) ->
-          WalkDelays.Level.ALL;
-      case SimulatedStep.Local it when stayBusy != null && it.event().equals(BUSY) ->
-          WalkDelays.Level.IN_ORDER;
-      case SimulatedStep.Timeout it when overtakes(it, step.earlier()) -> WalkDelays.Level.ALL;
-      default -> WalkDelays.Level.NONE;
-    };
-  }
-
-  private boolean overtakes(SimulatedStep.Timeout step, int namesakes) {
-    return namesakes > 0 || !(timers.isEmpty() || step.timer().equals(timers.first().label));
   }
 
   /// Returns the time until each timer that is not due yet, rounded up.
@@ -365,8 +350,8 @@ public final class SimulatedNode implements Executor {
   public ScheduledExecutorService newExecutor(Budget delays) {
     Objects.requireNonNull(delays, "delays").attach(/* toDelays= */ true);
     if (executors.isEmpty()) {
-      step(BUSY, () -> isBusy = true).when(() -> !isBusy).limitedBy(delays);
-      stayBusy = step(STAY_BUSY, this::stayBusy).when(() -> !staysBusy).limitedBy(delays);
+      step("Busy", () -> isBusy = true).when(() -> !isBusy).delaying(Level.IN_ORDER, delays);
+      stayBusy = step("StayBusy", this::stayBusy).when(() -> !staysBusy).delaying(Level.ALL, delays);
       isBusy = simulator.busyFromStart.contains(name);
     }
     executors.add(new SimulatedExecutor(simulator, this));
@@ -383,7 +368,7 @@ public final class SimulatedNode implements Executor {
   boolean couldNotBeBusy() {
     return simulator.hasTakenStep()
         && stayBusy != null
-        && !stayBusy.isKnownToWarnings
+        && !stayBusy.wasOffered
         && stayBusy.isWithinBudget();
   }
 
@@ -420,7 +405,7 @@ public final class SimulatedNode implements Executor {
     simulator.noteReplaced(crashes, "crashes()");
     crashes = new Crashes(budget, crash, restart);
     noteOtherUse(budget);
-    simulator.warnings.declared.noteOffered("Crash");
+    simulator.declared.noteOffered("Crash");
   }
 
   private static void noteOtherUse(@Nullable Budget budget) {
@@ -448,10 +433,10 @@ public final class SimulatedNode implements Executor {
     }
     for (var action : actions) {
       // A budget of zero switches a step off on purpose, so no warning may name that step.
-      if (!action.isKnownToWarnings && action.isWithinBudget()) {
-        action.isKnownToWarnings = true;
-        if (delaysOf(action.asStep()) == WalkDelays.Level.NONE) {
-          simulator.warnings.declared.noteOffered(action.label);
+      if (!action.wasOffered && action.isWithinBudget()) {
+        action.wasOffered = true;
+        if (action.delays == Level.NONE) {
+          simulator.declared.noteOffered(action.label);
         }
       }
       if (up && action.isWithinBudget() && action.guard.getAsBoolean()) {

@@ -30,8 +30,8 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
   /// The enabled steps and the outline at the start of a walk.
   private record Beginning(List<Choice> enabled, String outline) {}
 
-  SimulationSubject(Supplier<S> start, List<Property<S>> invariants, SimulationWarnings warnings) {
-    super(invariants, warnings);
+  SimulationSubject(Supplier<S> start, List<Property<S>> invariants, SimulationContext context) {
+    super(invariants, context);
     this.start = start;
   }
 
@@ -101,7 +101,7 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
 
   @Override
   public Subject fork() {
-    return new SimulationSubject<>(start, invariants, warnings);
+    return new SimulationSubject<>(start, invariants, context);
   }
 
   /// Replays the named steps on a fresh simulation.

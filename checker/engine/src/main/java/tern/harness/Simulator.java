@@ -53,7 +53,8 @@ public final class Simulator {
   /// The record from which a diagram is drawn, or null while the fuzzer searches.
   final @Nullable SimulatorRecorder recorder;
 
-  final SimulationWarnings warnings;
+  final SimulationContext context;
+  final SimulationChecklists declared;
   final WalkDelays delays;
 
   /// A token for the run of a handler or of an executor's task that is under way.
@@ -110,9 +111,10 @@ public final class Simulator {
     }
   }
 
-  Simulator(int seed, @Nullable SimulatorRecorder recorder, SimulationWarnings warnings) {
-    this.warnings = warnings;
-    this.delays = new WalkDelays(warnings, this::hasDelayedTask, this::runDelayedTask);
+  Simulator(int seed, @Nullable SimulatorRecorder recorder, SimulationContext context) {
+    this.context = context;
+    this.declared = context.declared;
+    this.delays = new WalkDelays(context, this::hasDelayedTask, this::runDelayedTask);
     this.seeds = new SplittableRandom(seed);
     this.recorder = recorder;
   }
@@ -159,9 +161,9 @@ public final class Simulator {
           "two budgets are called " + OneLine.name(name), "create one, and share it");
     }
     if (size > 0) {
-      warnings.declared.noteBudget(name);
+      declared.noteBudget(name);
     }
-    return new Budget(name, budgets.size() - 1, size, warnings.declared);
+    return new Budget(name, budgets.size() - 1, size, declared);
   }
 
   /// Returns the clock that all nodes share. It starts at the beginning of the year 2000, and moves
@@ -213,19 +215,23 @@ public final class Simulator {
     }
   }
 
+  void warn(Warning warning) {
+    context.warnings.noteMistake(warning);
+  }
+
   /// Adds a warning if another thread makes this call. A thread pool would swallow an exception.
   void checkThread() {
     delays.requireAccess();
     if (!warnIfStale() && !thread.equals(Thread.currentThread()) && !delays.isAbandoned()) {
-      warnings.noteForeignCall();
+      context.warnings.noteForeignCall();
     }
   }
 
   /// Adds a warning if a later walk uses this simulator, and returns whether one does.
   private boolean warnIfStale() {
-    boolean isStale = isEnded && SimulationWarnings.isSimulating();
+    boolean isStale = isEnded && CurrentStep.exists();
     if (isStale) {
-      SimulationWarnings.noteInCurrentStep(
+      CurrentStep.warnings().orElseThrow().noteMistake(
           Warning.lasting(
               "a walk has used a clock or a node of an earlier walk, where time stands still; keep nothing of a simulation in a static field"));
     }
@@ -235,7 +241,7 @@ public final class Simulator {
   /// Notes that the setup has replaced one of its own declarations, which therefore never runs.
   void noteReplaced(@Nullable Object former, String call) {
     if (former != null && !hasTakenStep) {
-      warnings.noteMistake(
+      warn(
           Warning.of("a second call of " + call + " has replaced the first, which never ran"));
     }
   }
@@ -275,7 +281,8 @@ public final class Simulator {
 
   void take(EnabledStep step) {
     hasTakenStep = true;
-    warnings.noteTaken(step);
+    declared.noteTaken(step);
+    context.warnings.noteTaken(step);
     if (step.budget() != null) {
       step.budget().left--;
     }

@@ -17,7 +17,7 @@ import tern.checker.engine.Subject;
 /// Adapts code that runs in a [Simulator] to the fuzzer's [Subject] interface. Three steps are not
 /// listed: the choice of a seed, a wait, and the calm phase. As these have too many variants to
 /// list, [#find] creates one on request. The last of them has the index after the listed steps. The
-/// same holds for a step whose [delays][WalkDelays] are no longer allowed.
+/// same holds for a step whose [delays][DelayPolicy] are no longer allowed.
 final class SimulatorSubject<S> extends MutableSubject<S> {
   private static final String CALM = "Calm";
   private static final Pattern SEED = Pattern.compile("Seed\\((0|[1-9]\\d{0,8})\\)");
@@ -54,7 +54,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   /// The [strand][Choice#strand] that the deliveries of each channel share.
   private final Map<Channel, Integer> strands = new HashMap<>();
 
-  private Simulator simulator = new Simulator(FIRST_SEED, /* recorder= */ null, warnings);
+  private Simulator simulator = new Simulator(FIRST_SEED, /* recorder= */ null, context);
   private List<EnabledStep> enabled = List.of();
 
   /// The steps that are possible, but not listed because of their delays, by name.
@@ -108,8 +108,8 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       Function<Simulator, S> start,
       List<Property<S>> invariants,
       CalmPhase<S> calmPhase,
-      SimulationWarnings warnings) {
-    super(invariants, warnings);
+      SimulationContext context) {
+    super(invariants, context);
     this.start = start;
     this.calmPhase = calmPhase;
   }
@@ -136,7 +136,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
     }
     usedRandom |= simulator.usesRandom;
     end();
-    var fresh = new Simulator(seed == null ? FIRST_SEED : seed.seed(), recorder, warnings);
+    var fresh = new Simulator(seed == null ? FIRST_SEED : seed.seed(), recorder, context);
     fresh.delays.isReplay = isReplay;
     fresh.busyFromStart.addAll(busyFromStart);
     if (!busyFromStart.isEmpty()) {
@@ -153,7 +153,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
           }
           for (var node : busyFromStart) {
             fresh.enabled().stream()
-                .filter(it -> isStayBusy(it) && it.node().name().equals(node))
+                .filter(it -> it.isStayBusy() && it.node().name().equals(node))
                 .forEach(fresh::take);
           }
         });
@@ -172,7 +172,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       takeListed(Objects.requireNonNull(avoided.get(requested.name())));
       return;
     }
-    warnings.noteSimulatorsStep();
+    context.warnings.noteSimulatorsStep();
     isAtStart = requested.event() instanceof SimulatedStep.Seed;
     switch (requested.event()) {
       case SimulatedStep.Seed it -> {
@@ -186,24 +186,19 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   private void takeListed(EnabledStep step) {
     var node = step.node().name();
-    isAtStart = isAtStart && isStayBusy(step);
+    isAtStart = isAtStart && step.isStayBusy();
     if (isAtStart) {
       busyFromStart.add(node);
     }
     if (isAtStart && simulator.startedWithTasks.contains(node)) {
       beginWalk();
     } else {
-      simulator.delays.note(step.node().delaysOf(step));
+      simulator.delays.note(step.delays());
       advance(() -> {
         simulator.take(step);
         testInvariants();
       });
     }
-  }
-
-  private static boolean isStayBusy(EnabledStep step) {
-    return step.event() instanceof SimulatedStep.Local it
-        && it.event().equals(SimulatedNode.STAY_BUSY);
   }
 
   private void takeWait(Duration time) {
@@ -240,10 +235,10 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   List<Choice> listSteps(S current) {
     enabled = simulator.enabled();
     avoided.clear();
-    var allowed = warnings.delayPolicy.allowed();
-    if (allowed != WalkDelays.Level.ALL) {
+    var allowed = context.delayPolicy.allowed();
+    if (allowed != DelayPolicy.Level.ALL) {
       enabled.stream()
-          .filter(it -> it.node().delaysOf(it).exceeds(allowed))
+          .filter(it -> it.delays().exceeds(allowed))
           .forEach(it -> avoided.put(choiceOf(it).name(), it));
       enabled.removeAll(avoided.values());
     }
@@ -321,11 +316,11 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
     }
     return sparesSharedBudgets
         && staysBusyOnSharedBudget(enabled.get(step))
-        && !enabled.stream().allMatch(SimulatorSubject::isStayBusy);
+        && !enabled.stream().allMatch(EnabledStep::isStayBusy);
   }
 
   private static boolean staysBusyOnSharedBudget(EnabledStep step) {
-    return isStayBusy(step) && step.budget() != null && step.budget().hasOtherUses;
+    return step.isStayBusy() && step.budget() != null && step.budget().hasOtherUses;
   }
 
   @Override
@@ -405,7 +400,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
         enabled.stream().anyMatch(SimulatorSubject::staysBusyOnSharedBudget)
             && random.nextInt(4) > 0;
     for (int step = 0; step < steps(); step++) {
-      if (isStayBusy(enabled.get(step))) {
+      if (enabled.get(step).isStayBusy()) {
         names.add(choice(step).name());
       }
     }
@@ -449,7 +444,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   @Override
   public Subject fork() {
-    return new SimulatorSubject<>(start, invariants, calmPhase, warnings);
+    return new SimulatorSubject<>(start, invariants, calmPhase, context);
   }
 
   /// Replays the named steps on a fresh simulation, and records them for a diagram. Stops early if

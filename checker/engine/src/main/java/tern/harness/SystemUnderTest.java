@@ -17,8 +17,8 @@ sealed interface SystemUnderTest<S, E> {
   /// @param shown the properties whose truth a saved trace shows
   Replayer<S, E> replayer(List<Property<S>> checked, List<Property<S>> shown);
 
-  /// Returns the warnings that the walks so far have given rise to.
-  List<Warning> warnings();
+  /// Ends a run, and returns the warnings that its walks have given rise to.
+  List<Warning> endRun();
 
   /// Returns the declared actions, given those that the walks since the last call have taken.
   default Checklist takeActions(Set<String> taken) {
@@ -31,7 +31,7 @@ sealed interface SystemUnderTest<S, E> {
   }
 
   /// Returns the same system, for walks whose warnings are kept apart.
-  default SystemUnderTest<S, E> separate() {
+  default SystemUnderTest<S, E> separate(DelayPolicy delayPolicy) {
     return this;
   }
 
@@ -91,7 +91,7 @@ sealed interface SystemUnderTest<S, E> {
     }
 
     @Override
-    public List<Warning> warnings() {
+    public List<Warning> endRun() {
       return Warning.all(purityWarnings.get());
     }
 
@@ -117,58 +117,58 @@ sealed interface SystemUnderTest<S, E> {
   }
 
   /// A mutable [Simulation], of which `start` creates an instance for each walk.
-  record OfSimulation<S extends Simulation>(Supplier<S> start, SimulationWarnings collected)
+  record OfSimulation<S extends Simulation>(Supplier<S> start, SimulationContext context)
       implements SystemUnderTest<S, String> {
     @Override
     public Replayer<S, String> replayer(List<Property<S>> checked, List<Property<S>> shown) {
-      var subject = new SimulationSubject<>(start, checked, collected);
+      var subject = new SimulationSubject<>(start, checked, context);
       return new Replayer<>(subject, subject::run);
     }
 
     @Override
-    public List<Warning> warnings() {
-      return collected.takeWarnings();
+    public List<Warning> endRun() {
+      return context.endRun();
     }
 
     @Override
     public List<Warning> lastingWarnings() {
-      return collected.lastingWarnings();
+      return context.lastingWarnings();
     }
   }
 
   /// Code that `start` adds to a new [Simulator] for each walk.
   record OfSimulator<S>(
-      Function<Simulator, S> start, CalmPhase<S> calm, SimulationWarnings collected)
+      Function<Simulator, S> start, CalmPhase<S> calm, SimulationContext context)
       implements SystemUnderTest<S, SimulatedStep> {
     @Override
     public Replayer<S, SimulatedStep> replayer(List<Property<S>> checked, List<Property<S>> shown) {
-      var subject = new SimulatorSubject<>(start, checked, calm.copy(), collected);
+      var subject = new SimulatorSubject<>(start, checked, calm.copy(), context);
       return new Replayer<>(subject, subject::run);
     }
 
     @Override
-    public List<Warning> warnings() {
-      return collected.takeWarnings();
+    public List<Warning> endRun() {
+      return context.endRun();
     }
 
     @Override
     public List<Warning> lastingWarnings() {
-      return collected.lastingWarnings();
+      return context.lastingWarnings();
     }
 
     @Override
     public Checklist takeActions(Set<String> taken) {
-      return collected.declared.takeActions();
+      return context.declared.takeActions();
     }
 
     @Override
     public Checklist takeFailures() {
-      return collected.declared.failures.take();
+      return context.declared.failures.take();
     }
 
     @Override
-    public SystemUnderTest<S, SimulatedStep> separate() {
-      return new OfSimulator<>(start, calm.separate(), new SimulationWarnings());
+    public SystemUnderTest<S, SimulatedStep> separate(DelayPolicy delayPolicy) {
+      return new OfSimulator<>(start, calm.separate(), new SimulationContext(delayPolicy));
     }
 
     @Override

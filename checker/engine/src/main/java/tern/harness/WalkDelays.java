@@ -6,6 +6,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Warning;
+import tern.harness.DelayPolicy.Level;
 
 /// Tracks how one walk of a simulation has delayed tasks, and abandons the walk if the code cannot
 /// go on without them. Later walks then do without such delays.
@@ -16,20 +17,7 @@ final class WalkDelays {
   /// The time that a task may still take once the blocked step has returned.
   private static final Duration GRACE = Duration.ofSeconds(1);
 
-  /// The delays that a step may cause. Each level includes those before it.
-  enum Level {
-    NONE,
-    /// The step `Busy`, while a node's tasks and timers keep their order.
-    IN_ORDER,
-    /// Also the step `StayBusy`, and a task or timer that overtakes another of its node.
-    ALL;
-
-    boolean exceeds(Level other) {
-      return compareTo(other) > 0;
-    }
-  }
-
-  private final SimulationWarnings warnings;
+  final SimulationContext context;
 
   private final BooleanSupplier hasDelayedTask;
 
@@ -50,15 +38,15 @@ final class WalkDelays {
   private volatile @Nullable Thread substitute;
 
   WalkDelays(
-      SimulationWarnings warnings, BooleanSupplier hasDelayedTask, BooleanSupplier runDelayedTask) {
-    this.warnings = warnings;
+      SimulationContext context, BooleanSupplier hasDelayedTask, BooleanSupplier runDelayedTask) {
+    this.context = context;
     this.hasDelayedTask = hasDelayedTask;
     this.runDelayedTask = runDelayedTask;
   }
 
   /// Returns an instance for code that has no executors.
-  static WalkDelays none(SimulationWarnings warnings) {
-    return new WalkDelays(warnings, () -> false, () -> false);
+  static WalkDelays none(SimulationContext context) {
+    return new WalkDelays(context, () -> false, () -> false);
   }
 
   void note(Level level) {
@@ -75,7 +63,7 @@ final class WalkDelays {
   /// Warns if it is a property that is about to end a task's delay by waiting for it.
   void warnIfInProperty() {
     if (isInProperty) {
-      warnings.noteMistake(
+      context.warnings.noteMistake(
           Warning.of(
               "a property has waited for a delayed task, which then ran, so races may have been missed; test isDone() first"));
     }
@@ -118,7 +106,7 @@ final class WalkDelays {
 
   private void abandon(Object cause, String reason, String remedy) {
     isAbandoned = true;
-    warnings.delayPolicy.limit(
+    context.delayPolicy.limit(
         cause, used == Level.ALL ? Level.IN_ORDER : Level.NONE, reason, remedy);
   }
 

@@ -341,11 +341,11 @@ final class SimulatedExecutorTest {
   @Tag("exhaustive")
   @Timeout(120)
   void shortWaitsInManyStepsAddUpToAWarning() {
-    var warnings = new SimulationWarnings();
-    while (!warnings.hasBlocked && !Thread.currentThread().isInterrupted()) {
-      warnings.during(() -> LockSupport.parkNanos(MILLISECONDS.toNanos(2)));
+    var context = new SimulationContext(new DelayPolicy());
+    while (!context.hasBlocked && !Thread.currentThread().isInterrupted()) {
+      CurrentStep.run(WalkDelays.none(context), () -> LockSupport.parkNanos(MILLISECONDS.toNanos(2)));
     }
-    assertTrue(warnings.lastingWarnings().toString().contains("a step blocks"));
+    assertTrue(context.lastingWarnings().toString().contains("a step blocks"));
   }
 
   @Test
@@ -376,15 +376,15 @@ final class SimulatedExecutorTest {
   @Tag("exhaustive")
   @Timeout(120)
   void aStepThatBlocksGivesAWarning() {
-    var warnings = new SimulationWarnings();
-    warnings.during(() -> {
-      while (!warnings.hasBlocked && !Thread.currentThread().isInterrupted()) {
+    var context = new SimulationContext(new DelayPolicy());
+    CurrentStep.run(WalkDelays.none(context), () -> {
+      while (!context.hasBlocked && !Thread.currentThread().isInterrupted()) {
         LockSupport.parkNanos(SECONDS.toNanos(1));
       }
     });
     assertTrue(
-        warnings
-            .takeWarnings()
+        context
+            .endRun()
             .toString()
             .contains("a step blocks in tern.harness.SimulatedExecutorTest"));
   }

@@ -161,14 +161,14 @@ final class SimulatedWaitsTest {
   @Test
   void aWaitThatTurnsOutToBeUnrelatedLosesItsLimitOnlyOnce() {
     var policy = new DelayPolicy();
-    policy.limit("join", WalkDelays.Level.IN_ORDER, "it joined", "do not");
-    policy.limit("write", WalkDelays.Level.NONE, "it wrote", "do not");
+    policy.limit("join", DelayPolicy.Level.IN_ORDER, "it joined", "do not");
+    policy.limit("write", DelayPolicy.Level.NONE, "it wrote", "do not");
     policy.noteUnrelated("write");
-    assertEquals(WalkDelays.Level.IN_ORDER, policy.allowed());
+    assertEquals(DelayPolicy.Level.IN_ORDER, policy.allowed());
     assertEquals(1, policy.warnings().size());
-    policy.limit("write", WalkDelays.Level.NONE, "it wrote for seconds", "do not");
+    policy.limit("write", DelayPolicy.Level.NONE, "it wrote for seconds", "do not");
     policy.noteUnrelated("write");
-    assertEquals(WalkDelays.Level.NONE, policy.allowed());
+    assertEquals(DelayPolicy.Level.NONE, policy.allowed());
   }
 
   @Test
