@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.checker.engine.Walker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -321,7 +322,8 @@ public final class Fuzz<S, E> {
   @Internal
   public Subject subject() {
     var replayer = replayer(goal -> goal.test().negate());
-    slowReplayer = replayer.subject.isSlow() ? replayer : null;
+    boolean isSlow = replayer.subject instanceof Walker<?, ?, ?, ?> walker && walker.isSlow();
+    slowReplayer = isSlow ? replayer : null;
     return replayer.subject;
   }
 

@@ -105,7 +105,7 @@ abstract class MutableSubject<S> implements Subject {
     return WalkDelays.none(context);
   }
 
-  @Override
+  /// Whether the last step has [abandoned][WalkDelays] the walk.
   public final boolean isAbandoned() {
     return isAbandoned;
   }

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.checker.engine.fuzz.TimedSubject;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
@@ -109,7 +110,7 @@ final class Replayer<S, E> {
       mutable.isReplay = true;
     }
     var whole = replay(steps);
-    if (subject.isAbandoned()) {
+    if (TimedSubject.hasAbandonedWalk(subject)) {
       return withoutVerdict(whole, whole.events().size());
     } else if (!whole.holds() || steps.isEmpty()) {
       return whole;
@@ -120,7 +121,7 @@ final class Replayer<S, E> {
       while (taken < steps.size() && subject.violated().isEmpty()) {
         subject.take(subject.require(steps, taken));
         taken++;
-        if (subject.isAbandoned()) {
+        if (TimedSubject.hasAbandonedWalk(subject)) {
           return withoutVerdict(whole, taken);
         }
       }

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.checker.engine.fuzz.TimedSubject;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +14,7 @@ import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Cut;
-import tern.checker.engine.fuzz.Samples;
+import tern.checker.engine.fuzz.Sample;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.WalkSummary;
 
@@ -52,24 +53,22 @@ public final class Sampler<S, E> {
   /// Returns a random schedule of at most `steps` steps. The same seed gives the same schedule,
   /// unless a simulation has meanwhile [blocked on a delayed task][SimulatedNode#newExecutor].
   public Schedule<S, E> draw(long seed, int steps) {
-    var samples = new Samples(subject, strategy, seed, Math.max(1, steps));
-    var schedule =
-        replayer.observe(
-            () -> steps < 1 ? Shrinker.follow(subject, List.of(), () -> true) : walk(samples));
-    var ownLongest = samples.longest();
-    longest = ownLongest.size() > longest.size() ? ownLongest : longest;
-    actions.addAll(samples.actions());
-    isCutOff = samples.isCutOff();
+    var schedule = replayer.observe(() -> walk(seed, steps));
     draws++;
     return schedule.whenItHolds(
         () -> earlyWarnings().filter(printed::add).forEach(FuzzResult::print));
   }
 
-  /// Takes the walk of a schedule. Since that depends only on its seed, only a trial of its own can
-  /// show that walks are short, or that they need random numbers.
-  private List<String> walk(Samples samples) {
-    var trial = samples.next();
-    return !isViolated() && (samples.isShort() || subject.lacksSeeding()) ? samples.next() : trial;
+  private List<String> walk(long seed, int steps) {
+    if (steps < 1) {
+      isCutOff = false;
+      return Shrinker.follow(subject, List.of(), () -> true);
+    }
+    var sample = Sample.draw(subject, strategy, seed, steps);
+    longest = sample.longest().size() > longest.size() ? sample.longest() : longest;
+    actions.addAll(sample.actions());
+    isCutOff = sample.isCutOff();
+    return sample.steps();
   }
 
   /// Returns the warnings that hold however many walks follow.
@@ -123,7 +122,7 @@ public final class Sampler<S, E> {
     if (isOver.getAsBoolean()) {
       return Stream.empty();
     }
-    var steps = subject.replay(schedule.steps());
+    var steps = Shrinker.followStored(subject, schedule.steps());
     subject.end();
     Stream<List<String>> shortest = Stream.empty();
     if (!schedule.holds()) {
@@ -147,7 +146,7 @@ public final class Sampler<S, E> {
         .filter(it -> it.size() < steps.size())
         .distinct()
         .map(rest -> replayer.observe(() -> Shrinker.follow(subject, rest, () -> false)))
-        .filter(it -> it.holds() ? !subject.isAbandoned() : keepsViolation(schedule, it))
+        .filter(it -> it.holds() ? !TimedSubject.hasAbandonedWalk(subject) : keepsViolation(schedule, it))
         .map(it -> it.shortening(schedule));
   }
 

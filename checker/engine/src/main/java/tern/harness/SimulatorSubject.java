@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.checker.engine.fuzz.TimedSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +19,7 @@ import tern.checker.engine.Subject;
 /// listed: the choice of a seed, a wait, and the calm phase. As these have too many variants to
 /// list, [#find] creates one on request. The last of them has the index after the listed steps. The
 /// same holds for a step whose [delays][DelayPolicy] are no longer allowed.
-final class SimulatorSubject<S> extends MutableSubject<S> {
+final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubject {
   private static final String CALM = "Calm";
   private static final Pattern SEED = Pattern.compile("Seed\\((0|[1-9]\\d{0,8})\\)");
   private static final Pattern WAIT = Pattern.compile("Wait\\(([1-9]\\d{0,11}) ms\\)");
@@ -28,9 +29,6 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   /// The seed of a walk that does not begin with a `Seed` step.
   private static final int FIRST_SEED = 0;
-
-  /// The index with which a [Subject] says that it has no such step.
-  private static final int NO_STEP = -1;
 
   /// The value of `stepsPerWait` in a walk without waits.
   private static final int NEVER = 0;
@@ -335,7 +333,11 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   }
 
   @Override
-  public boolean canWait() {
+  public boolean startsWithUnlistedStep() {
+    return seedMatters() || canWait() || calm() != NO_STEP;
+  }
+
+  private boolean canWait() {
     return simulator.time.longestWaitMillis() > 0 && mayContinue();
   }
 
@@ -375,8 +377,11 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   @Override
   public int seeding(RandomGenerator random) {
-    boolean seedMatters = usedRandom || simulator.usesRandom;
-    return seedMatters ? find("Seed(" + random.nextInt(SEEDS) + ")") : NO_STEP;
+    return seedMatters() ? find("Seed(" + random.nextInt(SEEDS) + ")") : NO_STEP;
+  }
+
+  private boolean seedMatters() {
+    return usedRandom || simulator.usesRandom;
   }
 
   @Override
@@ -425,11 +430,6 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   @Override
   public boolean isUnordered() {
     return simulator.isUnordered();
-  }
-
-  @Override
-  public boolean hasTimers() {
-    return true;
   }
 
   @Override

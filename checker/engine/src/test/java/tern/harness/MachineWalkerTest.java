@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.checker.engine.fuzz.Shrinker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -144,7 +145,7 @@ class MachineWalkerTest {
       var steps = stored.subList(0, length);
       var seen = new ArrayList<Object>();
       for (var subject : List.of(general(), direct())) {
-        seen.add(List.of(subject.replay(steps), subject.outline(), subject.detail(0)));
+        seen.add(List.of(Shrinker.followStored(subject, steps), subject.outline(), subject.detail(0)));
       }
       assertEquals(seen.getFirst(), seen.getLast());
     }

@@ -1,5 +1,6 @@
 package tern.checker.cli;
 
+import tern.checker.engine.Walker;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -118,7 +119,7 @@ class FuzzOracleProperties {
   private static Set<String> actionsInsideTlc(Path module, long seed) {
     try (var spec = SpecEvaluator.of(module, null, List.of(), TlcJar.bundled())) {
       var binding = ClassBinding.ofSpec("Root", spec, new TreeMap<>(), List.of());
-      var subject = binding.fuzz("", List.of(), 0).subject();
+      var subject = (Walker<?, ?, ?, ?>) binding.fuzz("", List.of(), 0).subject();
       var series = Objects.requireNonNull(subject.ownWalks()).walks(seed, 10);
       var actions = new HashSet<String>();
       for (int left = EVENTS; left > 0; ) {

@@ -1,8 +1,6 @@
 package tern.checker.engine;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.HashMixer;
@@ -11,6 +9,9 @@ import tern.checker.engine.usercode.PrintableText;
 /// The system under test as the fuzzer drives it: a current state whose enabled steps are numbered
 /// from 0. It must be deterministic: the same steps from the start lead to the same state. Not
 /// thread-safe.
+///
+/// Some kinds of walk need more than every system has. They ask for a [Walker], or for a
+/// `TimedSubject`.
 @Internal
 public interface Subject {
   /// The beginning of the name of a violation that [#end] finds.
@@ -39,76 +40,8 @@ public interface Subject {
     return false;
   }
 
-  /// Whether the current walk must not choose a step, although a replay may take it.
-  default boolean isAvoided(int step) {
-    return false;
-  }
-
-  /// Whether the last step could not be completed, so that the walk has ended without a result.
-  /// Later walks avoid the cause.
-  default boolean isAbandoned() {
-    return false;
-  }
-
   /// Takes the enabled step with the given index.
   void take(int step);
-
-  /// Returns the number of events that the last [#take] has executed.
-  default int work() {
-    return 1;
-  }
-
-  /// Returns the index of a step that gives a new walk random numbers of its own, or [#NO_STEP] if
-  /// the system uses none. The step is not among the listed [#steps], but [#find] knows its name.
-  default int seeding(RandomGenerator random) {
-    return NO_STEP;
-  }
-
-  /// Makes [#seeding] independent of the walks so far.
-  default void forgetSeeding() {}
-
-  /// Whether the walk began without a [#seeding], but has turned out to use random numbers.
-  default boolean lacksSeeding() {
-    return false;
-  }
-
-  /// Returns the names of listed steps with which some walks should begin, after any seeding,
-  /// because they have their full effect only there and together.
-  ///
-  /// @param isShort whether the walk is likely to run out of steps
-  default List<String> opening(RandomGenerator random, boolean isShort) {
-    return List.of();
-  }
-
-  /// Returns the index of a step that ends the walk with a calm phase, in which only fair steps are
-  /// taken, or [#NO_STEP] if there is none. The step is not among the listed [#steps], but [#find]
-  /// knows its name.
-  default int calm() {
-    return NO_STEP;
-  }
-
-  /// Whether [#waiting] may return a step in the current state.
-  default boolean canWait() {
-    return false;
-  }
-
-  /// Now and then returns the index of a step that lets a random time pass, and otherwise
-  /// [#NO_STEP]. The step is not among the listed [#steps], but [#find] knows its name.
-  ///
-  /// @param isShort whether the walk is likely to run out of steps
-  default int waiting(RandomGenerator random, boolean isShort) {
-    return NO_STEP;
-  }
-
-  /// Whether the system is a simulation whose messages may overtake each other.
-  default boolean isUnordered() {
-    return false;
-  }
-
-  /// Whether the system marks its timers and faults in [Choice#kind].
-  default boolean hasTimers() {
-    return false;
-  }
 
   /// Returns the names of the properties that the current state or the last step violates. If a
   /// node has failed fatally, the list also has the failure's name.
@@ -134,31 +67,6 @@ public interface Subject {
   /// remaining budget. The fuzzer uses it as a second measure of coverage.
   default long detail(int node) {
     return 0;
-  }
-
-  /// Returns a view of the current state by nodes and channels, or null if there is none.
-  default @Nullable WalkerView view() {
-    return null;
-  }
-
-  /// Whether it may take milliseconds to list the steps of a state.
-  default boolean isSlow() {
-    return false;
-  }
-
-  /// Returns the system's own random walks, or null unless it has some that check every property.
-  default @Nullable SelfWalking<?> ownWalks() {
-    return null;
-  }
-
-  /// Whether the current state is this state of one of the [#ownWalks].
-  default boolean isIn(Object state) {
-    return false;
-  }
-
-  /// Returns the index of a step that leads to a state of one of the [#ownWalks], or [#NO_STEP].
-  default int findTo(Object state) {
-    return NO_STEP;
   }
 
   /// Returns a snapshot of the current state, or null if states cannot be copied. Snapshots of
@@ -197,21 +105,6 @@ public interface Subject {
       found = written(choice(step).name()).equals(stored) ? step : NO_STEP;
     }
     return found;
-  }
-
-  /// Replays stored steps from the start, skipping those that are not enabled. Returns the current
-  /// names of the steps that were taken.
-  default List<String> replay(List<String> stored) {
-    reset();
-    var taken = new ArrayList<String>();
-    for (var name : stored) {
-      int step = resolve(name);
-      if (step != NO_STEP) {
-        taken.add(choice(step).name());
-        take(step);
-      }
-    }
-    return taken;
   }
 
   /// Returns a step's name as it is written to a file or a terminal: on one line, with a Unicode

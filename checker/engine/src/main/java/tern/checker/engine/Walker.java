@@ -242,17 +242,12 @@ public final class Walker<S, N, M, E> implements Subject {
     return shared.walkCache;
   }
 
-  @Override
-  public @Nullable WalkerView view() {
-    return new WalkerView(this);
-  }
-
-  @Override
+  /// Whether it may take milliseconds to list the steps of a state.
   public boolean isSlow() {
     return transitions().system instanceof SelfWalking;
   }
 
-  @Override
+  /// Returns the system's own random walks, or null unless it has some that check every property.
   public @Nullable SelfWalking<?> ownWalks() {
     return transitions().system instanceof SelfWalking<?> system
             && shared.questions.stream().map(Question::name).allMatch(system::checks)
@@ -260,12 +255,12 @@ public final class Walker<S, N, M, E> implements Subject {
         : null;
   }
 
-  @Override
+  /// Whether the current state is this state of one of the [#ownWalks].
   public boolean isIn(Object state) {
     return hasBegun() && state.equals(transitions().state(current.cells));
   }
 
-  @Override
+  /// Returns the index of a step that leads to a state of one of the [#ownWalks], or [#NO_STEP].
   public int findTo(Object state) {
     return IntStream.range(0, steps())
         .filter(step -> state.equals(transitions().state(cellsAfter(step))))

@@ -17,7 +17,7 @@ public final class WalkerView {
   /// The shape that [#node] has returned last for each node.
   private final @Nullable Shape[] latest;
 
-  WalkerView(Walker<?, ?, ?, ?> walker) {
+  public WalkerView(Walker<?, ?, ?, ?> walker) {
     this.walker = walker;
     this.latest = new Shape[cache().nodeCount()];
   }

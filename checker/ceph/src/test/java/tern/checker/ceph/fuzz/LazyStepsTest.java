@@ -1,5 +1,6 @@
 package tern.checker.ceph.fuzz;
 
+import tern.checker.engine.WalkerView;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,7 +10,6 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -49,7 +49,7 @@ final class LazyStepsTest {
   private static void compare(Model model, SplittableRandom random) {
     var target = new ClusterTarget(model, ClusterTarget.properties(model), /* census= */ null);
     var walker = target.subject();
-    var view = Objects.requireNonNull(walker.view());
+    var view = new WalkerView((Walker<?, ?, ?, ?>) walker);
     var cluster = Cluster.initial(model);
     for (int i = 0; i < 200; i++) {
       int step = view.findFair(_ -> true);

@@ -23,10 +23,9 @@ import tern.checker.engine.usercode.Watchdog;
 /// the states that gave new coverage only between rounds and in a fixed order, so the result does
 /// not depend on thread timing.
 public final class Campaign {
-  /// The steps of each thread in the first round. The number doubles up to [#ROUND_STEPS].
+  /// The steps of each thread in the first round. The number doubles up to [Fuzzer#ROUND_STEPS].
   private static final int FIRST_ROUND_STEPS = 250;
 
-  static final int ROUND_STEPS = 8_000;
   private static final int RESERVE_BYTES = 4 << 20;
 
   /// The number of stored steps that are replayed before the first walk. The rest of a larger
@@ -57,6 +56,9 @@ public final class Campaign {
   private byte @Nullable [] reserve = new byte[RESERVE_BYTES];
 
   private boolean ranOutOfMemory;
+
+  /// The step to an initial state that has shown a mistake in the protocol, or null.
+  private volatile @Nullable List<String> failedStart;
 
   /// The total number of steps taken, as of the end of the last round that found new coverage.
   private long eventsAtLastNovelty;
@@ -90,7 +92,7 @@ public final class Campaign {
       long quota = settings.shareOf(settings.events(), thread);
       fuzzers.add(new Fuzzer(subject.fork(), settings, quota, random.split()));
     }
-    this.replay = new CorpusReplay(subject, fuzzers.getFirst().corpus, this::share);
+    this.replay = new CorpusReplay(subject, fuzzers.getFirst().stepper.corpus, this::share);
   }
 
   /// Fuzzes until the limit on events or on time is reached. If memory runs out or a call hangs,
@@ -138,7 +140,7 @@ public final class Campaign {
     boolean done = reportViolations(onViolations) || hasNoSteps;
     for (int roundSteps = FIRST_ROUND_STEPS;
         !done;
-        roundSteps = Math.min(2 * roundSteps, ROUND_STEPS)) {
+        roundSteps = Math.min(2 * roundSteps, Fuzzer.ROUND_STEPS)) {
       subject.tidy();
       if (remote == null) {
         runLocalRound(roundSteps, isTimeUp);
@@ -148,7 +150,7 @@ public final class Campaign {
       shareNovelStates();
       boolean reachedEventLimit = events() >= settings.events();
       if (!reachedEventLimit) {
-        replayMore(remote == null ? ROUND_STEPS : remote.batchSteps(), isTimeUp);
+        replayMore(remote == null ? Fuzzer.ROUND_STEPS : remote.batchSteps(), isTimeUp);
       }
       done = reportViolations(onViolations) || reachedEventLimit || isTimeUp.getAsBoolean();
     }
@@ -168,9 +170,9 @@ public final class Campaign {
       }
       var taken = List.of(subject.choice(start).name());
       Watchdog.at(taken);
-      fuzzers.getFirst().failedWalk = taken; // until the step has succeeded
+      failedStart = taken; // until the step has succeeded
       subject.take(start);
-      fuzzers.getFirst().failedWalk = null;
+      failedStart = null;
       if (seen.addAll(subject.violated())) {
         endWalk(taken);
       }
@@ -179,11 +181,8 @@ public final class Campaign {
 
   /// Whether the subject, in its initial state, has no step of any kind.
   private boolean hasNothingToDo() {
-    boolean hasSeeding = subject.seeding(new SplittableRandom(0)) != Subject.NO_STEP;
     return subject.steps() == 0
-        && subject.calm() == Subject.NO_STEP
-        && !subject.canWait()
-        && !hasSeeding;
+        && !(subject instanceof TimedSubject timed && timed.startsWithUnlistedStep());
   }
 
   private void runLocalRound(int steps, BooleanSupplier isTimeUp) {
@@ -204,7 +203,7 @@ public final class Campaign {
       for (var schedule : contents.violations()) {
         watchdog.run(() -> {
           Watchdog.at(schedule);
-          endWalk(subject.replay(schedule));
+          endWalk(Shrinker.followStored(subject, schedule));
         });
       }
       // An entry beyond the length of a walk would keep its coverage from states within reach.
@@ -245,9 +244,9 @@ public final class Campaign {
   /// Returns the facts on which the warnings about the walks so far depend.
   public WalkSummary summary() {
     var actions = new HashSet<String>();
-    fuzzers.forEach(it -> actions.addAll(it.actions));
+    fuzzers.forEach(it -> actions.addAll(it.stepper.actions()));
     var longest =
-        Collections.max(fuzzers, Comparator.comparingInt(it -> it.longest.length)).longest;
+        Collections.max(fuzzers, Comparator.comparingInt(it -> it.longest().length)).longest();
     return new WalkSummary(events() > 0, longest.schedule(), actions, isRemote());
   }
 
@@ -259,7 +258,8 @@ public final class Campaign {
 
   /// Returns the steps after which a walk has shown the mistake that [#run] has thrown, if any.
   public Optional<List<String>> failedWalk() {
-    return fuzzers.stream().flatMap(it -> Stream.ofNullable(it.failedWalk)).findFirst();
+    return Optional.ofNullable(failedStart)
+.or(() -> fuzzers.stream().flatMap(it -> Stream.ofNullable(it.failedWalk())).findFirst());
   }
 
   /// Returns the violations at the end of a walk, and one step further.
@@ -271,7 +271,7 @@ public final class Campaign {
                 .violated()
                 .forEach(
                     it -> found.add(new RawViolation(it, steps, events(), subject.exception(it))));
-    collect.accept(subject.replay(walk));
+    collect.accept(Shrinker.followStored(subject, walk));
     var end = Objects.requireNonNull(subject.save());
     for (int step = 0; subject.restore(end) && step < subject.steps(); step++) {
       var longer = Stream.concat(walk.stream(), Stream.of(subject.choice(step).name())).toList();
@@ -283,7 +283,7 @@ public final class Campaign {
 
   public WalkCount walkCount() {
     return new WalkCount(
-        walks(), fuzzers.stream().mapToLong(it -> it.walksCutOff).sum(), settings.steps());
+        walks(), fuzzers.stream().mapToLong(it -> it.walkCount().cutOff()).sum(), settings.steps());
   }
 
   /// Fuzzes until a violation satisfies `wanted`, and returns it. Empty if a limit is reached
@@ -300,14 +300,14 @@ public final class Campaign {
 
   private void shareNovelStates() {
     for (var fuzzer : fuzzers) {
-      if (!fuzzer.novel.isEmpty()) {
+      if (!fuzzer.stepper.novel.isEmpty()) {
         eventsAtLastNovelty = events();
       }
-      fuzzer.novel.forEach(this::share);
+      fuzzer.stepper.novel.forEach(this::share);
       if (directory != null) {
-        directory.add(fuzzer.novel);
+        directory.add(fuzzer.stepper.novel);
       }
-      fuzzer.novel.clear();
+      fuzzer.stepper.novel.clear();
     }
   }
 
@@ -325,7 +325,7 @@ public final class Campaign {
 
   /// Adds an entry to the corpus of every thread.
   private void share(Corpus.Entry entry) {
-    fuzzers.forEach(fuzzer -> fuzzer.corpus.add(entry));
+    fuzzers.forEach(fuzzer -> fuzzer.stepper.corpus.add(entry));
   }
 
   /// Passes a violation to `triage`, and if it is new, saves it in the corpus directory and returns
@@ -366,28 +366,28 @@ public final class Campaign {
 
   /// Returns the number of steps taken by all threads.
   public long events() {
-    return fuzzers.stream().mapToLong(fuzzer -> fuzzer.events).sum();
+    return fuzzers.stream().mapToLong(Fuzzer::events).sum();
   }
 
   public long walks() {
-    return fuzzers.stream().mapToLong(fuzzer -> fuzzer.walks).sum();
+    return fuzzers.stream().mapToLong(it -> it.walkCount().walks()).sum();
   }
 
   /// Returns the size of the corpus: the number of states that were kept because they gave new
   /// coverage.
   public int corpus() {
-    return fuzzers.getFirst().corpus.size();
+    return fuzzers.getFirst().stepper.corpus.size();
   }
 
   /// Whether coverage has stopped growing: the run is long, and the last 90 % of its steps have
   /// found no new coverage.
   public boolean isSaturated() {
-    return events() > 10 * Math.max(eventsAtLastNovelty, ROUND_STEPS);
+    return events() > 10 * Math.max(eventsAtLastNovelty, Fuzzer.ROUND_STEPS);
   }
 
   /// Whether any walk has taken a step of the named action.
   public boolean hasTaken(String action) {
-    return fuzzers.stream().anyMatch(fuzzer -> fuzzer.actions.contains(action));
+    return fuzzers.stream().anyMatch(fuzzer -> fuzzer.stepper.actions().contains(action));
   }
 
   /// Returns the schedule of the longest walk.

@@ -1,5 +1,7 @@
 package tern.checker.engine.fuzz;
 
+import tern.checker.engine.fuzz.RestingStates.Point;
+import tern.checker.engine.fuzz.RestingStates.Hold;
 import static tern.checker.engine.Subject.NO_STEP;
 import static tern.checker.engine.reflect.Shape.mix;
 
@@ -61,18 +63,10 @@ final class HoldSearch {
   private static final double PREFER_UNAWAITED = 1 / 3.0;
   private static final double HOLD_A_SECOND = 0.25;
 
-  /// A [source][CachedMove#source] whose steps are held back.
-  ///
-  /// @param link its channel, or a negative number for a node's own moves
-  record Hold(long source, int link) {}
-
-  /// A state with its holds.
-  record Point(Corpus.Entry position, List<Hold> holds) {}
-
   /// A fair step, and the state in which it was taken.
   private record Taken(Point before, CachedMove move) {}
 
-  private final Fuzzer fuzzer;
+  private final Stepper stepper;
   private final Subject subject;
   private final WalkerView view;
   private final SplittableRandom random;
@@ -98,10 +92,9 @@ final class HoldSearch {
   /// walk. The search [applies][#applies] while it is positive.
   private long credit = INITIAL_CREDIT;
 
-  HoldSearch(
-      Fuzzer fuzzer, Subject subject, WalkerView view, int threads, SplittableRandom random) {
-    this.fuzzer = fuzzer;
-    this.subject = subject;
+  HoldSearch(Stepper stepper, WalkerView view, int threads, SplittableRandom random) {
+    this.stepper = stepper;
+    this.subject = stepper.subject;
     this.view = view;
     this.random = random;
     this.capacity = CAPACITY / Math.min(threads, MAX_SHARES);
@@ -119,7 +112,8 @@ final class HoldSearch {
   }
 
   /// Continues the search from one state.
-  void walk() {
+  WalkStatistics walk(int maxLength) {
+    stepper.beginWalk(maxLength, /* measuresCoverage= */ false);
     if (resting.size() + tried.size() > capacity) {
       resting = new RestingStates(view, random);
       tried = new PairTable();
@@ -128,13 +122,14 @@ final class HoldSearch {
     if (resting.isEmpty() || happens(RESTART)) {
       walkFromStart();
     } else {
-      resting.visit(this::expand, rest -> episode(rest.point), () -> fuzzer.events);
+      resting.visit(this::expand, rest -> episode(rest.point), stepper::events);
     }
+    return new WalkStatistics(stepper.eventsOfWalk(), stepper.isCutOff(), SchedulePrefix.START);
   }
 
   private void walkFromStart() {
     resume(start);
-    if (view.hasBegun() || (fuzzer.canTake() && take(random.nextInt(subject.steps())))) {
+    if (view.hasBegun() || (stepper.canTake() && take(random.nextInt(subject.steps())))) {
       deviate(settle());
       for (int i = 0; i < MAX_EPISODES && !subject.hasFailed(); i++) {
         episode(here());
@@ -153,13 +148,13 @@ final class HoldSearch {
         run.addAll(settle());
       }
     }
-    for (var hold : rest.point.holds) {
+    for (var hold : rest.point.holds()) {
       resume(rest.point);
       end(hold);
       run.addAll(settle());
     }
     for (var taken : rest.debt <= MAX_DEBT_TO_EXPAND ? run : List.<Taken>of()) {
-      if (taken.before.holds.size() <= MAX_HOLDS_TO_EXPAND && isWorthHolding(taken)) {
+      if (taken.before.holds().size() <= MAX_HOLDS_TO_EXPAND && isWorthHolding(taken)) {
         var unused = hold(taken);
       }
     }
@@ -167,7 +162,7 @@ final class HoldSearch {
 
   private boolean isWorthHolding(Taken taken) {
     return tried.find(context(taken)) == PairTable.ABSENT
-        || (isUnawaited(taken) && (taken.before.holds.isEmpty() || happens(HOLD_A_SECOND)));
+        || (isUnawaited(taken) && (taken.before.holds().isEmpty() || happens(HOLD_A_SECOND)));
   }
 
   private boolean isUnawaited(Taken taken) {
@@ -177,7 +172,7 @@ final class HoldSearch {
   /// Returns a hash of what a step does, of its node's phases, and of the number of holds.
   private long context(Taken taken) {
     long ofMove = mix(view.behaviour(taken.move), view.start(taken.move).coarse());
-    return mix(ofMove, taken.before.holds.size());
+    return mix(ofMove, taken.before.holds().size());
   }
 
   private void episode(Point from) {
@@ -249,7 +244,7 @@ final class HoldSearch {
     holds = Stream.concat(holds.stream(), Stream.of(hold)).toList();
     debt = Integer.MAX_VALUE;
     var run = settle();
-    if (RestingStates.isLow(debt, taken.before.holds.size() + 1)) {
+    if (RestingStates.isLow(debt, taken.before.holds().size() + 1)) {
       unused = unawaited.intern(view.behaviour(taken.move));
     }
     return run;
@@ -259,12 +254,12 @@ final class HoldSearch {
   /// before a fair step that uses a budget, such as a timeout, is saved too.
   private List<Taken> settle() {
     var run = new ArrayList<Taken>();
-    while (!subject.hasFailed() && fuzzer.canTake()) {
+    while (!subject.hasFailed() && stepper.canTake()) {
       view.readNodes();
-      endHolds(hold -> hold.link >= 0 && !view.hasMessage(hold.link, hold.source));
+      endHolds(hold -> hold.link() >= 0 && !view.hasMessage(hold.link(), hold.source()));
       int step = view.findFair(this::isNotHeld);
       if (step == NO_STEP) {
-        endHolds(hold -> hold.link < 0 && stepOf(hold) == NO_STEP);
+        endHolds(hold -> hold.link() < 0 && stepOf(hold) == NO_STEP);
         credit++;
         save();
         return run;
@@ -273,12 +268,12 @@ final class HoldSearch {
         save();
         step = view.findFair(this::isNotHeld);
       }
-      if (fuzzer.canTake()) {
+      if (stepper.canTake()) {
         run.add(new Taken(here(), view.move(step)));
         var unused = take(step);
       }
     }
-    credit -= fuzzer.isAtMaxLength() && !run.isEmpty() ? 1 : 0;
+    credit -= stepper.isAtMaxLength() && !run.isEmpty() ? 1 : 0;
     return run;
   }
 
@@ -304,7 +299,7 @@ final class HoldSearch {
 
   private boolean isNotHeld(long source) {
     for (int i = 0; i < holds.size(); i++) {
-      if (holds.get(i).source == source) {
+      if (holds.get(i).source() == source) {
         return false;
       }
     }
@@ -313,7 +308,7 @@ final class HoldSearch {
 
   /// Returns a step that a hold keeps back, or [Subject#NO_STEP].
   private int stepOf(Hold hold) {
-    return view.findFair(source -> source == hold.source);
+    return view.findFair(source -> source == hold.source());
   }
 
   private void end(Hold hold) {
@@ -344,20 +339,20 @@ final class HoldSearch {
 
   /// Takes a step if the limits allow it, and returns whether they do.
   private boolean take(int step) {
-    boolean canTake = fuzzer.canTake();
+    boolean canTake = stepper.canTake();
     if (canTake) {
-      fuzzer.take(step);
+      stepper.take(step);
     }
     return canTake;
   }
 
   private Point here() {
-    return new Point(fuzzer.position(), holds);
+    return new Point(stepper.position(), holds);
   }
 
   private void resume(Point point) {
-    holds = point.holds;
-    fuzzer.resume(point.position);
+    holds = point.holds();
+    stepper.resume(point.position());
   }
 
   private boolean happens(double probability) {

@@ -1,5 +1,6 @@
 package tern.checker.engine.fuzz;
 
+import tern.checker.engine.Walker;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,9 +12,11 @@ import tern.checker.engine.SelfWalking;
 import tern.checker.engine.Subject;
 import tern.checker.engine.usercode.Watchdog;
 
-/// The walks that a [SelfWalking] system takes for one [Fuzzer]. The fuzzer replays each walk that
-/// meets a violation, to learn its steps. Of the ordinary walks, those that feed the corpus go on
-/// beside them.
+/// The walks that a [SelfWalking] system takes for one [Fuzzer], in batches. They come next whenever
+/// they are [behind their share][#due], which is nearly all steps, until they stop being useful.
+/// Each walk that meets a violation is replayed, to learn its steps.
+///
+/// The benchmark is "Fuzzing a spec" in `checker/tools/bench.md`.
 final class OwnWalks {
   /// The number of the system's steps for each step of an ordinary walk.
   private static final int STEPS_PER_ORDINARY_STEP = 300;
@@ -28,8 +31,8 @@ final class OwnWalks {
   /// The number of the system's steps before the first ordinary walk, unless the run is short.
   private static final int FIRST_STEPS = 10_000;
 
-  private final Fuzzer fuzzer;
-  private final Subject subject;
+  private final Stepper stepper;
+  private final Walker<?, ?, ?, ?> subject;
   private final SelfWalking.Series<?> series;
   private final long firstSteps;
 
@@ -50,12 +53,11 @@ final class OwnWalks {
   /// no violation, as it may if the system is not deterministic.
   private boolean isUseful = true;
 
-  /// Prepares the walks of a fuzzer that may take `quota` steps in all.
-  OwnWalks(Fuzzer fuzzer, Subject subject, SelfWalking.Series<?> series, long quota) {
-    this.fuzzer = fuzzer;
+  OwnWalks(Stepper stepper, Walker<?, ?, ?, ?> subject, SelfWalking.Series<?> series) {
+    this.stepper = stepper;
     this.subject = subject;
     this.series = series;
-    this.firstSteps = Math.min(FIRST_STEPS, quota / 2);
+    this.firstSteps = Math.min(FIRST_STEPS, stepper.quota / 2);
   }
 
   boolean isUseful() {
@@ -64,7 +66,7 @@ final class OwnWalks {
 
   /// Returns the number of steps by which these walks are behind their share.
   long due() {
-    long ordinarySteps = fuzzer.events - steps;
+    long ordinarySteps = stepper.events() - steps;
     long share = Math.max(STEPS_PER_ORDINARY_STEP * ordinarySteps, STEPS_PER_LISTED_STEP * listed);
     return isUseful ? Math.max(firstSteps + share - steps, isOverdue() ? 1 : 0) : 0;
   }
@@ -80,34 +82,30 @@ final class OwnWalks {
     return isUseful && listedSince >= MAX_LISTED;
   }
 
-  /// Has the system take up to `maxSteps` steps.
-  void advance(int maxSteps) {
+  /// Has the system take up to `maxSteps` steps. The caller counts them, and then calls [#confirm].
+  SelfWalking.Batch<?> take(int maxSteps) {
     Watchdog.at("unknown");
     var batch = series.take(maxSteps, known);
     steps += batch.steps();
     listedSince = 0;
-    fuzzer.events += batch.steps();
-    fuzzer.walks += batch.walks();
-    fuzzer.walksCutOff += batch.cutOff();
-    fuzzer.actions.addAll(batch.actions());
     isUseful = !batch.isRepetitive();
-    if (!batch.suspect().isEmpty()) {
-      fuzzer.nameStepsOnError(() -> replay(batch.suspect(), batch.cause()));
-    }
+    return batch;
   }
 
-  private void replay(List<?> states, String cause) {
-    long events = fuzzer.events;
-    fuzzer.events -= states.size() - 1; // the replay counts these steps again
-    fuzzer.reset();
-    boolean isWhole = follow(states, fuzzer::take);
-    fuzzer.events = events;
+  /// Replays the suspect walk of a batch, if it has one, so that the stepper reports the violation.
+  void confirm(SelfWalking.Batch<?> batch) {
+    var states = batch.suspect();
+    if (states.isEmpty()) {
+      return;
+    }
+    var cause = batch.cause();
+    boolean isWhole = stepper.replayForeign(states.size() - 1, () -> follow(states, stepper::take));
     isUseful &= !subject.violated().isEmpty();
     if (isWhole && !subject.violated().isEmpty()) {
       known.add(cause);
     } else if (!cause.isEmpty()) {
       unrepeated.putIfAbsent(
-          cause, new UnrepeatedViolation(cause, states.size() - 1, events, states.getLast()));
+          cause, new UnrepeatedViolation(cause, states.size() - 1, stepper.events(), states.getLast()));
     }
   }
 

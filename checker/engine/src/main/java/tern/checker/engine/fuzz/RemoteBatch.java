@@ -57,21 +57,21 @@ public record RemoteBatch(CampaignSettings settings, List<Line> starts) implemen
     var watchdog = new Watchdog(settings.time());
     var fuzzer =
         new Fuzzer(subject, settings, settings.events(), new SplittableRandom(settings.seed()));
-    entries(starts).forEach(fuzzer.corpus::add);
-    fuzzer.corpus.exclude(known);
-    while (fuzzer.events < settings.events() && !isTimeUp.getAsBoolean()) {
+    entries(starts).forEach(fuzzer.stepper.corpus::add);
+    fuzzer.stepper.corpus.exclude(known);
+    while (fuzzer.events() < settings.events() && !isTimeUp.getAsBoolean()) {
       subject.tidy();
-      watchdog.run(() -> fuzzer.round(Campaign.ROUND_STEPS, isTimeUp));
+      watchdog.run(() -> fuzzer.round(Fuzzer.ROUND_STEPS, isTimeUp));
     }
     subject.requireUnchanged();
     return new Result(
-        lines(fuzzer.novel),
+        lines(fuzzer.stepper.novel),
         select(fuzzer.violations),
-        fuzzer.events,
-        fuzzer.walks,
-        fuzzer.walksCutOff,
-        fuzzer.actions,
-        fuzzer.longest.schedule());
+        fuzzer.events(),
+        fuzzer.walkCount().walks(),
+        fuzzer.walkCount().cutOff(),
+        fuzzer.stepper.actions(),
+        fuzzer.longest().schedule());
   }
 
   /// Keeps the first occurrence of each violation, and the last ones, which tend to be rare.

@@ -49,7 +49,7 @@ final class RemoteRounds {
   void run(Fuzzer total, long begin) {
     var time = settings.time().minus(Duration.ofNanos(System.nanoTime() - begin));
     long events =
-        Math.min(settings.events() - total.events, (long) batchSteps * settings.threads());
+        Math.min(settings.events() - total.events(), (long) batchSteps * settings.threads());
     var batches = new ArrayList<RemoteBatch>();
     for (int i = 0; i < Math.min(settings.threads(), events) && time.isPositive(); i++) {
       long share = settings.shareOf(events, i);
@@ -61,37 +61,37 @@ final class RemoteRounds {
               settings.threads(),
               settings.steps(),
               settings.strategy());
-      int starts = Math.min(total.corpus.size(), batchSteps / STEPS_PER_START);
-      var drawn = Stream.generate(total.corpus::draw).limit(starts).distinct().toList();
+      int starts = Math.min(total.stepper.corpus.size(), batchSteps / STEPS_PER_START);
+      var drawn = Stream.generate(total.stepper.corpus::draw).limit(starts).distinct().toList();
       batches.add(new RemoteBatch(part, RemoteBatch.lines(drawn)));
     }
-    long before = total.events;
+    long before = total.events();
     if (!batches.isEmpty()) {
-      workers.run(batches, total.corpus.features()).forEach(it -> merge(it, total, before));
+      workers.run(batches, total.stepper.corpus.features()).forEach(it -> merge(it, total, before));
     }
     batchSteps = Math.min(2 * batchSteps, MAX_BATCH_STEPS);
   }
 
   private void merge(RemoteBatch.Result result, Fuzzer total, long before) {
     for (var entry : RemoteBatch.entries(result.novel())) {
-      if (!total.corpus.has(entry.feature)) {
-        total.corpus.add(entry);
-        total.novel.add(entry);
+      if (!total.stepper.corpus.has(entry.feature)) {
+        total.stepper.corpus.add(entry);
+        total.stepper.novel.add(entry);
       }
     }
     for (var violation : result.violations()) {
       // A subject may be unable to interpret the name of a step that it has never listed.
       if (replayed.addAll(violation.schedule())) {
-        var unused = subject.replay(violation.schedule());
+        var unused = Shrinker.followStored(subject, violation.schedule());
         subject.end();
       }
       long events = before + violation.events();
       total.violations.add(
           new RawViolation(violation.name(), violation.schedule(), events, /* exception= */ null));
     }
-    total.addStatistics(result);
-    if (result.longest().size() > total.longest.length) {
-      total.longest = SchedulePrefix.of(subject.replay(result.longest()));
+    total.addForeign(result.events(), result.walks(), result.walksCutOff(), result.actions());
+    if (result.longest().size() > total.longest().length) {
+      total.keepIfLongest(SchedulePrefix.of(Shrinker.followStored(subject, result.longest())));
       subject.end();
     }
   }

@@ -19,7 +19,6 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.engine.WalkerView;
-import tern.checker.engine.fuzz.HoldSearch.Point;
 import tern.checker.engine.reflect.Shape;
 import tern.checker.engine.store.PairTable;
 
@@ -49,6 +48,14 @@ final class RestingStates {
   // The numbers of random candidates of which a draw takes the least used.
   private static final int GROUP_CONTESTANTS = 6;
   private static final int STATE_CONTESTANTS = 4;
+
+  /// A [source][tern.checker.engine.CachedMove#source] whose steps are held back.
+  ///
+  /// @param link its channel, or a negative number for a node's own moves
+  record Hold(long source, int link) {}
+
+  /// A state with its holds.
+  record Point(Corpus.Entry position, List<Hold> holds) {}
 
   /// A resting state.
   static final class Rest {

@@ -101,7 +101,7 @@ final class Scheduler {
   Scheduler(SplittableRandom random, Subject subject, int steps) {
     this.random = random;
     this.phases = new PhasedScheduler(random, steps);
-    this.hasTimers = subject.hasTimers();
+    this.hasTimers = subject instanceof TimedSubject;
   }
 
   /// Draws the length at which a walk of `taken` steps so far enters its calm phase. It is `limit`

@@ -1,5 +1,6 @@
 package tern.checker.engine.fuzz;
 
+import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
 
 /// Divides counted work among numbered alternatives, in proportion to their weights.
@@ -13,6 +14,14 @@ final class Shares {
   Shares(double... weights) {
     this.weights = weights.clone();
     this.work = new double[weights.length];
+  }
+
+  /// Charges random amounts, so that each alternative comes first with the probability of its
+  /// share.
+  void stagger(SplittableRandom random) {
+    for (int i = 0; i < work.length; i++) {
+      charge(i, -StrictMath.log(1 - random.nextDouble()));
+    }
   }
 
   /// Returns the available alternative that is furthest behind its share, or [#NONE].

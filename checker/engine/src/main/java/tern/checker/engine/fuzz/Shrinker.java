@@ -119,6 +119,21 @@ public final class Shrinker {
     return taken;
   }
 
+  /// Like [#follow], for all steps of a stored schedule, which may have the
+  /// [names of earlier releases][Subject#resolve]. Returns the current names.
+  public static List<String> followStored(Subject subject, List<String> stored) {
+    subject.reset();
+    var taken = new ArrayList<String>();
+    for (var name : stored) {
+      int step = subject.resolve(name);
+      if (step != Subject.NO_STEP) {
+        taken.add(subject.choice(step).name());
+        subject.take(step);
+      }
+    }
+    return taken;
+  }
+
   /// Like [#follow], and counts the work.
   private List<String> followAndCharge(List<String> schedule, BooleanSupplier done) {
     return follow(
@@ -216,7 +231,9 @@ public final class Shrinker {
     int wasted = 0; // the effort since the last improvement, in mutations
     while (wasted < MAX_MUTATIONS && best.size() > 1 && !isOver()) {
       current = violating(mutate(current, random), best.size()).orElse(current);
-      wasted += subject.work() / best.size(); // a long calm phase costs as much as many replays
+      if (subject instanceof TimedSubject timed) {
+        wasted += timed.work() / best.size(); // a long calm phase costs as much as many replays
+      }
       if (current.size() < best.size()) {
         wasted = adopt(current) ? 0 : wasted + MUTATIONS_PER_REFUSAL;
         current = best;

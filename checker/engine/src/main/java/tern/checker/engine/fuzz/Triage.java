@@ -1,5 +1,7 @@
 package tern.checker.engine.fuzz;
 
+import tern.checker.engine.WalkerView;
+import tern.checker.engine.Walker;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -122,8 +124,7 @@ public final class Triage {
   /// Returns an exception that ends the replay of a violation early. A lazy walk passes a state in
   /// which only a step that it has not listed throws.
   private Optional<RawViolation> overlookedException(RawViolation violation) {
-    var view = subject.view();
-    if (view == null || !view.isLazy()) {
+    if (!(subject instanceof Walker<?, ?, ?, ?> walker && new WalkerView(walker).isLazy())) {
       return Optional.empty();
     }
     var taken = Shrinker.follow(subject, violation.schedule(), subject::hasFailed);

@@ -1,0 +1,57 @@
+package tern.checker.engine.fuzz;
+
+import java.util.List;
+import java.util.random.RandomGenerator;
+import tern.checker.engine.Subject;
+
+/// A subject in simulated time, which marks its timers and faults in [Choice#kind]. It has no
+/// snapshots.
+///
+/// Besides its listed [#steps], it has steps with too many variants to list: a [#seeding], a
+/// [wait][#waiting] and the [#calm] phase. These methods return the index of such a step, or
+/// [#NO_STEP], and [#find] knows its name.
+public interface TimedSubject extends Subject {
+  /// Returns a step that gives a new walk random numbers of its own, if the system uses any.
+  int seeding(RandomGenerator random);
+
+  /// Makes [#seeding] independent of the walks so far.
+  void forgetSeeding();
+
+  /// Whether the walk began without a [#seeding], but has turned out to use random numbers.
+  boolean lacksSeeding();
+
+  /// Returns the names of listed steps with which some walks should begin, after any seeding,
+  /// because they have their full effect only there and together.
+  ///
+  /// @param isShort whether the walk is likely to run out of steps
+  List<String> opening(RandomGenerator random, boolean isShort);
+
+  /// Now and then returns a step that lets a random time pass.
+  ///
+  /// @param isShort whether the walk is likely to run out of steps
+  int waiting(RandomGenerator random, boolean isShort);
+
+  /// Returns a step that ends the walk with a calm phase, in which only fair steps are taken.
+  int calm();
+
+  /// Whether the initial state, in which the subject must be, has a step that is not listed.
+  boolean startsWithUnlistedStep();
+
+  /// Returns the number of events that the last [#take] has executed.
+  int work();
+
+  /// Whether the current walk must not choose a step, although a replay may take it.
+  boolean isAvoided(int step);
+
+  /// Whether the last step could not be completed, so that the walk has ended without a result.
+  /// Later walks avoid the cause.
+  boolean isAbandoned();
+
+  /// Whether messages may overtake each other.
+  boolean isUnordered();
+
+  /// Whether a subject is timed, and its walk [has been abandoned][#isAbandoned()].
+  static boolean hasAbandonedWalk(Subject subject) {
+    return subject instanceof TimedSubject timed && timed.isAbandoned();
+  }
+}

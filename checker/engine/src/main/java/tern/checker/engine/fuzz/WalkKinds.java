@@ -1,0 +1,177 @@
+package tern.checker.engine.fuzz;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Strategy;
+import tern.checker.engine.Walker;
+import tern.checker.engine.WalkerView;
+import tern.checker.engine.fuzz.ScheduledWalks.Start;
+
+/// Chooses the kind of each walk, and takes it. Every strategy but [Strategy#GUIDED] has one kind.
+/// That one shares its work among several, since none is best for every system: of the kinds that
+/// apply, the one that is furthest behind its share comes next. Before any of them, a [Fuzzer] lets
+/// the [OwnWalks] catch up.
+///
+/// To add a kind, give it a method here, and add that to `kinds`. This changes the walks of every
+/// random seed. The benchmark of the whole mix is `tern fuzz --findings`, whose results are in
+/// `docs/performance.md`. No benchmark isolates the share of one kind.
+final class WalkKinds {
+  /// The work of a step that is found without listing the others; any other step counts as 1. Such
+  /// a step is several times cheaper. This is less still, so that most of the time goes to the
+  /// [HoldSearch] where its steps are cheap.
+  private static final double LAZY_STEP_WORK = 1 / 48.0;
+
+  /// The strategies of the half of the walks from a novel state that use no priorities.
+  private static final List<Strategy> SIMPLE =
+      List.of(Strategy.UNIFORM, Strategy.PARTITIONS, Strategy.SLOW_NODES);
+
+  /// A kind of guided walk.
+  ///
+  /// @param percent its share of the work
+  /// @param applies tells whether it may come next
+  /// @param walk takes a walk of up to a given length
+  /// @param isLazy tells whether its steps count as [#LAZY_STEP_WORK]
+  private record Kind(
+      int percent,
+      BooleanSupplier applies,
+      IntFunction<WalkStatistics> walk,
+      BooleanSupplier isLazy) {
+    Kind(int percent, BooleanSupplier applies, IntFunction<WalkStatistics> walk) {
+      this(percent, applies, walk, /* isLazy= */ () -> false);
+    }
+  }
+
+  private final List<Kind> kinds =
+      List.of(priorities(), uniform(), partitions(), slowNodes(), novelStates(), heldMessages());
+  private final Shares shares = new Shares(kinds.stream().mapToDouble(Kind::percent).toArray());
+
+  final Strategy strategy;
+  final ScheduledWalks scheduled;
+
+  /// Null unless the walks are guided, and the system can take them itself.
+  final @Nullable OwnWalks ownWalks;
+
+  /// Null unless the walks are guided, and the system has several nodes.
+  private @Nullable HoldSearch holdSearch;
+
+  private final SplittableRandom random;
+  private boolean hasWalked;
+
+  WalkKinds(
+      Stepper stepper,
+      CampaignSettings settings,
+      ScheduledWalks.Rules rules,
+      SplittableRandom random) {
+    this.random = random;
+    // A guided search resumes saved states. Without them, it replays their steps.
+    this.strategy =
+        settings.strategy() == Strategy.GUIDED && stepper.subject.save() == null
+            ? Strategy.REPLAY
+            : settings.strategy();
+    OwnWalks own = null;
+    if (strategy == Strategy.GUIDED) {
+      shares.stagger(random);
+      if (stepper.subject instanceof Walker<?, ?, ?, ?> walker) {
+        var view = new WalkerView(walker);
+        if (view.nodes() > 1) {
+          holdSearch = new HoldSearch(stepper, view, settings.threads(), random);
+        }
+        var system = walker.ownWalks();
+        if (system != null) {
+          own = new OwnWalks(stepper, walker, system.walks(random.nextLong(), settings.steps()));
+        }
+      }
+    }
+    this.ownWalks = own;
+    this.scheduled = new ScheduledWalks(stepper, settings, rules, own, random);
+  }
+
+  /// Takes the next walk, of up to `maxLength` steps.
+  WalkStatistics walk(int maxLength) {
+    return switch (strategy) {
+      case GUIDED -> guidedWalk(maxLength);
+      case REPLAY ->
+          scheduled.walk(strategy, Start.REPLAYED, /* measuresCoverage= */ true, maxLength);
+      case UNIFORM, PARTITIONS, SLOW_NODES -> plainWalk(strategy, maxLength);
+    };
+  }
+
+  private WalkStatistics guidedWalk(int maxLength) {
+    int next = shares.next(it -> kinds.get(it).applies.getAsBoolean());
+    hasWalked = true;
+    double stepWork = kinds.get(next).isLazy.getAsBoolean() ? LAZY_STEP_WORK : 1;
+    var walk = kinds.get(next).walk.apply(maxLength);
+    shares.charge(next, Math.max(1, walk.events()) * stepWork);
+    return walk;
+  }
+
+  private WalkStatistics plainWalk(Strategy scheduling, int maxLength) {
+    return scheduled.walk(scheduling, Start.INITIAL, /* measuresCoverage= */ false, maxLength);
+  }
+
+  /// Walks from the initial state by the priorities of a [Scheduler], which were fitted to Ceph's
+  /// early findings. They feed the corpus.
+  private Kind priorities() {
+    return new Kind(
+        8,
+        () -> true,
+        length ->
+            scheduled.walk(Strategy.GUIDED, Start.INITIAL, /* measuresCoverage= */ true, length));
+  }
+
+  /// Uniform walks, which find the bugs of some other protocols sooner than priorities do. A
+  /// system's own walks replace them.
+  private Kind uniform() {
+    return new Kind(
+        25,
+        () -> ownWalks == null || !ownWalks.isUseful(),
+        length -> plainWalk(Strategy.UNIFORM, length));
+  }
+
+  /// Walks under the changing partitions of a [PhasedScheduler].
+  private Kind partitions() {
+    return new Kind(15, this::hasSeveralNodes, length -> plainWalk(Strategy.PARTITIONS, length));
+  }
+
+  /// Walks in which a [PhasedScheduler] pauses one node after another.
+  private Kind slowNodes() {
+    return new Kind(12, this::hasSeveralNodes, length -> plainWalk(Strategy.SLOW_NODES, length));
+  }
+
+  private boolean hasSeveralNodes() {
+    return holdSearch != null;
+  }
+
+  /// Walks from a state of the [Corpus], which they feed in turn.
+  private Kind novelStates() {
+    return new Kind(
+        30,
+        () -> true,
+        length -> {
+          var scheduling =
+              random.nextBoolean() ? Strategy.GUIDED : SIMPLE.get(random.nextInt(SIMPLE.size()));
+          return scheduled.walk(scheduling, Start.RESUMED, /* measuresCoverage= */ true, length);
+        });
+  }
+
+  /// Parts of the [HoldSearch], which was tuned on `tern fuzz --findings`. It needs a system that
+  /// comes to rest. It never comes first, because the first walk may be the only one, as in a
+  /// [Sample].
+  private Kind heldMessages() {
+    return new Kind(
+        10,
+        () -> holdSearch != null && holdSearch.applies() && hasWalked,
+        length -> requireNonNull(holdSearch).walk(length),
+        () -> requireNonNull(holdSearch).isLazy());
+  }
+
+  /// Frees the states of the [HoldSearch], which then takes no further walk.
+  void clear() {
+    holdSearch = null;
+  }
+}

@@ -1,0 +1,7 @@
+package tern.checker.engine.fuzz;
+
+/// The statistics of one walk, which the walk returns.
+///
+/// @param isCutOff see [WalkCount]
+/// @param scheduled the steps up to the last that the scheduler has chosen, or none
+record WalkStatistics(long events, boolean isCutOff, SchedulePrefix scheduled) {}
