@@ -5,9 +5,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The names of some things that should happen in a run, and whether each has. Thread-safe.
+/// Some things that should happen in a run, and whether each has. Thread-safe.
 final class Checklist {
-  private final Map<String, Boolean> hasHappened = new ConcurrentHashMap<>();
+  /// The kinds of thing, each with its text around a name.
+  enum Kind {
+    /// A thing that its name describes, such as a step, a timer or a goal.
+    NAMED("%s"),
+    BUDGET("a use of the budget %s"),
+    MESSAGE("Deliver %s"),
+    /// The reading of a task's exception, which is named by its class and its place.
+    FAILURE(
+        "a task threw %s, and nobody read its Future; read it, or submit a Runnable, whose exception is a violation");
+
+    private final String format;
+
+    Kind(String format) {
+      this.format = format;
+    }
+  }
+
+  private record Item(Kind kind, String name) {}
+
+  private final Map<Item, Boolean> hasHappened = new ConcurrentHashMap<>();
 
   static Checklist of(Collection<String> expected, Collection<String> happened) {
     var list = new Checklist();
@@ -17,12 +36,21 @@ final class Checklist {
   }
 
   void expect(String name) {
-    hasHappened.putIfAbsent(name, false);
+    expect(Kind.NAMED, name);
+  }
+
+  void expect(Kind kind, String name) {
+    hasHappened.putIfAbsent(new Item(kind, name), false);
   }
 
   void tick(String name) {
-    if (!hasHappened.getOrDefault(name, false)) { // spares the threads a shared write in each step
-      hasHappened.put(name, true);
+    tick(Kind.NAMED, name);
+  }
+
+  void tick(Kind kind, String name) {
+    var item = new Item(kind, name);
+    if (!hasHappened.getOrDefault(item, false)) { // spares the threads a shared write in each step
+      hasHappened.put(item, true);
     }
   }
 
@@ -32,7 +60,7 @@ final class Checklist {
 
   /// Adds the list of another run. A thing has happened if it has in either.
   void addAll(Checklist other) {
-    other.hasHappened.forEach((name, has) -> hasHappened.merge(name, has, Boolean::logicalOr));
+    other.hasHappened.forEach((item, has) -> hasHappened.merge(item, has, Boolean::logicalOr));
   }
 
   /// Returns a copy, and empties this list.
@@ -43,11 +71,11 @@ final class Checklist {
     return copy;
   }
 
-  /// Returns the things that have not happened, sorted.
+  /// Returns the texts of the things that have not happened, sorted.
   List<String> missing() {
     return hasHappened.entrySet().stream()
         .filter(it -> !it.getValue())
-        .map(Map.Entry::getKey)
+        .map(it -> it.getKey().kind.format.formatted(it.getKey().name))
         .sorted()
         .toList();
   }

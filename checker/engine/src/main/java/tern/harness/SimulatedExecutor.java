@@ -66,8 +66,8 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
     /// For a task at a fixed rate, the ticket that all its runs share.
     private @Nullable Long seriesTicket;
 
-    /// The warning that applies unless somebody reads the task's exception.
-    private @Nullable String unreadWarning;
+    /// The name of the task's exception, about which Tern warns unless somebody reads it.
+    private @Nullable String failureName;
 
     private Duration due = Duration.ZERO;
     private SimulatedNode.@Nullable Alarm alarm;
@@ -180,14 +180,13 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
       if (!hasResult || isFatal(e)) {
         failure = e; // a real pool would hide it in a future that is rarely read
       } else {
-        unreadWarning = simulator.declared.warningOf(body.getClass(), e);
-        simulator.declared.failures.expect(unreadWarning);
+        failureName = simulator.declared.noteFailure(body.getClass(), e);
       }
     }
 
     private void noteRead() {
-      if (unreadWarning != null) {
-        simulator.declared.failures.tick(unreadWarning);
+      if (failureName != null) {
+        simulator.declared.noteRead(failureName);
       }
     }
 

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.harness.Checklist.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,11 +12,7 @@ import tern.checker.engine.usercode.ThrowSite;
 /// Notes which steps, timers, faults and types of message a simulation has, and which of them any
 /// walk has seen. Thread-safe.
 final class SimulationChecklists {
-  private static final String DELIVER = "Deliver ";
-  private static final String USE_OF_BUDGET = "a use of the budget ";
-
-  /// A warning for each way in which a task has failed. It is ticked once any walk reads the
-  /// result.
+  /// Each way in which a task has failed. It is ticked once any walk reads the result.
   final Checklist failures = new Checklist();
 
   private final Checklist actions = new Checklist();
@@ -23,7 +20,9 @@ final class SimulationChecklists {
   /// The description of each class of task that an executor has got with a delay.
   private final Map<Class<?>, String> tasks = new ConcurrentHashMap<>();
 
-  private final Map<List<Class<?>>, String> warnings = new ConcurrentHashMap<>();
+  /// The name among the `failures` for each class of task and class of exception.
+  private final Map<List<Class<?>>, String> failureNames = new ConcurrentHashMap<>();
+
   private final Set<Class<?>> sent = ConcurrentHashMap.newKeySet();
 
   /// The classes and enum constants of the messages that a handler has received.
@@ -35,11 +34,11 @@ final class SimulationChecklists {
   }
 
   void noteBudget(String name) {
-    actions.expect(USE_OF_BUDGET + name);
+    actions.expect(Kind.BUDGET, name);
   }
 
   void noteAttached(String budget) {
-    actions.tick(USE_OF_BUDGET + budget);
+    actions.tick(Kind.BUDGET, budget);
   }
 
   void noteTaken(EnabledStep step) {
@@ -69,19 +68,21 @@ final class SimulationChecklists {
     actions.tick(tasks.getOrDefault(task, ""));
   }
 
-  /// Returns the warning about a task's exception. It names the first place that threw, since
-  /// compiled code may throw without a stack trace.
-  String warningOf(Class<?> task, Throwable thrown) {
-    return warnings.computeIfAbsent(
-        List.of(task, thrown.getClass()),
-        unused ->
-            "a task threw %s%s, and nobody read its Future; read it, or submit a Runnable, whose exception is a violation"
-                .formatted(
-                    thrown.getClass().getSimpleName(),
-                    ThrowSite.frames(thrown).stream()
-                        .findFirst()
-                        .map(it -> " at " + it)
-                        .orElse("")));
+  /// Notes a task's exception, and returns its name for [#noteRead]. That has the first place that
+  /// threw, since compiled code may throw without a stack trace.
+  String noteFailure(Class<?> task, Throwable thrown) {
+    var name =
+        failureNames.computeIfAbsent(
+            List.of(task, thrown.getClass()),
+            unused ->
+                thrown.getClass().getSimpleName()
+                    + ThrowSite.frames(thrown).stream().findFirst().map(it -> " at " + it).orElse(""));
+    failures.expect(Kind.FAILURE, name);
+    return name;
+  }
+
+  void noteRead(String failure) {
+    failures.tick(Kind.FAILURE, failure);
   }
 
   void noteSent(Object message) {
@@ -103,9 +104,9 @@ final class SimulationChecklists {
     sent.stream()
         .filter(it -> it.isRecord() || it.isEnum())
         .flatMap(TypeCases::withSiblings)
-        .forEach(it -> actions.expect(DELIVER + it));
+        .forEach(it -> actions.expect(Kind.MESSAGE, it));
     received.forEach(
-        it -> actions.tick(DELIVER + (it instanceof Class<?> type ? type.getSimpleName() : it)));
+        it -> actions.tick(Kind.MESSAGE, it instanceof Class<?> type ? type.getSimpleName() : it.toString()));
     sent.clear();
     received.clear();
     return actions.take();
