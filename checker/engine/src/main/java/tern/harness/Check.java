@@ -3,32 +3,16 @@ package tern.harness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Bounded;
 import tern.checker.engine.EarlyStop;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Guard;
-import tern.checker.engine.Internal;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.Question;
-import tern.checker.engine.StateGraph;
-import tern.checker.engine.usercode.Watchdog;
-import tern.harness.IgnoredDeclarations.Assumption;
-import tern.harness.LimitAdvice.Caller;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness
 /// properties.
@@ -45,42 +29,10 @@ import tern.harness.LimitAdvice.Caller;
 /// @param <S> a state
 /// @param <E> an event
 public final class Check<S, E> {
-  private static final int DEFAULT_MAX_STATES = 10_000_000;
-  private static final Duration DEFAULT_MAX_TIME = Duration.ofMinutes(10);
+  final CheckPlan<S, E> plan;
 
-  private final Protocol<S, ?, E> protocol;
-  private final List<Predicate<S>> bounds = new ArrayList<>();
-  private List<Property<S>> properties = List.of();
-
-  /// The fairness that was given to [#fair], or null if the protocol's own applies.
-  private @Nullable List<Fairness<?>> fairness;
-
-  private boolean symmetric;
-
-  /// The function that was given to [#symmetry(UnaryOperator)], or null if the protocol's own
-  /// symmetry applies.
-  private @Nullable UnaryOperator<S> representative;
-
-  private boolean dropsStale;
-  private int threads = Runtime.getRuntime().availableProcessors();
-  private Limits limits =
-      new Limits(DEFAULT_MAX_STATES, DEFAULT_MAX_TIME, Runtime.getRuntime().maxMemory());
-  private EarlyStop earlyStop = EarlyStop.NEVER;
-  private Paper paper = Paper.PLAIN;
-
-  /// The source of warnings about changes to the protocol since its trial run.
-  private Supplier<List<String>> purityWarnings = List::of;
-
-  /// A protocol with the questions to evaluate on it. This record hides the type of nodes, so that
-  /// `Check` needs no type parameter for it.
-  private record Protocol<S, N, E>(NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions) {
-    Protocol<S, N, E> withoutQuestions() {
-      return new Protocol<>(system, List.of());
-    }
-  }
-
-  private Check(Protocol<S, ?, E> protocol) {
-    this.protocol = protocol;
+  private Check(CheckPlan<S, E> plan) {
+    this.plan = plan;
   }
 
   /// Creates a check of a [StateMachine] or a [NodeSystem]. It covers the properties that the
@@ -106,35 +58,16 @@ public final class Check<S, E> {
   @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Check<S, E> of(
       NodeSystem<S, N, M, E> protocol, List<Question<S, N>> questions, Property<S>... properties) {
-    return new Check<S, E>(new Protocol<>(protocol, List.copyOf(questions)))
-        .withPurityWarnings(PurityCheck.require(protocol))
-        .check(all(protocol, List.of(properties)));
-  }
-
-  /// Returns the questions through which a search evaluates those of `properties` that are not
-  /// about liveness, in their order.
-  @Internal
-  public static <S, N> List<Question<S, N>> questions(List<Property<S>> properties) {
-    return PropertyLists.questions(properties);
-  }
-
-  /// Returns the properties that a protocol declares, followed by `others`.
-  ///
-  /// @throws InvalidProtocolException if two properties have one name
-  @Internal
-  public static <S> List<Property<S>> all(
-      NodeSystem<S, ?, ?, ?> protocol, List<Property<S>> others) {
-    return PropertyLists.union(PropertyLists.declaredBy(protocol), others);
+    var plan = new CheckPlan<S, E>(protocol, List.copyOf(questions));
+    return new Check<>(plan.withPurityWarnings(PurityCheck.require(protocol)))
+        .check(PropertyLists.all(protocol, List.of(properties)));
   }
 
   /// Adds properties to check.
   ///
   /// @throws InvalidProtocolException if two properties have one name
   public Check<S, E> check(List<Property<S>> more) {
-    var all = PropertyLists.union(properties, more);
-    var others = protocol.questions().stream().map(Question::name);
-    PropertyGuard.requireDistinct(Stream.concat(all.stream().map(Property::name), others).toList());
-    properties = all;
+    plan.add(more);
     return this;
   }
 
@@ -200,9 +133,9 @@ public final class Check<S, E> {
   /// fair, whatever the protocol [declares][Assumes#fairness] (default: the protocol's declaration,
   /// or else [Fairness#byDefault]).
   public Check<S, E> fair(Fairness<?>... more) {
-    var all = new ArrayList<Fairness<?>>(fairness == null ? List.of() : fairness);
+    var all = new ArrayList<Fairness<?>>(plan.fairness == null ? List.of() : plan.fairness);
     all.addAll(List.of(more));
-    fairness = all;
+    plan.fairness = all;
     return this;
   }
 
@@ -210,7 +143,7 @@ public final class Check<S, E> {
   /// bounds. As with TLC's `CONSTRAINT`, a state outside the bound is checked, but not explored
   /// further. It is neither a deadlock nor the end of a behaviour.
   public Check<S, E> bound(Predicate<S> within) {
-    bounds.add(Objects.requireNonNull(within, "within"));
+    plan.bounds.add(Objects.requireNonNull(within, "within"));
     return this;
   }
 
@@ -222,13 +155,13 @@ public final class Check<S, E> {
   /// does not check liveness properties, but warns of them and lists them as
   /// [undecided][Result#undecided].
   public Check<S, E> symmetry() {
-    symmetric = true;
+    plan.symmetric = true;
     return this;
   }
 
   /// Like [#symmetry()], with a function that does the job of [Symmetric#representative].
   public Check<S, E> symmetry(UnaryOperator<S> representative) {
-    this.representative = Objects.requireNonNull(representative, "representative");
+    plan.representative = Objects.requireNonNull(representative, "representative");
     return symmetry();
   }
 
@@ -252,85 +185,32 @@ public final class Check<S, E> {
   /// - a property or a bound reads the network, or the budget `losses` or `duplicates`;
   /// - a [property of steps][#everyStep] does not allow a step that changes no actor.
   public Check<S, E> dropStaleMessages() {
-    dropsStale = true;
+    plan.dropsStale = true;
     return this;
-  }
-
-  /// Returns the protocol under the chosen reductions.
-  @Internal
-  public NodeSystem<S, ?, ?, E> reduced() {
-    if (!dropsStale) {
-      return reduction().searched(bounds);
-    }
-    var stale = staleReduction();
-    if (symmetric) {
-      return stale.searched(reduction().searched(bounds));
-    }
-    return stale.searched(Guard.within(protocol.system(), bounds));
-  }
-
-  /// Returns the questions through which a search evaluates the [#decidable] properties.
-  @Internal
-  public <N> List<Question<S, N>> reducedQuestions() {
-    return PropertyLists.questions(
-        dropsStale ? staleReduction().searched(decidable()) : decidable());
-  }
-
-  /// Returns the properties that a search can decide under the chosen reductions.
-  @Internal
-  public List<Property<S>> decidable() {
-    if (dropsStale) {
-      return properties.stream().filter(StaleReduction::decides).toList();
-    }
-    return symmetric ? PropertyLists.withoutLiveness(properties) : properties;
-  }
-
-  private StaleReduction<S, E> staleReduction() {
-    Mistakes.require(
-        protocol.questions().isEmpty(),
-        "a search that drops stale messages cannot check a Question",
-        "use a Property");
-    boolean hasFunction = representative != null || protocol.system() instanceof Symmetric;
-    var reduction = new StaleReduction<>(protocol.system());
-    Mistakes.require(
-        !(symmetric && hasFunction),
-        "a search that drops stale messages cannot use a function for symmetry",
-        "declare the interchangeable actors with addSymmetric");
-    return reduction;
-  }
-
-  private SymmetryReduction<S, E> reduction() {
-    if (!protocol.questions().isEmpty()) {
-      throw new InvalidProtocolException(
-          "symmetry reduction cannot check a Question", "use a Property");
-    }
-    var allBounds = Stream.concat(Bounded.of(protocol.system()).stream(), bounds.stream()).toList();
-    return new SymmetryReduction<>(
-        protocol.system(), representative, PropertyLists.withoutLiveness(properties), allBounds);
   }
 
   /// Sets the number of states at which the search gives up (default: ten million).
   public Check<S, E> maxStates(int states) {
-    return within(new Limits(states, limits.time(), limits.heap()));
+    return within(new Limits(states, plan.limits.time(), plan.limits.heap()));
   }
 
   /// Sets the time after which the search gives up (default: ten minutes). If a step or a property
   /// still loops or blocks then, the run throws, or warns if it has found a violation.
   public Check<S, E> maxTime(Duration time) {
-    return within(new Limits(limits.states(), time, limits.heap()));
+    return within(new Limits(plan.limits.states(), time, plan.limits.heap()));
   }
 
   /// Sets the depth at which the search gives up (default: none). As in the result, the depth
   /// counts states, so the search checks those within `depth - 1` steps of an initial state.
   public Check<S, E> maxDepth(int depth) {
-    earlyStop = new EarlyStop(depth, earlyStop.afterViolation());
+    plan.earlyStop = new EarlyStop(depth, plan.earlyStop.afterViolation());
     return this;
   }
 
   /// Stops the search at the first violation. The other properties may then be
   /// [undecided][Result#undecided].
   public Check<S, E> untilFirst() {
-    earlyStop = new EarlyStop(earlyStop.depth(), /* afterViolation= */ 0);
+    plan.earlyStop = new EarlyStop(plan.earlyStop.depth(), /* afterViolation= */ 0);
     return this;
   }
 
@@ -339,19 +219,19 @@ public final class Check<S, E> {
     if (threads < 1) {
       throw new IllegalArgumentException("threads must be at least 1: " + threads);
     }
-    this.threads = threads;
+    plan.threads = threads;
     return this;
   }
 
   /// Sets the limits of the search (default: ten million states, ten minutes and the JVM's heap).
   public Check<S, E> within(Limits limits) {
-    this.limits = limits;
+    plan.limits = limits;
     return this;
   }
 
   /// Sets the width and colour of diagrams (default: 100 columns, no colour).
   public Check<S, E> on(Paper paper) {
-    this.paper = paper;
+    plan.paper = paper;
     return this;
   }
 
@@ -365,33 +245,7 @@ public final class Check<S, E> {
   ///   property changes a state
   /// @throws tern.checker.engine.ExplorationException if [NodeSystem#state] throws
   public Result<S, E> run() {
-    return runUntil(earlyStop);
-  }
-
-  private Result<S, E> runUntil(EarlyStop stop) {
-    var watchdog = new Watchdog(limits.time());
-    var result = buildResult(explore(protocol, stop), watchdog);
-    return requireEnded(
-        result, LimitAdviser.advise(this, result, Caller.TEST, List.of()), Caller.TEST);
-  }
-
-  private <N> StateGraph<S, E> explore(Protocol<S, N, E> searched, EarlyStop stop) {
-    var bounded = Guard.within(searched.system(), bounds);
-    new Watchdog(limits.time()).run(() -> PurityCheck.requireStartWithinBound(bounded));
-    return symmetric || dropsStale
-        ? search(reduced(), List.of(), stop)
-        : search(bounded, searched.questions(), stop);
-  }
-
-  /// Searches a system, and evaluates the properties followed by `questions`.
-  private <N> StateGraph<S, E> search(
-      NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, EarlyStop stop) {
-    var all = new ArrayList<>(this.<N>reducedQuestions());
-    all.addAll(questions);
-    return new Explorer(threads)
-        .catching()
-        .stopping(stop)
-        .explore(system, all, limits, ExploreProgress.NONE);
+    return plan.runUntil(plan.earlyStop);
   }
 
   /// Explores the protocol, and returns the result if every property holds. Intended for tests.
@@ -400,96 +254,8 @@ public final class Check<S, E> {
   ///
   /// @throws AssertionError with a diagram of each violation, or if there is no property to check
   public Result<S, E> requireHolds() {
-    int states = Math.min(earlyStop.afterViolation(), EarlyStop.SMALL_SEARCH);
-    boolean whenAllViolated = PropertyLists.liveness(properties).isEmpty();
-    return runUntil(new EarlyStop(earlyStop.depth(), states, whenAllViolated)).requireHolds();
-  }
-
-  /// Returns `result`, or throws an [UnboundedException] if its search has reached a limit without
-  /// finding a violation.
-  @Internal
-  public Result<S, E> requireEnded(
-      Result<S, E> result, Optional<LimitAdvice> advice, Caller caller) {
-    if (!result.graph().complete() && result.violations().isEmpty()) {
-      throw new UnboundedException(result.graph(), limits, advice, caller);
-    }
-    return result;
-  }
-
-  LimitAdviser.Search<S> asSearch() {
-    var system = protocol.system();
-    return new LimitAdviser.Search<>(
-        system, Guard.within(system, bounds), properties, limits, symmetric, dropsStale);
-  }
-
-  /// Returns a check of only the liveness properties, with the protocol's own assumptions.
-  @Internal
-  public Check<S, E> onlyLiveness() {
-    return new Check<>(protocol.withoutQuestions())
-        .withPurityWarnings(purityWarnings)
-        .check(PropertyLists.liveness(properties));
-  }
-
-  /// Returns the source of warnings about changes to the protocol since this check was created.
-  @Internal
-  public Supplier<List<String>> purityWarnings() {
-    return purityWarnings;
-  }
-
-  /// Replaces the source of [warnings][#purityWarnings], for example with that of an earlier check.
-  @Internal
-  public Check<S, E> withPurityWarnings(Supplier<List<String>> warnings) {
-    this.purityWarnings = warnings;
-    return this;
-  }
-
-  /// Removes the liveness properties.
-  @Internal
-  public Check<S, E> withoutLiveness() {
-    properties = PropertyLists.withoutLiveness(properties);
-    return this;
-  }
-
-  /// Builds the result from a graph that the caller has already explored. The graph's list of
-  /// questions must begin with the [#reducedQuestions] of this check.
-  @Internal
-  public Result<S, E> evaluate(StateGraph<S, E> graph) {
-    return buildResult(graph, new Watchdog(limits.time()));
-  }
-
-  private Result<S, E> buildResult(StateGraph<S, E> graph, Watchdog watchdog) {
-    var system = protocol.system();
-    var fair = new FairSteps<>(system, fairness == null ? FairSteps.declaredBy(system) : fairness);
-    var builder = new ResultBuilder<>(system, symmetric ? reduction() : null, graph, paper);
-    return builder.build(
-        decidable(),
-        omitted(),
-        fair,
-        watchdog,
-        new ResultBuilder.OtherWarnings(
-            () -> IgnoredDeclarations.warnings(system, properties, missingAssumptions()),
-            purityWarnings));
-  }
-
-  private ResultBuilder.Omitted omitted() {
-    var others = new ArrayList<>(properties);
-    others.removeAll(decidable());
-    return new ResultBuilder.Omitted(
-        PropertyLists.names(others),
-        dropsStale
-            ? "deadlock and liveness are not checked when stale messages are dropped"
-            : "liveness is not checked under symmetry reduction");
-  }
-
-  /// Returns the kinds of assumption of which this check was given none.
-  private Set<Assumption> missingAssumptions() {
-    var missing = EnumSet.noneOf(Assumption.class);
-    if (fairness == null) {
-      missing.add(Assumption.FAIRNESS);
-    }
-    if (bounds.isEmpty()) {
-      missing.add(Assumption.BOUND);
-    }
-    return missing;
+    int states = Math.min(plan.earlyStop.afterViolation(), EarlyStop.SMALL_SEARCH);
+    boolean whenAllViolated = PropertyLists.liveness(plan.properties).isEmpty();
+    return plan.runUntil(new EarlyStop(plan.earlyStop.depth(), states, whenAllViolated)).requireHolds();
   }
 }

@@ -69,7 +69,7 @@ public final class Fuzz<S, E> {
   /// @throws IllegalArgumentException if the protocol has no initial state, or if a short trial run
   ///   shows that it is not pure or compares its values by identity
   public static <S, N, M, E> Fuzz<S, E> of(NodeSystem<S, N, M, E> protocol) {
-    return new Fuzz<>(new SystemUnderTest.OfProtocol<>(protocol), Check.all(protocol, List.of()));
+    return new Fuzz<>(new SystemUnderTest.OfProtocol<>(protocol), PropertyLists.all(protocol, List.of()));
   }
 
   /// Creates a fuzzer for a mutable system whose states cannot be copied. `start` must return a

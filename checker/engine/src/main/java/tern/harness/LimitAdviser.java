@@ -80,7 +80,7 @@ public final class LimitAdviser<S> {
   ///
   /// @param reductionsLeftOut the entries `SYMMETRY` and `VIEW` of a spec's configuration
   public static <S, E> Optional<LimitAdvice> advise(
-      Check<S, E> check, Result<S, E> result, Caller caller, List<String> reductionsLeftOut) {
+      CheckPlan<S, E> check, Result<S, E> result, Caller caller, List<String> reductionsLeftOut) {
     var graph = result.graph();
     var stop = graph.stopped().filter(List.of(Stop.STATES, Stop.TIME, Stop.MEMORY)::contains);
     if (stop.isEmpty() || graph.complete() || graph.isExcerpt() || !result.violations().isEmpty()) {

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.checker.engine.Internal;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -9,7 +10,8 @@ import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.Question;
 
 /// Joins lists of properties, and turns properties into the questions that a search evaluates.
-final class PropertyLists {
+@Internal
+public final class PropertyLists {
   private PropertyLists() {}
 
   /// Returns the properties that a protocol declares through [Promises], if it does.
@@ -23,6 +25,11 @@ final class PropertyLists {
       throw Mistakes.withoutRemedy(Guard.name(protocol) + " returns null from properties()");
     }
     return declared;
+  }
+
+  /// Returns the properties that a protocol declares, followed by `others`.
+  public static <S> List<Property<S>> all(NodeSystem<S, ?, ?, ?> protocol, List<Property<S>> others) {
+    return union(declaredBy(protocol), others);
   }
 
   /// Joins two lists of properties. A property that is in both lists counts once.
@@ -48,7 +55,7 @@ final class PropertyLists {
   }
 
   /// Returns the question of each property that is not about liveness, in order.
-  static <S, N> List<Question<S, N>> questions(List<Property<S>> properties) {
+  public static <S, N> List<Question<S, N>> questions(List<Property<S>> properties) {
     return withoutLiveness(properties).stream().map(PropertyLists::<S, N>question).toList();
   }
 

@@ -65,7 +65,7 @@ public final class Stage<S, E> {
           .stopping(new EarlyStop(Integer.MAX_VALUE, 0))
           .explore(
               Guard.only(legs.isEmpty() ? protocol : walk.ahead(), allowed),
-              Check.questions(Copy.with(invariants, goal)),
+              PropertyLists.questions(Copy.with(invariants, goal)),
               limits,
               ExploreProgress.NONE);
     }
@@ -99,7 +99,7 @@ public final class Stage<S, E> {
   public static <S, N, M, E> Stage<S, E> of(
       NodeSystem<S, N, M, E> protocol, Property<S>... properties) {
     var unused = PurityCheck.require(protocol);
-    var all = Check.all(protocol, List.of(properties));
+    var all = PropertyLists.all(protocol, List.of(properties));
     var invariants =
         all.stream()
             .filter(it -> !it.kind().isLiveness())

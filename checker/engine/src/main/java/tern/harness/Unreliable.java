@@ -171,7 +171,7 @@ public final class Unreliable<S, N, M, E>
 
   @Override
   public List<Property<S>> properties() {
-    return Check.all(unguarded, List.of());
+    return PropertyLists.all(unguarded, List.of());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import tern.checker.engine.EarlyStop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -44,7 +45,8 @@ class HiddenStateTest {
   @Test
   void aMachineThatChangesItsOwnFieldGetsAWarning() {
     assertWarns("Remembering has changed a field", new Remembering());
-    assertEquals(1, Check.of(new Remembering()).onlyLiveness().run().warnings().size());
+    var liveness = Check.of(new Remembering()).plan.onlyLiveness();
+    assertEquals(1, liveness.runUntil(EarlyStop.NEVER).warnings().size());
     var fuzzed =
         Fuzz.of(new Remembering()).seed(TestSeed.VALUE).events(100).threads(1).run().warnings();
     assertTrue(fuzzed.toString().contains("Remembering has changed a field"), fuzzed::toString);

@@ -102,7 +102,7 @@ class MachineWalkerTest {
     var painter = new Painter();
     return Walker.sorting(
         painter,
-        Check.<State, State>questions(PROPERTIES),
+        PropertyLists.<State, State>questions(PROPERTIES),
         StableText.outline(),
         new StableText<>(painter));
   }

@@ -284,7 +284,7 @@ class StaleMessagesTest {
     var unused =
         new Explorer(2)
             .catching()
-            .explore(check.reduced(), check.reducedQuestions(), Limits.NONE, listener);
+            .explore(check.plan.reduced(), check.plan.reducedQuestions(), Limits.NONE, listener);
     return reports;
   }
 

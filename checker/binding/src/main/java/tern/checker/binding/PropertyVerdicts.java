@@ -1,5 +1,6 @@
 package tern.checker.binding;
 
+import tern.harness.CheckPlan;
 import static java.util.stream.Collectors.joining;
 
 import java.util.LinkedHashMap;
@@ -33,7 +34,7 @@ public record PropertyVerdicts<S, E>(
     Binding<S, ?, E> binding,
     List<Property<S>> declared,
     List<Property<S>> checked,
-    Check<S, E> check,
+    CheckPlan<S, E> check,
     Result<S, E> result,
     Function<Violation<S, E>, TraceView> view,
     Optional<LimitAdvice> advice)

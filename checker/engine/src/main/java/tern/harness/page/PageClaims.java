@@ -1,5 +1,6 @@
 package tern.harness.page;
 
+import tern.harness.CheckPlan;
 import java.util.List;
 import tern.harness.Check;
 import tern.harness.PageJson.Claim;
@@ -15,8 +16,8 @@ record PageClaims<S, N, M, E>(TitledGraph<S, N, M, E> graph) {
   }
 
   /// Returns the check of the liveness properties.
-  Check<S, E> livenessCheck() {
-    return Check.of(graph.protocol()).onlyLiveness();
+  CheckPlan<S, E> livenessCheck() {
+    return CheckPlan.of(Check.of(graph.protocol())).onlyLiveness();
   }
 
   List<Claim> undecided() {

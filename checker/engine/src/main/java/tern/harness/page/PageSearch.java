@@ -1,5 +1,6 @@
 package tern.harness.page;
 
+import tern.harness.PropertyLists;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,7 +15,6 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
-import tern.harness.Check;
 import tern.harness.PageStates;
 import tern.harness.Property.Kind;
 
@@ -47,7 +47,7 @@ record PageSearch<S, E>(StateGraph<S, E> graph, Optional<Path<S, E>> path) {
     if (wanted.isEmpty() && !goal.isEmpty()) {
       throw new IllegalArgumentException("unknown goal " + goal + "; add it with --goal");
     }
-    var questions = Check.<S, N>questions(wanted);
+    var questions = PropertyLists.<S, N>questions(wanted);
     var graph =
         explorer
             .stopping(new EarlyStop(/* depth= */ Integer.MAX_VALUE, /* afterViolation= */ 0))

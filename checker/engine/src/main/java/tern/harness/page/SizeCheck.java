@@ -1,5 +1,6 @@
 package tern.harness.page;
 
+import tern.harness.PropertyLists;
 import static tern.harness.page.TitledGraph.MAX_STATES;
 
 import java.time.Duration;
@@ -10,7 +11,6 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
-import tern.harness.Check;
 import tern.harness.Property;
 import tern.harness.StableText;
 
@@ -33,7 +33,7 @@ final class SizeCheck {
     for (int limit : List.of(MAX_STATES / 100, MAX_STATES / 10, MAX_STATES)) {
       var limits = new Limits(limit, MAX_TIME, Runtime.getRuntime().maxMemory());
       var graph =
-          explorer.explore(system, Check.questions(properties), limits, ExploreProgress.NONE);
+          explorer.explore(system, PropertyLists.questions(properties), limits, ExploreProgress.NONE);
       if (graph.complete() && graph.size() <= MAX_STATES) {
         return graph;
       }

@@ -1,5 +1,6 @@
 package tern.harness.page;
 
+import tern.harness.PropertyLists;
 import static java.util.Collections.unmodifiableMap;
 import static java.util.Comparator.comparing;
 import static java.util.Objects.requireNonNull;
@@ -18,7 +19,6 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Renamed;
 import tern.checker.engine.Text;
 import tern.checker.engine.usercode.Watchdog;
-import tern.harness.Check;
 import tern.harness.PageJson;
 import tern.harness.PageJson.Facts;
 import tern.harness.PageState;
@@ -130,7 +130,7 @@ final class TitledGraph<S, N, M, E> {
 
   TitledGraph(NodeSystem<S, N, M, E> protocol) {
     this.protocol = protocol;
-    this.states = new PageStates<>(protocol, Check.all(protocol, List.of()));
+    this.states = new PageStates<>(protocol, PropertyLists.all(protocol, List.of()));
     var starts = states.starts();
     this.root = starts.size() == 1 ? vertex(starts.getFirst(), Map.of()) : choiceOf(starts);
   }

@@ -1,5 +1,7 @@
 package tern.checker.binding.userclass;
 
+import tern.harness.CheckPlan;
+import tern.harness.PropertyLists;
 import static java.util.stream.Collectors.joining;
 
 import java.time.Duration;
@@ -97,9 +99,9 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
     var protocol =
         (NodeSystem<Object, Object, Object, Object>)
             watchdog.call(() -> ProtocolFactory.create(name, type, set));
-    watchdog.run(() -> Check.all(protocol, List.of())); // an actor system defines itself here
-    var purityWarnings = Check.of(protocol).purityWarnings(); // throws if the protocol is not pure
-    var source = new ProtocolSource.JavaClass(classPath, purityWarnings);
+    watchdog.run(() -> PropertyLists.all(protocol, List.of())); // an actor system defines itself here
+    var check = Check.of(protocol); // throws if the protocol is not pure
+    var source = new ProtocolSource.JavaClass(classPath, CheckPlan.of(check).purityWarnings());
     return new ClassBinding(name, source, set, protocol, Reductions.NONE);
   }
 
@@ -210,10 +212,11 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
         : (NodeSystem<Object, Object, ?, Object>) check().reduced();
   }
 
-  private Check<Object, Object> check() {
-    var check = Check.of(system).withPurityWarnings(source.purityWarnings());
+  private CheckPlan<Object, Object> check() {
+    var check = Check.of(system);
     var symmetric = reductions.symmetry ? check.symmetry() : check;
-    return reductions.dropsStale ? symmetric.dropStaleMessages() : symmetric;
+    return CheckPlan.of(reductions.dropsStale ? symmetric.dropStaleMessages() : symmetric)
+        .withPurityWarnings(source.purityWarnings());
   }
 
   /// Returns the TLA+ module that the user's class names as its specification, if it names one.
@@ -266,7 +269,7 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
 
   @Override
   public List<Question<Object, Object>> questions() {
-    return reductions.dropsStale ? check().reducedQuestions() : Check.questions(properties());
+    return reductions.dropsStale ? check().reducedQuestions() : PropertyLists.questions(properties());
   }
 
   /// Returns the default limits for exploring a user's class. They bound the states, time and
@@ -305,14 +308,14 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
   }
 
   private PropertyVerdicts<Object, Object> safetyVerdicts(
-      Check<Object, Object> check, StateGraph<Object, Object> graph) {
+      CheckPlan<Object, Object> check, StateGraph<Object, Object> graph) {
     var safety = check.withoutLiveness();
     return verdicts(safety.decidable(), safety, graph);
   }
 
   private PropertyVerdicts<Object, Object> verdicts(
       List<Property<Object>> checked,
-      Check<Object, Object> check,
+      CheckPlan<Object, Object> check,
       StateGraph<Object, Object> graph) {
     var result = check.evaluate(graph);
     var reductionsLeftOut =
@@ -331,7 +334,7 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
     }
     var graph =
         GoalSearch.requireComplete(name, GoalSearch.explore(name, system, List.of(), limits));
-    var check = Check.of(system).onlyLiveness().withPurityWarnings(source.purityWarnings());
+    var check = CheckPlan.of(Check.of(system)).onlyLiveness().withPurityWarnings(source.purityWarnings());
     return verdicts(wanted, check.within(limits), graph);
   }
 

@@ -1,5 +1,6 @@
 package tern.checker.tools.bench;
 
+import tern.harness.CheckPlan;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,8 +71,8 @@ public enum Workload {
   }
 
   private static long search(Check<?, ?> check, int threads) {
+    var unused = CheckPlan.of(check).withoutLiveness();
     return check
-        .withoutLiveness()
         .maxStates(MAX_STATES)
         .threads(threads)
         .run()
