@@ -36,9 +36,13 @@ class FuzzOrderTest {
   }
 
   private static void assertSameForEverySalt(IntFunction<Fuzz<?, ?>> fuzz) {
-    for (int threads : new int[] {1, 3}) {
+    assertSameForSalts(4, /* threads= */ 1, fuzz);
+    assertSameForSalts(4, /* threads= */ 3, fuzz);
+  }
+
+  private static void assertSameForSalts(int salts, int threads, IntFunction<Fuzz<?, ?>> fuzz) {
       var results = new LinkedHashSet<Object>();
-      for (int salt = 0; salt < 4; salt++) {
+      for (int salt = 0; salt < salts; salt++) {
         var salted = fuzz.apply(salt).seed(1).events(300).steps(12).threads(threads);
         var found = salted.run().violations().firstEntry().getValue();
         var elsewhere = fuzz.apply(salt + 1).replay(found.steps());
@@ -50,7 +54,6 @@ class FuzzOrderTest {
                 salted.untilFirst().run().events()));
       }
       assertEquals(1, results.size(), results.toString());
-    }
   }
 
   /// Takes tokens from a set, which starts with or without the token 6.
@@ -84,8 +87,16 @@ class FuzzOrderTest {
   @Test
   @Tag("exhaustive")
   void neitherStepsNorOutcomesNorInitialStatesDependOnTheirOrder() {
-    assertSameForEverySalt(salt ->
-        Fuzz.of(new Tokens(salt)).check(always("Two", it -> it.contains(2) || it.size() > 3)));
+    assertSameForEverySalt(FuzzOrderTest::tokens);
+  }
+
+  @Test
+  void twoOrdersOfTheSameStepsGiveTheSameWalks() {
+    assertSameForSalts(2, /* threads= */ 1, FuzzOrderTest::tokens);
+  }
+
+  private static Fuzz<?, ?> tokens(int salt) {
+    return Fuzz.of(new Tokens(salt)).check(always("Two", it -> it.contains(2) || it.size() > 3));
   }
 
   /// A value without a `toString`, whose hash code differs between JVMs, like one that holds an

@@ -170,6 +170,11 @@ final class SimulatorOracleTest {
   }
 
   @Test
+  void aShortRunReachesMostOutcomesOfOneProgramAndNoOther() {
+    compare(CASES.subList(0, 1), fuzz -> assertTrue(fuzz.events(20_000).run().holds()), 0.05);
+  }
+
+  @Test
   @Tag("exhaustive")
   void fuzzReachesNearlyEveryOutcomeAndNoOther() {
     compare(CASES, fuzz -> assertTrue(fuzz.run().holds()), 0.005);
