@@ -40,6 +40,45 @@
 /// ```
 ///
 /// Stable: programs written against this package work with every later release.
+///
+/// ## The classes by job
+///
+/// Linked classes are stable, and the others are internal.
+///
+/// - **Declaring a protocol:** [StateMachine], [Property], [Promises], [Assumes], [Fairness],
+///   [Symmetric], [SpecMapping], [SpecTag], [Copy], [Unreliable], [Fault], `PropertyLists`,
+///   `SelfDescribing`.
+/// - **Declaring actors:** [ActorSystem], [Actors], [Actor], [ActorGroup], [Address], [ActorEvent],
+///   [Envelope], [World], [HistoryVariable], `ActorSteps`.
+/// - **Running actors as nodes:** `ActorNodes`, `ActorState`, `Roster`, `ActorDirectory`,
+///   `ActorBudgets`, `HandlerContext`, `HandlerChoices`, `DeferredFailure`, `HistoryVariables`,
+///   `WorldVariables`.
+/// - **Model checking:** [Check], [Result], [Violation], [Stage], [StageResult], `CheckPlan`,
+///   `ResultBuilder`, `LivenessResults`, `FairSteps`.
+/// - **Reducing a search:** `SymmetryReduction`, `SymmetrySample`, `ActorSymmetry`,
+///   `HandlerSymmetry`, `AddressRenaming`, `ColourRefinement`, `SymmetryTerm`, `StaleReduction`.
+/// - **Advice after a limit:** [UnboundedException], `LimitAdviser`, `LimitAdvice`, `LevelSizes`,
+///   `StateSample`, `StateFields`, `GrowthProbe`.
+/// - **Fuzzing:** [Fuzz], [FuzzResult], [Schedule], [Scheduling], [Sampler], `FuzzSearch`,
+///   `SystemUnderTest`, `Replayer`, `PropertyRun`, `StableText`, `CoverageSummary`.
+/// - **Fuzzing mutable code:** [Simulation], `MutableSubject`, `SimulationSubject`,
+///   `SimulatorSubject`, `SimulationContext`, `CurrentStep`, `Timelines`.
+/// - **The simulator:** [Simulator], [SimulatedNode], [SimulatedNetwork], [SimulatedStep],
+///   `SimulatedExecutor`, `SimulatedTime`, `EnabledStep`, `Packet`, `CalmPhase`.
+/// - **Delaying tasks in the simulator:** `DelayPolicy`, `WalkDelays`, `BlockingMonitor`.
+/// - **Linearizability:** [History], [HistoryResult], [Sequential], [Register], `Linearizer`,
+///   `HistoryValue`, `HistoryDiagram`.
+/// - **Errors and warnings:** `Mistakes`, `Pitfalls`, `IgnoredDeclarations`, `PurityCheck`,
+///   `FieldWatch`, `DeterminismCheck`, `SimulationWarnings`, `SimulationChecklists`,
+///   `DeclaredActions`, `Checklist`.
+/// - **Taking the steps of a trace:** [Walk], `Interpreter`, `Snapshot`, `StateParts`, `OnThrow`,
+///   `ThrowingStep`, `TraceEnd`.
+/// - **Describing steps and values:** `TransitionDescriber`, `SimulatorRecorder`, [Happening],
+///   `ActorEventText`, `ChosenValues`, `EffectLines`, `StateLines`, `Differences`, `ListChanges`,
+///   `ValueFormat`, [Plain], [OneLine].
+/// - **Drawing a trace:** [Paper], `SequenceDiagram`, `TraceText`, [Lanes], `BriefFailure`.
+/// - **Data for the browser page:** `Page*`, `StepTitle`, `NodeFields`, `SimulatorPage`,
+///   `TraceFiles`.
 @NullMarked
 package tern.harness;
 

@@ -9,6 +9,43 @@
 /// protocol.
 ///
 /// Stable: programs written against this package work with every later release.
+///
+/// ## The classes by job
+///
+/// Linked classes are stable, and the others are internal.
+///
+/// - **Declaring a system:** [NodeSystem], [Move], [Effect], [Link], [Mail], [Step], [Question],
+///   [Encoding], [Outline].
+/// - **Optional abilities of a system:** [Bounded], `Trusted`, `FairMoves`, `Prefetching`,
+///   `ProjectedTest`, `SelfWalking`, `Renamed`, `ExtendedNode`, `NodeSymmetry`.
+/// - **Guarding a user's code:** [InvalidProtocolException], [ExplorationException], `Guard`,
+///   `PropertyGuard`, `MoveRules`, `StepWatch`, `StepCreationHook`, `ChangeWatch`,
+///   `MutationFingerprint`, `MergeCheck`, `MergedValues`, `OnException`, `Thrown`.
+/// - **Running a search:** [Explorer], [Limits], [Stop], [ExploreProgress], `SearchTask`,
+///   `EarlyStop`, `Exploration`, `ExplorationTotals`, `LimitMonitor`, `ViolationWatch`, `Worker`,
+///   `Chunk`, `StateBatch`, `Successors`.
+/// - **Computing successors:** `Expander`, `TransitionCache`, `ThreadCache`, `Trigger`,
+///   `PackedMoves`, `MovePacker`, `IdTables`, `Interner`, `LinkContents`, `Channels`,
+///   `BudgetTable`.
+/// - **Computing the successors of a state machine:** `StateMachines`, `MachineExpander`, `StateVectorCodec`,
+///   `CopyCache`.
+/// - **Evaluating properties:** `PropertyEvaluator`, `StateView`, `NodeFacts`, `ProjectionCache`,
+///   `ProjectedResults`, `StatePairTest`, `ResultCounts`, `CachedPredicate`, `LazyState`.
+/// - **Skipping orders and symmetric states:** `SleepSets`, `SleepTracker`, `Commutation`,
+///   `TransitionClasses`, `RenamingCache`.
+/// - **Dropping stale messages:** `Rounds`, `Round`, `StaleMessages`, `IdleMessages`, `ViewGraph`,
+///   `DropCheck`, `UnreducedPaths`, `StaleReport`.
+/// - **Results:** [StateGraph], [Cursor], [Path], [Verdict], [Footprint], `LazyStateGraph`,
+///   [Counterparts], `Warning`.
+/// - **Checkpoints:** [Checkpoints], [CheckpointException], `CheckpointSummary`, [CheckpointFile],
+///   `CheckpointSlot`, `Saved*`, `DiskSync`.
+/// - **Searching in several processes:** `DistributedSystem`, `DistributedWorker`, `GlobalIds`,
+///   `SharedCounts`.
+/// - **A system as the fuzzer drives it:** [Strategy], `Subject`, `Walker`, `WalkerView`,
+///   `MachineWalker`, `MachineChoices`, `CurrentViolations`, [Census], `ShrinkingFailure`.
+/// - **A walker's steps and caches:** `EnabledMove`, `EnabledMoves`, `StepOrder`, `StepTexts`,
+///   `JavaValueOrder`, `WalkCache`, `MoveCache`, `CachedMove`, `ShapeCache`.
+/// - **Text and annotations:** `Text`, `Ascii`, `Shell`, `Internal`.
 @NullMarked
 package tern.checker.engine;
 
