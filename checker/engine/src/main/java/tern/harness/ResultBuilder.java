@@ -89,8 +89,8 @@ final class ResultBuilder<S, E> {
           "the symmetry was tested on a sample, not proved; also check a small instance without it");
     }
     reportInterruption(liveness, sample);
-    warnings.addAll(Pitfalls.ofHistory(system, graph));
-    warnings.addAll(Pitfalls.ofHiddenDeadlock(system, checked, graph));
+    warnings.addAll(VacuousPasses.ofHistory(system, graph));
+    warnings.addAll(VacuousPasses.ofHiddenDeadlock(system, checked, graph));
     addOmitted(omitted);
     warnings.addAll(others.ofDeclarations().get());
     graph.mergeWarning(liveness.fairness().isPresent()).ifPresent(warnings::add);
@@ -206,7 +206,7 @@ final class ResultBuilder<S, E> {
   private void addQuestion(int question) {
     var verdict = graph.verdicts().get(question);
     var name = verdict.name();
-    warnings.addAll(Pitfalls.ofQuestion(graph.questions().get(question)));
+    warnings.addAll(VacuousPasses.ofQuestion(graph.questions().get(question)));
     if (verdict.witness().isEmpty() && !isExhaustive(name)) {
       undecided.add(name);
     } else if (!verdict.holds() && verdict.kind() == Question.Kind.REACH) {

@@ -14,7 +14,7 @@ import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Cut;
-import tern.checker.engine.fuzz.Sample;
+import tern.checker.engine.fuzz.SampledWalk;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.WalkSummary;
 
@@ -64,7 +64,7 @@ public final class Sampler<S, E> {
       isCutOff = false;
       return Shrinker.follow(subject, List.of(), () -> true);
     }
-    var sample = Sample.draw(subject, strategy, seed, steps);
+    var sample = SampledWalk.draw(subject, strategy, seed, steps);
     longest = sample.longest().size() > longest.size() ? sample.longest() : longest;
     actions.addAll(sample.actions());
     isCutOff = sample.isCutOff();

@@ -70,7 +70,7 @@ sealed interface SystemUnderTest<S, E> {
     OfProtocol(NodeSystem<S, ?, ?, E> protocol) {
       this.protocol = protocol;
       this.purityWarnings = PurityCheck.require(protocol);
-      this.lacksResults = Pitfalls.recordsHistory(protocol);
+      this.lacksResults = VacuousPasses.recordsHistory(protocol);
     }
 
     @Override
@@ -121,7 +121,7 @@ sealed interface SystemUnderTest<S, E> {
       implements SystemUnderTest<S, String> {
     @Override
     public Replayer<S, String> replayer(List<Property<S>> checked, List<Property<S>> shown) {
-      var subject = new SimulationSubject<>(start, checked, context);
+      var subject = new NamedStepsSubject<>(start, checked, context);
       return new Replayer<>(subject, subject::run);
     }
 

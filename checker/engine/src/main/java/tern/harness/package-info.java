@@ -60,15 +60,15 @@
 /// - **Advice after a limit:** [UnboundedException], `LimitAdviser`, `LimitAdvice`, `LevelSizes`,
 ///   `StateSample`, `StateFields`, `GrowthProbe`.
 /// - **Fuzzing:** [Fuzz], [FuzzResult], [Schedule], [Scheduling], [Sampler], `FuzzSearch`,
-///   `SystemUnderTest`, `Replayer`, `PropertyRun`, `StableText`, `CoverageSummary`.
-/// - **Fuzzing mutable code:** [Simulation], `MutableSubject`, `SimulationSubject`,
+///   `SystemUnderTest`, `Replayer`, `JqwikSummary`, `StableText`, `CoverageSummary`.
+/// - **Fuzzing mutable code:** [Simulation], `MutableSubject`, `NamedStepsSubject`,
 ///   `SimulatorSubject`, `SimulationContext`, `CurrentStep`, `Timelines`.
 /// - **The simulator:** [Simulator], [SimulatedNode], [SimulatedNetwork], [SimulatedStep],
 ///   `SimulatedExecutor`, `SimulatedTime`, `EnabledStep`, `Packet`, `CalmPhase`.
 /// - **Delaying tasks in the simulator:** `DelayPolicy`, `WalkDelays`, `BlockingMonitor`.
 /// - **Linearizability:** [History], [HistoryResult], [Sequential], [Register], `Linearizer`,
 ///   `HistoryValue`, `HistoryDiagram`.
-/// - **Errors and warnings:** `Mistakes`, `Pitfalls`, `IgnoredDeclarations`, `PurityCheck`,
+/// - **Errors and warnings:** `Mistakes`, `VacuousPasses`, `IgnoredDeclarations`, `PurityCheck`,
 ///   `FieldWatch`, `DeterminismCheck`, `SimulationWarnings`, `SimulationChecklists`,
 ///   `DeclaredActions`, `Checklist`.
 /// - **Taking the steps of a trace:** [Walk], `Interpreter`, `Snapshot`, `StateParts`, `OnThrow`,

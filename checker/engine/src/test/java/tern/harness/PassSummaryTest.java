@@ -99,7 +99,7 @@ final class PassSummaryTest {
   private static String ofProperty(
       IntFunction<Fuzz<?, ?>> fuzz, Consumer<Schedule<?, ?>> property) {
     return printedBy(() -> {
-      var run = new PropertyRun();
+      var run = new JqwikSummary();
       for (int seed = 0; seed < 50; seed++) {
         property.accept(run.draw(fuzz.apply(seed).sampler(), seed, 100));
       }

@@ -96,8 +96,8 @@ final class SamplerTest {
   void shrinkingEndsWithItsProperty() {
     var fuzz = Fuzz.of(new Ladder()).always("Low", n -> n < 2);
     var sampler = fuzz.sampler();
-    var run = new PropertyRun();
-    assertNotSame(new PropertyRun().copyOf(sampler), run.copyOf(sampler));
+    var run = new JqwikSummary();
+    assertNotSame(new JqwikSummary().copyOf(sampler), run.copyOf(sampler));
     var candidates =
         sampler.shorterCheapestFirst(fuzz.replay("Up", "Down", "Up", "Up"), run::isClosed);
     assertEquals(1, candidates.peek(unused -> run.close()).toList().size());

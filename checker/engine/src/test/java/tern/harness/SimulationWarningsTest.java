@@ -70,7 +70,7 @@ final class SimulationWarningsTest {
 
   private static void sample(Fuzz<?, ?> fuzz, Consumer<Schedule<?, ?>> property) {
     var sampler = fuzz.sampler();
-    var run = new PropertyRun();
+    var run = new JqwikSummary();
     new Random(1).longs(100).forEach(seed -> property.accept(run.draw(sampler, seed, STEPS)));
     run.close();
   }
@@ -219,7 +219,7 @@ final class SimulationWarningsTest {
     var expected = "a calm phase reached its limit after a wait";
     assertTrue(printedBy(fuzz::requireHolds).contains(expected));
     var sampler = fuzz.sampler();
-    var run = new PropertyRun();
+    var run = new JqwikSummary();
     new Random(1).longs(2_000).forEach(seed -> run.draw(sampler, seed, STEPS).requireHolds());
     assertTrue(printedBy(run::close).contains(expected));
   }

@@ -12,7 +12,7 @@ import net.jqwik.api.lifecycle.Lifespan;
 import net.jqwik.api.lifecycle.Store;
 import tern.checker.engine.NodeSystem;
 import tern.harness.Fuzz;
-import tern.harness.PropertyRun;
+import tern.harness.JqwikSummary;
 import tern.harness.Sampler;
 import tern.harness.Schedule;
 
@@ -62,7 +62,7 @@ public final class Schedules {
         .orElseGet(() -> new Sample<>(sampler, sampler.draw(seed, steps), () -> false));
   }
 
-  private static Optional<PropertyRun> currentRun() {
+  private static Optional<JqwikSummary> currentRun() {
     try {
       return Store.getOrCreate(Schedules.class, Lifespan.PROPERTY, StoredRun::begin).get().run();
     } catch (JqwikException outsideOfAProperty) {
@@ -71,15 +71,15 @@ public final class Schedules {
   }
 
   /// The run of the current property, if there is one.
-  private record StoredRun(Optional<PropertyRun> run) implements Store.CloseOnReset {
+  private record StoredRun(Optional<JqwikSummary> run) implements Store.CloseOnReset {
     static StoredRun begin() {
       return new StoredRun(
-          CurrentProperty.exists() ? Optional.of(new PropertyRun()) : Optional.empty());
+          CurrentProperty.exists() ? Optional.of(new JqwikSummary()) : Optional.empty());
     }
 
     @Override
     public void close() {
-      run.ifPresent(PropertyRun::close);
+      run.ifPresent(JqwikSummary::close);
     }
   }
 

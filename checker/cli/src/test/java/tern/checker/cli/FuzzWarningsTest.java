@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.engine.Warning;
 import tern.harness.Fuzz;
-import tern.harness.PropertyRun;
+import tern.harness.JqwikSummary;
 
 /// Tests that `tern fuzz`, [Fuzz] and the sampler that jqwik uses give the same warnings about a
 /// protocol. The command takes no simulation.
@@ -88,7 +88,7 @@ final class FuzzWarningsTest {
     var standard = System.err;
     System.setErr(new PrintStream(printed, true, UTF_8));
     try {
-      var run = new PropertyRun();
+      var run = new JqwikSummary();
       run.draw(fuzz.sampler(), 1, steps).requireHolds();
       run.close();
     } finally {

@@ -80,7 +80,7 @@ final class Fuzzer {
 
   /// Takes up to `maxSteps` steps of the system's own walks if those are due, or else one walk.
   private void advance(long maxSteps) {
-    var own = kinds.ownWalks;
+    var own = kinds.evaluatorWalks;
     if (own != null && own.due() > 0) {
       var batch = own.take((int) Math.min(own.due(), maxSteps));
       addForeign(batch.steps(), batch.walks(), batch.cutOff(), batch.actions());
@@ -148,14 +148,14 @@ final class Fuzzer {
     return new WalkCount(walks, walksCutOff, settings.steps());
   }
 
-  /// Returns the longest walk, apart from the [OwnWalks].
+  /// Returns the longest walk, apart from the [EvaluatorWalks].
   SchedulePrefix longest() {
     return longest;
   }
 
   /// Returns the longest walk. If it is one of the system's own, it has to be replayed.
   List<String> longestOfAll() {
-    List<String> own = kinds.ownWalks == null ? List.of() : kinds.ownWalks.longest();
+    List<String> own = kinds.evaluatorWalks == null ? List.of() : kinds.evaluatorWalks.longest();
     return own.size() > longest.length ? own : longest.schedule();
   }
 
@@ -165,7 +165,7 @@ final class Fuzzer {
   }
 
   Stream<UnrepeatedViolation> unrepeated() {
-    return Stream.ofNullable(kinds.ownWalks).flatMap(it -> it.unrepeated.values().stream());
+    return Stream.ofNullable(kinds.evaluatorWalks).flatMap(it -> it.unrepeated.values().stream());
   }
 
   /// Frees the saved states.

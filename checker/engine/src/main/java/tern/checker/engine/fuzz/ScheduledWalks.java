@@ -38,7 +38,7 @@ final class ScheduledWalks {
   private final Stepper stepper;
   private final Subject subject;
   private final @Nullable TimedSubject timed;
-  private final @Nullable OwnWalks ownWalks;
+  private final @Nullable EvaluatorWalks evaluatorWalks;
   private final Rules rules;
   private final boolean avoidsStutters;
   private final SplittableRandom random;
@@ -56,12 +56,12 @@ final class ScheduledWalks {
       Stepper stepper,
       CampaignSettings settings,
       Rules rules,
-      @Nullable OwnWalks ownWalks,
+      @Nullable EvaluatorWalks evaluatorWalks,
       SplittableRandom random) {
     this.stepper = stepper;
     this.subject = stepper.subject;
     this.timed = subject instanceof TimedSubject it ? it : null;
-    this.ownWalks = ownWalks;
+    this.evaluatorWalks = evaluatorWalks;
     this.rules = rules;
     this.avoidsStutters = settings.strategy() != Strategy.UNIFORM;
     this.random = random;
@@ -145,14 +145,14 @@ final class ScheduledWalks {
 
   /// Whether a step is enabled, and the limits allow it.
   private boolean canContinue() {
-    return stepper.canTake() && subject.steps() > 0 && (ownWalks == null || !ownWalks.isOverdue());
+    return stepper.canTake() && subject.steps() > 0 && (evaluatorWalks == null || !evaluatorWalks.isOverdue());
   }
 
   /// Takes the scheduler's next step, and returns false if no usable step is left.
   private boolean tryNextStep() {
     var before = rules.undoes ? subject.save() : null;
-    if (ownWalks != null) {
-      ownWalks.noteListed(subject.steps());
+    if (evaluatorWalks != null) {
+      evaluatorWalks.noteListed(subject.steps());
     }
     barred.clear();
     boolean barsStutters = avoidsStutters && stepper.prefix().length > 0;

@@ -1,6 +1,6 @@
 package tern.checker.engine.fuzz;
 
-/// A violation that one of the [OwnWalks] has met, but that its replay has not shown, because the
+/// A violation that one of the [EvaluatorWalks] has met, but that its replay has not shown, because the
 /// system is not deterministic.
 ///
 /// @param name the name of the violated property or of the failure

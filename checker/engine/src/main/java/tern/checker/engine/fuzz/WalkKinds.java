@@ -15,7 +15,7 @@ import tern.checker.engine.fuzz.ScheduledWalks.Start;
 /// Chooses the kind of each walk, and takes it. Every strategy but [Strategy#GUIDED] has one kind.
 /// That one shares its work among several, since none is best for every system: of the kinds that
 /// apply, the one that is furthest behind its share comes next. Before any of them, a [Fuzzer] lets
-/// the [OwnWalks] catch up.
+/// the [EvaluatorWalks] catch up.
 ///
 /// To add a kind, give it a method here, and add that to `kinds`. This changes the walks of every
 /// random seed. The benchmark of the whole mix is `tern fuzz --findings`, whose results are in
@@ -54,7 +54,7 @@ final class WalkKinds {
   final ScheduledWalks scheduled;
 
   /// Null unless the walks are guided, and the system can take them itself.
-  final @Nullable OwnWalks ownWalks;
+  final @Nullable EvaluatorWalks evaluatorWalks;
 
   /// Null unless the walks are guided, and the system has several nodes.
   private @Nullable HoldSearch holdSearch;
@@ -73,7 +73,7 @@ final class WalkKinds {
         settings.strategy() == Strategy.GUIDED && stepper.subject.save() == null
             ? Strategy.REPLAY
             : settings.strategy();
-    OwnWalks own = null;
+    EvaluatorWalks own = null;
     if (strategy == Strategy.GUIDED) {
       shares.stagger(random);
       if (stepper.subject instanceof Walker<?, ?, ?, ?> walker) {
@@ -83,11 +83,11 @@ final class WalkKinds {
         }
         var system = walker.ownWalks();
         if (system != null) {
-          own = new OwnWalks(stepper, walker, system.walks(random.nextLong(), settings.steps()));
+          own = new EvaluatorWalks(stepper, walker, system.walks(random.nextLong(), settings.steps()));
         }
       }
     }
-    this.ownWalks = own;
+    this.evaluatorWalks = own;
     this.scheduled = new ScheduledWalks(stepper, settings, rules, own, random);
   }
 
@@ -129,7 +129,7 @@ final class WalkKinds {
   private Kind uniform() {
     return new Kind(
         25,
-        () -> ownWalks == null || !ownWalks.isUseful(),
+        () -> evaluatorWalks == null || !evaluatorWalks.isUseful(),
         length -> plainWalk(Strategy.UNIFORM, length));
   }
 
@@ -161,7 +161,7 @@ final class WalkKinds {
 
   /// Parts of the [HoldSearch], which was tuned on `tern fuzz --findings`. It needs a system that
   /// comes to rest. It never comes first, because the first walk may be the only one, as in a
-  /// [Sample].
+  /// [SampledWalk].
   private Kind heldMessages() {
     return new Kind(
         10,

@@ -7,7 +7,7 @@ import tern.checker.engine.Warning;
 
 /// The facts about a series of random walks on which its summary and its warnings depend.
 ///
-/// @param longest the steps of the longest walk, apart from [OwnWalks]
+/// @param longest the steps of the longest walk, apart from [EvaluatorWalks]
 /// @param actions the actions that any walk has taken
 /// @param isRemote whether other JVMs have taken the walks
 public record WalkSummary(

@@ -6,9 +6,9 @@
 /// | class | job |
 /// |---|---|
 /// | `Campaign` | runs rounds on several threads or JVMs, and shares the `Corpus` between them |
-/// | `Fuzzer`, `Sample` | takes the walks of one thread; takes a single walk for jqwik |
+/// | `Fuzzer`, `SampledWalk` | takes the walks of one thread; takes a single walk for jqwik |
 /// | `WalkKinds` | chooses the kind of the next walk |
-/// | `ScheduledWalks`, `HoldSearch`, `OwnWalks` | choose the steps of a walk |
+/// | `ScheduledWalks`, `HoldSearch`, `EvaluatorWalks` | choose the steps of a walk |
 /// | `Stepper` | takes each step, and notes its violations and its coverage |
 ///
 /// `Triage` then picks the distinct violations, and `Shrinker` shortens them.

@@ -14,7 +14,7 @@ import tern.checker.engine.Subject;
 /// @param isCutOff see [WalkCount]
 /// @param actions the actions of the walk, and of any trial before it
 /// @param longest the longest of these walks, without its calm phase
-public record Sample(
+public record SampledWalk(
     List<String> steps, boolean isCutOff, Set<String> actions, List<String> longest) {
   private static final ScheduledWalks.Rules RULES =
       new ScheduledWalks.Rules(/* undoes= */ true, /* calmShare= */ 1);
@@ -22,7 +22,7 @@ public record Sample(
   /// Takes a walk of up to `steps` steps, which depends only on the arguments, and leaves the
   /// subject in its last state. So only a trial of its own can show that a simulation's walks are
   /// short, or that they need random numbers.
-  public static Sample draw(Subject subject, Strategy strategy, long seed, int steps) {
+  public static SampledWalk draw(Subject subject, Strategy strategy, long seed, int steps) {
     var settings =
         new CampaignSettings(
             seed, Long.MAX_VALUE, Limits.NONE.time(), /* threads= */ 1, steps, strategy);
@@ -41,7 +41,7 @@ public record Sample(
   }
 
   /// Takes walks until one is not abandoned.
-  private static Sample next(Stepper stepper, WalkKinds kinds, int steps, List<String> longest) {
+  private static SampledWalk next(Stepper stepper, WalkKinds kinds, int steps, List<String> longest) {
     stepper.subject.tidy();
     try {
       WalkStatistics walk;
@@ -49,7 +49,7 @@ public record Sample(
         walk = kinds.walk(steps);
         longest = walk.scheduled().length > longest.size() ? walk.scheduled().schedule() : longest;
       } while (TimedSubject.hasAbandonedWalk(stepper.subject));
-      return new Sample(stepper.prefix().schedule(), walk.isCutOff(), stepper.actions(), longest);
+      return new SampledWalk(stepper.prefix().schedule(), walk.isCutOff(), stepper.actions(), longest);
     } catch (InvalidProtocolException e) {
       throw e.after(Subject.written(stepper.prefix().toString()));
     }

@@ -10,8 +10,8 @@ import tern.checker.engine.Text;
 
 /// Finds the ways in which a search can pass without testing what its author meant, and returns
 /// sentences for [Result#warnings]. See also [IgnoredDeclarations].
-final class Pitfalls {
-  private Pitfalls() {}
+final class VacuousPasses {
+  private VacuousPasses() {}
 
   /// Whether a protocol has actors whose history must be linearizable.
   static boolean recordsHistory(NodeSystem<?, ?, ?, ?> system) {

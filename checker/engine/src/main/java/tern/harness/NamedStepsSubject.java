@@ -12,7 +12,7 @@ import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 
 /// Adapts a [Simulation] to the fuzzer's [Subject] interface.
-final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
+final class NamedStepsSubject<S extends Simulation> extends MutableSubject<S> {
   /// The node to which every step belongs, as a simulation declares no nodes.
   private static final int ONLY_NODE = 0;
 
@@ -30,7 +30,7 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
   /// The enabled steps and the outline at the start of a walk.
   private record Beginning(List<Choice> enabled, String outline) {}
 
-  SimulationSubject(Supplier<S> start, List<Property<S>> invariants, SimulationContext context) {
+  NamedStepsSubject(Supplier<S> start, List<Property<S>> invariants, SimulationContext context) {
     super(invariants, context);
     this.start = start;
   }
@@ -101,7 +101,7 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
 
   @Override
   public Subject fork() {
-    return new SimulationSubject<>(start, invariants, context);
+    return new NamedStepsSubject<>(start, invariants, context);
   }
 
   /// Replays the named steps on a fresh simulation.

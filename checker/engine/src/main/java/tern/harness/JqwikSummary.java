@@ -18,7 +18,7 @@ import tern.checker.engine.fuzz.WalkCount;
 /// The schedules of one jqwik property, which [#close] sums up. They may come from many samplers:
 /// under `flatMap`, each has its own.
 @Internal
-public final class PropertyRun {
+public final class JqwikSummary {
   /// The number of samplers, and of recent seeds, that are kept.
   private static final int KEPT = 32;
 

@@ -12,12 +12,12 @@ import tern.checker.engine.SelfWalking;
 import tern.checker.engine.Subject;
 import tern.checker.engine.usercode.Watchdog;
 
-/// The walks that a [SelfWalking] system takes for one [Fuzzer], in batches. They come next whenever
+/// The walks that a [SelfWalking] system, such as a spec's evaluator, takes for one [Fuzzer], in batches. They come next whenever
 /// they are [behind their share][#due], which is nearly all steps, until they stop being useful.
 /// Each walk that meets a violation is replayed, to learn its steps.
 ///
 /// The benchmark is "Fuzzing a spec" in `checker/tools/bench.md`.
-final class OwnWalks {
+final class EvaluatorWalks {
   /// The number of the system's steps for each step of an ordinary walk.
   private static final int STEPS_PER_ORDINARY_STEP = 300;
 
@@ -53,7 +53,7 @@ final class OwnWalks {
   /// no violation, as it may if the system is not deterministic.
   private boolean isUseful = true;
 
-  OwnWalks(Stepper stepper, Walker<?, ?, ?, ?> subject, SelfWalking.Series<?> series) {
+  EvaluatorWalks(Stepper stepper, Walker<?, ?, ?, ?> subject, SelfWalking.Series<?> series) {
     this.stepper = stepper;
     this.subject = subject;
     this.series = series;
