@@ -256,6 +256,7 @@ public final class Check<S, E> {
   public Result<S, E> requireHolds() {
     int states = Math.min(plan.earlyStop.afterViolation(), EarlyStop.SMALL_SEARCH);
     boolean whenAllViolated = PropertyLists.liveness(plan.properties).isEmpty();
-    return plan.runUntil(new EarlyStop(plan.earlyStop.depth(), states, whenAllViolated)).requireHolds();
+    return plan.runUntil(new EarlyStop(plan.earlyStop.depth(), states, whenAllViolated))
+        .requireHolds();
   }
 }

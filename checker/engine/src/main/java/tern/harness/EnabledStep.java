@@ -1,9 +1,9 @@
 package tern.harness;
 
-import tern.harness.DelayPolicy.Level;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject.Choice.Kind;
+import tern.harness.DelayPolicy.Level;
 import tern.harness.Simulator.Budget;
 
 /// A step that a [Simulator] can take in its current state.
@@ -38,7 +38,16 @@ record EnabledStep(
   static EnabledStep delivery(Packet<?> it, int earlier, Runnable effect) {
     var event = new SimulatedStep.Deliver(it.from().name(), it.to().name(), it.message());
     return new EnabledStep(
-        event, it.to(), it.from(), it.kind(), earlier, FREE, Kind.PLAIN, it.due(), Level.NONE, effect);
+        event,
+        it.to(),
+        it.from(),
+        it.kind(),
+        earlier,
+        FREE,
+        Kind.PLAIN,
+        it.due(),
+        Level.NONE,
+        effect);
   }
 
   /// Returns a fault that strikes a message.
@@ -66,7 +75,8 @@ record EnabledStep(
   /// Returns the restart of a node, which the calm phase takes before any other step.
   static EnabledStep restart(SimulatedNode node, Runnable effect) {
     var event = new SimulatedStep.Restart(node.name());
-    return withoutMessage(event, node, NO_LABEL, FREE, Kind.TIMER, Duration.ZERO, Level.NONE, effect);
+    return withoutMessage(
+        event, node, NO_LABEL, FREE, Kind.TIMER, Duration.ZERO, Level.NONE, effect);
   }
 
   /// Returns a step that concerns no message.

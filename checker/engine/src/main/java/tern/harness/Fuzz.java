@@ -1,6 +1,5 @@
 package tern.harness;
 
-import tern.checker.engine.Walker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Walker;
 import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
@@ -69,14 +69,16 @@ public final class Fuzz<S, E> {
   /// @throws IllegalArgumentException if the protocol has no initial state, or if a short trial run
   ///   shows that it is not pure or compares its values by identity
   public static <S, N, M, E> Fuzz<S, E> of(NodeSystem<S, N, M, E> protocol) {
-    return new Fuzz<>(new SystemUnderTest.OfProtocol<>(protocol), PropertyLists.all(protocol, List.of()));
+    return new Fuzz<>(
+        new SystemUnderTest.OfProtocol<>(protocol), PropertyLists.all(protocol, List.of()));
   }
 
   /// Creates a fuzzer for a mutable system whose states cannot be copied. `start` must return a
   /// fresh instance in the initial state on each call.
   public static <S extends Simulation> Fuzz<S, String> of(Supplier<S> start) {
     return new Fuzz<>(
-        new SystemUnderTest.OfSimulation<>(start, new SimulationContext(new DelayPolicy())), List.of());
+        new SystemUnderTest.OfSimulation<>(start, new SimulationContext(new DelayPolicy())),
+        List.of());
   }
 
   /// Creates a fuzzer for real code that runs in a [Simulator]. For each walk, `start` adds the
@@ -84,7 +86,8 @@ public final class Fuzz<S, E> {
   /// [AutoCloseable], it is closed when its walk ends.
   public static <S> Fuzz<S, SimulatedStep> simulate(Function<Simulator, S> start) {
     return new Fuzz<>(
-        new SystemUnderTest.OfSimulator<>(start, new CalmPhase<>(), new SimulationContext(new DelayPolicy())),
+        new SystemUnderTest.OfSimulator<>(
+            start, new CalmPhase<>(), new SimulationContext(new DelayPolicy())),
         List.of());
   }
 

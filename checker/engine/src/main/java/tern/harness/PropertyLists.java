@@ -1,10 +1,10 @@
 package tern.harness;
 
-import tern.checker.engine.Internal;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import tern.checker.engine.Guard;
+import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.Question;
@@ -28,7 +28,8 @@ public final class PropertyLists {
   }
 
   /// Returns the properties that a protocol declares, followed by `others`.
-  public static <S> List<Property<S>> all(NodeSystem<S, ?, ?, ?> protocol, List<Property<S>> others) {
+  public static <S> List<Property<S>> all(
+      NodeSystem<S, ?, ?, ?> protocol, List<Property<S>> others) {
     return union(declaredBy(protocol), others);
   }
 

@@ -1,6 +1,5 @@
 package tern.harness;
 
-import tern.checker.engine.fuzz.TimedSubject;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
@@ -20,6 +19,7 @@ import tern.checker.engine.Subject;
 import tern.checker.engine.Walker;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.engine.fuzz.TimedSubject;
 import tern.checker.engine.usercode.ThrowSite;
 import tern.checker.engine.usercode.Watchdog;
 

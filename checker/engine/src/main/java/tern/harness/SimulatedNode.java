@@ -1,6 +1,5 @@
 package tern.harness;
 
-import tern.harness.DelayPolicy.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Subject.Choice.Kind;
 import tern.checker.engine.reflect.HashMixer;
+import tern.harness.DelayPolicy.Level;
 import tern.harness.Simulator.Budget;
 
 /// A process in a [Simulator], with its timers and its own steps. Each step of a simulation belongs
@@ -351,7 +351,8 @@ public final class SimulatedNode implements Executor {
     Objects.requireNonNull(delays, "delays").attach(/* toDelays= */ true);
     if (executors.isEmpty()) {
       step("Busy", () -> isBusy = true).when(() -> !isBusy).delaying(Level.IN_ORDER, delays);
-      stayBusy = step("StayBusy", this::stayBusy).when(() -> !staysBusy).delaying(Level.ALL, delays);
+      stayBusy =
+          step("StayBusy", this::stayBusy).when(() -> !staysBusy).delaying(Level.ALL, delays);
       isBusy = simulator.busyFromStart.contains(name);
     }
     executors.add(new SimulatedExecutor(simulator, this));

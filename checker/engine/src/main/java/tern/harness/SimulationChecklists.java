@@ -1,6 +1,5 @@
 package tern.harness;
 
-import tern.harness.Checklist.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -8,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import tern.checker.engine.reflect.TypeCases;
 import tern.checker.engine.usercode.ThrowSite;
+import tern.harness.Checklist.Kind;
 
 /// Notes which steps, timers, faults and types of message a simulation has, and which of them any
 /// walk has seen. Thread-safe.
@@ -76,7 +76,10 @@ final class SimulationChecklists {
             List.of(task, thrown.getClass()),
             unused ->
                 thrown.getClass().getSimpleName()
-                    + ThrowSite.frames(thrown).stream().findFirst().map(it -> " at " + it).orElse(""));
+                    + ThrowSite.frames(thrown).stream()
+                        .findFirst()
+                        .map(it -> " at " + it)
+                        .orElse(""));
     failures.expect(Kind.FAILURE, name);
     return name;
   }
@@ -105,8 +108,9 @@ final class SimulationChecklists {
         .filter(it -> it.isRecord() || it.isEnum())
         .flatMap(TypeCases::withSiblings)
         .forEach(it -> actions.expect(Kind.MESSAGE, it));
-    received.forEach(
-        it -> actions.tick(Kind.MESSAGE, it instanceof Class<?> type ? type.getSimpleName() : it.toString()));
+    received.forEach(it ->
+        actions.tick(
+            Kind.MESSAGE, it instanceof Class<?> type ? type.getSimpleName() : it.toString()));
     sent.clear();
     received.clear();
     return actions.take();

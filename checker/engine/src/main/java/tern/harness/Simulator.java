@@ -231,9 +231,11 @@ public final class Simulator {
   private boolean warnIfStale() {
     boolean isStale = isEnded && CurrentStep.exists();
     if (isStale) {
-      CurrentStep.warnings().orElseThrow().noteMistake(
-          Warning.lasting(
-              "a walk has used a clock or a node of an earlier walk, where time stands still; keep nothing of a simulation in a static field"));
+      CurrentStep.warnings()
+          .orElseThrow()
+          .noteMistake(
+              Warning.lasting(
+                  "a walk has used a clock or a node of an earlier walk, where time stands still; keep nothing of a simulation in a static field"));
     }
     return isStale;
   }
@@ -241,8 +243,7 @@ public final class Simulator {
   /// Notes that the setup has replaced one of its own declarations, which therefore never runs.
   void noteReplaced(@Nullable Object former, String call) {
     if (former != null && !hasTakenStep) {
-      warn(
-          Warning.of("a second call of " + call + " has replaced the first, which never ran"));
+      warn(Warning.of("a second call of " + call + " has replaced the first, which never ran"));
     }
   }
 

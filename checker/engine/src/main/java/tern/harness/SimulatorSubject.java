@@ -1,6 +1,5 @@
 package tern.harness;
 
-import tern.checker.engine.fuzz.TimedSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
+import tern.checker.engine.fuzz.TimedSubject;
 
 /// Adapts code that runs in a [Simulator] to the fuzzer's [Subject] interface. Three steps are not
 /// listed: the choice of a seed, a wait, and the calm phase. As these have too many variants to

@@ -137,8 +137,7 @@ sealed interface SystemUnderTest<S, E> {
   }
 
   /// Code that `start` adds to a new [Simulator] for each walk.
-  record OfSimulator<S>(
-      Function<Simulator, S> start, CalmPhase<S> calm, SimulationContext context)
+  record OfSimulator<S>(Function<Simulator, S> start, CalmPhase<S> calm, SimulationContext context)
       implements SystemUnderTest<S, SimulatedStep> {
     @Override
     public Replayer<S, SimulatedStep> replayer(List<Property<S>> checked, List<Property<S>> shown) {

@@ -43,7 +43,7 @@
 ///
 /// ## The classes by job
 ///
-/// Linked classes are stable, and the others are internal.
+/// The classes without a link are internal.
 ///
 /// - **Declaring a protocol:** [StateMachine], [Property], [Promises], [Assumes], [Fairness],
 ///   [Symmetric], [SpecMapping], [SpecTag], [Copy], [Unreliable], [Fault], `PropertyLists`,

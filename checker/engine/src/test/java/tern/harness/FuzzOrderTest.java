@@ -41,19 +41,19 @@ class FuzzOrderTest {
   }
 
   private static void assertSameForSalts(int salts, int threads, IntFunction<Fuzz<?, ?>> fuzz) {
-      var results = new LinkedHashSet<Object>();
-      for (int salt = 0; salt < salts; salt++) {
-        var salted = fuzz.apply(salt).seed(1).events(300).steps(12).threads(threads);
-        var found = salted.run().violations().firstEntry().getValue();
-        var elsewhere = fuzz.apply(salt + 1).replay(found.steps());
-        assertEquals(found.violated(), elsewhere.violated());
-        results.add(
-            List.of(
-                found.steps(),
-                salted.sampler().draw(2, 6).steps(),
-                salted.untilFirst().run().events()));
-      }
-      assertEquals(1, results.size(), results.toString());
+    var results = new LinkedHashSet<Object>();
+    for (int salt = 0; salt < salts; salt++) {
+      var salted = fuzz.apply(salt).seed(1).events(300).steps(12).threads(threads);
+      var found = salted.run().violations().firstEntry().getValue();
+      var elsewhere = fuzz.apply(salt + 1).replay(found.steps());
+      assertEquals(found.violated(), elsewhere.violated());
+      results.add(
+          List.of(
+              found.steps(),
+              salted.sampler().draw(2, 6).steps(),
+              salted.untilFirst().run().events()));
+    }
+    assertEquals(1, results.size(), results.toString());
   }
 
   /// Takes tokens from a set, which starts with or without the token 6.

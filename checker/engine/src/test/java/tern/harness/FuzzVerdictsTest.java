@@ -103,7 +103,8 @@ class FuzzVerdictsTest {
 
   @Test
   void aSimulationWithoutAStepUnderTheFirstSeedIsTriedWithOthers() {
-    int first = new Simulator(0, null, new SimulationContext(new DelayPolicy())).random().nextInt(2);
+    int first =
+        new Simulator(0, null, new SimulationContext(new DelayPolicy())).random().nextInt(2);
     var fuzz =
         Fuzz.simulate(sim -> {
           int[] pokes = {0};

@@ -1,6 +1,5 @@
 package tern.harness;
 
-import tern.checker.engine.EarlyStop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import tern.checker.engine.EarlyStop;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
 import tern.testing.TestSeed;

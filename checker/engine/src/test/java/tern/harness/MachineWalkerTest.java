@@ -1,6 +1,5 @@
 package tern.harness;
 
-import tern.checker.engine.fuzz.Shrinker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -31,6 +30,7 @@ import tern.checker.engine.Subject;
 import tern.checker.engine.Walker;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
+import tern.checker.engine.fuzz.Shrinker;
 
 /// The fuzzer's direct path for a state machine behaves like its path for any other system.
 class MachineWalkerTest {
@@ -145,7 +145,8 @@ class MachineWalkerTest {
       var steps = stored.subList(0, length);
       var seen = new ArrayList<Object>();
       for (var subject : List.of(general(), direct())) {
-        seen.add(List.of(Shrinker.followStored(subject, steps), subject.outline(), subject.detail(0)));
+        seen.add(
+            List.of(Shrinker.followStored(subject, steps), subject.outline(), subject.detail(0)));
       }
       assertEquals(seen.getFirst(), seen.getLast());
     }

@@ -343,7 +343,8 @@ final class SimulatedExecutorTest {
   void shortWaitsInManyStepsAddUpToAWarning() {
     var context = new SimulationContext(new DelayPolicy());
     while (!context.hasBlocked && !Thread.currentThread().isInterrupted()) {
-      CurrentStep.run(WalkDelays.none(context), () -> LockSupport.parkNanos(MILLISECONDS.toNanos(2)));
+      CurrentStep.run(
+          WalkDelays.none(context), () -> LockSupport.parkNanos(MILLISECONDS.toNanos(2)));
     }
     assertTrue(context.lastingWarnings().toString().contains("a step blocks"));
   }
@@ -377,11 +378,13 @@ final class SimulatedExecutorTest {
   @Timeout(120)
   void aStepThatBlocksGivesAWarning() {
     var context = new SimulationContext(new DelayPolicy());
-    CurrentStep.run(WalkDelays.none(context), () -> {
-      while (!context.hasBlocked && !Thread.currentThread().isInterrupted()) {
-        LockSupport.parkNanos(SECONDS.toNanos(1));
-      }
-    });
+    CurrentStep.run(
+        WalkDelays.none(context),
+        () -> {
+          while (!context.hasBlocked && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(SECONDS.toNanos(1));
+          }
+        });
     assertTrue(
         context
             .endRun()

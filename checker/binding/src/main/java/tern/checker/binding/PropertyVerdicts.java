@@ -1,6 +1,5 @@
 package tern.checker.binding;
 
-import tern.harness.CheckPlan;
 import static java.util.stream.Collectors.joining;
 
 import java.util.LinkedHashMap;
@@ -13,7 +12,7 @@ import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.PropertyCase;
 import tern.checker.binding.report.PropertyCase.Outcome;
 import tern.checker.binding.report.ResultJson;
-import tern.harness.Check;
+import tern.harness.CheckPlan;
 import tern.harness.LimitAdvice;
 import tern.harness.Paper;
 import tern.harness.Plain;

@@ -1,6 +1,5 @@
 package tern.checker.cli;
 
-import tern.checker.engine.Walker;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,6 +25,7 @@ import tern.checker.cli.oracle.Machine;
 import tern.checker.cli.oracle.MachineSpec;
 import tern.checker.cli.oracle.Seeds;
 import tern.checker.conform.SpecEvaluator;
+import tern.checker.engine.Walker;
 import tern.checker.tlc.TlcJar;
 import tern.testing.Sharded;
 import tools.jackson.databind.JsonNode;

@@ -12,7 +12,7 @@
 ///
 /// ## The classes by job
 ///
-/// Linked classes are stable, and the others are internal.
+/// The classes without a link are internal.
 ///
 /// - **Declaring a system:** [NodeSystem], [Move], [Effect], [Link], [Mail], [Step], [Question],
 ///   [Encoding], [Outline].
@@ -27,8 +27,8 @@
 /// - **Computing successors:** `Expander`, `TransitionCache`, `ThreadCache`, `Trigger`,
 ///   `PackedMoves`, `MovePacker`, `IdTables`, `Interner`, `LinkContents`, `Channels`,
 ///   `BudgetTable`.
-/// - **Computing the successors of a state machine:** `StateMachines`, `MachineExpander`, `StateVectorCodec`,
-///   `CopyCache`.
+/// - **Computing the successors of a state machine:** `StateMachines`, `MachineExpander`,
+///   `StateVectorCodec`, `CopyCache`.
 /// - **Evaluating properties:** `PropertyEvaluator`, `StateView`, `NodeFacts`, `ProjectionCache`,
 ///   `ProjectedResults`, `StatePairTest`, `ResultCounts`, `CachedPredicate`, `LazyState`.
 /// - **Skipping orders and symmetric states:** `SleepSets`, `SleepTracker`, `Commutation`,

@@ -1,8 +1,8 @@
 package tern.harness.page;
 
-import tern.harness.CheckPlan;
 import java.util.List;
 import tern.harness.Check;
+import tern.harness.CheckPlan;
 import tern.harness.PageJson.Claim;
 import tern.harness.PageJson.Lasso;
 import tern.harness.PageTrail;

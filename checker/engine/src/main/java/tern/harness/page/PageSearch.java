@@ -1,6 +1,5 @@
 package tern.harness.page;
 
-import tern.harness.PropertyLists;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,6 +16,7 @@ import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.harness.PageStates;
 import tern.harness.Property.Kind;
+import tern.harness.PropertyLists;
 
 /// A search by the explorer for a goal of the browser page.
 ///

@@ -1,6 +1,5 @@
 package tern.harness.page;
 
-import tern.harness.PropertyLists;
 import static tern.harness.page.TitledGraph.MAX_STATES;
 
 import java.time.Duration;
@@ -12,6 +11,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
 import tern.harness.Property;
+import tern.harness.PropertyLists;
 import tern.harness.StableText;
 
 /// Finds out whether a protocol fits a page. It runs the explorer, which is much faster than the
@@ -33,7 +33,8 @@ final class SizeCheck {
     for (int limit : List.of(MAX_STATES / 100, MAX_STATES / 10, MAX_STATES)) {
       var limits = new Limits(limit, MAX_TIME, Runtime.getRuntime().maxMemory());
       var graph =
-          explorer.explore(system, PropertyLists.questions(properties), limits, ExploreProgress.NONE);
+          explorer.explore(
+              system, PropertyLists.questions(properties), limits, ExploreProgress.NONE);
       if (graph.complete() && graph.size() <= MAX_STATES) {
         return graph;
       }

@@ -1,6 +1,5 @@
 package tern.harness.page;
 
-import tern.harness.PropertyLists;
 import static java.util.Collections.unmodifiableMap;
 import static java.util.Comparator.comparing;
 import static java.util.Objects.requireNonNull;
@@ -27,6 +26,7 @@ import tern.harness.PageStates;
 import tern.harness.PageStep;
 import tern.harness.PageTrail;
 import tern.harness.Property;
+import tern.harness.PropertyLists;
 import tern.harness.StateParts;
 import tern.harness.StepTitle;
 

@@ -1,7 +1,5 @@
 package tern.checker.binding.userclass;
 
-import tern.harness.CheckPlan;
-import tern.harness.PropertyLists;
 import static java.util.stream.Collectors.joining;
 
 import java.time.Duration;
@@ -38,6 +36,7 @@ import tern.checker.engine.usercode.Watchdog;
 import tern.checker.tlc.TlcJar;
 import tern.checker.value.SpecState;
 import tern.harness.Check;
+import tern.harness.CheckPlan;
 import tern.harness.Fault;
 import tern.harness.LimitAdvice;
 import tern.harness.LimitAdviser;
@@ -45,6 +44,7 @@ import tern.harness.Paper;
 import tern.harness.Promises;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
+import tern.harness.PropertyLists;
 import tern.harness.Walk;
 import tern.tla.UserError;
 import tern.tla.trace.Trace;
@@ -99,7 +99,8 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
     var protocol =
         (NodeSystem<Object, Object, Object, Object>)
             watchdog.call(() -> ProtocolFactory.create(name, type, set));
-    watchdog.run(() -> PropertyLists.all(protocol, List.of())); // an actor system defines itself here
+    watchdog.run(
+        () -> PropertyLists.all(protocol, List.of())); // an actor system defines itself here
     var check = Check.of(protocol); // throws if the protocol is not pure
     var source = new ProtocolSource.JavaClass(classPath, CheckPlan.of(check).purityWarnings());
     return new ClassBinding(name, source, set, protocol, Reductions.NONE);
@@ -269,7 +270,9 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
 
   @Override
   public List<Question<Object, Object>> questions() {
-    return reductions.dropsStale ? check().reducedQuestions() : PropertyLists.questions(properties());
+    return reductions.dropsStale
+        ? check().reducedQuestions()
+        : PropertyLists.questions(properties());
   }
 
   /// Returns the default limits for exploring a user's class. They bound the states, time and
@@ -334,7 +337,8 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
     }
     var graph =
         GoalSearch.requireComplete(name, GoalSearch.explore(name, system, List.of(), limits));
-    var check = CheckPlan.of(Check.of(system)).onlyLiveness().withPurityWarnings(source.purityWarnings());
+    var check =
+        CheckPlan.of(Check.of(system)).onlyLiveness().withPurityWarnings(source.purityWarnings());
     return verdicts(wanted, check.within(limits), graph);
   }
 

@@ -1,6 +1,5 @@
 package tern.checker.ceph.fuzz;
 
-import tern.checker.engine.WalkerView;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,6 +17,7 @@ import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Walker;
+import tern.checker.engine.WalkerView;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.Triage;

@@ -259,7 +259,7 @@ public final class Campaign {
   /// Returns the steps after which a walk has shown the mistake that [#run] has thrown, if any.
   public Optional<List<String>> failedWalk() {
     return Optional.ofNullable(failedStart)
-.or(() -> fuzzers.stream().flatMap(it -> Stream.ofNullable(it.failedWalk())).findFirst());
+        .or(() -> fuzzers.stream().flatMap(it -> Stream.ofNullable(it.failedWalk())).findFirst());
   }
 
   /// Returns the violations at the end of a walk, and one step further.

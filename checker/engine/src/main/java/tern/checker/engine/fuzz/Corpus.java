@@ -79,7 +79,8 @@ final class Corpus {
   static long feature(Subject subject, Subject.Choice step, Measure measure) {
     boolean isDetail = measure == Measure.DETAIL;
     long summary = isDetail ? subject.detail(step.node()) : subject.outline();
-    long hash = HashMixer.mix(summary, subject instanceof TimedSubject ? 0 : step.action().hashCode());
+    long hash =
+        HashMixer.mix(summary, subject instanceof TimedSubject ? 0 : step.action().hashCode());
     return hash << 1 | (isDetail ? 1 : 0);
   }
 

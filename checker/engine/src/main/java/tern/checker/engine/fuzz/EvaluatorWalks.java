@@ -1,6 +1,5 @@
 package tern.checker.engine.fuzz;
 
-import tern.checker.engine.Walker;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,11 +9,12 @@ import java.util.Set;
 import java.util.function.IntConsumer;
 import tern.checker.engine.SelfWalking;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Walker;
 import tern.checker.engine.usercode.Watchdog;
 
-/// The walks that a [SelfWalking] system, such as a spec's evaluator, takes for one [Fuzzer], in batches. They come next whenever
-/// they are [behind their share][#due], which is nearly all steps, until they stop being useful.
-/// Each walk that meets a violation is replayed, to learn its steps.
+/// The walks that a [SelfWalking] system, such as a spec's evaluator, takes for one [Fuzzer], in
+/// batches. They come next whenever they are [behind their share][#due], which is nearly all steps,
+/// until they stop being useful. Each walk that meets a violation is replayed, to learn its steps.
 ///
 /// The benchmark is "Fuzzing a spec" in `checker/tools/bench.md`.
 final class EvaluatorWalks {
@@ -105,7 +105,8 @@ final class EvaluatorWalks {
       known.add(cause);
     } else if (!cause.isEmpty()) {
       unrepeated.putIfAbsent(
-          cause, new UnrepeatedViolation(cause, states.size() - 1, stepper.events(), states.getLast()));
+          cause,
+          new UnrepeatedViolation(cause, states.size() - 1, stepper.events(), states.getLast()));
     }
   }
 

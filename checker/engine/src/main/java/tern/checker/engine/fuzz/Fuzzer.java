@@ -67,9 +67,12 @@ final class Fuzzer {
   void round(int minSteps, BooleanSupplier isTimeUp) {
     boolean isSlow = subject instanceof Walker<?, ?, ?, ?> walker && walker.isSlow();
     long until =
-        Math.min(stepper.quota, events() + (isSlow ? Math.min(minSteps, SLOW_ROUND_STEPS) : minSteps));
+        Math.min(
+            stepper.quota, events() + (isSlow ? Math.min(minSteps, SLOW_ROUND_STEPS) : minSteps));
     int earlier = violations.size();
-    while (events() < until && !isTimeUp.getAsBoolean() && !(isSlow && violations.size() > earlier)) {
+    while (events() < until
+        && !isTimeUp.getAsBoolean()
+        && !(isSlow && violations.size() > earlier)) {
       try {
         advance(until - events());
       } finally {

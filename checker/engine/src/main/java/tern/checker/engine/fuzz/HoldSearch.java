@@ -1,7 +1,5 @@
 package tern.checker.engine.fuzz;
 
-import tern.checker.engine.fuzz.RestingStates.Point;
-import tern.checker.engine.fuzz.RestingStates.Hold;
 import static tern.checker.engine.Subject.NO_STEP;
 import static tern.checker.engine.reflect.Shape.mix;
 
@@ -16,6 +14,8 @@ import tern.checker.engine.CachedMove;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 import tern.checker.engine.WalkerView;
+import tern.checker.engine.fuzz.RestingStates.Hold;
+import tern.checker.engine.fuzz.RestingStates.Point;
 import tern.checker.engine.fuzz.RestingStates.Rest;
 import tern.checker.engine.store.PairTable;
 

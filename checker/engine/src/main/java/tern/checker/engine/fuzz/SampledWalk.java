@@ -41,7 +41,8 @@ public record SampledWalk(
   }
 
   /// Takes walks until one is not abandoned.
-  private static SampledWalk next(Stepper stepper, WalkKinds kinds, int steps, List<String> longest) {
+  private static SampledWalk next(
+      Stepper stepper, WalkKinds kinds, int steps, List<String> longest) {
     stepper.subject.tidy();
     try {
       WalkStatistics walk;
@@ -49,7 +50,8 @@ public record SampledWalk(
         walk = kinds.walk(steps);
         longest = walk.scheduled().length > longest.size() ? walk.scheduled().schedule() : longest;
       } while (TimedSubject.hasAbandonedWalk(stepper.subject));
-      return new SampledWalk(stepper.prefix().schedule(), walk.isCutOff(), stepper.actions(), longest);
+      return new SampledWalk(
+          stepper.prefix().schedule(), walk.isCutOff(), stepper.actions(), longest);
     } catch (InvalidProtocolException e) {
       throw e.after(Subject.written(stepper.prefix().toString()));
     }

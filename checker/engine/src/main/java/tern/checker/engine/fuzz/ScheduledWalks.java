@@ -145,7 +145,9 @@ final class ScheduledWalks {
 
   /// Whether a step is enabled, and the limits allow it.
   private boolean canContinue() {
-    return stepper.canTake() && subject.steps() > 0 && (evaluatorWalks == null || !evaluatorWalks.isOverdue());
+    return stepper.canTake()
+        && subject.steps() > 0
+        && (evaluatorWalks == null || !evaluatorWalks.isOverdue());
   }
 
   /// Takes the scheduler's next step, and returns false if no usable step is left.

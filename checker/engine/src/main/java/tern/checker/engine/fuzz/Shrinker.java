@@ -119,8 +119,8 @@ public final class Shrinker {
     return taken;
   }
 
-  /// Like [#follow], for all steps of a stored schedule, which may have the
-  /// [names of earlier releases][Subject#resolve]. Returns the current names.
+  /// Like [#follow], for all steps of a stored schedule, which may have the [names of earlier
+  /// releases][Subject#resolve]. Returns the current names.
   public static List<String> followStored(Subject subject, List<String> stored) {
     subject.reset();
     var taken = new ArrayList<String>();

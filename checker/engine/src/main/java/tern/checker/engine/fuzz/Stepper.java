@@ -1,12 +1,12 @@
 package tern.checker.engine.fuzz;
 
-import java.util.function.BooleanSupplier;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 import tern.checker.engine.usercode.Watchdog;

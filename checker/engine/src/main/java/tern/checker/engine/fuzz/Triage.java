@@ -1,7 +1,5 @@
 package tern.checker.engine.fuzz;
 
-import tern.checker.engine.WalkerView;
-import tern.checker.engine.Walker;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Walker;
+import tern.checker.engine.WalkerView;
 import tern.checker.engine.usercode.ThrowSite;
 
 /// Deduplicates the fuzzer's violations, and keeps one shrunk schedule for each property and cause.

@@ -83,7 +83,9 @@ final class WalkKinds {
         }
         var system = walker.ownWalks();
         if (system != null) {
-          own = new EvaluatorWalks(stepper, walker, system.walks(random.nextLong(), settings.steps()));
+          own =
+              new EvaluatorWalks(
+                  stepper, walker, system.walks(random.nextLong(), settings.steps()));
         }
       }
     }

@@ -1,6 +1,5 @@
 package tern.checker.tools.bench;
 
-import tern.harness.CheckPlan;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import tern.examples.actors.Paxos;
 import tern.examples.actors.RaftElection;
 import tern.examples.actors.TwoPhase;
 import tern.harness.Check;
+import tern.harness.CheckPlan;
 import tern.harness.Fuzz;
 import tern.tla.support.JavaLauncher;
 
@@ -72,13 +72,7 @@ public enum Workload {
 
   private static long search(Check<?, ?> check, int threads) {
     var unused = CheckPlan.of(check).withoutLiveness();
-    return check
-        .maxStates(MAX_STATES)
-        .threads(threads)
-        .run()
-        .requireHolds()
-        .graph()
-        .size();
+    return check.maxStates(MAX_STATES).threads(threads).run().requireHolds().graph().size();
   }
 
   private static long fuzz(Fuzz<?, ?> fuzz) {
