@@ -17,6 +17,7 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.reflect.RecordType;
+import tern.checker.engine.usercode.PrintableText;
 import tern.harness.Happening.Fate;
 import tern.harness.PageState.Action;
 import tern.harness.PageState.InFlightMessage;
@@ -275,7 +276,7 @@ public final class PageJson {
 
   private static void write(@Nullable Object value, StringBuilder out) {
     if (value instanceof String text) {
-      out.append(Plain.quoted(text));
+      out.append(PrintableText.quoted(text));
     } else if (value instanceof Collection<?> elements) {
       writeArray(elements, out);
     } else if (value instanceof Record record) {

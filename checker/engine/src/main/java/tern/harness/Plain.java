@@ -1,6 +1,5 @@
 package tern.harness;
 
-import tern.checker.engine.Internal;
 import tern.checker.engine.usercode.PrintableText;
 
 /// Escapes invisible characters in untrusted text, so that it prints safely on one line. Such text
@@ -30,12 +29,6 @@ public final class Plain {
           + literal(text.substring(MAX_LITERAL))
           + ")";
     }
-    return quoted(text);
-  }
-
-  /// Returns `text` as a string of Java or JSON, in visible characters.
-  @Internal
-  public static String quoted(String text) {
     return PrintableText.quoted(text);
   }
 }

@@ -2,10 +2,11 @@ package tern.harness;
 
 /// The ways in which [Fuzz] can choose its walks. They are those of `tern fuzz --scheduler`.
 public enum Scheduling {
-  /// Continues most walks from a state that gave new coverage. In a [Simulator], it also uses
-  /// partitions and slow nodes.
+  /// Mixes the other kinds of walk, and continues some from a saved state that gave new coverage.
+  /// For mutable code, whose states cannot be saved, it is [#REPLAY].
   GUIDED,
-  /// Works like [#GUIDED], but always returns to a state by repeating the steps that led there.
+  /// Continues most walks from a state that gave new coverage, by repeating the steps that led
+  /// there. In a [Simulator], it uses partitions and slow nodes.
   REPLAY,
   /// Chooses uniformly among the enabled steps.
   UNIFORM,

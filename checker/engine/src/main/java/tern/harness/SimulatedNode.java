@@ -58,7 +58,7 @@ public final class SimulatedNode implements Executor {
   private boolean staysBusy;
 
   /// The step `StayBusy`, once the node has an executor.
-  private @Nullable Action stayBusy;
+  private @Nullable Action stayBusyStep;
 
   private long alarmsSet;
   private long ticketsDrawn;
@@ -140,7 +140,7 @@ public final class SimulatedNode implements Executor {
     private @Nullable Budget budget;
     private Kind kind = Kind.PLAIN;
     private boolean fair;
-    private Level delays = Level.NONE;
+    private Level delayLevel = Level.NONE;
 
     /// Whether the node's steps have been listed while this one was within its budget.
     private boolean wasOffered;
@@ -167,8 +167,8 @@ public final class SimulatedNode implements Executor {
     }
 
     /// Makes this one of the steps `Busy` and `StayBusy`.
-    private Action delaying(Level delays, Budget budget) {
-      this.delays = delays;
+    private Action delaying(Level level, Budget budget) {
+      this.delayLevel = level;
       this.budget = budget;
       return this;
     }
@@ -195,7 +195,7 @@ public final class SimulatedNode implements Executor {
       var step = new SimulatedStep.Local(name, event);
       var due = fair ? lastTaken.plus(SimulatedTime.LATENCY) : null;
       return EnabledStep.withoutMessage(
-          step, SimulatedNode.this, label, budget, kind, due, delays, this::take);
+          step, SimulatedNode.this, label, budget, kind, due, delayLevel, this::take);
     }
 
     private void take() {
@@ -269,15 +269,15 @@ public final class SimulatedNode implements Executor {
     return first.isPresent();
   }
 
-  /// Whether [#runDelayedTask] would run a task.
-  boolean hasDelayedTask() {
+  /// Whether [#runDueTask] would run a task.
+  boolean hasDueTask() {
     return !discarded.isEmpty()
         || (!timers.isEmpty() && timers.first().due.compareTo(simulator.time.now()) <= 0);
   }
 
   /// Runs a task that could have run if the node had not been busy, and returns false if there is
   /// none. It may revive a task from before a crash, and so is only for an abandoned walk.
-  boolean runDelayedTask() {
+  boolean runDueTask() {
     if (discarded.isEmpty()) {
       return fireIfDue(queue -> true);
     }
@@ -351,7 +351,7 @@ public final class SimulatedNode implements Executor {
     Objects.requireNonNull(delays, "delays").attach(/* toDelays= */ true);
     if (executors.isEmpty()) {
       step("Busy", () -> isBusy = true).when(() -> !isBusy).delaying(Level.IN_ORDER, delays);
-      stayBusy =
+      stayBusyStep =
           step("StayBusy", this::stayBusy).when(() -> !staysBusy).delaying(Level.ALL, delays);
       isBusy = simulator.busyFromStart.contains(name);
     }
@@ -367,10 +367,7 @@ public final class SimulatedNode implements Executor {
   /// Whether the current step has created the node's first executor, so that the node could not
   /// become busy before it.
   boolean couldNotBeBusy() {
-    return simulator.hasTakenStep()
-        && stayBusy != null
-        && !stayBusy.wasOffered
-        && stayBusy.isWithinBudget();
+    return stayBusyStep != null && !stayBusyStep.wasOffered && stayBusyStep.isWithinBudget();
   }
 
   boolean isBusy() {
@@ -436,7 +433,7 @@ public final class SimulatedNode implements Executor {
       // A budget of zero switches a step off on purpose, so no warning may name that step.
       if (!action.wasOffered && action.isWithinBudget()) {
         action.wasOffered = true;
-        if (action.delays == Level.NONE) {
+        if (action.delayLevel == Level.NONE) {
           simulator.declared.noteOffered(action.label);
         }
       }

@@ -114,7 +114,7 @@ public final class Simulator {
   Simulator(int seed, @Nullable SimulatorRecorder recorder, SimulationContext context) {
     this.context = context;
     this.declared = context.declared;
-    this.delays = new WalkDelays(context, this::hasDelayedTask, this::runDelayedTask);
+    this.delays = new WalkDelays(context, this::hasDueTask, this::runDueTask);
     this.seeds = new SplittableRandom(seed);
     this.recorder = recorder;
   }
@@ -312,16 +312,16 @@ public final class Simulator {
     }
   }
 
-  private boolean hasDelayedTask() {
-    return !tasks.isEmpty() || nodes.stream().anyMatch(SimulatedNode::hasDelayedTask);
+  private boolean hasDueTask() {
+    return !tasks.isEmpty() || nodes.stream().anyMatch(SimulatedNode::hasDueTask);
   }
 
-  /// Runs a delayed task of each node for an abandoned walk, and returns whether there was any.
-  private boolean runDelayedTask() {
+  /// Runs a due task of each node for an abandoned walk, and returns whether there was any.
+  private boolean runDueTask() {
     runTasks();
     boolean hasRun = false;
     for (var node : nodes) {
-      hasRun |= node.runDelayedTask();
+      hasRun |= node.runDueTask();
     }
     return hasRun;
   }

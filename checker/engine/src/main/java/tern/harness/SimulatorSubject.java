@@ -17,8 +17,8 @@ import tern.checker.engine.fuzz.TimedSubject;
 
 /// Adapts code that runs in a [Simulator] to the fuzzer's [Subject] interface. Three steps are not
 /// listed: the choice of a seed, a wait, and the calm phase. As these have too many variants to
-/// list, [#find] creates one on request. The last of them has the index after the listed steps. The
-/// same holds for a step whose [delays][DelayPolicy] are no longer allowed.
+/// list, [#find] creates one on request. The one requested last has the index after the listed
+/// steps. The same holds for a step whose [delays][DelayPolicy] are no longer allowed.
 final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubject {
   private static final String CALM = "Calm";
   private static final Pattern SEED = Pattern.compile("Seed\\((0|[1-9]\\d{0,8})\\)");
@@ -56,12 +56,12 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
   private List<EnabledStep> enabled = List.of();
 
   /// The steps that are possible, but not listed because of their delays, by name.
-  private final Map<String, EnabledStep> avoided = new HashMap<>();
+  private final Map<String, EnabledStep> disallowed = new HashMap<>();
 
   /// The recorder of the current walk, or null unless it is a [replay][#run].
   private @Nullable SimulatorRecorder recorder;
 
-  private boolean hasTakenStep;
+  private boolean isPastSeeding;
 
   /// The walk's `Seed` step, if it has one.
   private SimulatedStep.@Nullable Seed seed;
@@ -119,7 +119,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
     isAtStart = true;
     sparesSharedBudgets = false;
     beginWalk();
-    hasTakenStep = false;
+    isPastSeeding = false;
     stepsPerWait = NOT_DRAWN;
   }
 
@@ -159,7 +159,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
 
   @Override
   public void take(int step) {
-    hasTakenStep = true;
+    isPastSeeding = true;
     work = 1;
     simulator.adoptThread();
     if (step < steps()) {
@@ -167,7 +167,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
       return;
     }
     if (isAvoided(step)) {
-      takeListed(Objects.requireNonNull(avoided.get(requested.name())));
+      takeListed(Objects.requireNonNull(disallowed.get(requested.name())));
       return;
     }
     context.warnings.noteSimulatorsStep();
@@ -189,6 +189,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
       busyFromStart.add(node);
     }
     if (isAtStart && simulator.startedWithTasks.contains(node)) {
+      // The factory's tasks have run already. To delay them too, run the factory once more.
       beginWalk();
     } else {
       simulator.delays.note(step.delays());
@@ -232,13 +233,13 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
   @Override
   List<Choice> listSteps(S current) {
     enabled = simulator.enabled();
-    avoided.clear();
+    disallowed.clear();
     var allowed = context.delayPolicy.allowed();
     if (allowed != DelayPolicy.Level.ALL) {
       enabled.stream()
           .filter(it -> it.delays().exceeds(allowed))
-          .forEach(it -> avoided.put(choiceOf(it).name(), it));
-      enabled.removeAll(avoided.values());
+          .forEach(it -> disallowed.put(choiceOf(it).name(), it));
+      enabled.removeAll(disallowed.values());
     }
     var listed = new ArrayList<Choice>(enabled.size());
     enabled.forEach(step -> listed.add(choiceOf(step)));
@@ -290,7 +291,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
     if (name.equals(CALM)) {
       return mayContinue() ? request(name, new SimulatedStep.Calm()) : NO_STEP;
     }
-    if (!hasTakenStep) {
+    if (!isPastSeeding) {
       var number = SEED.matcher(name);
       if (number.matches()) {
         return request(name, new SimulatedStep.Seed(Integer.parseInt(number.group(1))));
@@ -303,14 +304,14 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
         return request(name, new SimulatedStep.Wait(Duration.ofMillis(millis)));
       }
     }
-    var delaying = avoided.get(name);
+    var delaying = disallowed.get(name);
     return delaying != null && mayContinue() ? request(name, delaying.event()) : super.find(name);
   }
 
   @Override
   public boolean isAvoided(int step) {
     if (step == steps()) {
-      return avoided.containsKey(requested.name());
+      return disallowed.containsKey(requested.name());
     }
     return sparesSharedBudgets
         && staysBusyOnSharedBudget(enabled.get(step))
@@ -342,9 +343,9 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
   }
 
   @Override
-  public int waiting(RandomGenerator random, boolean isShort) {
+  public int waiting(RandomGenerator random, boolean lastWalkRanOut) {
     if (stepsPerWait == NOT_DRAWN && canWait()) {
-      var values = isShort ? STEPS_PER_WAIT_IF_SHORT : STEPS_PER_WAIT;
+      var values = lastWalkRanOut ? STEPS_PER_WAIT_IF_SHORT : STEPS_PER_WAIT;
       stepsPerWait = values[random.nextInt(values.length)];
     }
     if (stepsPerWait == NOT_DRAWN || stepsPerWait == NEVER) {
@@ -354,7 +355,8 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
     if (random.nextInt(oneIn) > 0) {
       return NO_STEP;
     }
-    boolean followsTimers = isShort && (!simulator.time.isObserved() || random.nextBoolean());
+    boolean followsTimers =
+        lastWalkRanOut && (!simulator.time.isObserved() || random.nextBoolean());
     long millis = followsTimers ? drawMillisUpToATimer(random) : drawMillis(random);
     return find("Wait(" + millis + " ms)");
   }
@@ -399,7 +401,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
   /// but takes more steps, so half of the long walks and an eighth of the short ones do without it.
   /// A budget that other steps need too is left to them in three of four walks.
   @Override
-  public List<String> opening(RandomGenerator random, boolean isShort) {
+  public List<String> opening(RandomGenerator random, boolean lastWalkRanOut) {
     var names = new ArrayList<String>();
     sparesSharedBudgets =
         enabled.stream().anyMatch(SimulatorSubject::staysBusyOnSharedBudget)
@@ -410,7 +412,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
       }
     }
     Collections.shuffle(names, random);
-    return names.isEmpty() || random.nextInt(isShort ? 8 : 2) == 0 ? List.of() : names;
+    return names.isEmpty() || random.nextInt(lastWalkRanOut ? 8 : 2) == 0 ? List.of() : names;
   }
 
   @Override

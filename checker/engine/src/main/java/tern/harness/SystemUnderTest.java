@@ -116,43 +116,38 @@ sealed interface SystemUnderTest<S, E> {
     }
   }
 
+  /// Mutable code, whose walks leave their warnings in a context.
+  sealed interface OfCode<S, E> extends SystemUnderTest<S, E> {
+    SimulationContext context();
+
+    @Override
+    default List<Warning> endRun() {
+      return context().endRun();
+    }
+
+    @Override
+    default List<Warning> lastingWarnings() {
+      return context().lastingWarnings();
+    }
+  }
+
   /// A mutable [Simulation], of which `start` creates an instance for each walk.
   record OfSimulation<S extends Simulation>(Supplier<S> start, SimulationContext context)
-      implements SystemUnderTest<S, String> {
+      implements OfCode<S, String> {
     @Override
     public Replayer<S, String> replayer(List<Property<S>> checked, List<Property<S>> shown) {
       var subject = new NamedStepsSubject<>(start, checked, context);
       return new Replayer<>(subject, subject::run);
     }
-
-    @Override
-    public List<Warning> endRun() {
-      return context.endRun();
-    }
-
-    @Override
-    public List<Warning> lastingWarnings() {
-      return context.lastingWarnings();
-    }
   }
 
   /// Code that `start` adds to a new [Simulator] for each walk.
   record OfSimulator<S>(Function<Simulator, S> start, CalmPhase<S> calm, SimulationContext context)
-      implements SystemUnderTest<S, SimulatedStep> {
+      implements OfCode<S, SimulatedStep> {
     @Override
     public Replayer<S, SimulatedStep> replayer(List<Property<S>> checked, List<Property<S>> shown) {
       var subject = new SimulatorSubject<>(start, checked, calm.copy(), context);
       return new Replayer<>(subject, subject::run);
-    }
-
-    @Override
-    public List<Warning> endRun() {
-      return context.endRun();
-    }
-
-    @Override
-    public List<Warning> lastingWarnings() {
-      return context.lastingWarnings();
     }
 
     @Override

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Shell;
+import tern.checker.engine.usercode.PrintableText;
 
 /// Writes the traces of failed tests, as files that `tern page` opens. If the class path has a
 /// [#VIEWER], as in an assignment, it also writes each trace as a page of its own.
@@ -79,7 +80,7 @@ public final class TraceFiles {
 
   private static String page(URL viewer, String title, String graph) throws IOException {
     try (var html = viewer.openStream()) {
-      var data = "{\"title\":%s,\"graphs\":[%s]}".formatted(Plain.quoted(title), graph);
+      var data = "{\"title\":%s,\"graphs\":[%s]}".formatted(PrintableText.quoted(title), graph);
       return PageHtml.with(new String(html.readAllBytes(), UTF_8), "data", data);
     }
   }

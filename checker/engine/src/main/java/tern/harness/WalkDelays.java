@@ -19,10 +19,10 @@ final class WalkDelays {
 
   final SimulationContext context;
 
-  private final BooleanSupplier hasDelayedTask;
+  private final BooleanSupplier hasDueTask;
 
-  /// Runs the next delayed task, or returns false if there is none.
-  private final BooleanSupplier runDelayedTask;
+  /// Runs the next task or timer that is due, or returns false if there is none.
+  private final BooleanSupplier runDueTask;
 
   private volatile Level used = Level.NONE;
   private volatile boolean isAbandoned;
@@ -37,11 +37,10 @@ final class WalkDelays {
   /// The thread that runs the delayed tasks while a step is blocked.
   private volatile @Nullable Thread substitute;
 
-  WalkDelays(
-      SimulationContext context, BooleanSupplier hasDelayedTask, BooleanSupplier runDelayedTask) {
+  WalkDelays(SimulationContext context, BooleanSupplier hasDueTask, BooleanSupplier runDueTask) {
     this.context = context;
-    this.hasDelayedTask = hasDelayedTask;
-    this.runDelayedTask = runDelayedTask;
+    this.hasDueTask = hasDueTask;
+    this.runDueTask = runDueTask;
   }
 
   /// Returns an instance for code that has no executors.
@@ -74,9 +73,7 @@ final class WalkDelays {
   boolean holdsTask() {
     var thread = substitute;
     try {
-      return thread != null
-          ? thread.isAlive()
-          : used != Level.NONE && hasDelayedTask.getAsBoolean();
+      return thread != null ? thread.isAlive() : used != Level.NONE && hasDueTask.getAsBoolean();
     } catch (RuntimeException ignored) {
       return false; // the step has gone on, and is changing the queues
     }
@@ -118,16 +115,16 @@ final class WalkDelays {
       return;
     }
     abandonAfterWaitIn(callers);
-    var thread = Thread.ofPlatform().daemon().name("tern-tasks").unstarted(this::runDelayedTasks);
+    var thread = Thread.ofPlatform().daemon().name("tern-tasks").unstarted(this::runDueTasks);
     substitute = thread;
     thread.start();
   }
 
-  private void runDelayedTasks() {
+  private void runDueTasks() {
     boolean hasMore = true;
     while (hasMore && Thread.currentThread().equals(substitute)) {
       try {
-        hasMore = runDelayedTask.getAsBoolean();
+        hasMore = runDueTask.getAsBoolean();
       } catch (Throwable ignored) {
         // An abandoned walk has no violations.
       }

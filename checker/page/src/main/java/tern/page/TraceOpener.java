@@ -2,6 +2,7 @@ package tern.page;
 
 import static java.util.stream.Collectors.joining;
 
+import io.vavr.collection.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -138,19 +139,12 @@ final class TraceOpener {
     return best != null && namedRepairs.equals("all") ? retryWithEarlierRepairs(trace, best) : best;
   }
 
-  /// Retries a failed replay, in case an earlier release of Tern wrote the trace. A trace names its
-  /// protocol `sound` if all repairs were enabled, but earlier releases had fewer repairs. So this
-  /// tries the full set of repairs of each earlier release. Returns the attempt that fits best.
+  /// Retries a failed replay with all repairs of each earlier release.
   private static Attempt retryWithEarlierRepairs(Trace trace, Attempt failed) {
-    var best = failed;
-    for (var fewer : EnabledRepairs.formerlySound()) {
-      var attempt = attempt(trace, failed.name(), failed.config(), String.join(" ", fewer));
-      if (attempt.outcome() instanceof TraceReplay.Agreement) {
-        return attempt;
-      }
-      best = attempt.fit() > best.fit() ? attempt : best;
-    }
-    return best;
+    var former =
+        Iterator.ofAll(EnabledRepairs.formerlySound())
+            .map(it -> attempt(trace, failed.name(), failed.config(), String.join(" ", it)));
+    return StoredTrace.bestFitting(failed, former, Attempt::fit);
   }
 
   private static Attempt attempt(Trace trace, String name, String config, String repairs) {

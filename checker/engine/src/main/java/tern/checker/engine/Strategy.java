@@ -4,14 +4,12 @@ import java.util.Locale;
 
 /// The strategy by which the fuzzer chooses its random walks.
 public enum Strategy {
-  /// The strategy that shares its work among several kinds of walk: by random priorities, from the
-  /// initial state or from a saved state that gave new coverage; those of [#UNIFORM], [#PARTITIONS]
-  /// and [#SLOW_NODES]; and a search that holds back messages for which nobody waits. If a step
-  /// causes a fatal failure, the fuzzer undoes it and tries another.
+  /// The strategy that shares its work among several kinds of walk, which `WalkKinds` lists. If a
+  /// step causes a fatal failure, the fuzzer undoes it and tries another.
   GUIDED,
   /// The strategy that starts a walk by replaying the steps to a state that gave new coverage. It
-  /// therefore need not copy states. It schedules steps by random priorities. In half of the
-  /// replays, one step is removed and another is inserted.
+  /// therefore need not copy states. Outside a simulator, it schedules steps by random priorities,
+  /// and half of its replays lose one step and gain another.
   REPLAY,
   /// Chooses uniformly among the enabled steps, and starts every walk in the initial state.
   UNIFORM,

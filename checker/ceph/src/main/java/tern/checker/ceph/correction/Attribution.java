@@ -17,7 +17,7 @@ public record Attribution(String failure, Vector<Correction> candidates) {
     var listed =
         candidates.size() == 1
             ? "a correction of the model, %s: %s"
-                .formatted(correction(), candidates.head().sentence())
+                .formatted(correction(), candidates.head().sentence)
             : "these corrections of the model: " + correction();
     return failure + "; the trace predates " + listed;
   }

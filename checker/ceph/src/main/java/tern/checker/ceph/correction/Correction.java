@@ -52,7 +52,7 @@ public enum Correction {
   UNKNOWN_SESSION(
       /* revision= */ 1,
       "A session that its client does not know of goes stale, and the client is evicted.",
-      Footprint.ofProperties("RestInv", "StopEndsInv", "WaitersInv")),
+      Footprint.NONE.changing("RestInv", "StopEndsInv", "WaitersInv")),
 
   EMPTY_RESOLVE(
       /* revision= */ 1,
@@ -104,7 +104,7 @@ public enum Correction {
   NARROWER_INVARIANTS(
       /* revision= */ 2,
       "CapsInv, ClientCapsInv, QuietRecoveryInv, ReplicaMapInv, RestInv and StopEndsInv demand no more than Ceph promises.",
-      Footprint.ofProperties(
+      Footprint.NONE.changing(
           "CapsInv", "QuietRecoveryInv", "ReplicaMapInv", "RestInv", "StopEndsInv")),
 
   RECORDED_EVICTION(
@@ -162,7 +162,7 @@ public enum Correction {
   EXEMPT_CAP(
       /* revision= */ 3,
       "CapsInv lets a client lose a cap with any session that a replica holder has ended.",
-      Footprint.ofProperties("CapsInv")),
+      Footprint.NONE.changing("CapsInv")),
 
   DELAYED_PREP(
       /* revision= */ 4,
@@ -184,7 +184,7 @@ public enum Correction {
   UNBOOTED_RANK(
       /* revision= */ 4,
       "In the spec, as in the kernel, a rank that can never boot violates RestInv.",
-      Footprint.ofProperties("RestInv")),
+      Footprint.NONE.changing("RestInv")),
 
   // The client gives up a cap after one failure, and reconnects after another.
   UNHEARD_RECONNECT(
@@ -204,7 +204,7 @@ public enum Correction {
   HALTED_STOP(
       /* revision= */ 6,
       "A rank that has crashed at the end of its stop counts as stopped, so a state can be quiescent without it.",
-      Footprint.ofProperties("RestInv")),
+      Footprint.NONE.changing("RestInv")),
 
   DEFERRED_IN_REJOIN(
       /* revision= */ 7,
@@ -213,11 +213,11 @@ public enum Correction {
               m -> canFail(m) && hasClients(m) && m.repairs().contains(Repair.FlushCapNotices))
           .adding("RetryClientSession"));
 
-  private final int revision;
-  private final String sentence;
+  final int revision;
+  final String sentence;
 
   @SuppressWarnings("ImmutableEnumChecker") // its vectors are immutable, and its test is pure
-  private final Footprint footprint;
+  final Footprint footprint;
 
   /// Creates a correction.
   ///
@@ -232,18 +232,6 @@ public enum Correction {
   /// Returns the corrections that a revision of the model lacks.
   static Vector<Correction> after(int revision) {
     return Vector.of(values()).filter(it -> it.revision > revision);
-  }
-
-  int revision() {
-    return revision;
-  }
-
-  String sentence() {
-    return sentence;
-  }
-
-  Footprint footprint() {
-    return footprint;
   }
 
   /// Returns the name that users see, such as `newest-map`.

@@ -37,32 +37,28 @@ public record Corrections(Model model, int revision) {
   ///
   /// @param usesAny tests whether the trace uses one of the names
   Corrections givenUseOf(Predicate<Vector<String>> usesAny) {
-    var known = Correction.after(revision).filter(it -> usesAny.test(it.footprint().additions()));
-    return new Corrections(model, known.map(Correction::revision).max().getOrElse(revision));
+    var known = Correction.after(revision).filter(it -> usesAny.test(it.footprint.additions()));
+    return new Corrections(model, known.map(it -> it.revision).max().getOrElse(revision));
   }
 
   /// Returns the fields and actions that the corrections have added.
   Vector<String> additions() {
-    return Correction.after(revision).flatMap(it -> it.footprint().additions());
+    return Correction.after(revision).flatMap(it -> it.footprint.additions());
   }
 
   /// Names the corrections that can forbid or change a step of the model, if there are any.
   ///
   /// @param failure what is wrong with the trace, as the beginning of a sentence
   public Optional<Attribution> explain(String failure) {
-    return explain(failure, _ -> false);
+    return explain(failure, /* missing= */ "");
   }
 
-  /// Names the corrections that can change a step of the model, or the meaning of a property.
-  Optional<Attribution> explainMissing(String property) {
-    return explain(
-        "the trace does not end in " + property, it -> it.properties().contains(property));
-  }
-
-  private Optional<Attribution> explain(String failure, Predicate<Footprint> isAlsoCause) {
+  /// Also names the corrections that change a property whose violation is `missing`.
+  Optional<Attribution> explain(String failure, String missing) {
     var candidates =
         Correction.after(revision)
-            .filter(it -> it.footprint().models().test(model) || isAlsoCause.test(it.footprint()));
+            .filter(it ->
+                it.footprint.models().test(model) || it.footprint.properties().contains(missing));
     return candidates.isEmpty()
         ? Optional.empty()
         : Optional.of(new Attribution(failure, candidates));

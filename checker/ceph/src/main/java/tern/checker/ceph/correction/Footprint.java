@@ -10,15 +10,11 @@ import tern.kernel.cluster.Model;
 /// @param properties the properties whose violation the correction can remove from a trace
 /// @param additions the optional fields and the actions that the correction adds
 record Footprint(Predicate<Model> models, Vector<String> properties, Vector<String> additions) {
-  /// The footprint of a correction that only allows more steps.
+  /// The footprint of a correction that forbids and changes no step.
   static final Footprint NONE = ofSteps(_ -> false);
 
   static Footprint ofSteps(Predicate<Model> models) {
     return new Footprint(models, Vector.empty(), Vector.empty());
-  }
-
-  static Footprint ofProperties(String... properties) {
-    return NONE.changing(properties);
   }
 
   Footprint changing(String... names) {

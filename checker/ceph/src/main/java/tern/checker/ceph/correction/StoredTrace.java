@@ -2,8 +2,10 @@ package tern.checker.ceph.correction;
 
 import io.vavr.collection.Vector;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.value.Fn;
 import tern.checker.value.SetOf;
@@ -70,8 +72,9 @@ public final class StoredTrace {
   /// Explains why `behaviour`, the replay of the whole trace, lacks the violation that the trace's
   /// header names. The result is empty unless a correction may be the reason.
   public Optional<TraceReplay.Outcome> withoutViolation(ValuePath behaviour) {
+    var violated = String.valueOf(trace.head().violates());
     return corrections
-        .explainMissing(String.valueOf(trace.head().violates()))
+        .explain("the trace does not end in " + violated, violated)
         .map(it ->
             divergence(
                 new ValuePath(behaviour.initial(), behaviour.moves()),
@@ -87,6 +90,23 @@ public final class StoredTrace {
       case TraceReplay.Agreement _ -> Integer.MAX_VALUE;
       case TraceReplay.Divergence failed -> failed.correction() == null ? NO_FIT : failed.step();
     };
+  }
+
+  /// Returns `current`, or else the first of the attempts with `former` sets of repairs that has
+  /// the best [#fit]. A trace names its variant `sound` if all repairs were enabled, but earlier
+  /// releases had fewer.
+  public static <T> T bestFitting(T current, Iterator<T> former, ToIntFunction<T> fit) {
+    var best = current;
+    int bestFit = fit.applyAsInt(current);
+    while (bestFit < Integer.MAX_VALUE && former.hasNext()) {
+      var next = former.next();
+      int nextFit = fit.applyAsInt(next);
+      if (nextFit > bestFit) {
+        best = next;
+        bestFit = nextFit;
+      }
+    }
+    return best;
   }
 
   /// Returns the fields that the trace lacks, although the kernel sets them in `behaviour`.

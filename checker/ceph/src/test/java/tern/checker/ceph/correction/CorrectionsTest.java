@@ -48,8 +48,9 @@ final class CorrectionsTest {
   @Test
   void aCorrectedPropertyIsListedOnlyIfItsViolationIsMissing() {
     var corrections = new Corrections(MODEL, 5);
-    assertEquals("halted-stop", corrections.explainMissing("RestInv").orElseThrow().correction());
-    assertEquals(Optional.empty(), corrections.explainMissing("SingleOwnerInv"));
+    assertEquals(
+        "halted-stop", corrections.explain("no violation", "RestInv").orElseThrow().correction());
+    assertEquals(Optional.empty(), corrections.explain("no violation", "SingleOwnerInv"));
   }
 
   @Test
@@ -63,7 +64,7 @@ final class CorrectionsTest {
     var sound = ModelFile.find(Installation.models(), "client-round").model(Protocol.SOUND);
     assertEquals(
         "ExportFrozen(r0) is not enabled; the trace predates a correction of the model, delayed-prep: "
-            + Correction.DELAYED_PREP.sentence(),
+            + Correction.DELAYED_PREP.sentence,
         new Corrections(sound, 3)
             .explain("ExportFrozen(r0) is not enabled")
             .orElseThrow()

@@ -1,5 +1,6 @@
 package tern.checker.cli.traces;
 
+import io.vavr.collection.Iterator;
 import java.nio.file.Path;
 import java.util.HashSet;
 import tern.checker.binding.Installation;
@@ -19,12 +20,6 @@ import tern.tla.trace.TraceHeader;
 
 /// Finds the model of Ceph, with its settings, on which a stored trace is replayed.
 record TraceModel(ModelOptions options) {
-  /// The result of [StoredTrace#fit] that no other set of repairs can improve.
-  private static final int WHOLE_TRACE_FITS = Integer.MAX_VALUE;
-
-  /// The result of [StoredTrace#fit] for a trace of which no step is allowed.
-  private static final int NOTHING_FITS = 0;
-
   /// The number of repairs that `sound` has had at least, since revision 4 of traces.
   private static final int REPAIRS_OF_REVISION_4 = 75;
 
@@ -79,24 +74,13 @@ record TraceModel(ModelOptions options) {
   private CephBinding withBestFittingRepairs(CephBinding sound, Trace trace) {
     var head = trace.head();
     var model = String.valueOf(sound.head().model());
-    var best = sound;
-    int bestFit = fit(sound, trace);
-    for (var fewer : EnabledRepairs.formerlySound()) {
-      if (bestFit == WHOLE_TRACE_FITS
-          || (head.revision() >= 4 && fewer.size() < REPAIRS_OF_REVISION_4)) {
-        break;
-      }
-      var former =
-          options.choose(
-              model,
-              new TraceHeader(model, Protocol.SEED.toString(), fewer, head.set(), head.violates()));
-      int fit = fit(former, trace);
-      if (fit > bestFit) {
-        best = former;
-        bestFit = fit;
-      }
-    }
-    return best;
+    var former =
+        Iterator.ofAll(EnabledRepairs.formerlySound())
+            .takeWhile(it -> head.revision() < 4 || it.size() >= REPAIRS_OF_REVISION_4)
+            .map(it ->
+                new TraceHeader(model, Protocol.SEED.toString(), it, head.set(), head.violates()))
+            .map(it -> options.choose(model, it));
+    return StoredTrace.bestFitting(sound, former, it -> fit(it, trace));
   }
 
   /// Returns how far a model allows a trace, as [StoredTrace#fit] measures it.
@@ -104,7 +88,7 @@ record TraceModel(ModelOptions options) {
     try {
       return StoredTrace.fit(chosen.replay(trace));
     } catch (TraceFormatException _) { // the command reports it, unless other repairs fit better
-      return NOTHING_FITS;
+      return StoredTrace.NO_FIT;
     }
   }
 }

@@ -90,7 +90,11 @@ final class Fuzzer {
       nameStepsOnError(() -> own.confirm(batch));
     } else {
       walks++;
-      nameStepsOnError(() -> add(kinds.walk(maxLength())));
+      nameStepsOnError(() -> {
+        var walk = kinds.walk(maxLength());
+        walksCutOff += walk.isCutOff() ? 1 : 0;
+        keepIfLongest(walk.scheduled());
+      });
     }
   }
 
@@ -113,12 +117,7 @@ final class Fuzzer {
     }
   }
 
-  private void add(WalkStatistics walk) {
-    walksCutOff += walk.isCutOff() ? 1 : 0;
-    keepIfLongest(walk.scheduled());
-  }
-
-  /// Adds the statistics of walks that another process has taken.
+  /// Adds the statistics of the system's own walks, or of those of another JVM.
   void addForeign(long events, long moreWalks, long cutOff, Collection<String> actions) {
     stepper.addForeign(events, actions);
     walks += moreWalks;

@@ -130,7 +130,7 @@ final class Scheduler {
     return hasTimers ? WALKS - 1 : 0;
   }
 
-  /// Whether the current walk is scheduled as one that will run out of steps.
+  /// Whether the next walk will be scheduled as one that runs out of steps, once [#end] has run.
   boolean isShort() {
     return isShort;
   }

@@ -73,7 +73,7 @@ final class Stepper {
     return prefix;
   }
 
-  /// Counts steps that another process has taken.
+  /// Counts steps that were taken without this stepper.
   void addForeign(long moreEvents, Collection<String> moreActions) {
     events += moreEvents;
     actions.addAll(moreActions);

@@ -22,14 +22,10 @@ public interface TimedSubject extends Subject {
 
   /// Returns the names of listed steps with which some walks should begin, after any seeding,
   /// because they have their full effect only there and together.
-  ///
-  /// @param isShort whether the walk is likely to run out of steps
-  List<String> opening(RandomGenerator random, boolean isShort);
+  List<String> opening(RandomGenerator random, boolean lastWalkRanOut);
 
   /// Now and then returns a step that lets a random time pass.
-  ///
-  /// @param isShort whether the walk is likely to run out of steps
-  int waiting(RandomGenerator random, boolean isShort);
+  int waiting(RandomGenerator random, boolean lastWalkRanOut);
 
   /// Returns a step that ends the walk with a calm phase, in which only fair steps are taken.
   int calm();

@@ -15,15 +15,15 @@ import tern.checker.engine.fuzz.ScheduledWalks.Start;
 /// Chooses the kind of each walk, and takes it. Every strategy but [Strategy#GUIDED] has one kind.
 /// That one shares its work among several, since none is best for every system: of the kinds that
 /// apply, the one that is furthest behind its share comes next. Before any of them, a [Fuzzer] lets
-/// the [EvaluatorWalks] catch up.
+/// the [EvaluatorWalks] catch up. A simulation has no snapshots, so it gets [Strategy#REPLAY]
+/// instead, and only the [Scheduler] varies its walks.
 ///
 /// To add a kind, give it a method here, and add that to `kinds`. This changes the walks of every
 /// random seed. The benchmark of the whole mix is `tern fuzz --findings`, whose results are in
 /// `docs/performance.md`. No benchmark isolates the share of one kind.
 final class WalkKinds {
-  /// The work of a step that is found without listing the others; any other step counts as 1. Such
-  /// a step is several times cheaper. This is less still, so that most of the time goes to the
-  /// [HoldSearch] where its steps are cheap.
+  /// The work charged for a step that is found without listing the others; any other step counts as
+  /// 1. The charge is deliberately too low, so that the [HoldSearch] gets most of the time.
   private static final double LAZY_STEP_WORK = 1 / 48.0;
 
   /// The strategies of the half of the walks from a novel state that use no priorities.
@@ -32,23 +32,23 @@ final class WalkKinds {
 
   /// A kind of guided walk.
   ///
-  /// @param percent its share of the work
+  /// @param weight its share of the work, relative to the other kinds that apply
   /// @param applies tells whether it may come next
   /// @param walk takes a walk of up to a given length
   /// @param isLazy tells whether its steps count as [#LAZY_STEP_WORK]
   private record Kind(
-      int percent,
+      int weight,
       BooleanSupplier applies,
       IntFunction<WalkStatistics> walk,
       BooleanSupplier isLazy) {
-    Kind(int percent, BooleanSupplier applies, IntFunction<WalkStatistics> walk) {
-      this(percent, applies, walk, /* isLazy= */ () -> false);
+    Kind(int weight, BooleanSupplier applies, IntFunction<WalkStatistics> walk) {
+      this(weight, applies, walk, /* isLazy= */ () -> false);
     }
   }
 
   private final List<Kind> kinds =
       List.of(priorities(), uniform(), partitions(), slowNodes(), novelStates(), heldMessages());
-  private final Shares shares = new Shares(kinds.stream().mapToDouble(Kind::percent).toArray());
+  private final Shares shares = new Shares(kinds.stream().mapToDouble(Kind::weight).toArray());
 
   final Strategy strategy;
   final ScheduledWalks scheduled;
@@ -60,6 +60,7 @@ final class WalkKinds {
   private @Nullable HoldSearch holdSearch;
 
   private final SplittableRandom random;
+  private boolean hasSeveralNodes;
   private boolean hasWalked;
 
   WalkKinds(
@@ -78,7 +79,8 @@ final class WalkKinds {
       shares.stagger(random);
       if (stepper.subject instanceof Walker<?, ?, ?, ?> walker) {
         var view = new WalkerView(walker);
-        if (view.nodes() > 1) {
+        hasSeveralNodes = view.nodes() > 1;
+        if (hasSeveralNodes) {
           holdSearch = new HoldSearch(stepper, view, settings.threads(), random);
         }
         var system = walker.ownWalks();
@@ -137,16 +139,12 @@ final class WalkKinds {
 
   /// Walks under the changing partitions of a [PhasedScheduler].
   private Kind partitions() {
-    return new Kind(15, this::hasSeveralNodes, length -> plainWalk(Strategy.PARTITIONS, length));
+    return new Kind(15, () -> hasSeveralNodes, length -> plainWalk(Strategy.PARTITIONS, length));
   }
 
   /// Walks in which a [PhasedScheduler] pauses one node after another.
   private Kind slowNodes() {
-    return new Kind(12, this::hasSeveralNodes, length -> plainWalk(Strategy.SLOW_NODES, length));
-  }
-
-  private boolean hasSeveralNodes() {
-    return holdSearch != null;
+    return new Kind(12, () -> hasSeveralNodes, length -> plainWalk(Strategy.SLOW_NODES, length));
   }
 
   /// Walks from a state of the [Corpus], which they feed in turn.

@@ -8,7 +8,8 @@
 /// | `Campaign` | runs rounds on several threads or JVMs, and shares the `Corpus` between them |
 /// | `Fuzzer`, `SampledWalk` | takes the walks of one thread; takes a single walk for jqwik |
 /// | `WalkKinds` | chooses the kind of the next walk |
-/// | `ScheduledWalks`, `HoldSearch`, `EvaluatorWalks` | choose the steps of a walk |
+/// | `ScheduledWalks`, `HoldSearch`, `EvaluatorWalks` | take a walk of one kind |
+/// | `Scheduler`, `PhasedScheduler` | pick the next step of a scheduled walk |
 /// | `Stepper` | takes each step, and notes its violations and its coverage |
 ///
 /// `Triage` then picks the distinct violations, and `Shrinker` shortens them.
