@@ -24,6 +24,10 @@ import tern.checker.engine.liveness.LivenessProblem.Condition;
 /// Fairness.strong(Grant.class).each("client", Grant::client)
 /// ```
 ///
+/// A step that two events both produce satisfies the conditions of both. The check takes about
+/// linear time in the number of steps, but may examine a part of the graph again for each strong
+/// condition.
+///
 /// @param <T> the type of the chosen steps' events
 public final class Fairness<T> {
   private enum Strength {

@@ -35,6 +35,12 @@ import tern.checker.engine.Warning;
 /// ```
 ///
 /// The code must run on the calling thread, and take time and randomness only from the simulator.
+///
+/// Tern warns if a step creates a thread or blocks, if another thread calls the simulator, if
+/// replays differ, if a message changes in flight, if nobody reads the exception of a `Callable`,
+/// or if no operation of a checked [History] completes.
+///
+/// Calm phases get about an eighth of the steps, so some walks end without one.
 public final class Simulator {
   /// The maximum number of [tasks][SimulatedNode#execute] in one step.
   private static final int MAX_TASKS = 1_000_000;

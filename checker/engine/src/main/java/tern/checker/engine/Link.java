@@ -4,6 +4,10 @@ import java.util.Objects;
 
 /// A channel to a node. Nodes are identified by their index in [NodeSystem#nodes].
 ///
+/// A system is quiescent only if no message is in flight. A channel of the kind `SET` keeps its
+/// messages after delivery, so such a message counts as in flight only while a weakly fair step can
+/// receive it.
+///
 /// @param from the sender, or [#ANY] for an [#inbox]
 /// @param skips whether the receiver may take a later message, which discards the messages before
 ///   it. Only a FIFO channel from one sender can allow this.

@@ -11,6 +11,20 @@ import tern.tla.support.Suggestions;
 
 /// The contents of `spec/findings.json`: all findings, and the evidence that each repair is needed.
 ///
+/// A finding in `findings.json` has these fields:
+///
+/// | fields of a finding | when |
+/// |---|---|
+/// | `name`, `consequence`, `property`, `repair`, `model`, `likelihood`, `circumstances` | always; `tern findings` defines the values of `likelihood` |
+/// | `evidence`, with a `verdict` for each release | always; `"model only"` until you have read that release's source or run a plan |
+/// | in a release's `evidence`: `seen`, and any `function`, `caller` and `crash` | for the verdict `"reproduced"`; a crash without an assertion also needs its innermost `stack` |
+/// | `later`: whether the sources after Reef have the bug, or `"unread"` | unless the run on Tentacle decides it |
+/// | `confirmation`, the evidence to look for, and `signs`, the phrases that `tern findings TEXT` finds | unless an assertion identifies the finding |
+/// | in a release's `evidence`: `remedy` | after a run with `--remedy` |
+/// | `effect`, such as `"hang"` | unless a rank aborts |
+/// | `together`, a list of other repairs | if the trace survives `repair` alone |
+/// | `without`, a list of later repairs | if the trace has the `protocol` `sound`, and these also prevent it |
+///
 /// @param compared the sources after Reef with which the findings were compared
 public record Findings(
     List<Finding> all,

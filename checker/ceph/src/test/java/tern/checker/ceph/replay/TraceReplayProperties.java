@@ -25,6 +25,17 @@ import tern.testing.TestSeed;
 /// reach the same one. At the end of a path, both must also have the same successors, and agree on
 /// every property. [Replay] shrinks a path that fails. Run these tests alone with `mvn -Preplay
 /// -Dquick test`.
+///
+/// The long walks start on random models, and from stored paths and counterexamples. TLC confirms
+/// the steps that are new by their [Novelty]. Successors and properties are compared after one new
+/// step in each 500 steps walked, and in each new state at rest. A difference that needs a
+/// combination of [Facts] can escape this, above all in a guard or an invariant.
+///
+/// A spliced state has up to twelve replaced parts. In about one case in eight, both sides also
+/// evaluate every property, and in one in fifty they compare all enabled steps. Half of the models
+/// get random repairs. A case is excluded if it breaks an [Assumption] about a well-formed state,
+/// which the long walks check. It is not evaluable if either side fails with an error. The property
+/// fails if under 80 % of its cases are compared.
 @Tag("larger-when-exhaustive")
 @AddLifecycleHook(value = Replay.class, propagateTo = ALL_DESCENDANTS)
 class TraceReplayProperties {

@@ -43,7 +43,7 @@ final class CountsTest {
             "%d models of up to %,d states", MANIFEST.models().size() - large, states(Size.ALL)),
         "%d models, of up to %d million states,".formatted(large, states(Size.LARGE) / 1_000_000),
         "%d findings come from large models".formatted(findings(CountsTest::isInALargeModel)),
-        "%d of them on unmodified Ceph 14, %d on Ceph 16, %d on Ceph 18 and %d on Ceph 20"
+        "on unmodified servers: %d on Ceph 14, %d on Ceph 16, %d on Ceph 18 and %d on Ceph 20"
             .formatted(Stream.of(Release.values()).map(CountsTest::reproduced).toArray()),
         "%d findings have a chosen trace".formatted(findings(it -> !it.shortest())),
         "%d need improbable timing"

@@ -98,9 +98,11 @@ final class ManualTest {
   }
 
   @Test
-  void theReadmeListsEveryPage() {
+  void theIndexListsEveryPage() {
+    var index = Page.read(Path.of("docs/README.md"));
     var readme = Page.read(Path.of("README.md"));
-    var listed = links(readme).map(Link::target).collect(toSet());
+    var toIndex = links(readme).filter(link -> link.target().equals(index.file()));
+    var listed = Stream.concat(toIndex, links(index)).map(Link::target).collect(toSet());
     assertEquals(
         List.of(),
         Page.all().stream()
