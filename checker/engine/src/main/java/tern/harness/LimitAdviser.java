@@ -29,6 +29,17 @@ import tern.checker.engine.usercode.Watchdog;
 import tern.harness.LimitAdvice.Caller;
 
 /// Measures what has made a search too large, and chooses the remedies.
+///
+/// It samples the states for about a second, and chooses at most two of these:
+///
+/// | if | the remedy is |
+/// |---|---|
+/// | the last two levels have shrunk | a limit that would probably suffice |
+/// | a value grows with the depth, and one walk can raise it 64 times | to bound that value |
+/// | a spec's `SYMMETRY` or `VIEW` was left out | TLC |
+/// | a state has on average a message that its receiver would ignore | to drop stale messages |
+/// | a group has like actors | symmetry |
+/// | none of these is certain | smaller constants, or random walks |
 @Internal
 public final class LimitAdviser<S> {
   /// The time for all measurements, of which each has a share.

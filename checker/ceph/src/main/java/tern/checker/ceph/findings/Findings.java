@@ -13,7 +13,7 @@ import tern.tla.support.Suggestions;
 ///
 /// A finding in `findings.json` has these fields:
 ///
-/// | fields of a finding | when |
+/// | fields | when |
 /// |---|---|
 /// | `name`, `consequence`, `property`, `repair`, `model`, `likelihood`, `circumstances` | always; `tern findings` defines the values of `likelihood` |
 /// | `evidence`, with a `verdict` for each release | always; `"model only"` until you have read that release's source or run a plan |
