@@ -92,7 +92,7 @@ final class OwnInvariantTest {
         outcome.out(),
         "PairedInv, in 4 steps",
         "✗ PairedInv is violated. Guarantees.tla:3  ",
-        "where DOMAIN mds[0].exports = {}\nOneExportInv holds in every state.\nAll 48 built-in",
+        "where DOMAIN mds[0].exports = {}\nOneExportInv holds in every state.\nAll 50 built-in",
         "Not checked: EndsProp. Only TLC can check that:",
         "'PairedInv fails'");
     assertEquals("", outcome.err());
@@ -138,7 +138,7 @@ final class OwnInvariantTest {
         out,
         "✗ PairedInv is violated.",
         "✗ PairedInv: 4 steps (shortest)",
-        "48 properties, OneExportInv at every step");
+        "50 properties, OneExportInv at every step");
     assertFalse(out.contains("no single repair"), out);
   }
 
