@@ -22,8 +22,8 @@ import tern.harness.Result;
 import tern.harness.Violation;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The verdicts of a [Check] on any protocol that has [properties][Property], as text, JSON and
-/// JUnit cases.
+/// The verdicts of a check on any protocol that has [properties][Property], as text, JSON and JUnit
+/// cases.
 ///
 /// @param declared all properties of the protocol
 /// @param checked those that `check` has evaluated
@@ -166,6 +166,9 @@ public record PropertyVerdicts<S, E>(
       }
       var outcome = isDecided(it) ? Outcome.PASSED : Outcome.SKIPPED;
       cases.put(it.name(), new PropertyCase(it.name(), outcome, /* message= */ ""));
+    }
+    for (var name : unchecked()) {
+      cases.put(name, new PropertyCase(name, Outcome.SKIPPED, /* message= */ ""));
     }
     for (var it : result.violations()) {
       cases.put(it.property(), new PropertyCase(it.property(), Outcome.FAILURE, it.what()));

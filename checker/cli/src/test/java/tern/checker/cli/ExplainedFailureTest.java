@@ -33,6 +33,7 @@ final class ExplainedFailureTest {
       Forgetful == Pay \\/ Forget
       AtOnce == day' = 1
       Planned == Low = -2 /\\ Plan[2] = <<Low>> /\\ Plan[1] # "x" /\\ Range = {-1, 0}
+      Ends == <>(day = 3)
       ====
       """;
 
@@ -113,6 +114,12 @@ final class ExplainedFailureTest {
         "• day = " + steps.charAt(0) + "\n✗ TLC cannot evaluate the spec after " + steps,
         outcome.out());
     assertHas("assigns no value to: bal", outcome.err());
+  }
+
+  @Test
+  void aSearchThatEndsInAnErrorNamesItsUndecidedProperty() throws IOException {
+    var outcome = tern(2, "NEXT Forgetful PROPERTY Ends", "explore TMP/Bank.tla --json");
+    assertEquals("Ends", json(outcome).at("/notChecked/0").asString());
   }
 
   @Test

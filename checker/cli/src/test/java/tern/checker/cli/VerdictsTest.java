@@ -53,8 +53,9 @@ class VerdictsTest {
         StoppedReplicasInv         no hang       8  DropStoppedReplicas
         ShutdownPassMigration      no abort     10  AwaitMigrations
 
-        Bounds: 2 ranks, 2 directories, 1 export, 1 stop; no client, no crash.
-        Not checked: liveness. Some waits do not count as hangs; --verbose has the details.
+        Bounds: 2 ranks, 2 directories, 1 export, 1 stop, 2 competing requests; no client, no crash.
+        Not checked: liveness, steps after an abort. Some waits do not count as hangs; --verbose has the
+          details.
         For a diagram: checker/tern find cancel --protocol seed 'any aborted on HandleExportCancelUnknown'
         """,
         out.substring(out.indexOf("Only the Java code")));

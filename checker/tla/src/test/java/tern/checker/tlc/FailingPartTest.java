@@ -48,6 +48,9 @@ final class FailingPartTest {
         Inner == INSTANCE Inner
         Instanced == Inner!Led
         Broken == x.log[3].term = 0
+        Late(i) == i > x.log[1].term
+        Hidden == \\A i \\in {12} : Late(i - 11)
+        Same == \\A i \\in {0} : Late(i)
         """;
     var state =
         "[x |-> [leader |-> \"a\", log |-> <<[term |-> 1, by |-> \"a\"], [term |-> 3, by |-> \"a\"]>>]]";
@@ -67,7 +70,9 @@ final class FailingPartTest {
               "Domain",
               "Other",
               "Instanced",
-              "Broken");
+              "Broken",
+              "Hidden",
+              "Same");
       assertEquals(
           """
           Own.tla:5  x.log[2].term \\in 0..2  is false where x.log[2].term = 3
@@ -82,6 +87,8 @@ final class FailingPartTest {
           Own.tla:5  x.log[2].term \\in 0..2  is false where x.log[2].term = 3
           Inner.tla:3  x.leader = "b"  is false where x.leader = "a"
           none
+          Own.tla:19  i > x.log[1].term  is false where i = 1, x.log[1].term = 1
+          Own.tla:19  i > x.log[1].term  is false for i = 0, where x.log[1].term = 1
           """,
           names.stream()
               .map(it -> service.failingPart(it, ValueReader.parse(state)).orElse("none") + "\n")

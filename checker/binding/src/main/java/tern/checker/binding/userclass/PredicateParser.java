@@ -168,8 +168,7 @@ final class PredicateParser extends BooleanParser<StateVariables> {
       return Optional.of(key);
     }
     if (accept(".")) {
-      var field =
-          Optional.of(Value.of(acceptName().orElse(""))); // a missing name fails on evaluation
+      var field = Optional.of(Value.of(acceptName().orElseThrow(() -> expected("a field"))));
       return Optional.of(new Operand(_ -> field, Strings.BY_TEXT));
     }
     return Optional.empty();

@@ -3,6 +3,7 @@ package tern.checker.binding.userclass;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,13 +96,17 @@ final class SpecCheck implements RunningCheck<Object, Object> {
       StateGraph<Object, Object> graph, int state, RuntimeException error) {
     temporal.close();
     machine.errors().tolerate();
-    var violated = new HashMap<>(temporal.answers());
-    violated.values().removeIf(it -> !(it instanceof Answer.Violated));
+    var answers = new LinkedHashMap<String, Answer>();
+    var undecided = new Answer.Undecided("the search has ended with an error", Obstacle.LIMIT);
+    for (var name : machine.spec().properties()) {
+      answers.put(
+          name, temporal.answers().get(name) instanceof Answer.Violated it ? it : undecided);
+    }
     var beside = FailedSearch.violationsBeside(machine, graph, state);
     var verdicts =
         merge(
             binding.evaluate(graph, limits, /* seconds= */ 0),
-            violated,
+            answers,
             /* deadlocks= */ false,
             beside);
     return new ClassViews(binding)

@@ -75,7 +75,7 @@ final class SpecPredicates {
         : errors.evaluate(
             state,
             () -> remember(state, values(predicates, state)),
-            () -> predicates.stream().filter(it -> isFalseAlone(it, state)).toList());
+            () -> store(state, predicates.stream().filter(it -> isFalseAlone(it, state)).toList()));
   }
 
   private boolean isFalseAlone(String name, SpecState state) {
@@ -103,7 +103,10 @@ final class SpecPredicates {
   /// Stores and returns the predicates that are false, given the values of all.
   private List<String> remember(SpecState state, List<Value> values) {
     var next = values.iterator();
-    var found = predicates.stream().filter(name -> !truth(name, next.next())).toList();
+    return store(state, predicates.stream().filter(name -> !truth(name, next.next())).toList());
+  }
+
+  private List<String> store(SpecState state, List<String> found) {
     if (cache.size() > MAX_CACHED_STATES) {
       cache.clear();
     }

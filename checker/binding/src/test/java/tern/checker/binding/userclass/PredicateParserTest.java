@@ -131,6 +131,7 @@ class PredicateParserTest {
 
   @Test
   void anInvalidPredicateIsRejectedWithAnExplanation() {
+    assertTrue(refusal("TRUE or queue.").endsWith("expected a field, found the end"));
     assertEquals(
         "no variable phse, did you mean phase? (for a string, write \"phse\")",
         refusal("phse = 1"));

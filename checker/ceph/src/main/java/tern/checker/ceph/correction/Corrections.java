@@ -54,7 +54,7 @@ public record Corrections(Model model, int revision) {
   }
 
   /// Also names the corrections that change a property whose violation is `missing`.
-  Optional<Attribution> explain(String failure, String missing) {
+  public Optional<Attribution> explain(String failure, String missing) {
     var candidates =
         Correction.after(revision)
             .filter(it ->

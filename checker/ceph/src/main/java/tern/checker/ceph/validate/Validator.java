@@ -28,11 +28,13 @@ import tern.tla.log.Candidate;
 import tern.tla.log.LogSearch;
 import tern.tla.log.RejectedLine;
 import tern.tla.trace.LogReader;
-import tern.tla.trace.TraceHeader;
 
 /// Checks a log against the kernel. A log that is consistent with more than [#MAX_CANDIDATES]
 /// states is refused as too ambiguous.
 public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validator.Taken>> {
+  /// A log of an earlier revision may lack the violation that it names, as it could in version 1.5.
+  private static final int FIRST_STRICT_REVISION = 6;
+
   private static final Seq<Taken> NO_STEPS = io.vavr.collection.List.empty();
 
   private final Model model;
@@ -84,8 +86,9 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
   }
 
   /// Checks that a behaviour that matches the log has the violation that its header names, and
-  /// returns a warning if there is one. A missing violation is only a warning if the log is from an
-  /// older revision, or the claim cannot be checked; otherwise it throws `TraceFormatException`.
+  /// returns a warning if there is one. A missing violation is only a warning if a later correction
+  /// or repair may have removed it, or the claim cannot be checked; otherwise it throws
+  /// `TraceFormatException`.
   public Optional<String> checkHeader() {
     var name = header.head().violates();
     if (name == null || candidates.stream().anyMatch(it -> violates(it, name))) {
@@ -95,7 +98,8 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
     if (!isChecked(name)) {
       return Optional.of(Warning.of(claim + ", which validate does not check").line());
     }
-    if (header.head().revision() >= TraceHeader.REVISION) {
+    if (header.head().revision() >= FIRST_STRICT_REVISION
+        && corrections.explain(claim, name).isEmpty()) {
       throw refusal(header.line(), claim + ", but the log has none");
     }
     return Optional.of(

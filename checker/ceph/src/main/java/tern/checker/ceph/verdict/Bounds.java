@@ -114,9 +114,8 @@ public record Bounds(Model model, List<Fault> network, int networkFaults) {
     return String.join("; ", parts);
   }
 
-  /// Returns a phrase such as `2 ranks, 2 directories, 1 stop; no client, no crash`. It omits the
-  /// budgets of [#ROUTINE] events and the [#disturbances], and so claims less than the model
-  /// covers.
+  /// Returns a phrase such as `2 ranks, 2 directories, 1 stop; no client, no crash`. It adds up the
+  /// budgets of [#ROUTINE] events, and omits the [#disturbances].
   String briefWords() {
     int clients = model.shape().clients().size();
     var present = new ArrayList<String>();
@@ -133,6 +132,10 @@ public record Bounds(Model model, List<Fault> network, int networkFaults) {
         present.add(
             kind == Kind.EXPORTS ? Text.count(budget(kind), "export") : count(budget(kind), kind));
       }
+    }
+    long routine = ROUTINE.stream().mapToLong(this::budget).sum();
+    if (routine > 0) {
+      present.add(Text.count(routine, "competing request"));
     }
     present.addAll(crashesWithoutBudget());
     if (!allowCrash()) {

@@ -250,7 +250,11 @@ public final class Summary {
 
   /// Names the built-in checks that were left out, and says whether "no hang" has exemptions.
   private Stream<String> briefLeftOut() {
-    var parts = String.join(", ", groupsLeftOut());
+    var groups = groupsLeftOut();
+    if (runs.stream().anyMatch(Established::aborts)) {
+      groups.add("steps after an abort");
+    }
+    var parts = String.join(", ", groups);
     boolean exempts = runs.stream().anyMatch(it -> it.status(Guarantee.NO_HANG) == Status.EXEMPTED);
     return wrap(
         (parts.isEmpty() ? "" : "Not checked: " + parts + ". ")

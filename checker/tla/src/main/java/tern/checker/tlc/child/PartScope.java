@@ -50,8 +50,18 @@ record PartScope(
     return with(Formulas.substituted(tool, instance, bound));
   }
 
+  /// Returns the scope of an operator's body, in which a parameter hides a variable of its name,
+  /// unless it receives that variable.
   PartScope inside(OpDefNode operator, OpApplNode call) {
-    return with(Formulas.inCall(tool, operator, call, bound));
+    var visible = new ArrayList<>(variables);
+    for (int i = 0; i < operator.getParams().length; i++) {
+      var name = operator.getParams()[i].getName().toString();
+      if (!Formulas.source(call.getArgs()[i]).equals(name)) {
+        visible.removeIf(it -> it.name().equals(name));
+      }
+    }
+    var context = Formulas.inCall(tool, operator, call, bound);
+    return new PartScope(tool, state, context, visible, deadline);
   }
 
   /// Returns the scope of a quantifier's body. A set is named if it depends on the state.

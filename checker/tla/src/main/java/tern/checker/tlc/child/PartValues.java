@@ -97,7 +97,8 @@ final class PartValues {
         text.equals(source)
             || LITERAL.matcher(source).matches()
             || scope.variables().stream()
-                .anyMatch(it -> it.name().equals(source) && it.text().get().startsWith(text));
+                .anyMatch(it ->
+                    it.name().equals(source) && (it.text().get() + " ").startsWith(text + " "));
     boolean isConstant =
         expression instanceof OpApplNode it
             && it.getLevel() == LevelConstants.ConstantLevel
