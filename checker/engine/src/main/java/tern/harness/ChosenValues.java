@@ -34,9 +34,13 @@ final class ChosenValues {
   /// Returns a text such as `chooses s1, then true`, unless there are no values.
   static Optional<String> text(List<@Nullable Object> chosen) {
     var values = chosen.stream().map(it -> it == null ? "null" : StableText.labelled(it));
-    return chosen.isEmpty()
-        ? Optional.empty()
-        : Optional.of(PageState.brief("chooses " + values.collect(joining(", then "))));
+    try {
+      return chosen.isEmpty()
+          ? Optional.empty()
+          : Optional.of(PageState.brief("chooses " + values.collect(joining(", then "))));
+    } catch (RuntimeException | StackOverflowError e) {
+      return Optional.empty(); // an option's toString must not hide a trace
+    }
   }
 
   /// Describes the choices in a move of a node whose value was `before`.
@@ -54,7 +58,7 @@ final class ChosenValues {
       var own = new Move<>(event, unwrapped(move.next()), move.effects(), move.cost(), move.owed());
       return text(chosen.getOrDefault(own, List.of()));
     } catch (RuntimeException e) {
-      return Optional.empty(); // an impure handler, or an option's toString, must not hide a trace
+      return Optional.empty(); // an impure handler must not hide a trace
     }
   }
 

@@ -132,6 +132,17 @@ final class ExamplesTest {
     assertFalse(full.has("staleMessages"));
   }
 
+  @Test
+  void aPropertyThatAReductionLeavesOutIsASkippedCase(@TempDir Path directory) throws IOException {
+    var report = directory.resolve("report.xml");
+    var command = "check two-phase-commit --drop-stale --kernel-only --json --junit-xml " + report;
+    var result = JsonMapper.shared().readTree(tern(command.split(" ")).out());
+    var skipped =
+        "name=\"%s\" time=\"0.000\">\n      <skipped"
+            .formatted(result.at("/notChecked/0").asString());
+    assertTrue(Files.readString(report).contains(skipped), Files.readString(report));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

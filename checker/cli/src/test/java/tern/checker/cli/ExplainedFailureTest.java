@@ -22,7 +22,7 @@ final class ExplainedFailureTest {
   private static final String SPEC =
       """
       ---- MODULE Bank ----
-      EXTENDS Integers, Sequences
+      EXTENDS Integers, Sequences, TLC
       CONSTANTS Low, Plan, Range
       VARIABLES bal, day
       Init == bal = [x \\in {"a", "b"} |-> 1] /\\ day = 0
@@ -33,6 +33,10 @@ final class ExplainedFailureTest {
       Forgetful == Pay \\/ Forget
       AtOnce == day' = 1
       Planned == Low = -2 /\\ Plan[2] = <<Low>> /\\ Plan[1] # "x" /\\ Range = {-1, 0}
+      Odd == day % 2 = 1 /\\ day' = day + 1
+      Amounts == IF day % 2 = 1 THEN 1..3 ELSE Assert(FALSE, "an even day")
+      Guarded == \\/ Odd /\\ \\E n \\in Amounts : bal' = [bal EXCEPT !["a"] = (7 * @ + n) % 1009]
+                 \\/ day % 2 = 0 /\\ day' = day + 1 /\\ UNCHANGED bal
       Ends == <>(day = 3)
       ====
       """;
@@ -120,6 +124,12 @@ final class ExplainedFailureTest {
   void aSearchThatEndsInAnErrorNamesItsUndecidedProperty() throws IOException {
     var outcome = tern(2, "NEXT Forgetful PROPERTY Ends", "explore TMP/Bank.tla --json");
     assertEquals("Ends", json(outcome).at("/notChecked/0").asString());
+  }
+
+  @Test
+  void aChoiceBehindAnActionsGuardIsNoError() throws IOException {
+    var out = tern(0, "NEXT Guarded", "fuzz TMP/Bank.tla --events 3000 --random-seed 1").out();
+    assertHas("Nothing found", out);
   }
 
   @Test

@@ -194,6 +194,7 @@ final class ValidateCommandTest {
   void aViolationThatTheHeaderNamesMustOccur(String name) throws IOException {
     var text = "the header names a violation of " + name + ", but the log has none";
     assertSays(2, "log:1: " + text, validate(claiming(name, TraceHeader.REVISION)));
+    assertSays(2, "log:1: " + text, validate(claiming(name, 6)));
     assertSays(0, "\nWarning: " + text, validate(claiming(name, 1)));
     assertSays(0, "\"warnings\":[\"Warning: " + text, validate(claiming(name, 1), "--json"));
   }

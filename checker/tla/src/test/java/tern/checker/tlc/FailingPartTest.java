@@ -50,6 +50,8 @@ final class FailingPartTest {
         Broken == x.log[3].term = 0
         Late(i) == i > x.log[1].term
         Hidden == \\A i \\in {12} : Late(i - 11)
+        Few == {s \\in SUBSET (1..30) : s = {}}
+        Lazy == DOMAIN x.log \\in Few
         Same == \\A i \\in {0} : Late(i)
         """;
     var state =
@@ -72,7 +74,8 @@ final class FailingPartTest {
               "Instanced",
               "Broken",
               "Hidden",
-              "Same");
+              "Same",
+              "Lazy");
       assertEquals(
           """
           Own.tla:5  x.log[2].term \\in 0..2  is false where x.log[2].term = 3
@@ -89,6 +92,7 @@ final class FailingPartTest {
           none
           Own.tla:19  i > x.log[1].term  is false where i = 1, x.log[1].term = 1
           Own.tla:19  i > x.log[1].term  is false for i = 0, where x.log[1].term = 1
+          Own.tla:22  DOMAIN x.log \\in Few  is false where DOMAIN x.log = 1..2, x.log = <<[term |-> 1, by |-> "a"], [term |-> 3, by |-> "a"]>>
           """,
           names.stream()
               .map(it -> service.failingPart(it, ValueReader.parse(state)).orElse("none") + "\n")

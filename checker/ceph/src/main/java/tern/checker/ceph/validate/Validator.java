@@ -86,8 +86,8 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
   }
 
   /// Checks that a behaviour that matches the log has the violation that its header names, and
-  /// returns a warning if there is one. A missing violation is only a warning if a later correction
-  /// or repair may have removed it, or the claim cannot be checked; otherwise it throws
+  /// returns a warning if there is one. A missing violation is only a warning if the log may
+  /// predate a correction, or the claim cannot be checked; otherwise it throws
   /// `TraceFormatException`.
   public Optional<String> checkHeader() {
     var name = header.head().violates();

@@ -89,7 +89,10 @@ record Membership(String path, Value value) {
 
   private static boolean isDefinedAs(OpDefNode constant, Value known, PartScope scope) {
     try {
-      return scope.value(constant.getBody()).toString().equals(known.toString());
+      var defined = scope.value(constant.getBody());
+      // A value in the configuration is never lazy.
+      return PartScope.isLazySet(known)
+          || (!PartScope.isLazySet(defined) && defined.toString().equals(known.toString()));
     } catch (RuntimeException ignored) {
       return false; // that may be why it is replaced
     }

@@ -16,6 +16,9 @@ import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.util.Context;
 import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.Enumerable;
+import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.SetEnumValue;
 import tlc2.value.impl.Value;
 
 /// The surroundings in which a [FailingPart] is evaluated and described.
@@ -96,6 +99,12 @@ record PartScope(
 
   boolean isTrue(SemanticNode formula) {
     return ((BoolValue) value(formula)).getVal();
+  }
+
+  /// Whether TLC has not listed a set's elements, so that printing it could take forever.
+  static boolean isLazySet(Value value) {
+    return value instanceof Enumerable
+        && !(value instanceof SetEnumValue || value instanceof IntervalValue);
   }
 
   static String shown(Object value) {

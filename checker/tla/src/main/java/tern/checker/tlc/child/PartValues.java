@@ -91,6 +91,9 @@ final class PartValues {
   }
 
   private void add(SemanticNode expression, Value value) {
+    if (PartScope.isLazySet(value)) {
+      return;
+    }
     var source = Formulas.source(expression);
     var text = PartScope.shown(value);
     boolean isKnown =

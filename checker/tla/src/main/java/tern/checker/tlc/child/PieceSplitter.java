@@ -131,7 +131,18 @@ final class PieceSplitter {
       pieces.add(piece);
       return;
     }
-    int index = calling[0];
+    int before = pieces.size();
+    try {
+      splitConjunct(piece, call, calling[0]);
+    } catch (RuntimeException | StackOverflowError ignored) {
+      // An earlier conjunct that is an action may guard this one. If not, TLC repeats the error.
+      pieces.subList(before, pieces.size()).clear();
+      pieces.add(piece);
+    }
+  }
+
+  private void splitConjunct(Piece piece, OpApplNode call, int index) {
+    ExprOrOpArgNode[] conjuncts = call.getArgs();
     for (int i = 0; i < index; i++) {
       if (isFalseGuard(conjuncts[i], piece.bound())) {
         return;
