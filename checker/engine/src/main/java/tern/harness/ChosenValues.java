@@ -38,7 +38,7 @@ final class ChosenValues {
       return chosen.isEmpty()
           ? Optional.empty()
           : Optional.of(PageState.brief("chooses " + values.collect(joining(", then "))));
-    } catch (RuntimeException | StackOverflowError e) {
+    } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
       return Optional.empty(); // an option's toString must not hide a trace
     }
   }

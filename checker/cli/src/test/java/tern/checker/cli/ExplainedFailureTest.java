@@ -37,6 +37,8 @@ final class ExplainedFailureTest {
       Amounts == IF day % 2 = 1 THEN 1..3 ELSE Assert(FALSE, "an even day")
       Guarded == \\/ Odd /\\ \\E n \\in Amounts : bal' = [bal EXCEPT !["a"] = (7 * @ + n) % 1009]
                  \\/ day % 2 = 0 /\\ day' = day + 1 /\\ UNCHANGED bal
+      Huge == \\/ Odd /\\ \\E s \\in SUBSET (1..(IF day % 2 = 1 THEN 2 ELSE 30)) : bal' = bal
+              \\/ day % 2 = 0 /\\ day' = day + 1 /\\ UNCHANGED bal
       Ends == <>(day = 3)
       ====
       """;
@@ -126,9 +128,10 @@ final class ExplainedFailureTest {
     assertEquals("Ends", json(outcome).at("/notChecked/0").asString());
   }
 
-  @Test
-  void aChoiceBehindAnActionsGuardIsNoError() throws IOException {
-    var out = tern(0, "NEXT Guarded", "fuzz TMP/Bank.tla --events 3000 --random-seed 1").out();
+  @ParameterizedTest
+  @ValueSource(strings = {"Guarded", "Huge"})
+  void aChoiceBehindAnActionsGuardIsNotEvaluated(String next) throws IOException {
+    var out = tern(0, "NEXT " + next, "fuzz TMP/Bank.tla --events 3000 --random-seed 1").out();
     assertHas("Nothing found", out);
   }
 

@@ -52,6 +52,7 @@ final class FailingPartTest {
         Hidden == \\A i \\in {12} : Late(i - 11)
         Few == {s \\in SUBSET (1..30) : s = {}}
         Lazy == DOMAIN x.log \\in Few
+        Nested == <<DOMAIN x.log>> \\in Seq(Few)
         Same == \\A i \\in {0} : Late(i)
         """;
     var state =
@@ -75,7 +76,8 @@ final class FailingPartTest {
               "Broken",
               "Hidden",
               "Same",
-              "Lazy");
+              "Lazy",
+              "Nested");
       assertEquals(
           """
           Own.tla:5  x.log[2].term \\in 0..2  is false where x.log[2].term = 3
@@ -93,6 +95,7 @@ final class FailingPartTest {
           Own.tla:19  i > x.log[1].term  is false where i = 1, x.log[1].term = 1
           Own.tla:19  i > x.log[1].term  is false for i = 0, where x.log[1].term = 1
           Own.tla:22  DOMAIN x.log \\in Few  is false where DOMAIN x.log = 1..2, x.log = <<[term |-> 1, by |-> "a"], [term |-> 3, by |-> "a"]>>
+          Own.tla:23  <<DOMAIN x.log>>[1] \\in Few  is false where <<DOMAIN x.log>>[1] = 1..2
           """,
           names.stream()
               .map(it -> service.failingPart(it, ValueReader.parse(state)).orElse("none") + "\n")

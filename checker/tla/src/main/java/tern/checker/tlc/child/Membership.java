@@ -90,9 +90,9 @@ record Membership(String path, Value value) {
   private static boolean isDefinedAs(OpDefNode constant, Value known, PartScope scope) {
     try {
       var defined = scope.value(constant.getBody());
-      // A value in the configuration is never lazy.
-      return PartScope.isLazySet(known)
-          || (!PartScope.isLazySet(defined) && defined.toString().equals(known.toString()));
+      // A value in the configuration is always listed.
+      return !PartScope.isListed(known)
+          || (PartScope.isListed(defined) && defined.toString().equals(known.toString()));
     } catch (RuntimeException ignored) {
       return false; // that may be why it is replaced
     }

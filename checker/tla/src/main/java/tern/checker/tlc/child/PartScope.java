@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.tla.support.Excerpt;
 import tla2sany.semantic.LevelConstants;
@@ -17,8 +18,12 @@ import tlc2.tool.TLCState;
 import tlc2.util.Context;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Enumerable;
+import tlc2.value.impl.FcnRcdValue;
 import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.UserValue;
 import tlc2.value.impl.Value;
 
 /// The surroundings in which a [FailingPart] is evaluated and described.
@@ -101,10 +106,19 @@ record PartScope(
     return ((BoolValue) value(formula)).getVal();
   }
 
-  /// Whether TLC has not listed a set's elements, so that printing it could take forever.
-  static boolean isLazySet(Value value) {
-    return value instanceof Enumerable
-        && !(value instanceof SetEnumValue || value instanceof IntervalValue);
+  /// Whether TLC has listed all parts of a value. Printing a set that it has not could take
+  /// forever.
+  static boolean isListed(Value value) {
+    return switch (value) {
+      case SetEnumValue set ->
+          IntStream.range(0, set.elems.size()).allMatch(i -> isListed(set.elems.elementAt(i)));
+      case TupleValue tuple -> Stream.of(tuple.elems).allMatch(PartScope::isListed);
+      case RecordValue record -> Stream.of(record.values).allMatch(PartScope::isListed);
+      case FcnRcdValue function -> Stream.of(function.values).allMatch(PartScope::isListed);
+      default ->
+          value instanceof IntervalValue
+              || !(value instanceof Enumerable || value instanceof UserValue);
+    };
   }
 
   static String shown(Object value) {

@@ -91,7 +91,7 @@ final class PartValues {
   }
 
   private void add(SemanticNode expression, Value value) {
-    if (PartScope.isLazySet(value)) {
+    if (!PartScope.isListed(value)) {
       return;
     }
     var source = Formulas.source(expression);

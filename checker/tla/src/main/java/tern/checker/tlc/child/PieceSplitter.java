@@ -1,6 +1,7 @@
 package tern.checker.tlc.child;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -26,16 +27,23 @@ final class PieceSplitter {
   private final ITool tool;
   private final InnerActions inner;
   private final TLCState from;
+  private final boolean isOptional;
   private final List<Piece> pieces = new ArrayList<>();
 
-  private PieceSplitter(ITool tool, InnerActions inner, TLCState from) {
+  private PieceSplitter(ITool tool, InnerActions inner, TLCState from, boolean isOptional) {
     this.tool = tool;
     this.inner = inner;
     this.from = from;
+    this.isOptional = isOptional;
   }
 
-  static List<Piece> split(ITool tool, InnerActions inner, NamedAction action, TLCState from) {
-    PieceSplitter splitter = new PieceSplitter(tool, inner, from);
+  /// Splits an action.
+  ///
+  /// @param isOptional whether to leave a conjunct whole if an earlier action may be its guard. Its
+  ///   set of choices may be huge in just the states that the guard excludes.
+  static List<Piece> split(
+      ITool tool, InnerActions inner, NamedAction action, TLCState from, boolean isOptional) {
+    PieceSplitter splitter = new PieceSplitter(tool, inner, from, isOptional);
     splitter.split(Piece.whole(action));
     return splitter.pieces;
   }
@@ -127,7 +135,9 @@ final class PieceSplitter {
         IntStream.range(0, conjuncts.length)
             .filter(i -> inner.needsSearch(piece, conjuncts[i]))
             .toArray();
-    if (calling.length != 1) {
+    if (calling.length != 1
+        || (isOptional
+            && Arrays.stream(conjuncts, 0, calling[0]).anyMatch(PieceSplitter::mayGuard))) {
       pieces.add(piece);
       return;
     }
@@ -139,6 +149,15 @@ final class PieceSplitter {
       pieces.subList(before, pieces.size()).clear();
       pieces.add(piece);
     }
+  }
+
+  /// Whether a conjunct is an action that may be false, unlike `x' = e` or `UNCHANGED x`.
+  private static boolean mayGuard(SemanticNode conjunct) {
+    int opcode =
+        conjunct instanceof OpApplNode call ? SpecTree.opcode(call) : SpecTree.NOT_BUILT_IN;
+    return Formulas.isAction(conjunct)
+        && opcode != ToolGlobals.OPCODE_eq
+        && opcode != ToolGlobals.OPCODE_unchanged;
   }
 
   private void splitConjunct(Piece piece, OpApplNode call, int index) {

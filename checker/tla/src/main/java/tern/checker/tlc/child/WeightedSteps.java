@@ -114,9 +114,11 @@ final class WeightedSteps {
       if (bias != null && bias.postpones(piece)) {
         continue;
       }
-      var inner = bias != null && bias.needsArguments() ? byChoices : byNames;
+      boolean needsChoices = bias != null && bias.needsArguments();
+      var inner = needsChoices ? byChoices : byNames;
       if (group.isWhole && inner.needsSearch(piece)) {
-        var parts = PieceSplitter.split(tool, inner, piece.outer(), from);
+        var parts =
+            PieceSplitter.split(tool, inner, piece.outer(), from, /* isOptional= */ needsChoices);
         answer = offer(groups(parts, /* areWhole= */ false), from, judge);
       } else {
         answer = offer(piece, from, judge);
