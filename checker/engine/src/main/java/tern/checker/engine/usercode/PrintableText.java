@@ -41,18 +41,23 @@ public final class PrintableText {
     return text.codePoints().allMatch(kept)
         ? text
         : text.codePoints()
-            .mapToObj(it -> kept.test(it) ? Character.toString(it) : sequence.apply(it))
+            .mapToObj(it -> kept.test(it) ? asText(it) : sequence.apply(it))
             .collect(joining());
   }
 
   private static String inString(int character) {
-    var text = Character.toString(character);
+    var text = asText(character);
     return switch (character) {
       case '"', '\\' -> "\\" + text;
       case '\n' -> "\\n"; // the compiler would read a Unicode escape as the end of the line
       case '\r' -> "\\r";
       default -> text.chars().mapToObj("\\u%04x"::formatted).collect(joining());
     };
+  }
+
+  /// Replaces `Character.toString(int)`, which the page's compiler lacks.
+  private static String asText(int character) {
+    return new String(Character.toChars(character));
   }
 
   private static boolean isVisible(int character) {
