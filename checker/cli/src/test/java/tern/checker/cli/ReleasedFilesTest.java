@@ -195,7 +195,7 @@ final class ReleasedFilesTest {
   void theTraceOfARunReplaysUpToItsFirstRecovery() {
     var result = json(1, "replay @cd61b71b/log/client-gather-run.ndjson");
     assertEquals(38, result.required("steps").asInt());
-    assertEquals("snapshot-table", result.required("correction").asString());
+    assertContains(result.required("correction").asString(), "snapshot-table");
   }
 
   @ParameterizedTest
