@@ -103,7 +103,8 @@ class FormOracleProperties {
       }
       // Plain TLC also gives this warning for a nested instance.
       results.removeIf(it -> it.contains("TLC warns: The subscript"));
-      return String.join("\n", results);
+      // A failing part also names the variable that an instance substitutes.
+      return String.join("\n", results).replace("where at = place =", "where at =");
     }
   }
 }
