@@ -211,12 +211,12 @@ test('Page Up and Page Down step through a run', () => visit(browser, `${FILE}#m
 }));
 
 test('in free play, Raft elects a new leader after a crash of the first', () => visit(browser, `${FILE}#lesson=free`, async page => {
-  const elect = async (server, term) => {
-    for (const title of [`${server}: timeout election`, `server3 receives RequestVote(${term}) from ${server}`, `${server} receives Vote(${term}) from server3`]) await click(page, step(title));
+  const elect = async (server, voter, term) => {
+    for (const title of [`${server}: timeout election`, `${voter} receives RequestVote(${term}) from ${server}`, `${server} receives Vote(${term}) from ${voter}`]) await click(page, step(title));
     await says(page, `[data-node=${server}]`, 'LEADER');
   };
-  await page.selectOption(key('model'), 'raft-election (elections=2, restarts=1)');
-  await elect('server1', 1);
-  for (const title of ['server2 receives RequestVote(1) from server1', 'server1 crashes']) await click(page, step(title));
-  await elect('server2', 2);
+  await page.selectOption(key('model'), 'raft-election (elections=2, restarts=1, servers=2)');
+  await elect('server1', 'server2', 1);
+  for (const title of ['server1 crashes', 'server1 restarts']) await click(page, step(title));
+  await elect('server2', 'server1', 2);
 }));

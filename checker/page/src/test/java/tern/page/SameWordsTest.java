@@ -83,7 +83,7 @@ final class SameWordsTest {
       var trace = read(older.resolve(name));
       var headline = trace.required("headline").asString();
       var correction = name.substring(0, name.indexOf('.'));
-      assertTrue(headline.contains("correction of the model, " + correction), headline);
+      assertTrue(headline.matches(".*corrections of the model: .*" + correction + ".*"), headline);
       assertTrue(
           headline.contains(": step " + (trace.required("steps").size() + 1) + ": "), headline);
     }
