@@ -217,6 +217,6 @@ test('in free play, Raft elects a new leader after a crash of the first', () => 
   };
   await page.selectOption(key('model'), 'raft-election (elections=2, restarts=1, servers=2)');
   await elect('server1', 'server2', 1);
-  for (const title of ['server1 crashes', 'server1 restarts']) await click(page, step(title));
+  for (const title of ['server2 receives Heartbeat(1) from server1', 'server1 crashes', 'server1 restarts']) await click(page, step(title));
   await elect('server2', 'server1', 2);
 }));

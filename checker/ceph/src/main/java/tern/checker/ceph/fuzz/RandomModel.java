@@ -223,7 +223,8 @@ public final class RandomModel {
         .with(Kind.LOOKUPS, deep ? budget.lookups() : oneOf(0, 0, 8))
         .with(Kind.EMPTIES, budget.empties() + opening.size())
         .with(Kind.FAILURES, failures)
-        .with(Kind.STANDBYS, deep ? failures : failures + budget.errors()) // a read-only rank may respawn
+        // A read-only rank may respawn.
+        .with(Kind.STANDBYS, deep ? failures : failures + budget.errors())
         .with(Kind.STOPS, stops)
         .with(Kind.DRAINS, deep ? 3 * stops : MANY_DRAINS)
         .with(Kind.RESTARTS, chance(0.7) ? stops : 0);

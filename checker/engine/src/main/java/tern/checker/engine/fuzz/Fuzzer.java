@@ -167,7 +167,8 @@ final class Fuzzer {
   }
 
   Stream<UnrepeatedViolation> unrepeated() {
-    return Stream.ofNullable(kinds.evaluatorWalks).flatMap(it -> it.unrepeated.values().stream());
+    var walks = kinds.evaluatorWalks;
+    return walks == null ? Stream.empty() : walks.unrepeated.values().stream();
   }
 
   /// Frees the saved states.
