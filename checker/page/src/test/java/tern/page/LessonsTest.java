@@ -132,7 +132,11 @@ final class LessonsTest {
   void eachRepairWithAFindingHasAnExerciseAndEachGroupGrowsHarder() {
     var exercises = built("findings", Exercise.class);
     assertEquals(
-        Arrays.stream(Repair.values()).filter(it -> it != Repair.SkipEmptyParts).map(Repair::toString).sorted().toList(),
+        Arrays.stream(Repair.values())
+            .filter(it -> it != Repair.SkipEmptyParts)
+            .map(Repair::toString)
+            .sorted()
+            .toList(),
         exercises.stream().map(Exercise::id).sorted().toList());
     for (int i = 1; i < exercises.size(); i++) {
       var before = exercises.get(i - 1);

@@ -20,7 +20,6 @@ import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.findings.Release;
 import tern.checker.ceph.findings.ReplayedFinding;
 import tern.checker.lab.plans.Plans;
-import tern.kernel.Repair;
 
 final class EvidenceTest {
   private static final Path SPEC = Installation.spec();
@@ -113,7 +112,9 @@ final class EvidenceTest {
 
   @Test
   void aReportSaysHowItsRepairFaredInCeph() {
-    assertEquals(FINDINGS.all().stream().map(Finding::repair).distinct().sorted().toList(), FINDINGS.builds().stream().map(Build::repair).toList());
+    assertEquals(
+        FINDINGS.all().stream().map(Finding::repair).distinct().sorted().toList(),
+        FINDINGS.builds().stream().map(Build::repair).toList());
     assertHas(report(FINDINGS.named("unknown-cancel")), "With this change alone", "Method: ");
     assertHas(
         report(FINDINGS.named("late-discover")), "needed: `IgnoreUnknownCancel`. An importer");
