@@ -37,8 +37,6 @@ public final class Summary {
 
   private static final String INDENT = "  ";
 
-  private static final Predicate<PropertyStatus> IS_LIVENESS = it -> it.origin() == Origin.LIVENESS;
-
   private final List<Established> runs;
   private final int width;
 
@@ -240,9 +238,9 @@ public final class Summary {
       boolean isFew = safety.size() <= MAX_LISTED_PROPERTIES;
       parts.add(isFew ? String.join(", ", safety) : "whether the invariants hold");
     }
-    var liveness = leftOut(IS_LIVENESS);
+    var liveness = leftOut(Summary::isLiveness);
     if (!liveness.isEmpty()) {
-      long all = runs.getFirst().properties().stream().filter(IS_LIVENESS).count();
+      long all = runs.getFirst().properties().stream().filter(Summary::isLiveness).count();
       parts.add(liveness.size() == all ? "liveness" : "the remaining liveness properties");
     }
     return parts;
@@ -275,7 +273,7 @@ public final class Summary {
         .forEach(parts::add);
     var livenessAdvice =
         Established.byVariant(runs).stream()
-            .filter(group -> !leftOut(IS_LIVENESS).isEmpty() && deservesLiveness(group))
+            .filter(group -> !leftOut(Summary::isLiveness).isEmpty() && deservesLiveness(group))
             .map(group -> "To check liveness: " + command("liveness", group));
     return notChecked(parts, livenessAdvice);
   }
@@ -337,5 +335,9 @@ public final class Summary {
             .map(it -> Shell.quoted(it) + " ")
             .collect(joining());
     return Plain.of("%s %s %s%s".formatted(Installation.COMMAND, name, others, last.words()));
+  }
+
+  private static boolean isLiveness(PropertyStatus property) {
+    return property.origin() == Origin.LIVENESS;
   }
 }

@@ -71,7 +71,7 @@ public enum Workload {
   }
 
   private static long search(Check<?, ?> check, int threads) {
-    var unused = CheckPlan.of(check).withoutLiveness();
+    var _ = CheckPlan.of(check).withoutLiveness();
     return check.maxStates(MAX_STATES).threads(threads).run().requireHolds().graph().size();
   }
 
