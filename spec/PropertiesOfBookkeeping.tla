@@ -111,7 +111,7 @@ ReferencesInv ==
            /\ \A d \in DOMAIN q.parents :
                   q.parents[d] \in DOMAIN q.splits => q.splits[q.parents[d]].dir \in Path[d]
 
-(* What a handler looks up without a test is there. A running rank caches  *)
+(* Each table has the entries that handlers assume. A running rank caches  *)
 (* the root's inode. A recovering rank caches the parent of each of its    *)
 (* dirfrags, and the root of each ambiguous import. A client whose         *)
 (* reconnect is awaited has a durable session. A pending journal entry     *)

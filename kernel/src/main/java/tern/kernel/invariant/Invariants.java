@@ -122,7 +122,7 @@ public final class Invariants {
               eachServingRank(AttemptInvariants::referencesInv)),
           inv(
               "LookupsInv",
-              "What a handler looks up without a test is there. A running rank caches the "
+              "Each table has the entries that handlers assume. A running rank caches the "
                   + "root's inode. A recovering rank caches the parent of each of its dirfrags, "
                   + "and the root of each ambiguous import. A client whose reconnect is awaited "
                   + "has a durable session. A pending journal entry that opens sessions still "
