@@ -33,7 +33,7 @@
 
   <properties>
     <!-- Tern's version. -->
-    <revision>1.6</revision>
+    <revision>1.7</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <error-prone.version>2.50.0</error-prone.version>

@@ -29,7 +29,7 @@
     <dependency>
       <groupId>tern</groupId>
       <artifactId>jqwik</artifactId>
-      <version>1.6</version>
+      <version>1.7</version>
       <scope>test</scope>
     </dependency>
     <dependency>
