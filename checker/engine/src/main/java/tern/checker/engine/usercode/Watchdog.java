@@ -99,8 +99,9 @@ public final class Watchdog {
             .anyMatch(it -> it.startsWith("-agentlib:jdwp") || it.startsWith("-Xrunjdwp"));
   }
 
-  /// Runs an optional job, and abandons it if a call takes half as long as is usually allowed.
-  /// Returns whether the job has ended.
+  /// Runs a job that a search can do without, and abandons it if a call takes half as long as is
+  /// usually allowed. Returns whether the job has ended. Unlike [OptionalWork], it rethrows the
+  /// job's exception.
   public static boolean attempt(Runnable job) {
     var watchdog = new Watchdog(Duration.ZERO);
     watchdog.patienceMillis /= 2;
@@ -203,6 +204,25 @@ public final class Watchdog {
         default -> throw new IllegalStateException(task.thrown);
       }
     }
+  }
+
+  /// Runs a job on another thread, and abandons it once the patience has passed, whatever it
+  /// reports. Returns whether the job has ended by then.
+  boolean runWithinPatience(Runnable job) {
+    var task = new Task();
+    var thread = Thread.ofPlatform().daemon().name("tern-optional").start(() -> task.run(job));
+    try {
+      for (long millis = 0; millis <= patienceMillis || mayBeDebugged(); millis += POLL_MILLIS) {
+        if (thread.join(Duration.ofMillis(POLL_MILLIS))) {
+          return true;
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    task.abandoned = true;
+    thread.interrupt();
+    return false;
   }
 
   /// Waits for all threads, and abandons them if none has made progress for too long.
