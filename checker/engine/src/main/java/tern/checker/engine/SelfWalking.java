@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -13,9 +14,9 @@ public interface SelfWalking<S> {
   /// Whether the system's walks check the property with this name.
   boolean checks(String property);
 
-  /// Returns an initial state for each way in which one violates the invariants, or fails to
-  /// evaluate them. This is much faster than visiting every initial state.
-  Stream<S> violatingStarts();
+  /// Returns an element for each initial state, lazily. It is that state if the state violates the
+  /// invariants in a new way, or fails to evaluate them. This is much faster than visiting each.
+  Stream<Optional<S>> suspectStarts();
 
   /// Begins an endless series of walks of at most `length` steps each. Equal arguments give equal
   /// walks, however these are divided into batches.

@@ -29,8 +29,9 @@ public interface Subject {
   /// Returns the description of the enabled step with the given index.
   Choice choice(int step);
 
-  /// Returns the steps to the initial states that may have a violation, if the first step chooses
-  /// one of several. The subject must be reset whenever the next is read.
+  /// Returns the step to each initial state, if the first step chooses one of several, or
+  /// [#NO_STEP] for one that is known to have no new violation. The stream is lazy and sized, and
+  /// the subject must be reset whenever the next step is read.
   default IntStream startsToCheck() {
     return IntStream.empty();
   }

@@ -294,7 +294,7 @@ public final class Walker<S, N, M, E> implements Subject {
       return IntStream.empty();
     }
     return transitions().system instanceof SelfWalking<?> system
-        ? system.violatingStarts().mapToInt(this::findTo)
+        ? system.suspectStarts().mapToInt(it -> it.map(this::findTo).orElse(NO_STEP))
         : IntStream.range(0, transitions().starts());
   }
 

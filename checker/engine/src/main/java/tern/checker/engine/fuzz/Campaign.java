@@ -26,6 +26,12 @@ public final class Campaign {
   /// The steps of each thread in the first round. The number doubles up to [Fuzzer#ROUND_STEPS].
   private static final int FIRST_ROUND_STEPS = 250;
 
+  /// The steps of a thread's walks for each initial state that is checked after their round.
+  private static final int STEPS_PER_START = 4;
+
+  /// The fewest initial states that are checked after a round, which a violation may cut short.
+  private static final int MIN_STARTS = 16;
+
   private static final int RESERVE_BYTES = 4 << 20;
 
   /// The number of stored steps that are replayed before the first walk. The rest of a larger
@@ -57,8 +63,8 @@ public final class Campaign {
 
   private boolean ranOutOfMemory;
 
-  /// The step to an initial state that has shown a mistake in the protocol, or null.
-  private volatile @Nullable List<String> failedStart;
+  /// Null until the campaign runs.
+  private volatile @Nullable InitialStates initialStates;
 
   /// The total number of steps taken, as of the end of the last round that found new coverage.
   private long eventsAtLastNovelty;
@@ -132,50 +138,52 @@ public final class Campaign {
     watchdog.run(() -> endWalk(/* taken= */ List.of())); // checks the initial state
     var isTimeUp = settings.clock();
     long begin = System.nanoTime();
-    watchdog.run(() -> checkStarts(isTimeUp));
+    var starts = watchdog.call(() -> new InitialStates(subject, this::endWalk));
+    initialStates = starts;
     if (directory != null) {
       load(directory);
       replayMore(FIRST_REPLAY_STEPS, isTimeUp);
     }
-    boolean done = reportViolations(onViolations) || hasNoSteps;
+    boolean isStopped = reportViolations(onViolations);
+    boolean done = isStopped || hasNoSteps;
     for (int roundSteps = FIRST_ROUND_STEPS;
         !done;
         roundSteps = Math.min(2 * roundSteps, Fuzzer.ROUND_STEPS)) {
       subject.tidy();
+      long before = events();
       if (remote == null) {
         runLocalRound(roundSteps, isTimeUp);
       } else {
         remote.run(fuzzers.getFirst(), begin);
       }
       shareNovelStates();
+      long share = (events() - before) / settings.threads() / STEPS_PER_START;
+      checkStarts(starts, Math.max(MIN_STARTS, share), isTimeUp);
       boolean reachedEventLimit = events() >= settings.events();
       if (!reachedEventLimit) {
         replayMore(remote == null ? Fuzzer.ROUND_STEPS : remote.batchSteps(), isTimeUp);
       }
-      done = reportViolations(onViolations) || reachedEventLimit || isTimeUp.getAsBoolean();
+      isStopped = reportViolations(onViolations);
+      done = isStopped || reachedEventLimit || isTimeUp.getAsBoolean();
+    }
+    while (!isStopped && !starts.areChecked() && !isTimeUp.getAsBoolean()) {
+      subject.tidy();
+      checkStarts(starts, Fuzzer.ROUND_STEPS / STEPS_PER_START, isTimeUp);
+      isStopped = reportViolations(onViolations);
+    }
+    if (!starts.areChecked()) {
+      var end = isStopped ? "the run ended" : "the time ran out";
+      notes.add(Warning.of(end + " before all initial states were checked").sentence());
     }
     if (!replay.isDone()) {
       notes.addAll(replay.notes());
     }
   }
 
-  /// Records the violations of all initial states, if there are several. Walks begin in only some.
-  private void checkStarts(BooleanSupplier isTimeUp) {
-    var seen = new HashSet<String>();
-    for (var starts = subject.startsToCheck().iterator(); starts.hasNext(); subject.reset()) {
-      int start = starts.nextInt();
-      if (isTimeUp.getAsBoolean()) {
-        notes.add(Warning.of("the time ran out before all initial states were checked").sentence());
-        return;
-      }
-      var taken = List.of(subject.choice(start).name());
-      Watchdog.at(taken);
-      failedStart = taken; // until the step has succeeded
-      subject.take(start);
-      failedStart = null;
-      if (seen.addAll(subject.violated())) {
-        endWalk(taken);
-      }
+  /// Checks the next `count` initial states.
+  private void checkStarts(InitialStates all, long count, BooleanSupplier isTimeUp) {
+    if (!all.areChecked()) {
+      watchdog.run(() -> all.check(count, isTimeUp));
     }
   }
 
@@ -258,7 +266,8 @@ public final class Campaign {
 
   /// Returns the steps after which a walk has shown the mistake that [#run] has thrown, if any.
   public Optional<List<String>> failedWalk() {
-    return Optional.ofNullable(failedStart)
+    return Optional.ofNullable(initialStates)
+        .flatMap(InitialStates::failedWalk)
         .or(() -> fuzzers.stream().flatMap(it -> Stream.ofNullable(it.failedWalk())).findFirst());
   }
 

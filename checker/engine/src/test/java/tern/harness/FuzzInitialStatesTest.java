@@ -1,0 +1,92 @@
+package tern.harness;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.engine.Step;
+
+/// Tests how a fuzzing run is divided between walks and the check of all initial states.
+class FuzzInitialStatesTest {
+  private static final int LAYOUTS = 2_000;
+  private static final String UNCHECKED = "before all initial states were checked";
+
+  private record State(int layout, int moves) {}
+
+  private record Layouts() implements StateMachine<State, String> {
+    @Override
+    public State initial() {
+      return new State(0, 0);
+    }
+
+    @Override
+    public List<State> initialStates() {
+      return IntStream.range(0, LAYOUTS).mapToObj(it -> new State(it, 0)).toList();
+    }
+
+    @Override
+    public List<Step<State, String>> steps(State now) {
+      return now.moves < 9
+          ? List.of(new Step<>("Move", new State(now.layout, now.moves + 1)))
+          : List.of();
+    }
+  }
+
+  private final Fuzz<State, String> fuzz = Fuzz.of(new Layouts()).seed(1);
+
+  @Test
+  void walksHaveMostOfTheFirstRound() {
+    var begun = ConcurrentHashMap.<Integer>newKeySet();
+    var afterRounds = new ArrayList<Integer>();
+    var result =
+        fuzz.always("Noted", it -> begun.add(it.layout) || it.moves >= 0)
+            .progress(events -> afterRounds.add(begun.size()))
+            .events(1_000)
+            .run();
+    assertTrue(result.holds());
+    assertTrue(afterRounds.getFirst() <= 1, "before any walk: " + afterRounds);
+    assertTrue(afterRounds.get(1) < 250, "after the first round: " + afterRounds);
+    assertEquals(LAYOUTS, begun.size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1_999, 999})
+  void theRestIsCheckedAfterTheLastRound(int faulty) {
+    var result = fuzz.always("Usual", it -> it.layout != faulty).events(10).run();
+    assertEquals(1, result.violations().get("Usual").steps().size());
+    assertFalse(result.toString().contains(UNCHECKED), result.toString());
+  }
+
+  @Test
+  void aRunThatEndsAtAViolationWarnsOfTheRest() {
+    var result = fuzz.always("Few", it -> it.moves < 3).untilFirst().run();
+    assertTrue(result.toString().contains("the run ended " + UNCHECKED), result.toString());
+  }
+
+  /// Checking all initial states would take four seconds.
+  @Test
+  void aCostlyInvariantLeavesTimeForWalks() {
+    var result =
+        fuzz.always(
+                "Costly",
+                it -> {
+                  LockSupport.parkNanos(2_000_000);
+                  return true;
+                })
+            .always("Few", it -> it.moves < 3)
+            .time(Duration.ofSeconds(1))
+            .run();
+    assertEquals(Set.of("Few"), result.violations().keySet());
+    assertTrue(result.toString().contains("the time ran out " + UNCHECKED), result.toString());
+  }
+}
