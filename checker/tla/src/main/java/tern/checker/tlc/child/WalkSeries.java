@@ -263,7 +263,7 @@ final class WalkSeries {
     try {
       var violated = new ArrayList<String>();
       for (int i : invariants) {
-        if (!tool.isValid(tool.getInvariants()[i], end.state)) {
+        if (!holds(tool.getInvariants()[i], end.state)) {
           violated.add(tool.getInvNames()[i]);
         }
       }
@@ -272,9 +272,21 @@ final class WalkSeries {
         return violated.isEmpty() ? Verdict.HOLDS : Verdict.VIOLATED;
       }
     } catch (RuntimeException | StackOverflowError failure) {
-      suspect(end, "an invariant", failure);
+      batch.suspect = end;
     }
     return Verdict.ENDS_WALK;
+  }
+
+  /// Whether an invariant is true, and no `Assert` in it fails.
+  private boolean holds(Action invariant, TLCState state) {
+    try {
+      return tool.isValid(invariant, state);
+    } catch (RuntimeException failure) {
+      if (TlcErrors.evaluating(failure, List.of()).kind() == Fault.Kind.ASSERTION) {
+        return false;
+      }
+      throw failure;
+    }
   }
 
   /// Suspects a walk at whose end `subject` fails. Any failure but a false `Assert` ends the run if
