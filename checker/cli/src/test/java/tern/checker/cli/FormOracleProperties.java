@@ -103,8 +103,7 @@ class FormOracleProperties {
       }
       // Plain TLC also gives this warning for a nested instance.
       results.removeIf(it -> it.contains("TLC warns: The subscript"));
-      // A failing part also names the variable that an instance substitutes.
-      return String.join("\n", results).replace("where at = place =", "where at =");
+      return String.join("\n", results);
     }
   }
 }

@@ -54,6 +54,18 @@ final class FailingPartTest {
         Lazy == DOMAIN x.log \\in Few
         Nested == <<DOMAIN x.log>> \\in Seq(Few)
         Same == \\A i \\in {0} : Late(i)
+        Costly == \\A a, b, c \\in 1..10000 : a + b + c > Len(x.log)
+        Unless(test) == x.leader = "b" \\/ (x.leader = "c" /\\ test /\\ Costly)
+        Guarded == Unless(Costly)
+        Cost[i \\in 1..2] == IF i = 1 THEN Len(x.log) ELSE Costly
+        Applied == \\E i \\in {1} : Cost[i] = 0
+        Local == \\A i \\in 1..2 : LET e == x.log[i] IN e.term < 3
+        Bullets == \\/ /\\ x.leader = "b" \\/ x.leader = "a"
+                      /\\ x.log = <<>>
+                   \\/ FALSE
+        UpTo(i) == [term : 0..i, by : {"a"}]
+        Clashing == \\A i \\in {2} : x.log[i] \\in UpTo(i - 1)
+        Agreeing == \\A i \\in {2} : x.log[i] \\in UpTo(i)
         """;
     var state =
         "[x |-> [leader |-> \"a\", log |-> <<[term |-> 1, by |-> \"a\"], [term |-> 3, by |-> \"a\"]>>]]";
@@ -77,14 +89,20 @@ final class FailingPartTest {
               "Hidden",
               "Same",
               "Lazy",
-              "Nested");
+              "Nested",
+              "Guarded",
+              "Applied",
+              "Local",
+              "Bullets",
+              "Clashing",
+              "Agreeing");
       assertEquals(
           """
           Own.tla:5  x.log[2].term \\in 0..2  is false where x.log[2].term = 3
-          Own.tla:6  v.term < 3  is false for i = 2 in DOMAIN x.log, where v.term = x.log[i].term = 3
+          Own.tla:6  v.term < 3  is false for v = [term |-> 3, by |-> "a"], where v.term = 3
           Own.tla:10  Len(SelectSeq(x.log, LAMBDA e : e.by = x.leader)) < 2  is false \
           where Len(SelectSeq(x.log, LAMBDA e : e.by = x.leader)) = 2, \
-          x.log = <<[term |-> 1, by |-> "a"], [term |-> 3, by |-> "a"]>>
+          x.log = <<[term |-> 1, by |-> "a"], [term |-> 3, by |-> "a"]>>, x.leader = "a"
           Own.tla:11  x.leader = "b" \\/ x.log[1].term = 0  is false where x.leader = "a", x.log[1].term = 1
           Own.tla:12  x.leader = "a" => FALSE  is false where x.leader = "a"
           Own.tla:13  ~(e.term > 2)  is false for e = [term |-> 3, by |-> "a"] in {x.log[1], x.log[2]}, where e.term = 3
@@ -92,10 +110,17 @@ final class FailingPartTest {
           Own.tla:5  x.log[2].term \\in 0..2  is false where x.log[2].term = 3
           Inner.tla:3  x.leader = "b"  is false where x.leader = "a"
           none
-          Own.tla:19  i > x.log[1].term  is false where i = 1, x.log[1].term = 1
+          Own.tla:19  i > x.log[1].term  is false for i = 1, where x.log[1].term = 1
           Own.tla:19  i > x.log[1].term  is false for i = 0, where x.log[1].term = 1
           Own.tla:22  DOMAIN x.log \\in Few  is false where DOMAIN x.log = 1..2, x.log = <<[term |-> 1, by |-> "a"], [term |-> 3, by |-> "a"]>>
-          Own.tla:23  <<DOMAIN x.log>>[1] \\in Few  is false where <<DOMAIN x.log>>[1] = 1..2
+          Own.tla:23  (<<DOMAIN x.log>>)[1] \\in Few  is false where (<<DOMAIN x.log>>)[1] = 1..2
+          Own.tla:26  x.leader = "b" \\/ (x.leader = "c" /\\ test /\\ Costly)  is false where x.leader = "a"
+          Own.tla:29  \\E i \\in {1} : Cost[i] = 0  is false
+          Own.tla:30  e.term < 3  is false for i = 2, where e.term = 3
+          Own.tla:31  ((x.leader = "b" \\/ x.leader = "a") /\\ (x.log = <<>>)) \\/ (FALSE)  is false \
+          where x.leader = "a", x.log = <<[term |-> 1, by |-> "a"], [term |-> 3, by |-> "a"]>>
+          Own.tla:34  the part that begins here fails
+          Own.tla:34  x.log[i].term \\in 0..i  is false for i = 2, where x.log[i].term = 3, 0..i = 0..2
           """,
           names.stream()
               .map(it -> service.failingPart(it, ValueReader.parse(state)).orElse("none") + "\n")
@@ -133,10 +158,13 @@ final class FailingPartTest {
         int left = printedValue(part.group("left"), part.group("values"));
         assertEquals(cases.get(i).culprit, left, text);
         assertFalse(holds(left, part.group("sign"), part.group("right")), text);
-        cases
-            .get(i)
-            .bound
-            .forEach((name, value) -> assertEquals(value, printedValue(name, text), text));
+        for (var name : cases.get(i).bound.entrySet()) {
+          if (part.group("left").contains("[" + name.getKey() + "]")) {
+            assertEquals(name.getValue(), printedValue(name.getKey(), text), text);
+          } else {
+            assertFalse(text.contains(name.getKey() + " "), text);
+          }
+        }
       }
     }
   }

@@ -15,6 +15,7 @@ import static tlc2.tool.ToolGlobals.OPCODE_subseteq;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+import tern.checker.tlc.wire.Fault;
 import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.OpApplNode;
@@ -24,6 +25,7 @@ import tla2sany.semantic.SubstInNode;
 import tlc2.tool.EvalControl;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
+import tlc2.util.Context;
 import tlc2.value.impl.LazyValue;
 
 /// Finds the smallest part of an invariant that makes it false in a state. It follows the
@@ -33,21 +35,34 @@ import tlc2.value.impl.LazyValue;
 final class FailingPart {
   private FailingPart() {}
 
-  /// Returns a line that describes the part. Empty if the invariant is true, if TLC fails, or if
-  /// the search takes too long, since none of these must change the verdict.
+  /// Returns a line that describes the part, or the `Assert` that fails. Empty if the invariant is
+  /// true, or if TLC cannot evaluate it.
   static Optional<String> of(ITool tool, SemanticNode invariant, TLCState state) {
     try {
       return find(invariant, /* wanted= */ true, PartScope.outermost(tool, state));
-    } catch (RuntimeException | StackOverflowError ignored) {
-      return Optional.empty();
+    } catch (RuntimeException | StackOverflowError failure) {
+      var stack = TlcErrors.stackOf(tool, it -> it.eval(invariant, Context.Empty, state));
+      return Optional.of(TlcErrors.evaluating(failure, stack))
+          .filter(it -> it.kind() == Fault.Kind.ASSERTION && !it.spots().isEmpty())
+          .map(FailingPart::ofAssert);
     }
+  }
+
+  private static String ofAssert(Fault fault) {
+    var place = fault.spots().getLast();
+    var message = fault.message().replaceFirst("(?s)^.*?the second argument was:", "").strip();
+    return "%s.tla:%s  an Assert fails: %s"
+        .formatted(place.module(), place.line(), message.replaceAll("\\s*\n\\s*", " "));
   }
 
   /// Describes the part because of which a formula lacks the `wanted` value. Empty if it has it.
   private static Optional<String> find(SemanticNode formula, boolean wanted, PartScope scope) {
     return switch (formula) {
       case LabelNode label -> find(label.getBody(), wanted, scope);
-      case LetInNode let -> find(let.getBody(), wanted, scope);
+      case LetInNode let -> {
+        scope.noteOrigins(let);
+        yield find(let.getBody(), wanted, scope);
+      }
       case SubstInNode instance -> find(instance.getBody(), wanted, scope.inside(instance));
       case OpApplNode call -> inApplication(call, wanted, scope);
       default -> whole(formula, wanted, scope);
@@ -91,12 +106,13 @@ final class FailingPart {
   }
 
   private static Optional<String> inBody(OpApplNode quantifier, boolean wanted, PartScope scope) {
+    scope.noteOrigins(quantifier);
     var all =
         scope
             .tool()
             .contexts(quantifier, scope.bound(), scope.state(), TLCState.Empty, EvalControl.Clear);
     for (var bound = all.nextElement(); bound != null; bound = all.nextElement()) {
-      var part = find(quantifier.getArgs()[0], wanted, scope.inside(quantifier, bound));
+      var part = find(quantifier.getArgs()[0], wanted, scope.with(bound));
       if (part.isPresent()) {
         return part;
       }
@@ -126,9 +142,11 @@ final class FailingPart {
     if (scope.isTrue(formula) == wanted) {
       return Optional.empty();
     }
+    var line = new PartLine();
+    var values = new PartValues(formula, scope);
+    values.addNames(line);
+    values.addValues(line);
     var source = Formulas.source(formula);
-    return Optional.of(
-        scope.describe(
-            formula, wanted ? source : "~(" + source + ")", PartValues.in(formula, scope)));
+    return Optional.of(line.describe(formula, wanted ? source : "~(" + source + ")"));
   }
 }

@@ -3,6 +3,7 @@ package tern.checker.tlc.child;
 import static java.util.stream.Collectors.joining;
 
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.FormalParamNode;
@@ -126,25 +127,55 @@ final class Formulas {
     return tokens(expression.getTreeNode()).map(TreeNode::getImage).collect(joining(" "));
   }
 
-  /// Returns an expression as it is written, on one line and without comments.
+  /// Returns an expression as it is written, on one line and without comments. Brackets take the
+  /// place of the layout of a bulleted list.
   static String source(SemanticNode expression) {
+    var tree = expression.getTreeNode();
+    if (expression instanceof OpApplNode call
+        && tokens(tree).anyMatch(it -> it.getImage().equals("INSTANCE"))
+        && PartValues.isName(call)) {
+      return call.getOperator().getName().toString(); // an implicit substitution has no text
+    }
+    return source(tree);
+  }
+
+  private static String source(TreeNode tree) {
+    if (isList(tree)) {
+      var bullet = tree.heirs()[0].heirs()[0].getImage();
+      return Stream.of(tree.heirs())
+          .map(item -> "(" + source(item.heirs()[1]) + ")")
+          .collect(joining(" " + bullet + " "));
+    }
     var text = new StringBuilder();
     Location previous = null;
-    for (TreeNode token : tokens(expression.getTreeNode()).toList()) {
+    for (TreeNode token : tokens(tree, Formulas::isList).toList()) {
       Location at = token.getLocation();
       boolean isApart =
           previous != null
               && (at.beginLine() > previous.endLine()
                   || at.beginColumn() > previous.endColumn() + 1);
-      text.append(isApart ? " " : "").append(token.getImage());
+      text.append(isApart ? " " : "")
+          .append(isList(token) ? "(" + source(token) + ")" : token.getImage());
       previous = at;
     }
     return text.toString();
   }
 
+  private static boolean isList(TreeNode node) {
+    return node.getImage().equals("N_ConjList") || node.getImage().equals("N_DisjList");
+  }
+
   private static Stream<TreeNode> tokens(TreeNode node) {
+    return tokens(node, it -> false);
+  }
+
+  /// Returns the tokens of a syntax tree, among which each subtree that `isWhole` counts as one.
+  private static Stream<TreeNode> tokens(TreeNode node, Predicate<TreeNode> isWhole) {
+    if (isWhole.test(node)) {
+      return Stream.of(node);
+    }
     return node.heirs().length > 0
-        ? Stream.of(node.heirs()).flatMap(Formulas::tokens)
+        ? Stream.of(node.heirs()).flatMap(it -> tokens(it, isWhole))
         : Stream.of(node).filter(it -> !it.getImage().startsWith("N_")); // an empty production
   }
 

@@ -7,8 +7,8 @@ import static tlc2.tool.ToolGlobals.OPCODE_subset;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
@@ -26,14 +26,18 @@ import tlc2.value.impl.Value;
 /// sequences or sets.
 ///
 /// @param path the expression for the value, such as `log[2].from`
-record Membership(String path, Value value) {
+/// @param addNames adds the names in `path` to a line
+record Membership(String path, Value value, Consumer<PartLine> addNames) {
   /// The name for an element of a set.
   private static final String ELEMENT = "element";
 
   /// Describes the failing part of a false `\in` or `\subseteq`; empty if it has no smaller one.
   static Optional<String> of(OpApplNode test, PartScope scope) {
     var left = test.getArgs()[0];
-    var whole = new Membership(PartValues.withArguments(left, scope), scope.value(left));
+    var source = Formulas.source(left);
+    var path =
+        PartValues.isName(left) || PartValues.isSelection(left) ? source : "(" + source + ")";
+    var whole = new Membership(path, scope.value(left), new PartValues(left, scope)::addNames);
     return SpecTree.opcode(test) == OPCODE_in
         ? whole.inParts(test.getArgs()[1], scope)
         : whole.inElements(test.getArgs()[1], scope);
@@ -44,14 +48,23 @@ record Membership(String path, Value value) {
     if (scope.value(set).member(value)) {
       return Optional.empty();
     }
-    var own = path.equals(ELEMENT) ? Stream.<String>of() : Stream.of(equation(path, value));
-    var values = Stream.concat(own, PartValues.of(set, scope).stream()).toList();
-    return inParts(set, scope)
-        .or(() -> Optional.of(scope.describe(set, path + " \\in " + Formulas.source(set), values)));
+    return inParts(set, scope).or(() -> Optional.of(describe("\\in", set, scope)));
   }
 
-  private static String equation(String expression, Value value) {
-    return expression + " = " + PartScope.shown(value);
+  /// Returns the line that says that this value is not in the `relation` to a set.
+  private String describe(String relation, SemanticNode set, PartScope scope) {
+    var line = new PartLine();
+    addNames.accept(line);
+    var ofSet = new PartValues(set, scope);
+    ofSet.addNames(line);
+    line.addValue(path, value);
+    line.addValue(Formulas.source(set), scope.value(set));
+    ofSet.addValues(line);
+    return line.describe(set, path + " " + relation + " " + Formulas.source(set));
+  }
+
+  private Membership part(String selector, Value part) {
+    return new Membership(path + selector, part, addNames);
   }
 
   private Optional<String> inParts(SemanticNode set, PartScope scope) {
@@ -79,23 +92,11 @@ record Membership(String path, Value value) {
       case OpValue unused
           when named != null && named.getSource().getName().toString().equals("Seq") ->
           inEntries(call.getArgs()[0], scope);
-      // TLC has computed a constant in advance, unless the configuration has replaced it.
-      case Value known
-          when named != null && named.getArity() == 0 && isDefinedAs(named, known, scope) ->
+      // TLC has computed a constant in advance. A value from the configuration is always listed.
+      case Value known when named != null && named.getArity() == 0 && !PartScope.isListed(known) ->
           inParts(named.getBody(), scope);
       default -> Optional.empty();
     };
-  }
-
-  private static boolean isDefinedAs(OpDefNode constant, Value known, PartScope scope) {
-    try {
-      var defined = scope.value(constant.getBody());
-      // A value in the configuration is always listed.
-      return !PartScope.isListed(known)
-          || (PartScope.isListed(defined) && defined.toString().equals(known.toString()));
-    } catch (RuntimeException ignored) {
-      return false; // that may be why it is replaced
-    }
   }
 
   private Optional<String> inFunction(SemanticNode domain, SemanticNode range, PartScope scope) {
@@ -103,14 +104,12 @@ record Membership(String path, Value value) {
       return Optional.empty();
     }
     if (!function.getDomain().equals(scope.value(domain))) {
-      var own = Stream.of(equation("DOMAIN " + path, function.getDomain()));
-      var values = Stream.concat(own, PartValues.of(domain, scope).stream()).toList();
-      return Optional.of(
-          scope.describe(domain, "DOMAIN " + path + " = " + Formulas.source(domain), values));
+      var own = new Membership("DOMAIN " + path, function.getDomain(), addNames);
+      return Optional.of(own.describe("=", domain, scope));
     }
     var keys = function.getDomainAsValues();
     return IntStream.range(0, keys.length)
-        .mapToObj(i -> new Membership(path + "[" + keys[i] + "]", function.values[i]))
+        .mapToObj(i -> part("[" + keys[i] + "]", function.values[i]))
         .flatMap(it -> it.find(range, scope).stream())
         .findFirst();
   }
@@ -118,7 +117,7 @@ record Membership(String path, Value value) {
   private Optional<String> inEntries(SemanticNode set, PartScope scope) {
     var entries = value.toTuple() instanceof TupleValue it ? List.of(it.elems) : List.<Value>of();
     return IntStream.range(0, entries.size())
-        .mapToObj(i -> new Membership(path + "[" + (i + 1) + "]", entries.get(i)))
+        .mapToObj(i -> part("[" + (i + 1) + "]", entries.get(i)))
         .flatMap(it -> it.find(set, scope).stream())
         .findFirst();
   }
@@ -136,7 +135,7 @@ record Membership(String path, Value value) {
       if (index < 0) {
         return Optional.empty();
       }
-      var part = new Membership(path + "." + name, record.values[index]).find(pair[1], scope);
+      var part = part("." + name, record.values[index]).find(pair[1], scope);
       if (part.isPresent()) {
         return part;
       }
@@ -150,14 +149,27 @@ record Membership(String path, Value value) {
     }
     var all = elements.elements();
     for (var next = all.nextElement(); next != null; next = all.nextElement()) {
-      var element = new Membership(ELEMENT, next);
-      var variable =
-          new PartScope.Variable(ELEMENT, () -> PartScope.shown(element.value) + " in " + path);
-      var part = element.find(set, scope.with(variable));
+      var part = element(next).find(set, scope);
       if (part.isPresent()) {
         return part;
       }
     }
     return Optional.empty();
+  }
+
+  /// Returns an element of this set. An element of an element has the same name, so its set is not
+  /// named.
+  private Membership element(Value element) {
+    boolean isNested = path.matches(ELEMENT + "\\b.*");
+    return new Membership(
+        ELEMENT,
+        element,
+        line -> {
+          if (!isNested) {
+            addNames.accept(line);
+          }
+          line.declare(ELEMENT, element);
+          line.addName(ELEMENT, element, isNested ? "" : path);
+        });
   }
 }

@@ -1,93 +1,65 @@
 package tern.checker.tlc.child;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.function.Supplier;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import tern.tla.support.Excerpt;
+import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SubstInNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.EvalControl;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.util.Context;
 import tlc2.value.impl.BoolValue;
-import tlc2.value.impl.Enumerable;
 import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.IntValue;
 import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.ModelValue;
 import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.StringValue;
 import tlc2.value.impl.TupleValue;
-import tlc2.value.impl.UserValue;
 import tlc2.value.impl.Value;
 
-/// The surroundings in which a [FailingPart] is evaluated and described.
+/// The surroundings in which a [FailingPart] is evaluated.
 ///
-/// @param variables the variables that the quantifiers around the part have bound, outermost first
-/// @param deadline the value of [System#nanoTime] after which no evaluation begins
-record PartScope(
-    ITool tool, TLCState state, Context bound, List<Variable> variables, long deadline) {
-  private static final Duration BUDGET = Duration.ofSeconds(2);
-
-  /// The maximum length of a formula or a value in a description.
-  private static final int MAX_LENGTH = 160;
-
-  /// A bound variable, whose text is needed only if a part fails.
-  record Variable(String name, Supplier<String> text) {}
-
+/// @param origins for the names that have been declared on the way to the part, the body of each
+///   `LET` definition, and the set of each bound name if that set depends on the state
+record PartScope(ITool tool, TLCState state, Context bound, Map<SymbolNode, SemanticNode> origins) {
   static PartScope outermost(ITool tool, TLCState state) {
-    return new PartScope(
-        tool, state, Context.Empty, List.of(), System.nanoTime() + BUDGET.toNanos());
+    return new PartScope(tool, state, Context.Empty, new IdentityHashMap<>());
   }
 
   PartScope with(Context other) {
-    return new PartScope(tool, state, other, variables, deadline);
-  }
-
-  PartScope with(Variable variable) {
-    var more = Stream.concat(variables.stream(), Stream.of(variable)).toList();
-    return new PartScope(tool, state, bound, more, deadline);
+    return new PartScope(tool, state, other, origins);
   }
 
   PartScope inside(SubstInNode instance) {
     return with(Formulas.substituted(tool, instance, bound));
   }
 
-  /// Returns the scope of an operator's body, in which a parameter hides a variable of its name,
-  /// unless it receives that variable.
   PartScope inside(OpDefNode operator, OpApplNode call) {
-    var visible = new ArrayList<>(variables);
-    for (int i = 0; i < operator.getParams().length; i++) {
-      var name = operator.getParams()[i].getName().toString();
-      if (!Formulas.source(call.getArgs()[i]).equals(name)) {
-        visible.removeIf(it -> it.name().equals(name));
-      }
-    }
-    var context = Formulas.inCall(tool, operator, call, bound);
-    return new PartScope(tool, state, context, visible, deadline);
+    return with(Formulas.inCall(tool, operator, call, bound));
   }
 
-  /// Returns the scope of a quantifier's body. A set is named if it depends on the state.
-  PartScope inside(OpApplNode quantifier, Context binding) {
-    var scope = with(binding);
+  void noteOrigins(LetInNode let) {
+    Stream.of(let.getLets()).forEach(it -> origins.put(it, it.getBody()));
+  }
+
+  void noteOrigins(OpApplNode quantifier) {
     var sets = quantifier.getBdedQuantBounds();
     for (int i = 0; i < sets.length; i++) {
-      var set = sets[i];
-      boolean isNamed =
-          set.getLevel() > LevelConstants.ConstantLevel && !quantifier.isBdedQuantATuple()[i];
-      for (var name : quantifier.getBdedQuantSymbolLists()[i]) {
-        Supplier<String> text =
-            () ->
-                shown(binding.lookup(name)) + (isNamed ? " in " + shown(Formulas.source(set)) : "");
-        scope = scope.with(new Variable(name.getName().toString(), text));
+      if (sets[i].getLevel() > LevelConstants.ConstantLevel && !quantifier.isBdedQuantATuple()[i]) {
+        for (var name : quantifier.getBdedQuantSymbolLists()[i]) {
+          origins.put(name, sets[i]);
+        }
       }
     }
-    return scope;
   }
 
   /// Returns the value or the definition of the name that a call applies.
@@ -96,18 +68,30 @@ record PartScope(
   }
 
   Value value(SemanticNode expression) {
-    if (System.nanoTime() - deadline > 0) {
-      throw new IllegalStateException("the explanation takes too long");
-    }
     return (Value) tool.eval(expression, bound, state);
+  }
+
+  /// Returns a value as for applying it, so that TLC computes no result of a function.
+  Value lazyValue(SemanticNode expression) {
+    return (Value) tool.eval(expression, bound, state, TLCState.Empty, EvalControl.KeepLazy);
   }
 
   boolean isTrue(SemanticNode formula) {
     return ((BoolValue) value(formula)).getVal();
   }
 
-  /// Whether TLC has listed all parts of a value. Printing a set that it has not could take
-  /// forever.
+  /// Whether TLC evaluates a name in evaluating an expression. It does if the evaluation fails once
+  /// the name stands for something that is no value.
+  boolean evaluates(SemanticNode expression, SymbolNode name) {
+    try {
+      var unused = with(bound.cons(name, new Object())).value(expression);
+      return false;
+    } catch (RuntimeException ignored) {
+      return true;
+    }
+  }
+
+  /// Whether TLC has listed all parts of a value. Printing any other could take forever.
   static boolean isListed(Value value) {
     return switch (value) {
       case SetEnumValue set ->
@@ -116,30 +100,13 @@ record PartScope(
       case RecordValue record -> Stream.of(record.values).allMatch(PartScope::isListed);
       case FcnRcdValue function -> Stream.of(function.values).allMatch(PartScope::isListed);
       default ->
-          value instanceof IntervalValue
-              || !(value instanceof Enumerable || value instanceof UserValue);
+          Stream.of(
+                  BoolValue.class,
+                  IntValue.class,
+                  StringValue.class,
+                  ModelValue.class,
+                  IntervalValue.class)
+              .anyMatch(it -> it.isInstance(value));
     };
-  }
-
-  static String shown(Object value) {
-    return Excerpt.of(value.toString(), MAX_LENGTH);
-  }
-
-  /// Returns the line for a false formula in this scope.
-  ///
-  /// @param values the values that the formula reads, each as an equation
-  String describe(SemanticNode place, String formula, List<String> values) {
-    var innermost = new LinkedHashMap<String, String>();
-    variables.forEach(it -> innermost.putLast(it.name(), it.name() + " = " + it.text().get()));
-    var clauses = new ArrayList<String>();
-    if (!innermost.isEmpty()) {
-      clauses.add(" for " + String.join(", ", innermost.values()));
-    }
-    if (!values.isEmpty()) {
-      clauses.add(" where " + String.join(", ", values));
-    }
-    var at = place.getLocation();
-    return "%s.tla:%s  %s  is false%s"
-        .formatted(at.source(), at.beginLine(), shown(formula), String.join(",", clauses));
   }
 }

@@ -1,143 +1,207 @@
 package tern.checker.tlc.child;
 
+import static tlc2.tool.ToolGlobals.OPCODE_eq;
 import static tlc2.tool.ToolGlobals.OPCODE_fa;
+import static tlc2.tool.ToolGlobals.OPCODE_in;
+import static tlc2.tool.ToolGlobals.OPCODE_noteq;
+import static tlc2.tool.ToolGlobals.OPCODE_notin;
 import static tlc2.tool.ToolGlobals.OPCODE_rs;
+import static tlc2.tool.ToolGlobals.OPCODE_subseteq;
+import static tlc2.tool.ToolGlobals.OPCODE_tup;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.LetInNode;
-import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.NumeralNode;
 import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.StringNode;
+import tla2sany.semantic.SymbolNode;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.MethodValue;
 import tlc2.value.impl.Value;
 
-/// Lists the values that a [FailingPart] compares, and the parts of the state that they come from.
+/// Finds the free names of an expression that TLC has evaluated, and the values that it reads. It
+/// evaluates no definition or argument that the expression does not, and applies no lazy function.
 final class PartValues {
-  private static final int MAX_VALUES = 6;
+  /// The built-in relations, which evaluate both operands.
+  private static final Set<Integer> RELATIONS =
+      Set.of(OPCODE_eq, OPCODE_noteq, OPCODE_in, OPCODE_notin, OPCODE_subseteq);
 
-  /// The length above which the value of a constant is left out, since it cannot be at fault.
-  private static final int MAX_CONSTANT_LENGTH = 40;
+  /// The standard operators that may compute an index even behind a guard, since they are cheap.
+  private static final Set<String> ARITHMETIC = Set.of("+", "-", "*", "%", "\\div", "Len");
 
-  /// Matches an expression without names, whose value is plain to see.
-  private static final Pattern LITERAL =
-      Pattern.compile("(?:\"[^\"]*\"|TRUE|FALSE|BOOLEAN|[^A-Za-z\"])*+");
-
+  private final SemanticNode root;
   private final PartScope scope;
+  private final Map<SymbolNode, Optional<Value>> valuesOfNames = new HashMap<>();
 
-  /// An equation for each expression, by its source.
-  private final Map<String, String> equations = new LinkedHashMap<>();
+  /// The first use of each free name, including those in the free `LET` definitions.
+  private final Map<SymbolNode, OpApplNode> free = new LinkedHashMap<>();
 
-  private PartValues(PartScope scope) {
+  PartValues(SemanticNode root, PartScope scope) {
+    this.root = root;
     this.scope = scope;
+    findFree(root, root, List.of());
   }
 
-  /// Returns an equation, such as `bal[x] = -1`, for each value of a formula.
-  static List<String> in(SemanticNode formula, PartScope scope) {
-    var values = new PartValues(scope);
-    if (formula instanceof OpApplNode call) {
-      Stream.of(call.getArgs()).filter(Objects::nonNull).forEach(values::addOperand);
+  private void findFree(SemanticNode node, SemanticNode whole, List<SymbolNode> parameters) {
+    if (node instanceof OpApplNode call && SpecTree.opcode(call) == SpecTree.NOT_BUILT_IN) {
+      var name = call.getOperator();
+      boolean isBound =
+          whole.getLocation().includes(name.getLocation()) || parameters.contains(name);
+      if (!isBound
+          && free.putIfAbsent(name, call) == null
+          && name instanceof OpDefNode local
+          && scope.origins().containsKey(local)) {
+        findFree(local.getBody(), local.getBody(), List.of(local.getParams()));
+      }
     }
-    values.addReads(formula);
-    return values.equations.values().stream().limit(MAX_VALUES).toList();
+    children(node).forEach(it -> findFree(it, whole, parameters));
   }
 
-  /// Returns the equation for one expression, unless its value is of no interest.
-  static Optional<String> of(SemanticNode expression, PartScope scope) {
-    var values = new PartValues(scope);
-    values.addOperand(expression);
-    return values.equations.values().stream().findFirst();
+  private static Stream<SemanticNode> children(SemanticNode node) {
+    return switch (node) {
+      case LetInNode let ->
+          Stream.concat(Stream.of(let.getLets()).map(OpDefNode::getBody), Stream.of(let.getBody()));
+      case OpArgNode argument ->
+          argument.getOp() instanceof OpDefNode it && argument.getName().toString().equals("LAMBDA")
+              ? Stream.of(it.getBody())
+              : Stream.of();
+      default -> Stream.ofNullable(node.getChildren()).flatMap(Stream::of).filter(Objects::nonNull);
+    };
   }
 
-  private void addOperand(SemanticNode operand) {
-    value(operand).filter(it -> !(it instanceof BoolValue)).ifPresent(it -> add(operand, it));
+  /// Adds the free bound names and parameters to a line, in the order of their declarations.
+  void addNames(PartLine line) {
+    var names = new ArrayList<>(free.keySet());
+    names.sort((a, b) -> a.getLocation().compareTo(b.getLocation()));
+    for (var name : names) {
+      var use = Objects.requireNonNull(free.get(name));
+      line.declare(name.getName().toString(), referent(use, scope));
+      var set = scope.origins().get(name);
+      if (name instanceof FormalParamNode && name.getArity() == 0) {
+        valueOfName(use).ifPresent(it -> line.addName(use, it, set));
+        if (set != null) {
+          new PartValues(set, scope).addNames(line);
+        }
+      }
+    }
   }
 
-  /// Adds each longest expression such as `log[n].term` that has a value here. One that uses a
-  /// variable which is bound inside the formula has none, so `log` takes its place.
-  private void addReads(SemanticNode node) {
-    var value = isRead(node) ? value(node) : Optional.<Value>empty();
+  /// Returns the value, variable or definition for which a name stands, however it was passed.
+  private static Object referent(OpApplNode use, PartScope scope) {
+    var meaning = scope.meaning(use);
+    return meaning instanceof LazyValue argument && isName(argument.expr)
+        ? referent((OpApplNode) argument.expr, scope.with(argument.con))
+        : meaning;
+  }
+
+  /// Adds the operands of a relation to a line, and then each value that the expression reads.
+  void addValues(PartLine line) {
+    if (root instanceof OpApplNode call
+        && (RELATIONS.contains(SpecTree.opcode(call)) || isStandard(call))) {
+      for (var operand : call.getArgs()) {
+        if (operand instanceof ExprNode) {
+          value(operand)
+              .filter(it -> !(it instanceof BoolValue))
+              .ifPresent(it -> line.addValue(Formulas.source(operand), it));
+        }
+      }
+    }
+    addReads(root, line);
+  }
+
+  /// Adds each longest expression such as `log[n].term` that has a value here. One that uses a name
+  /// which is bound inside the expression has none, so `log` takes its place.
+  private void addReads(SemanticNode node, PartLine line) {
+    var value = isName(node) || isSelection(node) ? safeValue(node) : Optional.<Value>empty();
     if (value.isPresent()) {
-      add(node, value.get());
-    } else if (node instanceof LetInNode let) {
-      addReads(let.getBody());
-    } else if (node.getChildren() != null) {
-      Stream.of(node.getChildren()).filter(Objects::nonNull).forEach(this::addReads);
+      line.addValue(Formulas.source(node), value.get());
+      indices(node).forEach(it -> addReads(it, line));
+    } else {
+      children(node).forEach(it -> addReads(it, line));
     }
   }
 
-  private static boolean isRead(SemanticNode node) {
-    if (!(node instanceof OpApplNode call)) {
-      return false;
+  private static Stream<SemanticNode> indices(SemanticNode node) {
+    return node instanceof OpApplNode call && isSelection(call)
+        ? Stream.concat(indices(call.getArgs()[0]), Stream.of(call.getArgs()[1]))
+        : Stream.of();
+  }
+
+  /// Returns the value of an expression that may stand behind a false guard, if it only selects
+  /// from listed values.
+  private Optional<Value> safeValue(SemanticNode node) {
+    if (isName(node)) {
+      return valueOfName((OpApplNode) node);
     }
-    int opcode = SpecTree.opcode(call);
-    return opcode == OPCODE_fa
-        || opcode == OPCODE_rs
-        || (opcode == SpecTree.NOT_BUILT_IN && call.getArgs().length == 0);
+    boolean isCheap =
+        node instanceof NumeralNode
+            || node instanceof StringNode
+            || isSelection(node)
+            || (node instanceof OpApplNode call
+                && (SpecTree.opcode(call) == OPCODE_tup
+                    || (isStandard(call) && ARITHMETIC.contains(nameOf(call)))));
+    return isCheap && children(node).allMatch(it -> safeValue(it).isPresent())
+        ? value(node)
+        : Optional.empty();
+  }
+
+  private Optional<Value> valueOfName(OpApplNode use) {
+    return valuesOfNames.computeIfAbsent(
+        use.getOperator(),
+        name -> {
+          var referent = free.containsKey(name) ? referent(use, scope) : null;
+          boolean isComputed = referent instanceof LazyValue || referent instanceof OpDefNode;
+          return referent == null || (isComputed && !scope.evaluates(root, name))
+              ? Optional.empty()
+              : unlessFailing(() -> scope.lazyValue(use)).filter(PartScope::isListed);
+        });
   }
 
   private Optional<Value> value(SemanticNode expression) {
+    return unlessFailing(() -> scope.value(expression));
+  }
+
+  private static Optional<Value> unlessFailing(Supplier<Value> evaluation) {
     try {
-      return Optional.of(scope.value(expression));
+      return Optional.of(evaluation.get());
     } catch (RuntimeException ignored) {
-      return Optional.empty();
+      return Optional.empty(); // such as an index outside the domain, behind a guard
     }
   }
 
-  private void add(SemanticNode expression, Value value) {
-    if (!PartScope.isListed(value)) {
-      return;
-    }
-    var source = Formulas.source(expression);
-    var text = PartScope.shown(value);
-    boolean isKnown =
-        text.equals(source)
-            || LITERAL.matcher(source).matches()
-            || scope.variables().stream()
-                .anyMatch(it ->
-                    it.name().equals(source) && (it.text().get() + " ").startsWith(text + " "));
-    boolean isConstant =
-        expression instanceof OpApplNode it
-            && it.getLevel() == LevelConstants.ConstantLevel
-            && it.getLevelParams().stream().allMatch(name -> scope.bound().lookup(name) == null);
-    if (!isKnown && !(isConstant && text.length() > MAX_CONSTANT_LENGTH)) {
-      equations.putIfAbsent(source, name(expression, scope) + " = " + text);
-    }
+  /// Whether a call is of an operator that TLC defines in Java, and so evaluates all its operands.
+  private boolean isStandard(OpApplNode call) {
+    return SpecTree.opcode(call) == SpecTree.NOT_BUILT_IN
+        && scope.meaning(call) instanceof MethodValue;
   }
 
-  /// Returns the source of an expression. A parameter is followed by its argument: `v = bal[x]`.
-  private static String name(SemanticNode expression, PartScope scope) {
-    var source = Formulas.source(expression);
-    var argument = withArguments(expression, scope);
-    return PartScope.shown(source)
-        + (argument.equals(source) ? "" : " = " + PartScope.shown(argument));
+  private static String nameOf(OpApplNode call) {
+    return call.getOperator().getName().toString();
   }
 
-  /// Returns the source of an expression such as `v.term`, with its argument in place of `v`.
-  static String withArguments(SemanticNode expression, PartScope scope) {
-    var source = Formulas.source(expression);
-    if (expression instanceof OpApplNode call && source.matches("(.* )?INSTANCE .*")) {
-      source = call.getOperator().getName().toString(); // an implicit substitution has no text
-    }
-    if (!isRead(expression)) {
-      return source;
-    }
-    var call = (OpApplNode) expression;
-    if (call.getArgs().length > 0) {
-      var whole = call.getArgs()[0];
-      var prefix = Formulas.source(whole);
-      return isRead(whole) && source.startsWith(prefix)
-          ? withArguments(whole, scope) + source.substring(prefix.length())
-          : source;
-    }
-    return scope.meaning(call) instanceof LazyValue argument && isRead(argument.expr)
-        ? withArguments(argument.expr, scope.with(argument.con))
-        : source;
+  static boolean isName(SemanticNode node) {
+    return node instanceof OpApplNode call
+        && SpecTree.opcode(call) == SpecTree.NOT_BUILT_IN
+        && call.getArgs().length == 0;
+  }
+
+  static boolean isSelection(SemanticNode node) {
+    return node instanceof OpApplNode call
+        && (SpecTree.opcode(call) == OPCODE_fa || SpecTree.opcode(call) == OPCODE_rs);
   }
 }
