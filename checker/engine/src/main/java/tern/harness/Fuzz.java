@@ -25,6 +25,7 @@ import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.CorpusDirectory;
 import tern.checker.engine.fuzz.WalkSummary;
+import tern.checker.engine.usercode.OptionalWork;
 import tern.checker.engine.usercode.Watchdog;
 import tern.harness.Property.Kind;
 
@@ -292,7 +293,8 @@ public final class Fuzz<S, E> {
   List<Warning> warnings(WalkSummary walks) {
     var warnings = new ArrayList<Warning>();
     if (slowReplayer == null || !walks.longest().isEmpty()) {
-      DeterminismCheck.warning(plainReplayer().subject, walks.longest()).ifPresent(warnings::add);
+      OptionalWork.attempt(() -> DeterminismCheck.warning(plainReplayer().subject, walks.longest()))
+          .ifPresent(it -> it.ifPresent(warnings::add));
     }
     warnings.addAll(system.endRun());
     warnings.addAll(Warning.all(declarationWarnings()));

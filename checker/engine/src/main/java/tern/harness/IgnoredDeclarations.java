@@ -5,12 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Guard;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.usercode.OptionalWork;
 
 /// Warns of the parts of a protocol's declaration that have no effect, so that a check may pass
 /// without testing what its author meant.
@@ -18,6 +20,9 @@ final class IgnoredDeclarations {
   /// The interfaces without which Tern does not call a method such as `properties()`.
   private static final List<Class<?>> INTERFACES =
       List.of(Promises.class, Bounded.class, Assumes.class);
+
+  /// The methods that have hung, and so are not called again.
+  private static final Set<Method> HANGING = ConcurrentHashMap.newKeySet();
 
   /// The protocol, without any [Unreliable] around it.
   private final NodeSystem<?, ?, ?, ?> protocol;
@@ -86,6 +91,17 @@ final class IgnoredDeclarations {
   /// Calls a method that returns a list. An empty list from `fairness()` declares that no step is
   /// fair.
   private List<?> declarationsOf(Method method) {
+    var declarations =
+        HANGING.contains(method)
+            ? Optional.<List<?>>empty()
+            : OptionalWork.<List<?>>attempt(() -> call(method));
+    if (declarations.isEmpty()) {
+      HANGING.add(method);
+    }
+    return declarations.orElse(List.of());
+  }
+
+  private List<?> call(Method method) {
     try {
       method.setAccessible(true);
       var list = (List<?>) method.invoke(protocol);

@@ -7,12 +7,14 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Shell;
+import tern.checker.engine.usercode.OptionalWork;
 import tern.checker.engine.usercode.PrintableText;
 
 /// Writes the traces of failed tests, as files that `tern page` opens. If the class path has a
@@ -63,7 +65,7 @@ public final class TraceFiles {
       return "";
     }
     try {
-      var graph = trace.get();
+      var graph = OptionalWork.call(trace);
       var text = "{\"ternPage\":%s,\"graph\":%s}\n".formatted(PageTrace.VERSION, graph);
       var stem = name.replaceAll("\\W+", "-") + suffix(text);
       var file = write(stem + ".json", text);
@@ -73,9 +75,15 @@ public final class TraceFiles {
         return "To see every step, open this file in a browser:\n" + page + "\n";
       }
       return "To step through the trace in a browser: tern page " + Shell.quoted(file) + "\n";
-    } catch (IOException | RuntimeException | VirtualMachineError | AssertionError e) {
-      return "The trace was not saved for tern page: " + OneLine.of(e.toString()) + "\n";
+    } catch (ExecutionException e) {
+      return notSaved(String.valueOf(e.getMessage()));
+    } catch (IOException | RuntimeException | VirtualMachineError e) {
+      return notSaved(e.toString());
     }
+  }
+
+  private static String notSaved(String reason) {
+    return "The trace was not saved for tern page: " + OneLine.of(reason) + "\n";
   }
 
   private static String page(URL viewer, String title, String graph) throws IOException {

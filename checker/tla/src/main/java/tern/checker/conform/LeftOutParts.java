@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
+import tern.checker.engine.usercode.OptionalWork;
 import tern.checker.tlc.Levels;
 import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.wire.Doubt;
@@ -51,6 +52,10 @@ public record LeftOutParts(SpecEvaluator spec) {
   /// Returns the actions and the parameterless state formulas that neither the spec nor its
   /// configuration uses, such as an action that `Next` lacks, or an invariant that is not listed.
   public List<String> unusedFormulas() {
+    return OptionalWork.attempt(this::findUnusedFormulas).orElse(List.of());
+  }
+
+  private List<String> findUnusedFormulas() {
     var operators = spec.service().outline().operators();
     return spec.parsed().unused().stream()
         .filter(it -> Objects.equals(it.file().getParent(), spec.module().getParent()))

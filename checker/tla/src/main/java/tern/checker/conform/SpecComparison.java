@@ -15,6 +15,7 @@ import tern.checker.conform.ClassTranslation.Mapping;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
+import tern.checker.tlc.FailingParts;
 import tern.checker.tlc.GraphListener;
 import tern.checker.tlc.SpecDoubts;
 import tern.checker.tlc.TlcException;
@@ -146,20 +147,20 @@ public final class SpecComparison<S, E> {
         finding == null ? List.of() : MismatchHints.of(finding.mismatch(), finding.unmatched()),
         compared.outline().actions(),
         violation(checking.verdict()),
-        failingPart(checking.verdict(), runs.tlc()).orElse(null),
+        failingPart(checking, runs).orElse(null),
         scope,
         finding == null ? null : finding.approach());
   }
 
-  private Optional<String> failingPart(Verdict verdict, TlcJar tlc) {
-    if (!(verdict instanceof Verdict.InvariantViolated(var name, var behaviour))
+  private Optional<String> failingPart(TlcResult checking, Runs runs) {
+    if (!(checking.verdict() instanceof Verdict.InvariantViolated(var name, var behaviour))
         || behaviour.steps().isEmpty()) {
       return Optional.empty();
     }
-    try (var spec = new SpecEvaluator(module, config, library, tlc)) {
-      return spec.service().failingPart(name, behaviour.steps().getLast().state());
-    } catch (TlcException ignored) {
-      return Optional.empty(); // the verdict stands without an explanation
+    var spec = runs.input().spec(config.without(ConfigFile.IGNORED));
+    var loading = Duration.ofSeconds((long) Math.ceil(checking.seconds()));
+    try (var parts = new FailingParts(runs.tlc(), spec, loading)) {
+      return parts.find(name, behaviour.steps().getLast().state());
     }
   }
 

@@ -111,6 +111,10 @@ final class ChildProcess implements AutoCloseable {
     return frames;
   }
 
+  boolean isAlive() {
+    return process.isAlive();
+  }
+
   /// Waits for the child to exit, and returns a fault that says why it did.
   Fault exitFault() {
     try {

@@ -18,6 +18,10 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
   /// The value of `megabytes` that leaves the maximum heap to Java.
   static final int DEFAULT_HEAP = 0;
 
+  /// The options for one thread, for which loading the spec is most of the work.
+  static final JvmOptions FEW_REQUESTS =
+      new JvmOptions(/* threads= */ 1, DEFAULT_HEAP, /* shortRun= */ true);
+
   /// The name of the system property that holds additional JVM options, separated by spaces.
   static final String MORE = "tern.tlc.options";
 

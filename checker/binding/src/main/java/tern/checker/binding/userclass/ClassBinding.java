@@ -292,6 +292,11 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
   @Override
   public PropertyVerdicts<Object, Object> evaluate(
       StateGraph<Object, Object> graph, Limits limits, double seconds) {
+    return withAdvice(decide(graph, limits));
+  }
+
+  /// Like [#evaluate], but without the advice at a limit.
+  PropertyVerdicts<Object, Object> decide(StateGraph<Object, Object> graph, Limits limits) {
     var check = check().within(limits);
     boolean omitsLiveness = graph.isExcerpt() || (reductions.symmetry && !reductions.dropsStale);
     return omitsLiveness ? safetyVerdicts(check, graph) : verdicts(check.decidable(), check, graph);
@@ -321,11 +326,17 @@ public final class ClassBinding implements Binding<Object, Object, Object> {
       CheckPlan<Object, Object> check,
       StateGraph<Object, Object> graph) {
     var result = check.evaluate(graph);
-    var reductionsLeftOut =
-        machine().map(it -> new LeftOutParts(it.spec()).reductions()).orElse(List.of());
-    var advice = LimitAdviser.advise(check, result, LimitAdvice.Caller.COMMAND, reductionsLeftOut);
     return new PropertyVerdicts<>(
-        this, properties(), checked, check, result, views()::ofViolation, advice);
+        this, properties(), checked, check, result, views()::ofViolation, Optional.empty());
+  }
+
+  /// Adds the advice at a limit to verdicts that are final.
+  PropertyVerdicts<Object, Object> withAdvice(PropertyVerdicts<Object, Object> it) {
+    var leftOut =
+        machine().map(spec -> new LeftOutParts(spec.spec()).reductions()).orElse(List.of());
+    var advice = LimitAdviser.advise(it.check(), it.result(), LimitAdvice.Caller.COMMAND, leftOut);
+    return new PropertyVerdicts<>(
+        this, it.declared(), it.checked(), it.check(), it.result(), it.view(), advice);
   }
 
   @Override

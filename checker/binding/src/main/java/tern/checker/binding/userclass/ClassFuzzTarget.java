@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -115,10 +116,15 @@ final class ClassFuzzTarget implements FuzzTarget {
 
   @Override
   public TraceView view(String name, String cause, List<String> steps) {
-    return traceOf(steps);
+    return traceOf(steps, state -> new ClassViews(withFaults).failingParts(state).toList());
   }
 
   private ClassTrace traceOf(List<String> steps) {
+    return traceOf(steps, _ -> List.of());
+  }
+
+  /// Returns the trace of a schedule, with the lines that `explanation` gives for its last state.
+  private ClassTrace traceOf(List<String> steps, Function<Object, List<String>> explanation) {
     var schedule = (searchesPredicate ? Fuzz.of(withFaults.system()) : fuzz).follow(steps);
     var states = schedule.states();
     var taken =
@@ -126,7 +132,7 @@ final class ClassFuzzTarget implements FuzzTarget {
             .mapToObj(i -> new Step<>(schedule.events().get(i - 1), states.get(i)));
     var path = new Path<>(states.getFirst(), taken.toList());
     var conclusion = new ArrayList<>(schedule.ending().lines().toList());
-    var parts = new ClassViews(withFaults).failingParts(path.last()).toList();
+    var parts = explanation.apply(path.last());
     conclusion.addAll(conclusion.size() - 1, parts); // before the call that replays the steps
     return new ClassTrace(
         withFaults, path, new TraceEnd.Finite(), /* violates= */ !schedule.holds(), conclusion);

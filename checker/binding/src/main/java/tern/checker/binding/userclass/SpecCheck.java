@@ -72,7 +72,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
 
   @Override
   public CommandResult finish(StateGraph<Object, Object> graph, double seconds) {
-    var searched = binding.evaluate(graph, limits, seconds);
+    var searched = binding.decide(graph, limits);
     if (graph.stopped().equals(Optional.of(Stop.VIOLATION))) {
       temporal.close();
     }
@@ -88,7 +88,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     var merged = merge(searched, answers, deadlock.isPresent(), /* beside= */ List.of());
     List<String> unused =
         merged.result().holds() ? new LeftOutParts(machine.spec()).unusedFormulas() : List.of();
-    return new Verdicts(merged, answers, deadlock, unused);
+    return new Verdicts(binding.withAdvice(merged), answers, deadlock, unused);
   }
 
   @Override
@@ -103,12 +103,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
           name, temporal.answers().get(name) instanceof Answer.Violated it ? it : undecided);
     }
     var beside = FailedSearch.violationsBeside(machine, graph, state);
-    var verdicts =
-        merge(
-            binding.evaluate(graph, limits, /* seconds= */ 0),
-            answers,
-            /* deadlocks= */ false,
-            beside);
+    var verdicts = merge(binding.decide(graph, limits), answers, /* deadlocks= */ false, beside);
     return new ClassViews(binding)
         .ofError(graph.path(state))
         .map(it -> new FailedSearch(verdicts, it, error));
@@ -196,7 +191,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
         searched.check(),
         merged,
         it -> views.containsKey(it) ? views.get(it) : searched.view().apply(it),
-        searched.advice().filter(_ -> violations.isEmpty()));
+        /* advice= */ Optional.empty());
   }
 
   @Override

@@ -29,10 +29,6 @@ final class SpecPredicates {
   /// The predicates that are false in each of the recent states.
   private final Map<SpecState, List<String>> cache = new ConcurrentHashMap<>();
 
-  /// The explanations of the reported violations, each of which a command shows several times.
-  private final Map<Map.Entry<String, SpecState>, Optional<String>> failingParts =
-      new ConcurrentHashMap<>();
-
   SpecPredicates(SpecEvaluator spec, SpecErrors errors) {
     this.spec = spec;
     this.errors = errors;
@@ -95,8 +91,7 @@ final class SpecPredicates {
   /// Returns the part of an invariant that is false in a state; empty for any other name.
   Optional<String> failingPart(String name, SpecState state) {
     return spec.invariants().contains(name)
-        ? failingParts.computeIfAbsent(
-            Map.entry(name, state), _ -> spec.service().failingPart(name, state.variables()))
+        ? spec.service().failingPart(name, state.variables())
         : Optional.empty();
   }
 

@@ -4,7 +4,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import tern.checker.engine.usercode.OptionalWork;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.wire.Condition;
 import tern.checker.value.Bool;
@@ -38,13 +41,28 @@ final class ConditionWatch {
     return isOpen;
   }
 
-  /// Has TLC evaluate the invariant in a masked state.
-  SpecService.Probed evaluate(SpecService tlc, Value state) {
-    var answer = tlc.valueInPartial(invariant, state, isOpen ? modules : Set.of());
-    if (isOpen && answer.value().equals(Bool.TRUE)) {
-      add(answer.conditions());
+  /// Has TLC evaluate the invariant in a masked state, together with its conditions. Empty if the
+  /// watch is closed, or the evaluation fails.
+  ///
+  /// This is [OptionalWork], since a condition may lie behind a guard of the invariant. If TLC
+  /// hangs or exits, it is closed, and so is the watch.
+  Optional<SpecService.Probed> probe(SpecService tlc, Value state) {
+    if (!isOpen) {
+      return Optional.empty();
     }
-    return answer;
+    try {
+      var answer = OptionalWork.call(() -> tlc.valueInPartial(invariant, state, modules));
+      if (answer.value().equals(Bool.TRUE)) {
+        add(answer.conditions());
+      }
+      return Optional.of(answer);
+    } catch (ExecutionException e) {
+      if (e.getCause() == null || !tlc.isRunning()) {
+        add(Map.of());
+        tlc.close();
+      }
+      return Optional.empty();
+    }
   }
 
   private synchronized void add(Map<Condition, Boolean> conditions) {

@@ -2,6 +2,7 @@ package tern.checker.ceph.own;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -87,7 +88,7 @@ final class InvariantQuery {
   Value evaluate(Value state) {
     try {
       var service = tlc.get();
-      var answer = conditions.evaluate(service, state);
+      var answer = conditions.probe(service, state).orElseGet(() -> withoutProbe(service, state));
       countEvaluation(answer.overrides());
       service.doubts().others().forEach(it -> notes.accept("warning: " + it.text()));
       return answer.value();
@@ -98,6 +99,18 @@ final class InvariantQuery {
       }
       var place = fault.spots().isEmpty() ? named.place() : fault.spots().getLast().toString();
       throw new UnevaluableException(place, named.name(), shortened(fault.message()));
+    }
+  }
+
+  /// Evaluates only the invariant. Asks a new TLC if a probe has ended this one.
+  private SpecService.Probed withoutProbe(SpecService service, Value state) {
+    try {
+      return service.valueInPartial(named.name(), state, Set.of());
+    } catch (TlcException e) {
+      if (service.isRunning()) {
+        throw e;
+      }
+      return tlc.get().valueInPartial(named.name(), state, Set.of());
     }
   }
 

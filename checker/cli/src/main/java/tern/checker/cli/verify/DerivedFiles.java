@@ -6,14 +6,18 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.TraceView;
 import tern.checker.cli.html.BuiltPage;
 import tern.checker.cli.html.PageFile;
 import tern.checker.engine.fuzz.ShrunkViolation;
+import tern.checker.engine.usercode.OptionalWork;
+import tern.harness.OneLine;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Writes a JUnit test and an HTML page beside each trace that the fuzzer has saved. Both can be
 /// derived from the trace, so a failure is only noted, and does not end the campaign.
@@ -63,7 +67,16 @@ final class DerivedFiles {
       var page = queuedPages.remove();
       attempt(
           page.file(),
-          () -> OutputFile.write(page.file(), PageFile.of(page.trace().page(), built)));
+          () -> OutputFile.write(page.file(), PageFile.of(dataOf(page.trace()), built)));
+    }
+  }
+
+  private static ObjectNode dataOf(TraceView trace) {
+    try {
+      return OptionalWork.call(trace::page);
+    } catch (ExecutionException e) {
+      var reason = e.getCause() instanceof UserError it ? it.getMessage() : e.getMessage();
+      throw new UserError(OneLine.of(String.valueOf(reason)), e);
     }
   }
 

@@ -1,0 +1,151 @@
+package tern.harness;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import tern.checker.engine.Step;
+import tern.checker.engine.usercode.OptionalWork;
+import tern.checker.engine.usercode.Watchdog;
+
+/// Makes a user's code fail only in optional work, which must leave the verdicts as they are.
+class OptionalWorkTest {
+  private final Semaphore gate = new Semaphore(0);
+  private final AtomicInteger failures = new AtomicInteger();
+
+  enum Failure {
+    HANGS,
+    THROWS,
+    EXHAUSTS_MEMORY
+  }
+
+  private record Counter(Runnable listing) implements StateMachine<Integer, String> {
+    @Override
+    public Integer initial() {
+      return 0;
+    }
+
+    @Override
+    public List<Step<Integer, String>> steps(Integer n) {
+      listing.run();
+      return n < 5 ? List.of(new Step<>("Add", n + 1)) : List.of();
+    }
+  }
+
+  /// A protocol with a method that only the warning about a missing interface calls.
+  private record Undeclared(Runnable declaring) implements StateMachine<Integer, String> {
+    @Override
+    public Integer initial() {
+      return 0;
+    }
+
+    @Override
+    public List<Step<Integer, String>> steps(Integer n) {
+      return n < 5 ? List.of(new Step<>("Add", n + 1)) : List.of();
+    }
+
+    @SuppressWarnings({"UnusedMethod", "EffectivelyPrivate"}) // called by reflection
+    public List<Predicate<Integer>> bounds() {
+      declaring.run();
+      return List.of(n -> n < 3);
+    }
+  }
+
+  @BeforeEach
+  void shortenThePatience() {
+    System.setProperty("tern.patience", "400");
+  }
+
+  @AfterEach
+  void release() {
+    System.clearProperty("tern.patience");
+    gate.release(1_000);
+  }
+
+  private Runnable inOptionalWork(Failure failure) {
+    return () -> {
+      if (Thread.currentThread().getName().equals("tern-optional")) {
+        failures.incrementAndGet();
+        switch (failure) {
+          case HANGS -> gate.acquireUninterruptibly();
+          case THROWS -> throw new LinkageError("planted");
+          case EXHAUSTS_MEMORY -> throw new OutOfMemoryError("planted");
+        }
+      }
+    };
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aPageLeavesTheFailureOfACheck(Failure failure) {
+    var check = Check.of(new Counter(inOptionalWork(failure))).always("Small", n -> n < 3);
+    var message =
+        String.valueOf(assertThrows(AssertionError.class, check::requireHolds).getMessage());
+    assertTrue(message.contains("Small does not hold after 3 steps"), message);
+    assertTrue(failures.get() > 0);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theTestOfDeterminismLeavesTheVerdictsOfTheFuzzer(Failure failure) {
+    var fuzz = Fuzz.of(new Counter(inOptionalWork(failure))).seed(1).events(100);
+    assertTrue(fuzz.always("Natural", n -> n >= 0).run().holds());
+    assertTrue(failures.getAndSet(0) > 0);
+    assertEquals(Set.of("Small"), fuzz.always("Small", n -> n < 3).run().violations().keySet());
+    assertTrue(failures.get() > 0);
+  }
+
+  @Test
+  void aMethodThatHangsIsCalledOnceForItsWarning() {
+    var working = Check.of(new Undeclared(() -> {})).always("Natural", n -> n >= 0).run();
+    assertTrue(working.toString().contains("bounds() is ignored"));
+    for (var failure : List.of(Failure.THROWS, Failure.HANGS, Failure.HANGS)) {
+      var result =
+          Check.of(new Undeclared(inOptionalWork(failure))).always("Natural", n -> n >= 0).run();
+      assertTrue(result.holds());
+      assertFalse(result.toString().contains("bounds() is ignored"));
+    }
+    assertEquals(2, failures.get());
+  }
+
+  @Test
+  void workThatKeepsReportingIsAbandonedToo() {
+    System.setProperty("tern.patience", "20");
+    assertEquals(
+        Optional.empty(),
+        OptionalWork.attempt(() -> {
+          while (true) {
+            Watchdog.atStart();
+            LockSupport.parkNanos(1_000_000);
+          }
+        }));
+  }
+
+  @Test
+  void theWaitForOptionalWorkCountsAgainstNoTimeLimit() {
+    long real = System.nanoTime();
+    long counted = OptionalWork.nanoTime();
+    var hang = inOptionalWork(Failure.HANGS);
+    var unused =
+        OptionalWork.attempt(() -> {
+          hang.run();
+          return true;
+        });
+    long uncounted = -(OptionalWork.nanoTime() - counted) + (System.nanoTime() - real);
+    assertTrue(uncounted >= Duration.ofMillis(400).toNanos(), uncounted + " ns");
+  }
+}
