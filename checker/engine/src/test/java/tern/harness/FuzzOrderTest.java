@@ -95,6 +95,31 @@ class FuzzOrderTest {
     assertSameForSalts(2, /* threads= */ 1, FuzzOrderTest::tokens);
   }
 
+  @Test
+  void eachOfManyStepsHasANameOfItsOwn() {
+    var chooser =
+        new Actor<Integer, String>() {
+          @Override
+          public Integer start(Context<String> me) {
+            return 0;
+          }
+
+          @Override
+          public void steps(Integer now, Steps<Integer, String> steps) {
+            IntStream.range(0, 300).forEach(i -> steps.add("Pick" + i % 100, me -> i + 1));
+          }
+
+          @Override
+          public Integer receive(Integer now, Address from, String message, Context<String> me) {
+            return now;
+          }
+        };
+    ActorSystem<String> system = actors -> actors.add("chooser", chooser);
+    var subject = Fuzz.of(system).subject();
+    var names = IntStream.range(0, subject.steps()).mapToObj(it -> subject.choice(it).name());
+    assertEquals(300, names.distinct().count());
+  }
+
   private static Fuzz<?, ?> tokens(int salt) {
     return Fuzz.of(new Tokens(salt)).check(always("Two", it -> it.contains(2) || it.size() > 3));
   }

@@ -1,7 +1,10 @@
 package tern.checker.engine;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// The steps that are enabled in one state of a [Walker], and why there may be none. They are
 /// listed on demand. Not thread-safe.
 final class EnabledMoves {
+  /// The number of steps up to which scanning them for a name is faster than counting the names.
+  private static final int FEW_STEPS = 128;
+
   private final WalkCache<?, ?, ?, ?> walkCache;
   private final TransitionCache<?, ?, ?, ?> cache;
   private final int[] cells;
@@ -27,6 +33,9 @@ final class EnabledMoves {
 
   /// While the steps are listed: a bit for each name so far, by the lowest bits of its id.
   private long names;
+
+  /// While more than [#FEW_STEPS] steps are listed: the number of steps with each name.
+  private @Nullable Map<Integer, Integer> nameCounts;
 
   private boolean failed;
 
@@ -196,6 +205,9 @@ final class EnabledMoves {
         var step = new EnabledMove(uniqueChoice(move, all), move, listed + move.position, rest);
         if (walkCache.order == null || !toldThrows(step)) {
           all.add(step);
+          if (nameCounts != null) {
+            nameCounts.merge(move.name, 1, Integer::sum);
+          }
         }
       }
     }
@@ -207,13 +219,25 @@ final class EnabledMoves {
 
   /// Returns the description of a move, with a name that none of the `earlier` steps has.
   private Subject.Choice uniqueChoice(CachedMove move, List<EnabledMove> earlier) {
+    int namesakes = earlier.size() > FEW_STEPS ? amongMany(move, earlier) : amongFew(move, earlier);
+    return namesakes == 0 ? move.choice : walkCache.variant(move, namesakes);
+  }
+
+  private int amongFew(CachedMove move, List<EnabledMove> earlier) {
     long bit = 1L << move.name; // the shift wraps at 64 bits
     int namesakes = 0;
     for (int i = 0; (names & bit) != 0 && i < earlier.size(); i++) {
       namesakes += earlier.get(i).name() == move.name ? 1 : 0;
     }
     names |= bit;
-    return namesakes == 0 ? move.choice : walkCache.variant(move, namesakes);
+    return namesakes;
+  }
+
+  private int amongMany(CachedMove move, List<EnabledMove> earlier) {
+    if (nameCounts == null) {
+      nameCounts = earlier.stream().collect(toMap(EnabledMove::name, it -> 1, Integer::sum));
+    }
+    return nameCounts.getOrDefault(move.name, 0);
   }
 
   /// Whether [NodeSystem#told] throws in a step. The violation then belongs to the state before the
