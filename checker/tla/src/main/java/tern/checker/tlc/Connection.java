@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.ReplyKind;
@@ -20,6 +21,9 @@ final class Connection {
   private final Map<Long, Question> open = new ConcurrentHashMap<>();
   private final AtomicLong lastNumber = new AtomicLong();
   private volatile @Nullable TlcException end;
+
+  /// Rewords each fault that the child reports.
+  volatile UnaryOperator<Fault> wording = UnaryOperator.identity();
 
   /// A request that has not been answered yet.
   ///
@@ -72,7 +76,7 @@ final class Connection {
           Fault fault = Fault.read(next);
           int index = (int) next.readNumber();
           Value state = index == ReplyKind.NO_STATE ? null : question.states().get(index);
-          question.answer().completeExceptionally(new TlcException(fault, state));
+          question.answer().completeExceptionally(new TlcException(wording.apply(fault), state));
         }
       }
     } catch (IOException ignored) {
