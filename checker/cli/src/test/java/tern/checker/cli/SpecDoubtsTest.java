@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tern.checker.conform.SameGraph;
 import tern.checker.engine.Step;
+import tern.checker.tlc.TlcException;
 import tern.checker.tlc.wire.Doubt.Kind;
 import tern.harness.StateMachine;
 import tern.jqwik.Behaviours;
@@ -71,7 +73,9 @@ final class SpecDoubtsTest {
           new Row(Kind.DROPPED_OVERRIDE, "Doubtful", "the library's Java override of Twice"),
           new Row(Kind.CONSTRAINED_LIVENESS, "Doubtful", "Returns may hold merely because"),
           new Row(Kind.STATE_PROPERTY, "Doubtful", "Bound is a state predicate"),
-          new Row(Kind.REFUSED_CONSTANT, "Doubtful", "TLC itself cannot read the value of Range"),
+          new Row(Kind.CONSTANT, "Doubtful", "TLC itself cannot read the value of Range"),
+          new Row(Kind.CONSTANT, "Doubtful", "Range is assigned twice, in line 1"),
+          new Row(Kind.CONSTANT, "Doubtful", "Lazy is a model value, and not the spec's Lazy"),
           new Row(Kind.TLC_WARNING, "Doubtful", "n was changed while it is specified as UNCHANGED"),
           new Row(Kind.TLC_WARNING, "Doubtful", "TLC warns: The PlusCal algorithm"),
           new Row(Kind.NO_ACTION, "Empty", "the constants leave no action"));
@@ -86,6 +90,7 @@ final class SpecDoubtsTest {
     FIND,
     VALIDATE,
     CONFORM,
+    SAME_GRAPH,
     COVER,
     TEST,
     JQWIK
@@ -157,7 +162,7 @@ final class SpecDoubtsTest {
     Files.writeString(directory.resolve("Doubtful.tla"), DOUBTFUL);
     Files.writeString(
         directory.resolve("Doubtful.cfg"),
-        behaviour + " CONSTRAINT Bound PROPERTY Returns Bound CONSTANT Range = 1..2");
+        behaviour + " CONSTRAINT Bound PROPERTY Returns Bound CONSTANT Range = 1 Range = <<Lazy>>");
     Files.writeString(directory.resolve("Empty.tla"), EMPTY);
     Files.writeString(directory.resolve("Empty.cfg"), behaviour);
     Files.writeString(directory.resolve("log.ndjson"), "{\"state\": {\"n\": 1}}");
@@ -176,6 +181,7 @@ final class SpecDoubtsTest {
       case FIND -> tern("find", file, "n = 1");
       case VALIDATE -> tern("validate", log, "--spec", file);
       case CONFORM -> tern("conform", Bit.class.getName(), "--spec", file);
+      case SAME_GRAPH -> compare(module);
       case COVER -> errors(module, () -> spec.cover(Driver::new, 1));
       case TEST -> errors(module, () -> spec.test(Driver::new, 50, 1));
       case JQWIK ->
@@ -185,6 +191,14 @@ final class SpecDoubtsTest {
                   .limit(3)
                   .forEach(it -> it.replayOn(new Driver())));
     };
+  }
+
+  private static String compare(Path module) {
+    try {
+      return errors(() -> SameGraph.of(new Bit(), module).run());
+    } catch (TlcException refusal) {
+      return refusal.toString();
+    }
   }
 
   private static String tern(String... words) {

@@ -2,12 +2,17 @@ package tern.checker.conform;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.RecordType;
+import tern.checker.engine.usercode.OptionalWork;
 import tern.checker.value.Bool;
 import tern.checker.value.Fn;
 import tern.checker.value.Int;
@@ -16,6 +21,7 @@ import tern.checker.value.Str;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 import tern.tla.UserError;
+import tern.tla.config.AssignedConstants;
 import tern.tla.config.ConfigFile;
 import tern.tla.support.TextFiles;
 import tern.tla.syntax.Declaration.Kind;
@@ -26,6 +32,10 @@ import tern.tla.trace.ValueReader;
 public final class Constants {
   /// The constant that PlusCal declares for variables without an initial value.
   private static final String UNINITIALISED = "defaultInitValue";
+
+  /// The sets that the standard modules define, by module.
+  private static final Map<String, Set<String>> STANDARD_SETS =
+      Map.of("Naturals", Set.of("Nat"), "Integers", Set.of("Nat", "Int"));
 
   private Constants() {}
 
@@ -50,7 +60,7 @@ public final class Constants {
       return new ConfigFile(place(file), generated(module, library, file, protocol));
     }
     var config = read(file);
-    config.assignments().forEach(it -> requireSame(file, it, protocol));
+    var unused = compareWithComponents(config, protocol); // throws before TLC starts
     return config;
   }
 
@@ -103,29 +113,71 @@ public final class Constants {
     return config.toString();
   }
 
-  /// Checks that a constant has the same value as the record component of its name, if `protocol`
-  /// has one.
-  private static void requireSame(Path file, ConfigFile.Assignment assignment, Object protocol) {
-    Value inClass;
-    Value inFile;
-    try {
-      inFile = ConfigFile.value(assignment.value());
-      inClass = component(protocol, assignment.name().text()).orElse(inFile);
-    } catch (ValueReader.BadText | IllegalArgumentException ignored) {
-      return; // Tern has no value for some Java types, and TLC reports an error in the file
+  /// Returns the warnings about the constants of a spec's configuration.
+  static List<String> doubts(ConfigFile config, Path module, List<Path> library) {
+    var constants = new AssignedConstants(config);
+    var doubts = new ArrayList<>(config.refusedByTlc());
+    doubts.addAll(constants.repetitions());
+    if (!constants.mistakenModelValues(anyName -> true).isEmpty()) { // most files need no parse
+      OptionalWork.attempt(() -> namesWithValues(new ParsedSpec(module, library)))
+          .ifPresent(names -> doubts.addAll(constants.mistakenModelValues(names::contains)));
     }
-    if (assignment.sign().is("=") && !inFile.equals(inClass)) {
-      throw new UserError(
+    return doubts;
+  }
+
+  /// Returns the names that a user could mean as values: the spec's constants, its operators
+  /// without parameters, and the standard sets.
+  private static Set<String> namesWithValues(ParsedSpec spec) {
+    var names = new HashSet<>(Set.of("BOOLEAN", "STRING"));
+    spec.importedModules().forEach(it -> names.addAll(STANDARD_SETS.getOrDefault(it, Set.of())));
+    Stream.of(Kind.CONSTANT, Kind.OPERATOR)
+        .flatMap(kind -> spec.visible(kind).stream())
+        .filter(it -> !it.parameters())
+        .forEach(it -> names.add(it.name()));
+    return names;
+  }
+
+  /// Throws a [UserError] if a constant differs from the record component of its name. For a
+  /// difference that Tern 1.6 has [overlooked][#wasAccepted], returns a warning instead.
+  static List<String> compareWithComponents(ConfigFile config, Object protocol) {
+    var constants = new AssignedConstants(config);
+    var warnings = new ArrayList<String>();
+    for (var assignment : constants.effective()) {
+      Optional<Value> inClass;
+      try {
+        inClass = component(protocol, assignment.name().text());
+      } catch (IllegalArgumentException ignored) {
+        continue; // Tern has no value for some Java types
+      }
+      var inFile = inClass.flatMap(unused -> constants.value(assignment));
+      if (!assignment.sign().is("=") || inFile.isEmpty() || inFile.equals(inClass)) {
+        continue;
+      }
+      var difference =
           "%s: %s is %s in this file but %s in %s: %s"
               .formatted(
-                  file,
+                  config.place(assignment.name().line()),
                   assignment.name().text(),
-                  inFile,
-                  inClass,
+                  inFile.get(),
+                  inClass.orElseThrow(),
                   protocol.getClass().getSimpleName(),
-                  MismatchHints.ofCase(List.of(inFile), List.of(inClass)).isEmpty()
+                  MismatchHints.ofCase(List.of(inFile.get()), List.of(inClass.get())).isEmpty()
                       ? "give both the same value"
-                      : "the case of a name must match too"));
+                      : "the case of a name must match too");
+      if (!wasAccepted(assignment, inClass.get())) {
+        throw new UserError(difference);
+      }
+      warnings.add(difference);
+    }
+    return warnings;
+  }
+
+  /// Whether a value equals a component, or cannot be compared, if each name is read as a string.
+  private static boolean wasAccepted(ConfigFile.Assignment assignment, Value component) {
+    try {
+      return ConfigFile.value(assignment.value()).equals(component);
+    } catch (ValueReader.BadText ignored) {
+      return true; // such as 0..N
     }
   }
 

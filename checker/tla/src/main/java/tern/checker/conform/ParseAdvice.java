@@ -10,10 +10,11 @@ import tern.checker.engine.Shell;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.wire.Fault;
+import tern.tla.config.ConfigFile;
 import tern.tla.support.TextFiles;
 
 /// Adds advice to TLC's errors about a missing module, a Unicode operator, or a PlusCal algorithm
-/// without its translation.
+/// without its translation. It also rewords the errors in [ValueModules].
 final class ParseAdvice {
   private static final Pattern MISSING_MODULE =
       Pattern.compile("Cannot find source file for module (\\w+)");
@@ -29,12 +30,14 @@ final class ParseAdvice {
   private ParseAdvice() {}
 
   /// Returns an exception that also says what to do, or else `failure` itself.
-  static TlcException addTo(TlcException failure, Path module, TlcJar tlc) {
-    return forUnicode(failure.fault())
-        .or(() -> forMissingModule(failure.fault()))
-        .or(() -> forUntranslated(failure.fault(), module, tlc))
-        .map(fault -> new TlcException(fault, null))
-        .orElse(failure);
+  static TlcException addTo(TlcException failure, Path module, ConfigFile config, TlcJar tlc) {
+    var fault = new ValueModules(config).translate(failure.fault());
+    var advised =
+        forUnicode(fault)
+            .or(() -> forMissingModule(fault))
+            .or(() -> forUntranslated(fault, module, tlc))
+            .orElse(fault);
+    return advised.equals(failure.fault()) ? failure : new TlcException(advised, failure.state());
   }
 
   private static Optional<Fault> forUnicode(Fault fault) {

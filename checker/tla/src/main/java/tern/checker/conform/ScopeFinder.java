@@ -19,6 +19,7 @@ import tern.harness.Assumes;
 import tern.harness.Fairness;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
+import tern.tla.config.AssignedConstants;
 import tern.tla.config.ConfigFile;
 import tern.tla.config.ConfigToken;
 import tern.tla.syntax.Declaration;
@@ -144,7 +145,7 @@ record ScopeFinder(
     for (var entry : config.entries(ConfigFile.CONSTRAINTS)) {
       notes.put(entry.keyword(), entry + " bounds both sides: steps beyond it were not compared");
     }
-    for (var it : config.assignments()) {
+    for (var it : new AssignedConstants(config).effective()) {
       var name = it.name().text();
       if (outline.operators().containsKey(name) || it.sign().is("!")) {
         notes.put(

@@ -115,7 +115,6 @@ public final class SpecComparison<S, E> {
                   protocol, mapping, unconstrained, properties, required, left, progress);
       var explorer = explorers.get();
       var runs = new Runs(tlc, input, new SpecDoubts(tlc));
-      runs.doubts().add(config.refusedByTlc());
       var checking = runs.run(used, explorer, left.get().time());
       var comparing = checking;
       if (violation(checking.verdict()) != null) {
@@ -126,7 +125,7 @@ public final class SpecComparison<S, E> {
       }
       return result(explorer.finish(comparing.verdict()), checking, runs);
     } catch (TlcException e) {
-      throw ParseAdvice.addTo(e, module, tlc);
+      throw ParseAdvice.addTo(e, module, config, tlc);
     }
   }
 
@@ -137,6 +136,8 @@ public final class SpecComparison<S, E> {
     var graphs = compared.outcome();
     var notes = Stream.concat(compared.notes().stream(), modules.notes().stream()).toList();
     var parsed = new ParsedSpec(module, modules.places());
+    runs.doubts().add(Constants.doubts(config, module, modules.places()));
+    runs.doubts().add(Constants.compareWithComponents(config, protocol));
     var scope =
         new ScopeFinder(protocol, module, parsed, config, compared.outline())
             .scope(properties, notes, graphs, runs.tlc(), checking, runs.doubts());

@@ -167,10 +167,16 @@ public final class SpecEvaluator implements AutoCloseable {
       var first = service().doubts();
       doubts = new SpecDoubts(tlc);
       doubts.addAll(first);
+      doubts.add(constantDoubts());
     } else if (running != null) {
       doubts.addAll(running.service().doubts());
     }
     return doubts;
+  }
+
+  /// Returns the sentences of those [#doubts] that concern the constants, without starting TLC.
+  public List<String> constantDoubts() {
+    return Constants.doubts(config, module, library);
   }
 
   /// Returns the running TLC.
@@ -183,10 +189,10 @@ public final class SpecEvaluator implements AutoCloseable {
       var input = new TlcInput(module, library, tlc);
       try {
         var service = SpecService.open(tlc, input.spec(config.without(ConfigFile.IGNORED)), 1);
-        service.doubts().add(config.refusedByTlc());
+        service.rewordFaults(new ValueModules(config)::translate);
         running = new Running(input, service);
       } catch (TlcException e) {
-        throw ParseAdvice.addTo(e, module, tlc);
+        throw ParseAdvice.addTo(e, module, config, tlc);
       }
     }
     return running;

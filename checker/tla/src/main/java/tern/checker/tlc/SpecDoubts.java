@@ -38,10 +38,9 @@ public final class SpecDoubts {
     }
   }
 
-  /// Adds the sentences about constants that plain TLC could not read.
-  public synchronized void add(List<String> refusals) {
-    refusals.forEach(
-        it -> others.add(new Doubt(Doubt.Kind.REFUSED_CONSTANT, /* subject= */ "", it)));
+  /// Adds sentences about the values of constants.
+  public synchronized void add(List<String> sentences) {
+    sentences.forEach(it -> others.add(new Doubt(Doubt.Kind.CONSTANT, /* subject= */ "", it)));
   }
 
   private synchronized List<KnownBugSite> sites() {

@@ -4,7 +4,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.value.Value;
 import tern.tla.UserError;
@@ -76,19 +80,63 @@ public final class ConfigFile {
       return sign.is("<-");
     }
 
-    /// Whether the value has a negative number, a sequence or an interval, none of which TLC can
-    /// read in a configuration.
+    /// Whether the value has a minus sign, a sequence or an interval, none of which TLC can read in
+    /// a configuration.
     public boolean needsOperator() {
       return sign.is("=")
-          && value.stream()
-              .anyMatch(it -> it.is("<<") || it.is("..") || it.text().matches("-\\d+"));
+          && value.stream().anyMatch(it -> it.is("<<") || it.is("..") || it.isNegative());
     }
 
-    /// Returns the names in the value.
-    public Stream<String> names() {
-      return value.stream()
-          .filter(it -> it.isName() && !it.is("TRUE") && !it.is("FALSE"))
-          .map(ConfigToken::text);
+    /// Whether this is an assignment with `=` that TLC itself can read.
+    public boolean isLiteral() {
+      return !isSubstitution() && !needsOperator();
+    }
+
+    /// Whether the name gets a value for all arguments, and in all modules.
+    boolean isWhole() {
+      return (sign.is("=") || isSubstitution()) && !value.getFirst().is("[");
+    }
+
+    /// Returns the distinct names in the value, apart from the fields of records.
+    public List<String> names() {
+      return namesWhere(index -> true);
+    }
+
+    /// Returns the [#names] that are negated, or are bounds of an interval.
+    public List<String> namesOfNumbers() {
+      return namesWhere(i ->
+          value.get(i).isNegative() || textAt(i - 1).equals("..") || textAt(i + 1).equals(".."));
+    }
+
+    private List<String> namesWhere(IntPredicate atIndex) {
+      return IntStream.range(0, value.size())
+          .filter(i -> isNameAt(i) && atIndex.test(i))
+          .mapToObj(i -> value.get(i).unsigned())
+          .distinct()
+          .toList();
+    }
+
+    /// Returns the value on one line, with a replacement for each of its [#names].
+    public String valueText(UnaryOperator<String> replacement) {
+      var text = new StringJoiner(" ");
+      for (int i = 0; i < value.size(); i++) {
+        var token = value.get(i);
+        var minus = token.isNegative() ? "-" : "";
+        text.add(isNameAt(i) ? minus + replacement.apply(token.unsigned()) : token.text());
+      }
+      return text.toString();
+    }
+
+    private boolean isNameAt(int index) {
+      var token = value.get(index);
+      var next = textAt(index + 1);
+      boolean isField = textAt(index - 1).equals(".") || next.startsWith("|->") || next.equals(":");
+      boolean isWord = token.isName() || (token.isNegative() && !token.text().matches("-\\d+"));
+      return isWord && !isField && !token.is("TRUE") && !token.is("FALSE");
+    }
+
+    private String textAt(int index) {
+      return index >= 0 && index < value.size() ? value.get(index).text() : "";
     }
   }
 
@@ -150,16 +198,35 @@ public final class ConfigFile {
     entries.stream()
         .filter(entry -> !keywords.contains(entry.keyword().text()))
         .flatMap(entry -> Stream.concat(Stream.of(entry.keyword()), entry.tokens().stream()))
-        .forEach(it -> rest.replace(it.start(), it.start() + it.text().length(), it.text()));
+        .forEach(it -> rest.replace(it.start(), it.end(), it.text()));
     return new ConfigFile(placeOfLine, rest.toString());
   }
 
-  /// Returns a copy in which the constant `name` has another value. Each entry keeps its line.
+  /// Returns a copy without the assignments that [do not count][AssignedConstants#overruled].
+  public ConfigFile withoutOverruled() {
+    return withoutAssignments(new AssignedConstants(this).overruled());
+  }
+
+  /// Returns a copy with spaces in place of some assignments.
+  private ConfigFile withoutAssignments(List<Assignment> some) {
+    var rest = new StringBuilder(text);
+    for (var it : some) {
+      int start = it.name().start();
+      int end = it.value().getLast().end();
+      rest.replace(start, end, text.substring(start, end).replaceAll("[^\r\n]", " "));
+    }
+    return new ConfigFile(placeOfLine, rest.toString());
+  }
+
+  /// Returns a copy in which the constant `name` has only the given value. Each entry keeps its
+  /// line.
   public ConfigFile with(String name, String value) {
-    for (var it : assignments) {
+    var overruled = new AssignedConstants(this).overruled();
+    var rest = withoutAssignments(overruled.stream().filter(it -> it.name().is(name)).toList());
+    for (var it : rest.assignments) {
       if (it.name().is(name) && (it.sign().is("=") || it.isSubstitution())) {
         var changed =
-            replacing(it, "= " + value, line -> place(line) + " with " + name + "=" + value);
+            rest.replacing(it, "= " + value, line -> place(line) + " with " + name + "=" + value);
         changed.overridden.addAll(overridden);
         changed.overridden.add(name);
         return changed;
@@ -177,7 +244,7 @@ public final class ConfigFile {
 
   private ConfigFile replacing(Assignment it, String signAndValue, IntFunction<String> place) {
     int start = it.sign().start();
-    int end = it.value().getLast().start() + it.value().getLast().text().length();
+    int end = it.value().getLast().end();
     var breaks = text.substring(start, end).replaceAll("[^\r\n]", "");
     return new ConfigFile(
         place, text.substring(0, start) + signAndValue + " " + breaks + text.substring(end));
@@ -190,15 +257,16 @@ public final class ConfigFile {
 
   /// Returns a sentence for each value of the file because of which plain TLC would refuse it.
   public List<String> refusedByTlc() {
-    return assignments.stream()
-        .filter(it -> it.needsOperator() && !overridden.contains(it.name().text()))
-        .map(it ->
-            "%s: TLC itself cannot read the value of %s in a .cfg file; for TLC, %s"
-                .formatted(place(it.name().line()), it.name().text(), remedy(it.name())))
-        .toList();
+    return new AssignedConstants(this)
+        .effective().stream()
+            .filter(it -> it.needsOperator() && !overridden.contains(it.name().text()))
+            .map(it ->
+                "%s: TLC itself cannot read the value of %s in a .cfg file; for TLC, %s"
+                    .formatted(place(it.name().line()), it.name().text(), remedy(it.name())))
+            .toList();
   }
 
-  private static String remedy(ConfigToken constant) {
+  static String remedy(ConfigToken constant) {
     return "define an operator with that value, and write %s <- Operator"
         .formatted(constant.shown());
   }
@@ -274,40 +342,50 @@ public final class ConfigFile {
     if (tokens.subList(start, position).stream().anyMatch(it -> it.kind() == Kind.OPERATOR)) {
       throw unreadable(name); // a record or a function
     }
-    parseValue();
+    parseValue(name);
+    if (peek().isNegative() || peek().is("=")) { // as in N-1, or after a missing value
+      throw unreadable(name);
+    }
     return new Assignment(name, sign, tokens.subList(start, position));
   }
 
-  private void parseValue() {
+  private void parseValue(ConfigToken constant) {
     if (skipBrackets("{", "}")) {
       return;
     }
     var value = take();
     if (value.is("<<")) {
-      parseElements();
+      parseElements(constant);
     } else if (value.kind() == Kind.SIGN || value.kind() == Kind.END) {
       throw error(value, "expected a value, not " + value.shown());
     } else if (peek().is("..") && tokens.get(position + 1).kind() != Kind.SIGN) {
       position++;
-      parseValue();
+      parseValue(constant);
     }
   }
 
   /// Consumes the elements of a sequence, and its closing bracket.
-  private void parseElements() {
+  private void parseElements(ConfigToken constant) {
     var after = peek().is(">>") ? take() : null;
     while (after == null || after.is(",")) {
-      parseValue();
+      parseValue(constant);
       after = take();
     }
     if (!after.is(">>")) {
-      throw error(after, "expected , or >>, not " + after.shown());
+      throw new UserError(unreadable(constant, ", since , or >> must precede " + after.shown()));
     }
   }
 
   private UserError unreadable(ConfigToken constant) {
-    return error(
-        constant, "cannot read the value of %s: %s".formatted(constant.shown(), remedy(constant)));
+    return new UserError(unreadable(constant, /* reason= */ ""));
+  }
+
+  /// Returns the error message for a value that neither TLC nor Tern can read.
+  ///
+  /// @param reason a clause that follows the constant's name, or an empty string
+  public String unreadable(ConfigToken constant, String reason) {
+    return "%s: cannot read the value of %s%s: %s"
+        .formatted(place(constant.line()), constant.shown(), reason, remedy(constant));
   }
 
   /// Skips a pair of brackets with their contents, and returns whether there was one.

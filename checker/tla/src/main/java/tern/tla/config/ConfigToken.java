@@ -29,6 +29,21 @@ public record ConfigToken(Kind kind, String text, int line, int start) {
     return kind == Kind.WORD && !isKeyword();
   }
 
+  /// Whether this token is a number or a name with a minus sign.
+  boolean isNegative() {
+    return kind == Kind.NUMBER && text.startsWith("-");
+  }
+
+  /// Returns the text without its minus sign.
+  String unsigned() {
+    return isNegative() ? text.substring(1) : text;
+  }
+
+  /// Returns the index in the file that follows the token's last character.
+  int end() {
+    return start + text.length();
+  }
+
   /// Returns this token in the form in which error messages quote it.
   public String shown() {
     return kind == Kind.END ? "the end of the file" : Excerpt.of(text);

@@ -189,7 +189,7 @@ final class PublishedStyleTest {
     var module = directory.resolve("Post.tla");
     var unused =
         Constants.config(module, config, List.of(), new Constant(Set.of(Town.values()), 0));
-    var prefix = config + ": Towns is {\"east\", \"west\"} in this file but ";
+    var prefix = config.getFileName() + ":2: Towns is {\"east\", \"west\"} in this file but ";
     Map.of(
             Set.of("east"), "{\"east\"} in Constant: give both the same value",
             Set.of(Capital.values()),

@@ -95,7 +95,7 @@ final class SameGraphTest {
     assertEquals(3, SameGraph.require(new Counter(2), module).states());
     var error = assertThrows(UserError.class, () -> SameGraph.require(new Counter(3), module));
     assertEquals(
-        config + ": most is 2 in this file but 3 in Counter: give both the same value",
+        "Counter.cfg:2: most is 2 in this file but 3 in Counter: give both the same value",
         error.getMessage());
   }
 }

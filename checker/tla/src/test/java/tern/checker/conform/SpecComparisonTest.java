@@ -342,8 +342,7 @@ final class SpecComparisonTest {
     record Holder(int most) {}
     var module = spec("", "CONSTANTS other <- Op (* most = 3 *) none = none most = 2\nVIEW V");
     assertEquals(
-        directory.resolve("Count.cfg")
-            + ": most is 2 in this file but 3 in Holder: give both the same value",
+        "Count.cfg:2: most is 2 in this file but 3 in Holder: give both the same value",
         assertThrows(UserError.class, () -> Constants.config(module, new Holder(3))).getMessage());
   }
 

@@ -89,7 +89,7 @@ final class DoubtFinder {
     findDroppedOverrides();
     config.ifPresent(this::findWeakProperties);
     if (tool.getNextStateSpec() != null && tool.getActions().length == 0) {
-      var text = location.module() + ".tla: " + NO_ACTION;
+      var text = location.writtenModule() + ".tla: " + NO_ACTION;
       found.add(new Doubt(Kind.NO_ACTION, /* subject= */ "", text));
     }
     found.addAll(Console.takeWarnings());

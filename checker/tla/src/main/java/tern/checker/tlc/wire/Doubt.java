@@ -28,8 +28,8 @@ public record Doubt(Kind kind, String subject, String text) {
     STATE_PROPERTY,
     /// The constants leave no action.
     NO_ACTION,
-    /// The configuration has a value that only Tern can read.
-    REFUSED_CONSTANT,
+    /// The configuration has a value that only Tern can read, or that may not mean what it says.
+    CONSTANT,
     /// TLC has printed a warning while it read or evaluated the spec.
     TLC_WARNING
   }

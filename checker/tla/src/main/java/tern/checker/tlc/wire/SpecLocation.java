@@ -16,9 +16,17 @@ public record SpecLocation(
   /// The folder, in one of the `directories`, for Java overrides that TLC must not load.
   public static final String UNLOADED = "unloaded-overrides";
 
+  /// The prefix of a generated root module's name. The rest names the module that it extends.
+  public static final String GENERATED_ROOT = "TernConfigured";
+
   public SpecLocation {
     directories = List.copyOf(directories);
     jars = List.copyOf(jars);
+  }
+
+  /// Returns the name of the root module that the user wrote.
+  public String writtenModule() {
+    return module.replaceFirst("^" + GENERATED_ROOT, "");
   }
 
   public void write(ByteWriter out) {
