@@ -2,7 +2,9 @@ package tern.checker.cli.command;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -14,6 +16,8 @@ import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.cli.command.AppliesTo.ProtocolKind;
 import tern.checker.cli.command.Topic.Heading;
 import tern.checker.conform.SpecEvaluator;
+import tern.checker.engine.Warning;
+import tern.harness.Plain;
 
 /// A command that also accepts a TLA+ spec, `FILE.tla`, wherever it accepts a class.
 public abstract class ProtocolCommand extends BindingCommand {
@@ -45,6 +49,7 @@ public abstract class ProtocolCommand extends BindingCommand {
   @Mixin private TlcOption tlc = new TlcOption();
 
   private final List<SpecEvaluator> opened = new ArrayList<>();
+  private final Set<String> warned = new HashSet<>();
 
   @Override
   public Integer call() {
@@ -80,7 +85,19 @@ public abstract class ProtocolCommand extends BindingCommand {
     opened.forEach(SpecEvaluator::close); // each restarts if it is needed again
     var evaluator = SpecEvaluator.of(Path.of(name), config, library, tlc.jar()).with(constants);
     opened.add(evaluator);
+    if (warnsOfConstantsAtOnce()) {
+      evaluator.constantDoubts().stream()
+          .filter(warned::add)
+          .forEach(it -> err().println(Plain.of(Warning.of(it).line())));
+      err().flush();
+    }
     return ClassBinding.ofSpec(name, evaluator, constants, givenSpecOptions());
+  }
+
+  /// Whether the warnings about a spec's constants are printed when it is loaded. A command needs
+  /// that unless its result lists the doubts about the spec.
+  protected boolean warnsOfConstantsAtOnce() {
+    return false;
   }
 
   /// Returns the words of the options that the user gave for the spec.

@@ -183,4 +183,9 @@ abstract class AbstractPageCommand extends ProtocolCommand {
     var page = page();
     return page == null ? PageServer.start(port) : PageServer.start(port, page);
   }
+
+  @Override
+  protected boolean warnsOfConstantsAtOnce() {
+    return true;
+  }
 }

@@ -108,6 +108,11 @@ public final class ExplainCommand extends ProtocolCommand {
   @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override
+  protected boolean warnsOfConstantsAtOnce() {
+    return true;
+  }
+
+  @Override
   protected boolean run() {
     formats.check();
     waiting.check(formats, json);

@@ -66,6 +66,11 @@ public final class ReplayCommand extends ProtocolCommand {
   private Capabilities.@Nullable TestWriter testWriter;
 
   @Override
+  protected boolean warnsOfConstantsAtOnce() {
+    return true;
+  }
+
+  @Override
   protected boolean run() {
     formats.check();
     if (files.size() > 1) {
