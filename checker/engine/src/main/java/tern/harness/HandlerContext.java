@@ -110,7 +110,9 @@ final class HandlerContext<M> implements Actor.Context<M> {
 
   private Outcome<M> outcome(@Nullable Object state) {
     if (state == null) {
-      throw Mistakes.withoutRemedy(self + " returns null as its state");
+      throw mistake(
+          "returns null as its state",
+          "return a constant such as 0 if the actor has no state, or Optional.empty() for a missing value");
     }
     var next = new ActorState(state, timers, Status.UP, pending);
     return new Outcome<>(next, effects, cost, end == End.IGNORED, choices.chosen());
