@@ -8,14 +8,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.ForeignCollections;
 import tern.checker.engine.reflect.RecordType;
 
 /// Lists the differences between two values field by field, such as `state: WORKING → PREPARED`.
-/// Looks inside records and collections, including those of other libraries. List indices start at
-/// 1, as in TLA+.
+/// Looks inside records, optionals and collections, including those of other libraries. List
+/// indices start at 1, as in TLA+.
 final class Differences {
   private static final int MAX_LENGTH = 200;
 
@@ -54,6 +55,11 @@ final class Differences {
     if (before instanceof ForeignCollections.Single from
         && after instanceof ForeignCollections.Single to) {
       compare(path, from.value(), to.value());
+    } else if (before instanceof Optional<?> from
+        && after instanceof Optional<?> to
+        && from.isPresent()
+        && to.isPresent()) {
+      compare(path, from.get(), to.get());
     } else if (before instanceof ActorState from && after instanceof ActorState to) {
       compare(path, from.state(), to.state());
       addMissing(ROOT, "timer set: ", to.timers(), from.timers());

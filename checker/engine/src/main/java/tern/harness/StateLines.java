@@ -10,8 +10,9 @@ import tern.checker.engine.Mail;
 import tern.checker.engine.NodeSystem;
 import tern.harness.ActorState.Status;
 
-/// Describes a whole state in a diagram: a line for each node, history variable and message in
-/// flight. Long lines are cut short.
+/// Describes a whole state in a diagram: a line for each message in flight, node and history
+/// variable. The messages come first, so that the nodes stand next to the verdict. Long lines are
+/// cut short.
 final class StateLines {
   private StateLines() {}
 
@@ -30,14 +31,6 @@ final class StateLines {
       return List.of(title + ": " + PageState.brief(ValueFormat.components(first)));
     }
     var lines = new ArrayList<String>();
-    shown.forEach(it -> lines.add(system.name(it) + ": " + node(state.nodes().get(it))));
-    for (int node = 0; node < state.nodes().size(); node++) {
-      if (system.isHiddenInDiagrams(node)
-          && state.nodes().get(node) instanceof ActorState it
-          && !(it.state() instanceof HistoryValue)) { // the operations get a drawing of their own
-        lines.add(system.name(node) + ": " + node(it));
-      }
-    }
     for (var value : state.nodes()) {
       for (var inner = (Object) value;
           inner instanceof Unreliable.Host<?, ?> host;
@@ -52,6 +45,14 @@ final class StateLines {
     for (int link = 0; link < state.links().size(); link++) {
       for (var sent : state.links().get(link)) {
         lines.add(inFlight(system, link, sent.message()));
+      }
+    }
+    shown.forEach(it -> lines.add(system.name(it) + ": " + node(state.nodes().get(it))));
+    for (int node = 0; node < state.nodes().size(); node++) {
+      if (system.isHiddenInDiagrams(node)
+          && state.nodes().get(node) instanceof ActorState it
+          && !(it.state() instanceof HistoryValue)) { // the operations get a drawing of their own
+        lines.add(system.name(node) + ": " + node(it));
       }
     }
     return titled(title, lines);

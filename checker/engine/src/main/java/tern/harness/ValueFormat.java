@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -33,16 +34,20 @@ public final class ValueFormat {
   }
 
   /// Returns a value as text for a message or a property's name. Arrays, and collections of any
-  /// library, are written as in TLA+, with sets and maps sorted. Any other type keeps its own
-  /// `toString`.
+  /// library, are written as in TLA+, with sets and maps sorted, also inside an `Optional`. Any
+  /// other type keeps its own `toString`.
   static String text(@Nullable Object value) {
-    return format(toJdk(value), ValueFormat::text);
+    return value instanceof Optional<?> optional
+        ? optional.map(ValueFormat::text).toString()
+        : format(toJdk(value), ValueFormat::text);
   }
 
   /// Returns a value as text for a diagram: like [#text], but with the names of a record's
   /// components, as in `Append(term=3, index=1)`.
   static String labelled(@Nullable Object value) {
-    return formatLabelled(toJdk(value), ValueFormat::labelled);
+    return value instanceof Optional<?> optional
+        ? optional.map(ValueFormat::labelled).toString()
+        : formatLabelled(toJdk(value), ValueFormat::labelled);
   }
 
   private static @Nullable Object toJdk(@Nullable Object value) {
@@ -52,9 +57,9 @@ public final class ValueFormat {
   }
 
   /// Formats a value for use in a step's name; see also [StableText#name]. The result is that of
-  /// [#text], except that arrays and collections from outside the JDK keep their own `toString`.
-  /// Step names are stored in fuzzing corpora and in calls of [Fuzz#replay], so this format must
-  /// never change.
+  /// [#text], except that optionals, arrays and collections from outside the JDK keep their own
+  /// `toString`. Step names are stored in fuzzing corpora and in calls of [Fuzz#replay], so this
+  /// format must never change.
   static String stored(@Nullable Object value) {
     return format(value, ValueFormat::stored);
   }

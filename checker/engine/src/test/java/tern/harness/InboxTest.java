@@ -96,11 +96,11 @@ class InboxTest {
               │              │              │   ◀ a from correspondent0, sent at the start
               │              │              │   • node:  → a
               │              │              │   Final state:
+              │              │              │   • in flight: x from correspondent1 to receiver
+              │              │              │   • in flight: x from correspondent1 to receiver
               │              │              │   • correspondent0:\s
               │              │              │   • correspondent1:\s
               │              │              │   • receiver: a
-              │              │              │   • in flight: x from correspondent1 to receiver
-              │              │              │   • in flight: x from correspondent1 to receiver
         """,
         diagram(
             Unreliable.of(system, 2, Fault.LOSS, Fault.DUPLICATION),
