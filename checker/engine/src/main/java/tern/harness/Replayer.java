@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Channels;
@@ -28,6 +29,9 @@ import tern.checker.engine.usercode.Watchdog;
 final class Replayer<S, E> {
   /// The number of replays in which a violation must recur to count as deterministic.
   private static final int REPEATS = 10;
+
+  /// Matches the beginning of the message of [Subject#require].
+  private static final Pattern NOT_ENABLED = Pattern.compile("step \\d+: .* is not enabled; ");
 
   final Subject subject;
 
@@ -109,7 +113,7 @@ final class Replayer<S, E> {
     if (subject instanceof MutableSubject<?> mutable) {
       mutable.isReplay = true;
     }
-    var whole = replay(steps);
+    var whole = replayWritten(steps);
     if (TimedSubject.hasAbandonedWalk(subject)) {
       return withoutVerdict(whole, whole.events().size());
     } else if (!whole.holds() || steps.isEmpty()) {
@@ -129,6 +133,23 @@ final class Replayer<S, E> {
       subject.end();
     }
     return taken == steps.size() ? whole : whole.withViolationsOf(replay(steps.subList(0, taken)));
+  }
+
+  /// Like [#replay], for steps in a user's test, which may be older than the protocol.
+  private Schedule<S, E> replayWritten(List<String> steps) {
+    try {
+      return replay(steps);
+    } catch (IllegalArgumentException e) {
+      if (!NOT_ENABLED.matcher(String.valueOf(e.getMessage())).lookingAt()) {
+        throw e;
+      }
+      var advice =
+          subject.violated().isEmpty()
+              ? "That is normal after a fix: as a regression test, keep the search that found the bug. Otherwise, spell the step as in this list"
+              : "The state before that step has a violation: "
+                  + String.join(", ", subject.violated());
+      throw new IllegalArgumentException(e.getMessage() + ". " + advice);
+    }
   }
 
   private Schedule<S, E> withoutVerdict(Schedule<S, E> abandoned, int lastStep) {

@@ -41,7 +41,7 @@ class FuzzTest {
         message.contains("Again: .replay(\"Send\", ") && message.contains("random seed 1"),
         message);
     assertEquals(
-        "step 1: Note(0) is not enabled; enabled: [Send]",
+        "step 1: Note(0) is not enabled; enabled: [Send]. That is normal after a fix: as a regression test, keep the search that found the bug. Otherwise, spell the step as in this list",
         assertThrows(IllegalArgumentException.class, () -> pipe(1).replay("Note(0)")).getMessage());
   }
 
