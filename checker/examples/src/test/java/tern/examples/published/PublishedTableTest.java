@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,6 +32,9 @@ class PublishedTableTest {
   private static final int FUZZ_EVENTS = 300_000;
   private static final int TRIES = 1_000;
   private static final int STEPS = 400;
+
+  /// The tries of the tutorial's property, each of which is one run of [Fuzz].
+  private static final int FUZZ_TRIES = 20;
 
   record Bug(String name, ActorSystem<?> protocol) {}
 
@@ -63,7 +67,8 @@ class PublishedTableTest {
             statesToBug(check(protocol)),
             statesToBug(check(protocol).dropStaleMessages()),
             hits(seed -> fuzzFinds(protocol, seed)),
-            hits(seed -> jqwikFinds(protocol, seed)))
+            hits(seed -> fuzzUnderJqwikFinds(protocol, seed)),
+            hits(seed -> schedulesFind(protocol, seed)))
         .collect(joining(" | ", "| ", " |"));
   }
 
@@ -89,7 +94,14 @@ class PublishedTableTest {
     return !Fuzz.of(protocol).seed(seed).threads(1).events(FUZZ_EVENTS).untilFirst().run().holds();
   }
 
-  private static <M> boolean jqwikFinds(ActorSystem<M> protocol, long seed) {
+  private static boolean fuzzUnderJqwikFinds(ActorSystem<?> protocol, long seed) {
+    var seeds = Arbitraries.randomValue(Random::nextLong).generator(FUZZ_TRIES);
+    return seeds.stream(new Random(seed))
+        .limit(FUZZ_TRIES)
+        .anyMatch(it -> !Fuzz.of(protocol).seed(it.value()).untilFirst().run().holds());
+  }
+
+  private static <M> boolean schedulesFind(ActorSystem<M> protocol, long seed) {
     var schedules = Schedules.of(Fuzz.of(protocol), STEPS).generator(TRIES);
     return schedules.stream(new Random(seed)).limit(TRIES).anyMatch(it -> !it.value().holds());
   }
