@@ -102,6 +102,14 @@ final class ConstantWarningsTest {
   }
 
   @Test
+  void aTraceOnStandardOutputLeavesTheWarningsToStandardError() throws IOException {
+    write(DIAL, "N = 3; Range = {1}; Banned = {}; Banned = {1}");
+    var outcome = MainTest.tern(1, "explore TMP/Dial.tla --format ndjson", directory);
+    assertTrue(outcome.out().lines().allMatch(it -> it.startsWith("{")), outcome::out);
+    assertTrue(outcome.err().contains("Banned is assigned twice"), outcome::err);
+  }
+
+  @Test
   void conformReadsNamesAsTheOtherCommandsDo() throws IOException {
     write(DIAL.replace("N, ", "N, Stops, "), "N = 2; Stops = <<0, N>>; Range = 0..N; Banned = {}");
     var output = tern(0, "conform " + Dial.class.getName() + " --spec TMP/Dial.tla");

@@ -67,7 +67,7 @@ public final class FormatOptions {
     return format == TraceFormat.TERMINAL && output == null;
   }
 
-  boolean writesFile() {
+  public boolean writesFile() {
     return output != null;
   }
 

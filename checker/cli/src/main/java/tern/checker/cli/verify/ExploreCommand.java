@@ -31,6 +31,7 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
+import tern.harness.Plain;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
 import tern.tla.support.StatusLine;
@@ -198,6 +199,8 @@ public final class ExploreCommand extends ProtocolCommand {
         (formats.printsDiagram() ? out() : err()).append(result.results()).flush();
       } else if (holds || formats.printsDiagram()) {
         printConclusion(binding, result);
+      } else if (!formats.writesFile()) { // standard output has only the trace
+        binding.doubts().forEach(it -> err().println(Plain.of(it.line())));
       }
     }
     if (requireComplete && holds && stop.isPresent()) {
