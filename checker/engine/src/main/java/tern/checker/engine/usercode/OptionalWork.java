@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /// | a failing part | `FailingParts`, in a TLC of its own |
 /// | advice at a limit | `LimitAdviser` |
 /// | a page beside a verdict | `TraceFiles`, `DerivedFiles` |
-/// | a warning's probe | `ResultBuilder`, `IgnoredDeclarations`, `DeterminismCheck`, `LeftOutParts`, `ConditionWatch` |
+/// | a warning's probe | `ResultBuilder`, `IgnoredDeclarations`, `DeterminismCheck`, `LeftOutParts`, `Constants`, `ConditionWatch` |
 public final class OptionalWork {
   private static final AtomicLong PAUSED_NANOS = new AtomicLong();
   private static long pausedUntil = System.nanoTime();
