@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Warning;
@@ -19,10 +20,11 @@ import tern.checker.engine.usercode.Watchdog;
 /// it outlasts the property `tern.patience`. Waits with a timeout count once they add up to a fifth
 /// of that, or at once if they are for a future.
 ///
-/// While a task is delayed, the monitor first tries to [release][WalkDelays#release] the step. A
-/// wait that goes on without such a task is [unrelated][DelayPolicy#noteUnrelated] to the delays.
+/// While a task is delayed, the monitor reports each timed wait to the [WaitTrials], and
+/// [releases][WalkDelays#release] a step that seems to block. A wait that goes on without such a
+/// task may be [unrelated][DelayPolicy#noteUnrelated] to the delays, and so gets more time.
 final class BlockingMonitor {
-  private static final int POLL_MILLIS = 20;
+  private static final int POLL_MILLIS = 10;
 
   /// The number of innermost methods by which two waits are told apart.
   private static final int CALLERS = 4;
@@ -36,6 +38,10 @@ final class BlockingMonitor {
 
   /// The walk whose step is running, or null between steps.
   private volatile @Nullable WalkDelays running;
+
+  static BlockingMonitor ofCurrentThread() {
+    return OF_THREAD.get();
+  }
 
   /// Notes that the current thread begins a step, and returns its monitor.
   static BlockingMonitor beginStep(WalkDelays walk) {
@@ -74,6 +80,7 @@ final class BlockingMonitor {
     while (true) {
       long before = steps.get();
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+      boolean isSuspect = reportTimedWait();
       var walk = running;
       var state = watched.getState();
       boolean isSameStep = steps.get() == before;
@@ -90,8 +97,7 @@ final class BlockingMonitor {
       if (waitingMillis > 0) {
         var callers = callers();
         boolean isParked = LockSupport.getBlocker(watched) != null;
-        boolean mayTimeOut = state == Thread.State.TIMED_WAITING && isParked && !walk.isReplay;
-        if (isDelayed && waitingMillis > millisUntilRelease(context, callers, mayTimeOut)) {
+        if (isDelayed && waitingMillis > millisUntilRelease(context, callers)) {
           release(before, callers);
         } else if (!isDelayed && !wasDelayed && (isParked || !walk.isAbandoned())) {
           // A released step gets a whole sample to wake up, and one that sleeps may be polling.
@@ -99,7 +105,7 @@ final class BlockingMonitor {
         }
       }
       wasDelayed = isDelayed;
-      if (state == Thread.State.TIMED_WAITING && !walk.isAbandoned()) {
+      if (state == Thread.State.TIMED_WAITING && !walk.isAbandoned() && !isSuspect) {
         boolean counts = isSameStep || !context.hasCoroutine;
         long total = context.timedWaitMillis.addAndGet(counts ? POLL_MILLIS : 0);
         if ((awaitsFuture() && !isDelayed) || total > patience / 5) {
@@ -111,27 +117,56 @@ final class BlockingMonitor {
     }
   }
 
-  private static long millisUntilRelease(
-      SimulationContext context, List<String> callers, boolean mayTimeOut) {
+  /// Reports a timed wait with a delayed task, and returns whether there is one. The step cannot
+  /// end meanwhile, however long this takes in a cold JVM.
+  private synchronized boolean reportTimedWait() {
+    var walk = running;
+    var trials = walk == null ? null : walk.trials;
+    if (walk == null || trials == null || watched.getState() != Thread.State.TIMED_WAITING) {
+      return false;
+    }
+    boolean isParked = LockSupport.getBlocker(watched) != null;
+    var callers = callers();
+    boolean isDelayed = walk.holdsTask();
+    if (isDelayed) {
+      trials.noteSample(new WaitTrials.Site(callers, isParked));
+    }
+    return isDelayed;
+  }
+
+  private static long millisUntilRelease(SimulationContext context, List<String> callers) {
     long patience = Watchdog.patienceMillis();
     if (context.hasCoroutine || context.delayPolicy.isUnrelated(callers)) {
       return patience / 2;
     }
     boolean isKnownToWait = context.delayPolicy.allowed() != DelayPolicy.Level.ALL;
-    return mayTimeOut || isKnownToWait ? 0 : patience / 10;
+    return isKnownToWait ? 0 : patience / 10;
   }
 
-  /// Releases the step with this number, unless it has ended.
-  private synchronized void release(long step, List<String> callers) {
+  /// Runs an action on the walk whose step is running, if any. The step cannot end meanwhile.
+  synchronized void duringStep(Consumer<WalkDelays> action) {
     var walk = running;
-    if (walk != null && steps.get() == step) {
-      walk.release(callers);
+    if (walk != null) {
+      action.accept(walk);
     }
   }
 
-  /// Returns the places at which the watched thread is, innermost first.
-  private List<String> callers() {
-    var frames = ThrowSite.outsideLibraries(Stream.of(watched.getStackTrace()));
+  /// Releases the step with this number, unless it has ended.
+  private void release(long step, List<String> callers) {
+    duringStep(walk -> {
+      if (steps.get() == step) {
+        walk.release(callers);
+      }
+    });
+  }
+
+  /// Returns the places at which the watched thread is, innermost first. They do not depend on the
+  /// caller of the step.
+  List<String> callers() {
+    var stack = watched.getStackTrace();
+    var frames =
+        ThrowSite.outsideLibraries(Stream.of(stack))
+            .takeWhile(it -> !it.getClassName().equals(MutableSubject.class.getName()));
     var places = frames.limit(CALLERS).map(String::valueOf).toList();
     return places.isEmpty() ? List.of("the code") : places;
   }

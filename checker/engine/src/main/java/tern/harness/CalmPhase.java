@@ -141,7 +141,7 @@ final class CalmPhase<S> {
       for (int taken = 0; ; taken++) {
         testInvariants();
         unreachedGoals.removeIf(this::isSettled);
-        if (unreachedGoals.isEmpty() || Watchdog.isOverdue()) {
+        if (unreachedGoals.isEmpty() || Watchdog.isOverdue() || simulator.delays.isAbandoned()) {
           return;
         }
         seen.add(Seen.FALSE_GOAL);

@@ -1,9 +1,9 @@
 package tern.harness;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import tern.checker.engine.Warning;
 
 /// Decides which delays the walks of a simulation may still choose.
@@ -29,10 +29,15 @@ final class DelayPolicy {
     }
   }
 
+  /// The number of times that one wait can lose its limits. A trial may blame a wait whose length
+  /// varies by chance, but a wait that is sometimes for a task must not slow down the whole run.
+  private static final int MAX_LIFTS = 3;
+
   private final List<Limit> limits = new ArrayList<>();
 
-  /// The waits that a step has been in while no task was delayed.
-  private final Set<Object> unrelatedWaits = new HashSet<>();
+  /// The waits that a step has been in while no task was delayed, each with the number of times
+  /// that it has lost its limits.
+  private final Map<Object, Integer> unrelatedWaits = new HashMap<>();
 
   private volatile Level allowed = Level.ALL;
 
@@ -60,16 +65,17 @@ final class DelayPolicy {
     }
   }
 
-  /// Notes that a wait goes on although no task is delayed. The first time, this lifts its limits.
+  /// Notes that a wait goes on although no task is delayed. This may lift its limits.
   synchronized void noteUnrelated(Object wait) {
-    if (unrelatedWaits.add(wait)) {
-      limits.removeIf(it -> it.cause.equals(wait));
+    int lifts = unrelatedWaits.computeIfAbsent(wait, unused -> 0);
+    if (lifts < MAX_LIFTS && limits.removeIf(it -> it.cause.equals(wait))) {
+      unrelatedWaits.put(wait, lifts + 1);
       allowed = limits.isEmpty() ? Level.ALL : limits.getLast().level;
     }
   }
 
   synchronized boolean isUnrelated(Object wait) {
-    return unrelatedWaits.contains(wait);
+    return unrelatedWaits.containsKey(wait);
   }
 
   /// Returns a warning for each limit.

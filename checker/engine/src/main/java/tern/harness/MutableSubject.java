@@ -17,10 +17,13 @@ abstract class MutableSubject<S> implements Subject {
 
   final List<Property<S>> invariants;
   final SimulationContext context;
-  final CurrentViolations violated = new CurrentViolations();
+  CurrentViolations violated = new CurrentViolations();
 
   /// Whether the walks take a user's stored steps, and not random ones.
   boolean isReplay;
+
+  /// The violations that the last step has lost because its walk was abandoned.
+  List<String> discarded = List.of();
 
   /// The instance of the current walk, or null if the walk has ended or could not begin.
   private @Nullable S instance;
@@ -52,7 +55,7 @@ abstract class MutableSubject<S> implements Subject {
   ///
   /// @param prepare runs before the first test of the invariants
   final void begin(Supplier<S> start, Runnable prepare) {
-    end();
+    close();
     advance(() -> {
       instance = Objects.requireNonNull(start.get(), "the factory returned null");
       prepare.run();
@@ -79,7 +82,13 @@ abstract class MutableSubject<S> implements Subject {
       }
       fail();
     }
-    isAbandoned = delays.isAbandoned();
+    endIfAbandoned();
+  }
+
+  /// Ends the walk without a violation if it has been abandoned.
+  final void endIfAbandoned() {
+    isAbandoned = delays().isAbandoned();
+    discarded = isAbandoned ? violated.names() : List.of();
     if (isAbandoned) {
       violated.clear();
       fail();
@@ -140,7 +149,12 @@ abstract class MutableSubject<S> implements Subject {
   }
 
   @Override
-  public final void end() {
+  public void end() {
+    close();
+  }
+
+  /// Closes the instance of the current walk, if there is one.
+  final void close() {
     var last = instance;
     instance = null;
     enabled = List.of();

@@ -320,7 +320,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
     while (hasMore && waits.getAsBoolean()) {
       simulator.delays.warnIfInProperty();
       try {
-        hasMore = node.fireIfDue(this::equals);
+        hasMore = node.fireIfDue(time.now(), this::equals);
       } catch (RuntimeException | Error e) {
         throwAfterStep(e);
       }

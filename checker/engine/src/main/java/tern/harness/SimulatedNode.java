@@ -258,11 +258,11 @@ public final class SimulatedNode implements Executor {
     return alarm;
   }
 
-  /// Fires the first alarm of the chosen queues if it is due, and returns whether it was.
-  boolean fireIfDue(Predicate<Executor> queues) {
+  /// Fires the first alarm of the chosen queues if it is due by a time, and returns whether it was.
+  boolean fireIfDue(Duration by, Predicate<Executor> queues) {
     var first =
         timers.stream()
-            .takeWhile(it -> it.due.compareTo(simulator.time.now()) <= 0)
+            .takeWhile(it -> it.due.compareTo(by) <= 0)
             .filter(it -> queues.test(it.queue))
             .findFirst();
     first.ifPresent(Alarm::fire);
@@ -270,16 +270,15 @@ public final class SimulatedNode implements Executor {
   }
 
   /// Whether [#runDueTask] would run a task.
-  boolean hasDueTask() {
-    return !discarded.isEmpty()
-        || (!timers.isEmpty() && timers.first().due.compareTo(simulator.time.now()) <= 0);
+  boolean hasDueTask(Duration by) {
+    return !discarded.isEmpty() || (!timers.isEmpty() && timers.first().due.compareTo(by) <= 0);
   }
 
   /// Runs a task that could have run if the node had not been busy, and returns false if there is
   /// none. It may revive a task from before a crash, and so is only for an abandoned walk.
-  boolean runDueTask() {
+  boolean runDueTask(Duration by) {
     if (discarded.isEmpty()) {
-      return fireIfDue(queue -> true);
+      return fireIfDue(by, queue -> true);
     }
     discarded.remove().run();
     return true;
@@ -327,10 +326,13 @@ public final class SimulatedNode implements Executor {
   /// - Any other wait, such as `CompletableFuture.join`, blocks the walk. If a task is delayed,
   ///   Tern runs the delayed tasks on another thread after half a second, abandons the walk, and
   ///   warns. Later walks leave out `StayBusy`, and keep each node's tasks in order. If a step
-  ///   still blocks, they also leave out `Busy`. Except in a replay, a wait with a timeout is
-  ///   noticed within about 40 ms; a shorter timeout may expire first.
-  /// - A wait that has once gone on while no task was delayed, as for a real thread, is not blamed
-  ///   on the delays, unless it lasts for 2.5 seconds.
+  ///   still blocks, they also leave out `Busy`. A call that has once waited while no task was
+  ///   delayed, as for a real thread, gets 2.5 seconds.
+  /// - A shorter timeout expires. But a search reports no violation that it can avoid by running
+  ///   the delayed tasks during a timed wait, if that also shortens the wait. To find out, it
+  ///   repeats the walk up to four times for each such wait. It then abandons the walk, and limits
+  ///   the delays as above. A wait that is shorter than one sample, about 10 ms, can go unnoticed.
+  ///   [Fuzz#replay] reports the violation.
   /// - If no delay has caused such a wait, Tern prints a warning after five seconds, but only
   ///   [Fuzz#time] ends the run. Waits with a timeout are noticed by sampling: at once if they are
   ///   for a future, and otherwise when they add up to a second. If the code has coroutines, waits

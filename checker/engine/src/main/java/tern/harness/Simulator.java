@@ -120,7 +120,7 @@ public final class Simulator {
   Simulator(int seed, @Nullable SimulatorRecorder recorder, SimulationContext context) {
     this.context = context;
     this.declared = context.declared;
-    this.delays = new WalkDelays(context, this::hasDueTask, this::runDueTask);
+    this.delays = new WalkDelays(context, time, this::hasDueTask, this::runDueTask);
     this.seeds = new SplittableRandom(seed);
     this.recorder = recorder;
   }
@@ -318,16 +318,16 @@ public final class Simulator {
     }
   }
 
-  private boolean hasDueTask() {
-    return !tasks.isEmpty() || nodes.stream().anyMatch(SimulatedNode::hasDueTask);
+  private boolean hasDueTask(Duration by) {
+    return !tasks.isEmpty() || nodes.stream().anyMatch(it -> it.hasDueTask(by));
   }
 
   /// Runs a due task of each node for an abandoned walk, and returns whether there was any.
-  private boolean runDueTask() {
+  private boolean runDueTask(Duration by) {
     runTasks();
     boolean hasRun = false;
     for (var node : nodes) {
-      hasRun |= node.runDueTask();
+      hasRun |= node.runDueTask(by);
     }
     return hasRun;
   }

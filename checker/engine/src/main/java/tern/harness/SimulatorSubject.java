@@ -11,9 +11,11 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.TimedSubject;
+import tern.checker.engine.usercode.Watchdog;
 
 /// Adapts code that runs in a [Simulator] to the fuzzer's [Subject] interface. Three steps are not
 /// listed: the choice of a seed, a wait, and the calm phase. As these have too many variants to
@@ -21,6 +23,10 @@ import tern.checker.engine.fuzz.TimedSubject;
 /// steps. The same holds for a step whose [delays][DelayPolicy] are no longer allowed.
 final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubject {
   private static final String CALM = "Calm";
+
+  /// The name under which the [WaitTrials] know the closing of an instance. No step has it.
+  private static final String END = "";
+
   private static final Pattern SEED = Pattern.compile("Seed\\((0|[1-9]\\d{0,8})\\)");
   private static final Pattern WAIT = Pattern.compile("Wait\\(([1-9]\\d{0,11}) ms\\)");
 
@@ -52,6 +58,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
   /// The [strand][Choice#strand] that the deliveries of each channel share.
   private final Map<Channel, Integer> strands = new HashMap<>();
 
+  private final WaitTrials trials = new WaitTrials(context, this::repeat);
   private Simulator simulator = new Simulator(FIRST_SEED, /* recorder= */ null, context);
   private List<EnabledStep> enabled = List.of();
 
@@ -60,6 +67,13 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
 
   /// The recorder of the current walk, or null unless it is a [replay][#run].
   private @Nullable SimulatorRecorder recorder;
+
+  /// Whether a scheduler has begun a walk on this subject.
+  private boolean isSearching;
+
+  /// The delays that listed steps may cause. Only a search follows the policy's later changes, so
+  /// that two replays of the same steps list the same ones.
+  private DelayPolicy.Level allowed = context.delayPolicy.allowed();
 
   private boolean isPastSeeding;
 
@@ -114,13 +128,20 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
 
   @Override
   public void reset() {
+    sparesSharedBudgets = false;
+    stepsPerWait = NOT_DRAWN;
+    restart();
+  }
+
+  private void restart() {
+    trials.beginStep(END);
+    close();
+    trials.beginWalk();
     seed = null;
     busyFromStart.clear();
     isAtStart = true;
-    sparesSharedBudgets = false;
     beginWalk();
     isPastSeeding = false;
-    stepsPerWait = NOT_DRAWN;
   }
 
   /// Runs the factory under the walk's seed and its first `StayBusy` steps, and discards the record
@@ -133,9 +154,9 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
       }
     }
     usedRandom |= simulator.usesRandom;
-    end();
+    close();
     var fresh = new Simulator(seed == null ? FIRST_SEED : seed.seed(), recorder, context);
-    fresh.delays.isReplay = isReplay;
+    fresh.delays.trials = isReplay ? null : trials;
     fresh.busyFromStart.addAll(busyFromStart);
     if (!busyFromStart.isEmpty()) {
       fresh.delays.noteDelayOfFactory();
@@ -159,6 +180,57 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
 
   @Override
   public void take(int step) {
+    trials.beginStep(step < steps() ? choice(step).name() : requested.name());
+    execute(step);
+    trySuspectWaits();
+  }
+
+  @Override
+  public void end() {
+    if (!states().isEmpty()) {
+      trials.beginStep(END);
+      close();
+      trySuspectWaits();
+      close(); // a trial may have left a walk open
+    }
+  }
+
+  /// Abandons the walk if a [trial][WaitTrials] shows that its delays have prolonged a wait.
+  private void trySuspectWaits() {
+    if (simulator.delays.isAbandoned() || !trials.hasSuspects()) {
+      return;
+    }
+    var violations =
+        violated().stream().filter(it -> !it.endsWith(CurrentViolations.GOAL)).toList();
+    var suspects = trials.due(violations, isSearching);
+    if (!suspects.isEmpty()) {
+      var seen = violated; // code that is not deterministic may not repeat them
+      violated = new CurrentViolations();
+      trials.findGuilty(suspects).ifPresent(it -> simulator.delays.abandonAfterTrial(it));
+      violated = seen;
+      endIfAbandoned();
+    }
+  }
+
+  /// Takes steps in a new walk, as far as they are enabled, and returns the violations that the
+  /// last one has [discarded][#discarded].
+  private List<String> repeat(List<String> steps) {
+    restart();
+    for (var name : steps) {
+      Watchdog.endStep();
+      int step = find(name);
+      if (step != NO_STEP) {
+        take(step);
+      } else if (name.equals(END)) {
+        end();
+      } else {
+        break;
+      }
+    }
+    return discarded;
+  }
+
+  private void execute(int step) {
     isPastSeeding = true;
     work = 1;
     simulator.adoptThread();
@@ -217,7 +289,12 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
       recorder.beginAtAllNodes(CALM);
       recorder.highlight("faults end at all nodes, and fair steps follow in the order of time");
     }
-    calmPhase.run(simulator, instance(), invariants, violated, () -> work++);
+    calmPhase.run(simulator, instance(), invariants, violated, this::beginCalmStep);
+  }
+
+  private void beginCalmStep() {
+    work++;
+    trials.beginCalmStep();
   }
 
   @Override
@@ -234,7 +311,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
   List<Choice> listSteps(S current) {
     enabled = simulator.enabled();
     disallowed.clear();
-    var allowed = context.delayPolicy.allowed();
+    allowed = isSearching ? context.delayPolicy.allowed() : allowed;
     if (allowed != DelayPolicy.Level.ALL) {
       enabled.stream()
           .filter(it -> it.delays().exceeds(allowed))
@@ -379,6 +456,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
 
   @Override
   public int seeding(RandomGenerator random) {
+    isSearching = true;
     return seedMatters() ? find("Seed(" + random.nextInt(SEEDS) + ")") : NO_STEP;
   }
 

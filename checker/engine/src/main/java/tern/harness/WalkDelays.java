@@ -2,7 +2,7 @@ package tern.harness;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Warning;
@@ -17,12 +17,22 @@ final class WalkDelays {
   /// The time that a task may still take once the blocked step has returned.
   private static final Duration GRACE = Duration.ofSeconds(1);
 
+  /// The number of walks that a sleep may end before it limits the delays. A loop that polls for a
+  /// task may be harmless, and the race that its walk has shown may then occur without that loop.
+  private static final int FREE_SLEEPS = 16;
+
   final SimulationContext context;
 
-  private final BooleanSupplier hasDueTask;
+  private final SimulatedTime time;
 
-  /// Runs the next task or timer that is due, or returns false if there is none.
-  private final BooleanSupplier runDueTask;
+  /// Tells whether a task or timer is due by a given time.
+  private final Predicate<Duration> hasDueTask;
+
+  /// Runs the next task or timer that is due by a given time, or returns false if there is none.
+  private final Predicate<Duration> runDueTask;
+
+  /// The time of the walk's first delay.
+  private Duration delayedSince = Duration.ZERO;
 
   private volatile Level used = Level.NONE;
   private volatile boolean isAbandoned;
@@ -31,25 +41,32 @@ final class WalkDelays {
   /// Whether a property is being tested.
   boolean isInProperty;
 
-  /// Whether the walk replays a user's steps, so that no other walk can take its place.
-  volatile boolean isReplay;
+  /// The judge of the walk's timed waits, or null if it replays a user's steps, so that no other
+  /// walk can take its place.
+  volatile @Nullable WaitTrials trials;
 
   /// The thread that runs the delayed tasks while a step is blocked.
   private volatile @Nullable Thread substitute;
 
-  WalkDelays(SimulationContext context, BooleanSupplier hasDueTask, BooleanSupplier runDueTask) {
+  WalkDelays(
+      SimulationContext context,
+      SimulatedTime time,
+      Predicate<Duration> hasDueTask,
+      Predicate<Duration> runDueTask) {
     this.context = context;
+    this.time = time;
     this.hasDueTask = hasDueTask;
     this.runDueTask = runDueTask;
   }
 
   /// Returns an instance for code that has no executors.
   static WalkDelays none(SimulationContext context) {
-    return new WalkDelays(context, () -> false, () -> false);
+    return new WalkDelays(context, new SimulatedTime(), due -> false, due -> false);
   }
 
   void note(Level level) {
     if (level.exceeds(used)) {
+      delayedSince = used == Level.NONE ? time.now() : delayedSince;
       used = level;
     }
   }
@@ -73,10 +90,16 @@ final class WalkDelays {
   boolean holdsTask() {
     var thread = substitute;
     try {
-      return thread != null ? thread.isAlive() : used != Level.NONE && hasDueTask.getAsBoolean();
+      return thread != null ? thread.isAlive() : used != Level.NONE && hasDueTask.test(horizon());
     } catch (RuntimeException ignored) {
       return false; // the step has gone on, and is changing the queues
     }
+  }
+
+  /// Returns the time up to which timers count as delayed. A late task sets its timers late, by at
+  /// most the time since the first delay.
+  private Duration horizon() {
+    return trials == null ? time.now() : time.now().multipliedBy(2).minus(delayedSince);
   }
 
   boolean isAbandoned() {
@@ -101,6 +124,14 @@ final class WalkDelays {
     abandon(callers, "a step waited in " + callers.getFirst(), "use a callback");
   }
 
+  /// Abandons the walk because of a wait that has failed its trial.
+  void abandonAfterTrial(WaitTrials.Site site) {
+    isAbandoned = true;
+    if (site.isParked() || context.countGuiltySleep() > FREE_SLEEPS) {
+      abandonAfterWaitIn(site.callers());
+    }
+  }
+
   private void abandon(Object cause, String reason, String remedy) {
     isAbandoned = true;
     context.delayPolicy.limit(
@@ -115,16 +146,40 @@ final class WalkDelays {
       return;
     }
     abandonAfterWaitIn(callers);
-    var thread = Thread.ofPlatform().daemon().name("tern-tasks").unstarted(this::runDueTasks);
+    startSubstitute(/* afterwards= */ () -> {});
+  }
+
+  /// Like [#release], but limits no delays, and lets the step go on once the tasks have run.
+  void releaseForTrial() {
+    if (substitute == null) {
+      isAbandoned = true;
+      startSubstitute(this::endSubstitution);
+    }
+  }
+
+  private void endSubstitution() {
+    if (Thread.currentThread().equals(substitute)) {
+      substitute = null;
+    }
+  }
+
+  private void startSubstitute(Runnable afterwards) {
+    var horizon = horizon();
+    Runnable work =
+        () -> {
+          runDueTasks(horizon);
+          afterwards.run();
+        };
+    var thread = Thread.ofPlatform().daemon().name("tern-tasks").unstarted(work);
     substitute = thread;
     thread.start();
   }
 
-  private void runDueTasks() {
+  private void runDueTasks(Duration horizon) {
     boolean hasMore = true;
     while (hasMore && Thread.currentThread().equals(substitute)) {
       try {
-        hasMore = runDueTask.getAsBoolean();
+        hasMore = runDueTask.test(horizon);
       } catch (Throwable ignored) {
         // An abandoned walk has no violations.
       }

@@ -159,13 +159,16 @@ final class SimulatedWaitsTest {
   }
 
   @Test
-  void aWaitThatTurnsOutToBeUnrelatedLosesItsLimitOnlyOnce() {
+  void aWaitThatTurnsOutToBeUnrelatedLosesItsLimitOnlyThreeTimes() {
     var policy = new DelayPolicy();
     policy.limit("join", DelayPolicy.Level.IN_ORDER, "it joined", "do not");
-    policy.limit("write", DelayPolicy.Level.NONE, "it wrote", "do not");
-    policy.noteUnrelated("write");
-    assertEquals(DelayPolicy.Level.IN_ORDER, policy.allowed());
-    assertEquals(1, policy.warnings().size());
+    for (int i = 0; i < 3; i++) {
+      policy.noteUnrelated("write");
+      policy.limit("write", DelayPolicy.Level.NONE, "it wrote", "do not");
+      policy.noteUnrelated("write");
+      assertEquals(DelayPolicy.Level.IN_ORDER, policy.allowed());
+      assertEquals(1, policy.warnings().size());
+    }
     policy.limit("write", DelayPolicy.Level.NONE, "it wrote for seconds", "do not");
     policy.noteUnrelated("write");
     assertEquals(DelayPolicy.Level.NONE, policy.allowed());

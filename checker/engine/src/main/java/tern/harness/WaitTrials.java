@@ -1,0 +1,185 @@
+package tern.harness;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import tern.checker.engine.usercode.Watchdog;
+
+/// Keeps a search from reporting a timeout that only the simulator's delays have caused, by one
+/// rule: **a violation does not count if running the delayed tasks during an earlier timed wait
+/// shortens that wait, and avoids the violation.**
+///
+/// Nothing shows what a thread waits for, or whether its timeout has expired. So a wait that the
+/// [BlockingMonitor] sees while a task is delayed is only *suspect*, and the walk goes on. Before
+/// the walk reports a violation, a *trial* repeats the steps up to the suspect, with and without
+/// running the tasks. A plain sleep, or a wait for a real thread, takes equally long in both.
+final class WaitTrials {
+  /// The number of times that a trial measures each variant, since a busy machine prolongs a wait.
+  private static final int ROUNDS = 2;
+
+  /// The part of its time below which a wait counts as shortened.
+  private static final double SHORTER = 0.9;
+
+  /// The part below which it does so without a further round.
+  private static final double FAR_SHORTER = 0.25;
+
+  /// The number of a walk's suspects at one site that get a trial, so that the work is linear in
+  /// the walk's length. They are the longest, since no wait outlasts one that expires.
+  private static final int TRIED_PER_SITE = 3;
+
+  private final SimulationContext context;
+
+  /// Takes the named steps in a new walk, which replaces the current one. If the last step abandons
+  /// that walk, it returns the violations that the step would have had.
+  private final UnaryOperator<List<String>> repeater;
+
+  /// The steps of the current walk, including the one that is running.
+  private final List<String> steps = new ArrayList<>();
+
+  /// The number of samples that have shown each suspect of the current walk.
+  private final Map<Wait, Integer> samples = new LinkedHashMap<>();
+
+  /// The suspect that the last step has added, if any.
+  private Optional<Wait> newSuspect = Optional.empty();
+
+  private volatile Position position = Position.START;
+  private boolean isInTrial;
+
+  /// A time in a walk.
+  ///
+  /// @param steps the number of steps that have begun
+  /// @param calmSteps the number of steps that the calm phase has begun
+  private record Position(int steps, int calmSteps) {
+    static final Position START = new Position(0, 0);
+  }
+
+  /// A place at which the code waits.
+  ///
+  /// @param isParked whether it waits on a future, a queue or the like, as opposed to sleeping
+  record Site(List<String> callers, boolean isParked) {}
+
+  /// The waits of one step at one site.
+  private record Wait(Position position, Site site) {}
+
+  /// A wait, with the steps that lead to it and the violations that it may have caused.
+  record Suspect(List<String> steps, Wait timedWait, List<String> violations) {}
+
+  WaitTrials(SimulationContext context, UnaryOperator<List<String>> repeater) {
+    this.context = context;
+    this.repeater = repeater;
+  }
+
+  void beginWalk() {
+    steps.clear();
+    position = Position.START;
+    if (!isInTrial) {
+      samples.clear();
+    }
+  }
+
+  void beginStep(String name) {
+    steps.add(name);
+    position = new Position(steps.size(), 0);
+    newSuspect = Optional.empty();
+  }
+
+  void beginCalmStep() {
+    position = new Position(steps.size(), position.calmSteps + 1);
+  }
+
+  /// Notes a sample of a timed wait while a task is delayed.
+  void noteSample(Site site) {
+    var wait = new Wait(position, site);
+    if (!isInTrial && samples.merge(wait, 1, Integer::sum) == 1) {
+      newSuspect = Optional.of(wait);
+    }
+  }
+
+  /// Whether the walk has suspects, and is not itself part of a trial.
+  boolean hasSuspects() {
+    return !isInTrial && !samples.isEmpty();
+  }
+
+  /// Returns the suspects that need a trial after the last step, the longest first.
+  ///
+  /// Without a violation, a search tries its first, second, fourth, ... parked suspect. That limits
+  /// the delays of code which goes on after a timeout, and whose walks would otherwise be slow.
+  List<Suspect> due(List<String> violations, boolean isSearching) {
+    var waits =
+        violations.isEmpty()
+            ? newSuspect.stream()
+                .filter(it -> isSearching && it.site.isParked)
+                .filter(unused -> Long.bitCount(context.countSuspect()) == 1)
+            : longestOfEachSite();
+    return waits
+        .map(it -> new Suspect(List.copyOf(steps.subList(0, it.position.steps)), it, violations))
+        .filter(it -> !context.acquitted.contains(it))
+        .toList();
+  }
+
+  private Stream<Wait> longestOfEachSite() {
+    return samples.keySet().stream()
+        .sorted(Comparator.<Wait, Integer>comparing(samples::get).reversed())
+        .collect(groupingBy(Wait::site, LinkedHashMap::new, toList()))
+        .values()
+        .stream()
+        .flatMap(ofSite -> ofSite.stream().limit(TRIED_PER_SITE));
+  }
+
+  /// Returns the site of a suspect that fails its trial. If none does, the walk is again in the
+  /// state after its steps. Past the time limit, only the first suspect is tried.
+  Optional<Site> findGuilty(List<Suspect> suspects) {
+    var walk = List.copyOf(steps);
+    isInTrial = true;
+    try {
+      for (var suspect : suspects) {
+        if (isGuilty(suspect)) {
+          return Optional.of(suspect.timedWait.site);
+        }
+        context.acquitted.add(suspect);
+        if (Watchdog.isOverdue()) {
+          break;
+        }
+      }
+      if (!steps.equals(walk)) {
+        var unused = repeater.apply(walk);
+      }
+      return Optional.empty();
+    } finally {
+      isInTrial = false;
+    }
+  }
+
+  /// Runs a trial. The variant with the tasks goes first, as a cold start would favour the second.
+  private boolean isGuilty(Suspect suspect) {
+    var released = new ArrayList<WaitTimer>();
+    var held = new ArrayList<WaitTimer>();
+    for (int round = 1; round <= ROUNDS; round++) {
+      released.add(timer(suspect.timedWait, /* runsTasks= */ true));
+      var remaining = released.getLast().measure(() -> repeater.apply(suspect.steps));
+      held.add(timer(suspect.timedWait, /* runsTasks= */ false));
+      var unused = held.getLast().measure(() -> repeater.apply(suspect.steps));
+      boolean recurs = !suspect.violations.isEmpty() && remaining.containsAll(suspect.violations);
+      if (recurs) {
+        return false;
+      }
+      double part = round < ROUNDS ? FAR_SHORTER : SHORTER;
+      if (released.stream().anyMatch(it -> it.isShorterThanAll(held, part))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private WaitTimer timer(Wait wait, boolean runsTasks) {
+    return new WaitTimer(() -> position.equals(wait.position), wait.site.callers, runsTasks);
+  }
+}

@@ -1,0 +1,384 @@
+package tern.harness;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.parallel.Execution;
+import tern.checker.engine.fuzz.Shrinker;
+
+/// Tests that a search reports no timeout which only its delays have caused, and every other bug.
+@SuppressWarnings("FutureReturnValueIgnored") // the tasks are observed by their effects
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Execution(CONCURRENT) // the tests mostly wait
+final class TimedWaitsTest {
+  private static final long TIMEOUT_MILLIS = 150;
+  private static final List<String> EARLY_READ = List.of("StayBusy at a", "Read at a");
+  private static final String THROWS = "throws IllegalStateException";
+
+  private static final class Server implements AutoCloseable {
+    final Simulator sim;
+    final SimulatedNode node;
+    final ScheduledExecutorService pool;
+    final CompletableFuture<String> ready = new CompletableFuture<>();
+    Executable onClose = () -> {};
+    boolean hasGivenUp;
+    boolean isWrong;
+
+    Server(Simulator sim) {
+      this.sim = sim;
+      node = sim.node("a");
+      pool = node.newExecutor(sim.budget("delays", 1));
+    }
+
+    Server loading() {
+      pool.execute(() -> ready.complete("config"));
+      return this;
+    }
+
+    /// The start takes a task and then a timer. A minute later, another executor waits for it.
+    void startInTwoStages() {
+      pool.execute(() -> pool.schedule(() -> ready.complete("config"), 10, MILLISECONDS));
+      node.newExecutor(sim.budget("unused", 0))
+          .schedule(() -> unchecked(() -> await(ready)), 60, SECONDS);
+    }
+
+    void once(String step, Executable effect) {
+      node.step(step, () -> unchecked(effect)).costs(sim.budget(step, 1));
+    }
+
+    void requireReady() {
+      isWrong |= !ready.isDone();
+    }
+
+    void awaitOrGiveUp() throws Exception {
+      try {
+        await(ready);
+      } catch (TimeoutException e) {
+        hasGivenUp = true;
+      }
+    }
+
+    void poll() throws InterruptedException {
+      for (int i = 0; i < 10 && !ready.isDone(); i++) {
+        Thread.sleep(TIMEOUT_MILLIS / 10);
+      }
+    }
+
+    @Override
+    public void close() {
+      unchecked(onClose);
+    }
+  }
+
+  private static void unchecked(Executable code) {
+    try {
+      code.execute();
+    } catch (Throwable e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static void await(Future<?> future) throws Exception {
+    future.get(TIMEOUT_MILLIS, MILLISECONDS);
+  }
+
+  /// Returns a future that a real thread completes.
+  private static CompletableFuture<String> disk(long millis) {
+    return new CompletableFuture<String>().completeOnTimeout("data", millis, MILLISECONDS);
+  }
+
+  private static Fuzz<Server, SimulatedStep> server(Consumer<Server> start) {
+    return Fuzz.simulate(
+            sim -> {
+              var server = new Server(sim);
+              start.accept(server);
+              return server;
+            })
+        .always("Right", it -> !it.isWrong)
+        .seed(1);
+  }
+
+  /// Returns the violations that a search would report after these steps, and the end of the walk.
+  private static List<String> searched(Consumer<Server> start, List<String> steps) {
+    return server(start).follow(steps).violated();
+  }
+
+  /// Requires that the steps show a violation in a replay, but not in a search.
+  private static void assertOnlyReplayFails(Consumer<Server> start, List<String> steps) {
+    assertFalse(server(start).replay(steps).holds());
+    assertEquals(List.of(), searched(start, steps));
+  }
+
+  private static void assertRaceIsKept(Consumer<Server> start) {
+    assertEquals(List.of("Right"), searched(start, EARLY_READ));
+  }
+
+  private static void assertPassesWithFewerDelays(Fuzz<Server, SimulatedStep> fuzz) {
+    var result = fuzz.run();
+    assertTrue(result.holds(), result::toString);
+    assertTrue(result.warnings().toString().contains("later walks"), result::toString);
+    assertFalse(result.toString().contains("deterministic"), result::toString);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aStartInTwoStagesPasses() {
+    for (int seed = 1; seed <= 6; seed++) {
+      assertPassesWithFewerDelays(server(Server::startInTwoStages).seed(seed).events(400));
+    }
+  }
+
+  @Test
+  void aTimerThatALateTaskHasSetCountsAsDelayed() {
+    var timeout = "Timeout(a, TimedWaitsTest)";
+    assertOnlyReplayFails(
+        Server::startInTwoStages, List.of("StayBusy at a", "Wait(60000 ms)", timeout, timeout));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aCallThatHasOnceWaitedForARealThreadPasses() {
+    var isCold = new AtomicBoolean(true);
+    Consumer<Server> start =
+        it ->
+            it.loading()
+                .once(
+                    "Read",
+                    () -> {
+                      for (var part : List.of(it.ready, disk(isCold.getAndSet(false) ? 150 : 0))) {
+                        part.get(1, SECONDS);
+                      }
+                    });
+    var fuzz = server(start).events(400);
+    assertTrue(fuzz.replay("Read at a").holds());
+    assertPassesWithFewerDelays(fuzz);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aTimeoutIsToldFromTheWaitsForARealThreadInTheSameLine() {
+    assertOnlyReplayFails(
+        it ->
+            it.loading()
+                .once(
+                    "Read",
+                    () -> {
+                      for (int i = 0; i < 6; i++) {
+                        (i == 1 ? it.ready : disk(50)).get(300, MILLISECONDS);
+                      }
+                    }),
+        EARLY_READ);
+  }
+
+  @Test
+  void aTimeoutThatFailsOnlyALaterStepIsNotReported() {
+    assertOnlyReplayFails(
+        it -> {
+          it.loading().once("Read", it::awaitOrGiveUp);
+          it.once("Use", () -> it.isWrong = it.hasGivenUp);
+        },
+        List.of("StayBusy at a", "Read at a", "Timeout(a, TimedWaitsTest)", "Use at a"));
+  }
+
+  @Test
+  void aTimeoutInCloseIsNotReported() {
+    assertOnlyReplayFails(
+        it -> it.loading().onClose = () -> await(it.ready), List.of("StayBusy at a"));
+  }
+
+  @Test
+  void aTimeoutInTheCalmPhaseIsNotReported() {
+    var fuzz =
+        server(
+                it -> {
+                  it.node.schedule("Early", Duration.ZERO, () -> {});
+                  it.node.schedule("Read", Duration.ZERO, () -> unchecked(() -> await(it.ready)));
+                  it.once("Load", it::loading);
+                })
+            .afterCalm("Loaded", it -> it.ready.isDone());
+    var steps = List.of("Busy at a", "Load at a", "Calm");
+    assertEquals(List.of(THROWS), fuzz.replay(steps).violated());
+    assertEquals(List.of(), fuzz.follow(steps).violated());
+  }
+
+  @Test
+  void aLoopOfSleepsThatGivesUpIsNotReported() {
+    assertOnlyReplayFails(
+        it ->
+            it.loading()
+                .once(
+                    "Read",
+                    () -> {
+                      it.poll();
+                      it.requireReady();
+                    }),
+        EARLY_READ);
+  }
+
+  @Test
+  void aQueueThatStaysEmptyIsNotReported() {
+    assertOnlyReplayFails(
+        it -> {
+          var queue = new LinkedBlockingQueue<String>();
+          it.pool.execute(() -> queue.add("entry"));
+          it.once(
+              "Read",
+              () -> {
+                it.isWrong = true;
+                while (queue.poll(TIMEOUT_MILLIS, MILLISECONDS) != null) {
+                  it.isWrong = false;
+                }
+              });
+        },
+        EARLY_READ);
+  }
+
+  @Test
+  void aTimeoutOfATaskThatNeedsARealThreadIsNotReported() {
+    assertOnlyReplayFails(
+        it -> {
+          it.pool.execute(() -> disk(20).thenAccept(it.ready::complete));
+          it.once("Read", () -> await(it.ready));
+        },
+        EARLY_READ);
+  }
+
+  @Test
+  void codeThatGoesOnAfterATimeoutDoesNotSlowEveryWalk() {
+    var timeouts = new AtomicInteger();
+    assertPassesWithFewerDelays(
+        server(
+                it -> {
+                  it.loading().once("Read", it::awaitOrGiveUp);
+                  it.onClose = () -> timeouts.addAndGet(it.hasGivenUp ? 1 : 0);
+                })
+            .events(2_000));
+    assertTrue(timeouts.get() < 10, timeouts::toString);
+  }
+
+  @Test
+  void aSamplerReportsNoTimeoutEither() {
+    var sampler = server(it -> it.loading().once("Read", () -> await(it.ready))).sampler();
+    for (int seed = 0; seed < 30; seed++) {
+      sampler.draw(seed, 10).requireHolds();
+    }
+  }
+
+  /// Returns a server whose `Read` waits for something else, and then needs the task.
+  private static Consumer<Server> racesAfter(Executable wait) {
+    return it ->
+        it.loading()
+            .once(
+                "Read",
+                () -> {
+                  wait.execute();
+                  it.requireReady();
+                });
+  }
+
+  @Test
+  void aRaceWhoseStepSleepsIsKept() {
+    assertRaceIsKept(racesAfter(() -> Thread.sleep(TIMEOUT_MILLIS)));
+  }
+
+  @Test
+  void aRaceBesideARealThreadIsKept() {
+    assertRaceIsKept(racesAfter(() -> disk(TIMEOUT_MILLIS).get(10, SECONDS)));
+  }
+
+  @Test
+  void aRaceBesideATimeoutThatAlwaysExpiresIsKept() {
+    assertRaceIsKept(
+        racesAfter(() -> assertFalse(new CountDownLatch(1).await(TIMEOUT_MILLIS, MILLISECONDS))));
+  }
+
+  @Test
+  void aRaceBeforeAWaitForItsTaskIsKept() {
+    assertRaceIsKept(it ->
+        it.loading()
+            .once(
+                "Read",
+                () -> {
+                  it.requireReady();
+                  it.awaitOrGiveUp();
+                }));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aSearchFindsARaceBesideASleepOrARealThread() {
+    for (var wait : List.<Executable>of(() -> Thread.sleep(40), () -> disk(40).get(10, SECONDS))) {
+      var sampler = server(racesAfter(wait)).sampler();
+      int seed = 0;
+      while (sampler.draw(seed, 10).holds()) {
+        assertTrue(++seed < 100, "the race was not found");
+      }
+    }
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aHarmlessLoopOfSleepsDoesNotEndTheDelays() {
+    var fuzz =
+        server(it -> {
+          it.loading().once("Poll", it::poll);
+          it.once("Read", it::requireReady);
+        });
+    assertTrue(fuzz.follow(List.of("StayBusy at a", "Poll at a", "Read at a")).holds());
+    assertEquals(List.of(), fuzz.system.lastingWarnings());
+  }
+
+  @Test
+  void aTimeoutThatNoDelayHasCausedIsReported() {
+    assertEquals(
+        List.of(THROWS),
+        searched(
+            it -> it.loading().once("Read", () -> await(new CompletableFuture<>())), EARLY_READ));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void theTrialsOfAWalkDoNotGrowWithItsWaits() {
+    var walks = new AtomicInteger();
+    var subject =
+        server(
+                it -> {
+                  walks.incrementAndGet();
+                  it.loading().once("Read", it::requireReady);
+                  it.node.step("Sleep", () -> unchecked(() -> Thread.sleep(25)));
+                })
+            .subject();
+    var steps = "StayBusy at a," + "Sleep at a,".repeat(12) + "Read at a";
+    var unused = Shrinker.follow(subject, List.of(steps.split(",", -1)), () -> false);
+    // Each walk calls the factory twice. Three trials take four walks each.
+    assertTrue(walks.get() <= 2 * (1 + 3 * 4 + 1), walks::toString);
+    assertTrue(walks.get() > 2, "no wait had a trial");
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aReplayWithALongTimeoutHasNoVerdict() {
+    var fuzz = server(it -> it.loading().once("Read", () -> it.ready.get(60, SECONDS)));
+    assertThrows(IllegalStateException.class, fuzz.replay(EARLY_READ)::holds);
+  }
+}
