@@ -160,17 +160,16 @@ final class WaitTrials {
 
   /// Runs a trial. The variant with the tasks goes first, as a cold start would favour the second.
   private boolean isGuilty(Suspect suspect) {
-    var released = new ArrayList<WaitTimer>();
+    var released = new ArrayList<WaitTimer>(); // only the walks that avoid a violation
     var held = new ArrayList<WaitTimer>();
     for (int round = 1; round <= ROUNDS; round++) {
-      released.add(timer(suspect.timedWait, /* runsTasks= */ true));
-      var remaining = released.getLast().measure(() -> repeater.apply(suspect.steps));
+      var timer = timer(suspect.timedWait, /* runsTasks= */ true);
+      var remaining = timer.measure(() -> repeater.apply(suspect.steps));
+      if (suspect.violations.isEmpty() || !remaining.containsAll(suspect.violations)) {
+        released.add(timer);
+      }
       held.add(timer(suspect.timedWait, /* runsTasks= */ false));
       var unused = held.getLast().measure(() -> repeater.apply(suspect.steps));
-      boolean recurs = !suspect.violations.isEmpty() && remaining.containsAll(suspect.violations);
-      if (recurs) {
-        return false;
-      }
       double part = round < ROUNDS ? FAR_SHORTER : SHORTER;
       if (released.stream().anyMatch(it -> it.isShorterThanAll(held, part))) {
         return true;
