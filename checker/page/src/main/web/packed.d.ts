@@ -35,7 +35,7 @@ export interface Action {
   /** The name of the step in addresses and lessons; unique among the steps of a state. */
   title: string;
   label: string;
-  /** The values that the handler has chosen, as in "chooses s1". */
+  /** The values that the handler has chosen, as in "chooses s1", or how a simulated step moves the clock. */
   chosen?: string;
   /** The acting node, or -1. */
   at: number;

@@ -11,7 +11,7 @@ export interface Scene {
   /** The state after this step; present only in a plain trace. */
   state?: unknown;
   arrival?: Arrival; changes: string[]; sent: string[]; fate?: string;
-  /** The values that the step's handler has chosen, as in "chooses s1". */
+  /** The values that the step's handler has chosen, as in "chooses s1", or how a simulated step moves the clock. */
   chosen?: string;
   /** Whether the step throws an exception instead of taking effect. */
   throws?: boolean;

@@ -34,7 +34,9 @@ final class CalmPhase<S> {
     /// A calm phase has reached a limit after a wait, which is no violation.
     UNDECIDED,
     /// A calm phase has reached its limit with missed runs of a periodic task alone.
-    CATCHING_UP
+    CATCHING_UP,
+    /// Such a phase has followed a wait, which is the likely cause of the missed runs.
+    CATCHING_UP_AFTER_WAIT
   }
 
   /// Returns the properties that must become true.
@@ -86,9 +88,14 @@ final class CalmPhase<S> {
           Warning.of(
               "a calm phase reached its limit after a wait, so its goals were not decided; call Simulator.waits to make that a violation"));
     } else if (all.contains(Seen.CATCHING_UP)) {
+      var remedy =
+          all.contains(Seen.CATCHING_UP_AFTER_WAIT)
+              ? "call Simulator.waits to limit each wait to about a hundred of its periods"
+              : "shorten the longest timer, or raise calmSteps";
       return Optional.of(
           Warning.of(
-              "a calm phase ended while a task at a fixed rate made up missed runs, so its goals were not decided; raise calmSteps"));
+              "a calm phase ended while a task at a fixed rate made up missed runs, so its goals were not decided; "
+                  + remedy));
     } else if (goals.isEmpty() || all.contains(Seen.FALSE_GOAL)) {
       return Optional.empty();
     }
@@ -199,6 +206,9 @@ final class CalmPhase<S> {
       }
       if (stepsToCatchUp >= maxSteps) {
         seen.add(Seen.CATCHING_UP);
+        if (simulator.time.hasWaited()) {
+          seen.add(Seen.CATCHING_UP_AFTER_WAIT);
+        }
         recordEnd("a task at a fixed rate is still making up missed runs, which is no violation");
       } else if (taken - stepsToCatchUp >= maxSteps) {
         endAtLimit("steps");

@@ -104,6 +104,11 @@ final class SimulatedTime {
     return !isObserved || !hasUndeclaredWait();
   }
 
+  /// Whether time has passed by a `Wait` step.
+  boolean hasWaited() {
+    return hasWaited;
+  }
+
   /// Whether time has passed by a `Wait` step, although the simulation has set no limit on those.
   boolean hasUndeclaredWait() {
     return hasWaited && longestWait == null;

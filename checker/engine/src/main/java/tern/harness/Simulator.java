@@ -296,9 +296,15 @@ public final class Simulator {
     if (recorder != null) {
       recorder.begin(step);
     }
-    step.effect().run();
-    currentRun = new Object();
-    runTasks();
+    try {
+      step.effect().run();
+      currentRun = new Object();
+      runTasks();
+    } finally {
+      if (recorder != null) {
+        recorder.noteClock(time.now()); // also for a timer that throws
+      }
+    }
     timelines.add(step);
     if (recorder != null) {
       recorder.end(nodes);

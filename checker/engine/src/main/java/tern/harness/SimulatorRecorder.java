@@ -1,5 +1,7 @@
 package tern.harness;
 
+import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,6 +44,9 @@ final class SimulatorRecorder {
   private final Set<SimulatedNode> downNow = new HashSet<>();
   private Entry current = start;
 
+  /// The simulated time after the last step.
+  private Duration clock = Duration.ZERO;
+
   /// The number of steps to draw, if there are as many.
   private int maxDrawn = Integer.MAX_VALUE;
 
@@ -56,6 +61,10 @@ final class SimulatorRecorder {
     final Optional<Mover> mover;
 
     final List<String> changeLines = new ArrayList<>();
+
+    /// The line that says how the step has moved the clock, if it has.
+    final List<String> clockLines = new ArrayList<>();
+
     final EffectLines sentLines = new EffectLines();
     Happening.@Nullable Received received;
     Fate fate = Fate.DELIVERED;
@@ -94,7 +103,8 @@ final class SimulatorRecorder {
               mover.map(Mover::kind).orElse(Kind.WORLD),
               received == null ? null : inFlight(received, lifeline()),
               fate);
-      return new SimulatorPage.Step(caption, sentMessages, lostMessages, newViews, downAfter);
+      return new SimulatorPage.Step(
+          caption.choosing(clockLines), sentMessages, lostMessages, newViews, downAfter);
     }
   }
 
@@ -131,6 +141,26 @@ final class SimulatorRecorder {
 
   void note(String change) {
     current.changeLines.add(change);
+  }
+
+  /// Records the time, if the current step has moved the clock.
+  void noteClock(Duration now) {
+    if (!now.equals(clock)) {
+      var line = "clock: %s → %s ms".formatted(millis(clock), millis(now));
+      current.clockLines.add(
+          clock.isZero() ? line : line + " (+" + millis(now.minus(clock)) + " ms)");
+      current.changeLines.addAll(0, current.clockLines);
+      clock = now;
+    }
+  }
+
+  /// Formats a time in milliseconds, with only the decimals that it needs.
+  private static String millis(Duration time) {
+    var millis =
+        BigDecimal.valueOf(time.getSeconds(), -3)
+            .add(BigDecimal.valueOf(time.getNano(), 6))
+            .stripTrailingZeros();
+    return Text.format("%,." + Math.max(0, millis.scale()) + "f", millis);
   }
 
   /// Records a message that the current step sends, and returns its description for [#received].

@@ -279,6 +279,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
     }
     simulator.time.waitFor(time);
     if (recorder != null) {
+      recorder.noteClock(simulator.time.now());
       recorder.end(simulator.nodes);
     }
     testInvariants();

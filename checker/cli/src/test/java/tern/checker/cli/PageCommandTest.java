@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -189,6 +190,20 @@ final class PageCommandTest {
         "[{a>b Hello=*, b.state=<<>>}, {a>b Hello=**, b.state=<<>>},"
             + " {a>b Hello=*, b.state=<<Hello>>}, {b.state=<<Hello, Hello>>}]",
         failure(fuzz.events(200).seed(1)::requireHolds).states.toString());
+  }
+
+  @Test
+  void aSimulatedStepSaysHowItMovesTheClock() {
+    var fuzz =
+        Fuzz.simulate(sim -> {
+          var log = new ArrayList<String>();
+          sim.node("a").schedule("Forget", Duration.ofMillis(4_300), () -> log.add("forgotten"));
+          return log;
+        });
+    var replay = fuzz.always("Kept", List::isEmpty).replay("Timeout(a, Forget)");
+    var step = failure(replay::requireHolds).json.at("/actions/0");
+    assertEquals("Timeout(a, Forget)", step.get("title").asString());
+    assertEquals("clock: 0 → 4,300 ms", step.get("chosen").asString());
   }
 
   @Test
