@@ -201,7 +201,7 @@ final class PageCommandTest {
           return log;
         });
     var replay = fuzz.always("Kept", List::isEmpty).replay("Timeout(a, Forget)");
-    var step = failure(replay::requireHolds).json.at("/actions/0");
+    var step = failure(replay::requireHolds).json.at("/actions/1");
     assertEquals("Timeout(a, Forget)", step.get("title").asString());
     assertEquals("clock: 0 → 4,300 ms", step.get("chosen").asString());
   }
