@@ -95,7 +95,7 @@ final class WaitTimer {
     for (int i = 0; i < other.totals.size() && !totals.isEmpty(); i++) {
       long own = totals.get(Math.min(i, totals.size() - 1));
       long others = other.totals.get(i);
-      if (own < Math.min(part * others, others - RESOLUTION_NANOS)) {
+      if (own < part * others && own < others - RESOLUTION_NANOS) {
         return true;
       }
     }
