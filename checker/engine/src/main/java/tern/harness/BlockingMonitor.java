@@ -26,6 +26,9 @@ import tern.checker.engine.usercode.Watchdog;
 final class BlockingMonitor {
   private static final int POLL_MILLIS = 10;
 
+  /// The time that a released step gets to wake up.
+  private static final int WAKE_MILLIS = 40;
+
   /// The number of innermost methods by which two waits are told apart.
   private static final int CALLERS = 4;
 
@@ -76,7 +79,7 @@ final class BlockingMonitor {
   private void pollUntilIdle() {
     long patience = Watchdog.patienceMillis();
     long waitingMillis = 0;
-    boolean wasDelayed = false;
+    long undelayedMillis = 0;
     while (true) {
       long before = steps.get();
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
@@ -94,17 +97,17 @@ final class BlockingMonitor {
       }
       var context = walk.context;
       boolean isDelayed = waits && walk.holdsTask();
+      undelayedMillis = waitingMillis > 0 && !isDelayed ? undelayedMillis + POLL_MILLIS : 0;
       if (waitingMillis > 0) {
         var callers = callers();
         boolean isParked = LockSupport.getBlocker(watched) != null;
         if (isDelayed && waitingMillis > millisUntilRelease(context, callers)) {
           release(before, callers);
-        } else if (!isDelayed && !wasDelayed && (isParked || !walk.isAbandoned())) {
-          // A released step gets a whole sample to wake up, and one that sleeps may be polling.
+        } else if (walk.isAbandoned() ? isParked && undelayedMillis > WAKE_MILLIS : !isDelayed) {
+          // A released step that sleeps may be polling.
           context.delayPolicy.noteUnrelated(callers);
         }
       }
-      wasDelayed = isDelayed;
       if (state == Thread.State.TIMED_WAITING && !walk.isAbandoned() && !isSuspect) {
         boolean counts = isSameStep || !context.hasCoroutine;
         long total = context.timedWaitMillis.addAndGet(counts ? POLL_MILLIS : 0);

@@ -2,8 +2,10 @@ package tern.harness;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import tern.checker.engine.Warning;
 
 /// Decides which delays the walks of a simulation may still choose.
@@ -35,9 +37,11 @@ final class DelayPolicy {
 
   private final List<Limit> limits = new ArrayList<>();
 
-  /// The waits that a step has been in while no task was delayed, each with the number of times
-  /// that it has lost its limits.
-  private final Map<Object, Integer> unrelatedWaits = new HashMap<>();
+  /// The waits that a step has been in while no task was delayed, since they last ended a walk.
+  private final Set<Object> unrelatedWaits = new HashSet<>();
+
+  /// The number of times that each wait has lost its limits.
+  private final Map<Object, Integer> lifts = new HashMap<>();
 
   private volatile Level allowed = Level.ALL;
 
@@ -52,6 +56,7 @@ final class DelayPolicy {
 
   /// Keeps later walks from delays above a level, and adds a warning with the reason.
   synchronized void limit(Object cause, Level level, String reason, String remedy) {
+    unrelatedWaits.remove(cause);
     if (allowed.exceeds(level)) {
       var effect =
           level == Level.NONE
@@ -67,15 +72,15 @@ final class DelayPolicy {
 
   /// Notes that a wait goes on although no task is delayed. This may lift its limits.
   synchronized void noteUnrelated(Object wait) {
-    int lifts = unrelatedWaits.computeIfAbsent(wait, unused -> 0);
-    if (lifts < MAX_LIFTS && limits.removeIf(it -> it.cause.equals(wait))) {
-      unrelatedWaits.put(wait, lifts + 1);
+    unrelatedWaits.add(wait);
+    if (lifts.getOrDefault(wait, 0) < MAX_LIFTS && limits.removeIf(it -> it.cause.equals(wait))) {
+      lifts.merge(wait, 1, Integer::sum);
       allowed = limits.isEmpty() ? Level.ALL : limits.getLast().level;
     }
   }
 
   synchronized boolean isUnrelated(Object wait) {
-    return unrelatedWaits.containsKey(wait);
+    return unrelatedWaits.contains(wait);
   }
 
   /// Returns a warning for each limit.

@@ -31,7 +31,8 @@ final class WaitTimer {
   /// The number by which the JVM counts the last of these waits.
   private long lastWait;
 
-  private long lastSampled;
+  private long lastSampled = System.nanoTime();
+  private boolean wasWaiting;
   private volatile boolean isDone;
 
   /// Creates a timer.
@@ -50,35 +51,46 @@ final class WaitTimer {
       return walk.get();
     } finally {
       isDone = true;
+      addInterval(/* waits= */ false);
     }
   }
 
   private void poll() {
     while (!isDone) {
-      lastSampled = System.nanoTime();
       LockSupport.parkNanos(POLL_NANOS);
       monitor.duringStep(this::sample);
     }
   }
 
   private void sample(WalkDelays walk) {
-    if (isDone || !isInStep.getAsBoolean() || !isWaiting() || !monitor.callers().equals(callers)) {
+    if (isDone) {
       return;
     }
-    var info = THREADS.getThreadInfo(watched.threadId()); // null for a virtual thread
-    long wait = info == null ? 0 : info.getWaitedCount();
-    if (totals.isEmpty()) {
-      if (!walk.holdsTask()) {
-        return;
-      } else if (runsTasks) {
+    boolean waits = isInStep.getAsBoolean() && isWaiting() && monitor.callers().equals(callers);
+    boolean counts = waits && (!totals.isEmpty() || walk.holdsTask());
+    if (counts) {
+      var info = THREADS.getThreadInfo(watched.threadId()); // null for a virtual thread
+      long wait = info == null ? 0 : info.getWaitedCount();
+      if (totals.isEmpty() && runsTasks) {
         walk.releaseForTrial();
       }
-      totals.add(0L);
-    } else if (wait != lastWait) {
-      totals.add(totals.getLast());
+      if (totals.isEmpty() || wait != lastWait) {
+        totals.add(totals.isEmpty() ? 0 : totals.getLast());
+      }
+      lastWait = wait;
     }
-    lastWait = wait;
-    totals.add(totals.removeLast() + System.nanoTime() - lastSampled);
+    addInterval(counts);
+  }
+
+  /// Adds the time since the last sample if either sample shows a wait. So a late sample makes no
+  /// wait seem shorter than it was.
+  private void addInterval(boolean waits) {
+    long now = System.nanoTime();
+    if (waits || wasWaiting) {
+      totals.add(totals.removeLast() + now - lastSampled);
+    }
+    lastSampled = now;
+    wasWaiting = waits;
   }
 
   private boolean isWaiting() {

@@ -23,7 +23,10 @@ import tern.checker.engine.usercode.Watchdog;
 /// running the tasks. A plain sleep, or a wait for a real thread, takes equally long in both.
 final class WaitTrials {
   /// The number of times that a trial measures each variant, since a busy machine prolongs a wait.
-  private static final int ROUNDS = 2;
+  private static final int MIN_ROUNDS = 2;
+
+  /// The number of rounds that must confirm a small difference.
+  private static final int MAX_ROUNDS = 4;
 
   /// The part of its time below which a wait counts as shortened.
   private static final double SHORTER = 0.9;
@@ -162,7 +165,7 @@ final class WaitTrials {
   private boolean isGuilty(Suspect suspect) {
     var released = new ArrayList<WaitTimer>(); // only the walks that avoid a violation
     var held = new ArrayList<WaitTimer>();
-    for (int round = 1; round <= ROUNDS; round++) {
+    for (int round = 1; round <= MAX_ROUNDS; round++) {
       var timer = timer(suspect.timedWait, /* runsTasks= */ true);
       var remaining = timer.measure(() -> repeater.apply(suspect.steps));
       if (suspect.violations.isEmpty() || !remaining.containsAll(suspect.violations)) {
@@ -170,12 +173,14 @@ final class WaitTrials {
       }
       held.add(timer(suspect.timedWait, /* runsTasks= */ false));
       var unused = held.getLast().measure(() -> repeater.apply(suspect.steps));
-      double part = round < ROUNDS ? FAR_SHORTER : SHORTER;
-      if (released.stream().anyMatch(it -> it.isShorterThanAll(held, part))) {
+      if (released.stream().anyMatch(it -> it.isShorterThanAll(held, FAR_SHORTER))) {
         return true;
+      } else if (round >= MIN_ROUNDS
+          && released.stream().noneMatch(it -> it.isShorterThanAll(held, SHORTER))) {
+        return false;
       }
     }
-    return false;
+    return true;
   }
 
   private WaitTimer timer(Wait wait, boolean runsTasks) {

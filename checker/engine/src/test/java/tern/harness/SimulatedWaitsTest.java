@@ -170,6 +170,7 @@ final class SimulatedWaitsTest {
       assertEquals(1, policy.warnings().size());
     }
     policy.limit("write", DelayPolicy.Level.NONE, "it wrote for seconds", "do not");
+    assertFalse(policy.isUnrelated("write"));
     policy.noteUnrelated("write");
     assertEquals(DelayPolicy.Level.NONE, policy.allowed());
   }

@@ -365,13 +365,13 @@ final class TimedWaitsTest {
                 it -> {
                   walks.incrementAndGet();
                   it.loading().once("Read", it::requireReady);
-                  it.node.step("Sleep", () -> unchecked(() -> Thread.sleep(25)));
+                  it.node.step("Sleep", () -> unchecked(() -> Thread.sleep(20)));
                 })
             .subject();
-    var steps = "StayBusy at a," + "Sleep at a,".repeat(12) + "Read at a";
+    var steps = "StayBusy at a," + "Sleep at a,".repeat(14) + "Read at a";
     var unused = Shrinker.follow(subject, List.of(steps.split(",", -1)), () -> false);
-    // Each walk calls the factory twice. Three trials take four walks each.
-    assertTrue(walks.get() <= 2 * (1 + 3 * 4 + 1), walks::toString);
+    // Each walk calls the factory twice. Three trials take at most eight walks each.
+    assertTrue(walks.get() <= 2 * (1 + 3 * 8 + 1), walks::toString);
     assertTrue(walks.get() > 2, "no wait had a trial");
   }
 
