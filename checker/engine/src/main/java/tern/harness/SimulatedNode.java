@@ -330,8 +330,8 @@ public final class SimulatedNode implements Executor {
   ///   delayed, as for a real thread, gets 2.5 seconds.
   /// - A shorter timeout expires. But a search reports no violation that it can avoid by running
   ///   the delayed tasks during a timed wait, if that also shortens the wait. To find out, it
-  ///   repeats the walk a few times for each such wait. It then abandons the walk, and limits
-  ///   the delays as above. A wait that is shorter than one sample, about 10 ms, can go unnoticed.
+  ///   repeats the walk a few times for each such wait. It then abandons the walk, and limits the
+  ///   delays as above. A wait that is shorter than one sample, about 10 ms, can go unnoticed.
   ///   [Fuzz#replay] reports the violation.
   /// - If no delay has caused such a wait, Tern prints a warning after five seconds, but only
   ///   [Fuzz#time] ends the run. Waits with a timeout are noticed by sampling: at once if they are
