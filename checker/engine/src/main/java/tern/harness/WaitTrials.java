@@ -25,8 +25,11 @@ final class WaitTrials {
   /// The number of times that a trial measures each variant, since a busy machine prolongs a wait.
   private static final int MIN_ROUNDS = 2;
 
-  /// The number of rounds that must confirm a small difference.
+  /// The number of rounds that must confirm a small difference, or a run's first acquittal.
   private static final int MAX_ROUNDS = 4;
+
+  /// The number of samples below which a wait may expire before a cold JVM has run the tasks.
+  private static final int BRIEF_SAMPLES = 20;
 
   /// The part of its time below which a wait counts as shortened.
   private static final double SHORTER = 0.9;
@@ -165,6 +168,8 @@ final class WaitTrials {
   private boolean isGuilty(Suspect suspect) {
     var released = new ArrayList<WaitTimer>(); // only the walks that avoid a violation
     var held = new ArrayList<WaitTimer>();
+    boolean mayBeCold =
+        context.acquitted.isEmpty() && samples.getOrDefault(suspect.timedWait, 0) < BRIEF_SAMPLES;
     for (int round = 1; round <= MAX_ROUNDS; round++) {
       var timer = timer(suspect.timedWait, /* runsTasks= */ true);
       var remaining = timer.measure(() -> repeater.apply(suspect.steps));
@@ -175,7 +180,7 @@ final class WaitTrials {
       var unused = held.getLast().measure(() -> repeater.apply(suspect.steps));
       if (released.stream().anyMatch(it -> it.isShorterThanAll(held, FAR_SHORTER))) {
         return true;
-      } else if (round >= MIN_ROUNDS
+      } else if (round >= (mayBeCold ? MAX_ROUNDS : MIN_ROUNDS)
           && released.stream().noneMatch(it -> it.isShorterThanAll(held, SHORTER))) {
         return false;
       }
