@@ -1,7 +1,5 @@
 package tern.checker.engine;
 
-import static java.util.Objects.requireNonNull;
-
 import java.util.List;
 import tern.checker.engine.usercode.Watchdog;
 
@@ -71,25 +69,23 @@ public final class Explorer {
     return run(
         system,
         new SearchTask<>(
-            List.of(goal), limits, progress, SearchTask.Until.GOAL, /* checkpoints= */ null));
+            List.of(goal), limits, progress, SearchTask.Until.GOAL, /* checkpoints= */ null, /* dropping= */ null));
   }
 
   private <S, N, M, E> StateGraph<S, E> run(
       NodeSystem<S, N, M, E> system, SearchTask<S, N, M, E> task) {
-    return run(system, task, /* mayDrop= */ true);
+    var dropping = system instanceof Guard<S, N, M, E> guard ? guard.dropping : null;
+    return runCompactly(system, task.withDropping(dropping));
   }
 
   /// Searches with the most compact storage that suits the system. Repeats the search if that
   /// storage turns out to have merged states that the protocol can tell apart.
-  ///
-  /// @param mayDrop whether to drop stale messages if the system asks for that
-  private <S, N, M, E> StateGraph<S, E> run(
-      NodeSystem<S, N, M, E> system, SearchTask<S, N, M, E> task, boolean mayDrop) {
+  private <S, N, M, E> StateGraph<S, E> runCompactly(
+      NodeSystem<S, N, M, E> system, SearchTask<S, N, M, E> task) {
     long begin = System.nanoTime();
     var limits = task.limits();
     var cache = new Watchdog(limits.time()).call(() -> compactCache(system, task));
-    boolean drops =
-        mayDrop && cache.system instanceof Guard<S, N, M, E> it && it.hasCrashed != null;
+    boolean drops = task.dropping() != null;
     var graph = drops ? runRounds(cache, task) : runOnce(cache, task);
     if (drops && graph.staleReport().isEmpty()) {
       return graph; // the rounds have given way to an unreduced search, whose merges are checked
@@ -153,12 +149,11 @@ public final class Explorer {
     return stopping(EarlyStop.NEVER).runOnce(cache, task);
   }
 
-  /// Runs [Rounds] with the given, unused cache, whose system asks to drop stale messages.
+  /// Runs a [StaleSearch] with the given, unused cache.
   private <S, N, M, E> StateGraph<S, E> runRounds(
       TransitionCache<S, N, M, E> cache, SearchTask<S, N, M, E> task) {
-    var hasCrashed = requireNonNull(((Guard<S, N, M, E>) cache.system).hasCrashed);
-    return new Rounds<>(cache, hasCrashed, task, earlyStop, threads)
-        .run(limits -> run(cache.system, task.again(limits), /* mayDrop= */ false));
+    return new StaleSearch<>(cache, task, earlyStop, threads)
+        .run(limits -> runCompactly(cache.system, task.again(limits).withDropping(null)));
   }
 
   /// Runs one search with the given, unused cache.

@@ -29,9 +29,8 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   /// The symmetry by which a search is to be reduced, or null.
   final @Nullable NodeSymmetry<?> symmetry;
 
-  /// If a search is to drop stale messages, the test of whether an actor has crashed for good.
-  /// Otherwise null.
-  final @Nullable Predicate<N> hasCrashed;
+  /// The request that a search drops stale messages, or null.
+  final @Nullable StaleDropping<N> dropping;
 
   /// A state that the protocol has reached, and from which a search is to start.
   private record LaterStart<N, M>(List<N> nodes, List<List<M>> links, List<Integer> budget) {}
@@ -50,7 +49,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     this.laterStart = laterStart;
     this.allowed = null;
     this.symmetry = null;
-    this.hasCrashed = null;
+    this.dropping = null;
     this.protocolName = name(system);
     int nodes = starts().getFirst().size();
     this.links = List.copyOf(withoutNulls(system.links(), "links()"));
@@ -72,7 +71,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
       Guard<S, N, M, E> other,
       @Nullable Predicate<? super E> allowed,
       @Nullable NodeSymmetry<?> symmetry) {
-    this(other, other.bounds, allowed, symmetry, /* hasCrashed= */ null);
+    this(other, other.bounds, allowed, symmetry, /* dropping= */ null);
   }
 
   private Guard(
@@ -80,7 +79,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
       List<Predicate<S>> bounds,
       @Nullable Predicate<? super E> allowed,
       @Nullable NodeSymmetry<?> symmetry,
-      @Nullable Predicate<N> hasCrashed) {
+      @Nullable StaleDropping<N> dropping) {
     this.system = other.system;
     this.protocolName = other.protocolName;
     this.links = other.links;
@@ -90,7 +89,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     this.laterStart = other.laterStart;
     this.allowed = allowed;
     this.symmetry = symmetry;
-    this.hasCrashed = hasCrashed;
+    this.dropping = dropping;
   }
 
   /// Returns `system` with a guard around it, unless it is [Trusted].
@@ -137,13 +136,13 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     return new Guard<>(bounded, /* allowed= */ null, symmetry);
   }
 
-  /// Returns a copy of a guard around actors, whose search drops stale messages; see `Rounds`.
+  /// Returns a copy of a guard around actors, whose search drops stale messages; see `StaleSearch`.
   ///
   /// @param bounds the bounds in place of those of `guard`
   /// @param hasCrashed whether an actor with a given value has crashed for good
   public static <S, N, M, E> NodeSystem<S, N, M, E> droppingStale(
       Guard<S, N, M, E> guard, List<Predicate<S>> bounds, Predicate<N> hasCrashed) {
-    return new Guard<>(guard, bounds, guard.allowed, guard.symmetry, hasCrashed);
+    return new Guard<>(guard, bounds, guard.allowed, guard.symmetry, new StaleDropping<>(hasCrashed));
   }
 
   /// Returns the rule for a further guard. A trusted system needs no test of its senders.

@@ -7,7 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.store.PairTable;
 
-/// The reduction of one search among the [Rounds]: it skips idle messages, drops stale ones, and
+/// The reduction of one round of a [StaleSearch]: it skips idle messages, drops stale ones, and
 /// records what the check of those drops needs. Thread-safe.
 final class Round {
   private final TransitionCache<?, ?, ?, ?> cache;

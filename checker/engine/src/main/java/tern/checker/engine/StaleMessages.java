@@ -59,14 +59,14 @@ final class StaleMessages {
       return true;
     }
     int known = verdicts.find(view, message);
-    return known == PairMemo.UNKNOWN ? new Search(message).findsUse(view) : known == NEEDED;
+    return known == PairMemo.UNKNOWN ? new UseSearch(message).findsUse(view) : known == NEEDED;
   }
 
   private boolean isIdle(int view, int message) {
     return idle.isIdle(views.actor(view), views.value(view), message);
   }
 
-  /// A view on the path of a [Search].
+  /// A view on the path of a [UseSearch].
   private static final class Visit {
     final int view;
 
@@ -88,7 +88,7 @@ final class StaleMessages {
 
   /// A depth-first search for a view at which a message is not idle. It tracks strongly connected
   /// components by Tarjan's algorithm, so that it can give a verdict on every view that it visits.
-  private final class Search {
+  private final class UseSearch {
     private final int message;
     private final Deque<Visit> path = new ArrayDeque<>();
 
@@ -97,7 +97,7 @@ final class StaleMessages {
 
     private final Map<Integer, Integer> indices = new HashMap<>();
 
-    Search(int message) {
+    UseSearch(int message) {
       this.message = message;
     }
 

@@ -135,7 +135,7 @@ public final class StateGraph<S, E> {
     stoppedBy = null;
   }
 
-  /// Records that a limit has stopped the [Rounds] before they had confirmed this graph's drops.
+  /// Records that a limit has stopped a [StaleSearch] before it had confirmed this graph's drops.
   ///
   /// @param depth the number of levels that are known to be complete
   void stopUnconfirmed(Stop why, int depth) {

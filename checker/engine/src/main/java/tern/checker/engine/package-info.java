@@ -33,7 +33,7 @@
 ///   `ProjectedResults`, `StatePairTest`, `ResultCounts`, `CachedPredicate`, `LazyState`.
 /// - **Skipping orders and symmetric states:** `SleepSets`, `SleepTracker`, `Commutation`,
 ///   `TransitionClasses`, `RenamingCache`.
-/// - **Dropping stale messages:** `Rounds`, `Round`, `StaleMessages`, `IdleMessages`, `ViewGraph`,
+/// - **Dropping stale messages:** `StaleDropping`, `StaleSearch`, `Round`, `StaleMessages`, `IdleMessages`, `ViewGraph`,
 ///   `DropCheck`, `UnreducedPaths`, `StaleReport`.
 /// - **Results:** [StateGraph], [Cursor], [Path], [Verdict], [Footprint], `LazyStateGraph`,
 ///   [Counterparts], `Warning`.

@@ -1,12 +1,14 @@
 package tern.checker.engine;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.usercode.HangException;
 import tern.checker.engine.usercode.Watchdog;
@@ -35,14 +37,15 @@ import tern.checker.engine.usercode.Watchdog;
 /// network, the rounds therefore give way to an unreduced search with new ids as soon as they have
 /// [merged][MergedValues] any values. On a persistent network, an idle message keeps out an equal
 /// one, so the [Explorer] uses no rounds there once it keeps equal values apart.
-final class Rounds<S, N, M, E> {
+final class StaleSearch<S, N, M, E> {
   /// The number of states at the first check, unless the limit on states is close to it.
   private static final int FIRST_CHECK = 10_000;
 
   private static final int GROWTH = 10;
 
   /// The number of rounds that may run to their end and be refuted, before nothing is dropped.
-  private static final int MAX_REFUTED = 8;
+  /// A round that is refuted at a pause does not count.
+  private static final int MAX_REFUTED_AT_END = 8;
 
   /// The most time that the unreduced search gets after a call has hung in the rounds.
   private static final Duration TIME_AFTER_HANG = Duration.ofSeconds(5);
@@ -72,15 +75,27 @@ final class Rounds<S, N, M, E> {
   private @Nullable StateGraph<S, E> mostViolated;
 
   /// A round with its states.
-  private record Search<S, N, M, E>(
+  private record RoundGraph<S, N, M, E>(
       Round round, TransitionCache<S, N, M, E> cache, StateGraph<S, E> graph) {}
 
+  /// The end of a round.
+  private sealed interface Outcome<S, E> {}
+
+  /// The end of the whole search, with its result.
+  private record Done<S, E>(StateGraph<S, E> graph) implements Outcome<S, E> {}
+
+  /// The end of a round whose graph is of no use.
+  private record Refuted<S, E>(boolean atPause) implements Outcome<S, E> {}
+
+  /// The end of a round in which the protocol has broken a rule.
+  private record Failed<S, E>(RuntimeException error) implements Outcome<S, E> {}
+
+  /// The end of a round in which a call has not returned. Perhaps no run makes that call.
+  private record Hung<S, E>(HangException hang) implements Outcome<S, E> {}
+
   /// Prepares the search. All rounds share the ids and the moves of the cache `unreduced`.
-  ///
-  /// @param hasCrashed whether an actor with a given value has crashed for good
-  Rounds(
+  StaleSearch(
       TransitionCache<S, N, M, E> unreduced,
-      Predicate<N> hasCrashed,
       SearchTask<S, N, M, E> task,
       EarlyStop earlyStop,
       int threads) {
@@ -90,7 +105,7 @@ final class Rounds<S, N, M, E> {
     this.threads = threads;
     this.nextCheck = Math.clamp(task.limits().states() / GROWTH, 1, FIRST_CHECK);
     this.evaluator = new PropertyEvaluator<>(task.questions(), unreduced);
-    this.idle = new IdleMessages<>(unreduced, hasCrashed);
+    this.idle = new IdleMessages<>(unreduced, requireNonNull(task.dropping()).hasCrashed());
     this.views = new ViewGraph(unreduced);
     this.paths = new UnreducedPaths<>(unreduced, evaluator, idle);
     this.inference = new StaleMessages(unreduced.ids.contents, idle, views);
@@ -100,20 +115,23 @@ final class Rounds<S, N, M, E> {
   ///
   /// @param withoutRounds the search, with new ids, whose result is returned if the rounds give way
   StateGraph<S, E> run(Function<Limits, StateGraph<S, E>> withoutRounds) {
-    StateGraph<S, E> result;
-    try {
-      result = runRounds();
-    } catch (HangException e) {
-      // Perhaps no run makes the call. A hang is noticed only when no time is left.
-      var limits = task.limits();
-      var time = Collections.min(List.of(limits.time(), TIME_AFTER_HANG));
-      var graph = withoutRounds.apply(new Limits(limits.states(), time, limits.heap()));
-      if (graph.stopped().orElse(null) == Stop.TIME && !graph.hasViolation()) {
-        throw e;
+    while (true) {
+      var outcome = nextRound();
+      if (hasDoubtfulIds() || (outcome instanceof Hung && mostViolated == null)) {
+        return giveWay(outcome, withoutRounds);
       }
-      return graph;
+      switch (outcome) {
+        case Done<S, E>(var graph) -> {
+          return graph;
+        }
+        case Refuted<S, E>(boolean atPause) -> refutedAtEnd += atPause ? 0 : 1;
+        case Failed<S, E>(var error) -> throw error;
+        case Hung<S, E>(var hang) -> {
+          requireNonNull(mostViolated).setHang(hang);
+          return unconfirmed(mostViolated, Stop.TIME);
+        }
+      }
     }
-    return result != null ? result : withoutRounds.apply(limitsLeft(task.limits().states()));
   }
 
   /// Whether an id may stand for a value that no run has, in place of an equal, reachable one.
@@ -121,33 +139,34 @@ final class Rounds<S, N, M, E> {
     return idle.areQueued && !unreduced.mergedValues.fields().isEmpty();
   }
 
-  /// Returns the result of the rounds, or null if their ids are doubtful.
-  private @Nullable StateGraph<S, E> runRounds() {
+  private StateGraph<S, E> giveWay(
+      Outcome<S, E> last, Function<Limits, StateGraph<S, E>> withoutRounds) {
+    var limits = task.limits();
+    if (!(last instanceof Hung<S, E>(var hang))) {
+      return withoutRounds.apply(limitsLeft(limits.states()));
+    }
+    // A hang is noticed only when no time is left.
+    var time = Collections.min(List.of(limits.time(), TIME_AFTER_HANG));
+    var graph = withoutRounds.apply(new Limits(limits.states(), time, limits.heap()));
+    if (graph.stopped().orElse(null) == Stop.TIME && !graph.hasViolation()) {
+      throw hang;
+    }
+    return graph;
+  }
+
+  private Outcome<S, E> nextRound() {
+    task.progress().beginRound(++rounds);
     try {
-      while (!hasDoubtfulIds()) {
-        task.progress().beginRound(++rounds);
-        var result = runRound(newSearch());
-        if (result != null && !hasDoubtfulIds()) {
-          return result;
-        }
-      }
-      return null;
+      return runRound(newRound());
     } catch (InvalidProtocolException | ExplorationException e) {
-      if (hasDoubtfulIds()) {
-        return null;
-      }
-      throw e;
+      return new Failed<>(e);
     } catch (HangException e) {
-      if (mostViolated == null || hasDoubtfulIds()) {
-        throw e;
-      }
-      mostViolated.setHang(e);
-      return unconfirmed(mostViolated, Stop.TIME);
+      return new Hung<>(e);
     }
   }
 
-  private Search<S, N, M, E> newSearch() {
-    boolean drops = refutedAtEnd < MAX_REFUTED;
+  private RoundGraph<S, N, M, E> newRound() {
+    boolean drops = refutedAtEnd < MAX_REFUTED_AT_END;
     var round = new Round(unreduced, idle, views, drops ? inference : null);
     var cache = unreduced.reducedBy(round);
     var graph =
@@ -155,71 +174,72 @@ final class Rounds<S, N, M, E> {
             .call(() -> new StateGraph<>(cache, evaluator, task.questions()));
     graph.setStaleReport(
         new StaleReport<>(rounds, drops, idle.actions(), paths.byName(), paths.exceptions()));
-    return new Search<>(round, cache, graph);
+    return new RoundGraph<>(round, cache, graph);
   }
 
-  /// Runs a round, and returns the result of the whole search, or null if a drop was refuted or the
-  /// ids are doubtful.
-  private @Nullable StateGraph<S, E> runRound(Search<S, N, M, E> search) {
-    var graph = search.graph;
+  private Outcome<S, E> runRound(RoundGraph<S, N, M, E> current) {
     var ofEarlierRounds = mostViolated;
     while (true) {
-      boolean mayPause = search.round.dropsMessages() && nextCheck < task.limits().states();
-      if (!explore(search, mayPause ? (int) nextCheck : task.limits().states())
-          || hasDoubtfulIds()) {
-        refutedAtEnd++;
-        return null;
+      boolean mayPause = current.round.dropsMessages() && nextCheck < task.limits().states();
+      if (!explore(current, mayPause ? (int) nextCheck : task.limits().states())) {
+        return new Refuted<>(/* atPause= */ false);
       }
-      // Like the rest of a report, the replay may follow the end of the time limit.
-      boolean replays =
-          new Watchdog(task.limits().time()).call(() -> paths.replayAll(search.cache, graph));
-      if (replays && graph.violationCount() >= Math.max(1, violationsSoFar())) {
-        mostViolated = graph;
-      }
-      var stop = graph.stopped().orElse(null);
-      boolean paused = mayPause && stop == Stop.STATES;
-      // A round that gives up claims nothing about the states that it lacks, so needs no check,
-      // unless a wrong drop from a queue may have led it to the limit on states.
-      boolean mayBeInflated = idle.areQueued && stop == Stop.STATES;
-      if (stop != null && stop != Stop.DEPTH && !paused && !mayBeInflated && replays) {
-        return unconfirmed(graph, stop);
-      }
-      var check = check(search);
-      var limit = check.interruption();
-      if (limit != null) {
-        return unconfirmed(replays ? graph : newSearch().graph, limit);
-      }
-      nextCheck *= paused ? GROWTH : 1;
-      if (check.isRefuted()) {
-        refutedAtEnd += paused ? 0 : 1;
-        return null;
-      }
-      if (!replays) {
-        throw new InvalidProtocolException(
-            "a counterexample does not replay with its stale messages",
-            "keep the handlers pure, and treat the members of a symmetric group alike");
-      }
-      confirmedDepth = Math.max(confirmedDepth, graph.completeDepth());
-      if (!paused) {
-        return graph;
+      var outcome = judge(current, mayPause && current.graph.stopped().orElse(null) == Stop.STATES);
+      if (outcome.isPresent()) {
+        return outcome.get();
       }
       mostViolated = ofEarlierRounds; // this graph may yet gain a violation that does not replay
-      search.round.adopt(inference);
-      graph.resume();
+      current.round.adopt(inference);
+      current.graph.resume();
     }
   }
 
-  /// Explores up to a number of states. Returns false if the protocol has broken a rule in a state
-  /// that may be due to a wrong drop from a queue.
-  private boolean explore(Search<S, N, M, E> search, int states) {
+  /// Replays the violations of a round that has stopped, and checks its drops. Returns no outcome
+  /// if the round has only paused, and may go on.
+  private Optional<Outcome<S, E>> judge(RoundGraph<S, N, M, E> current, boolean paused) {
+    var graph = current.graph;
+    // Like the rest of a report, the replay may follow the end of the time limit.
+    boolean replays =
+        new Watchdog(task.limits().time()).call(() -> paths.replayAll(current.cache, graph));
+    if (replays && graph.violationCount() >= Math.max(1, violationsSoFar())) {
+      mostViolated = graph;
+    }
+    var stop = graph.stopped().orElse(null);
+    // A round that gives up claims nothing about the states that it lacks, so needs no check,
+    // unless a wrong drop from a queue may have led it to the limit on states.
+    boolean mayBeInflated = idle.areQueued && stop == Stop.STATES;
+    if (stop != null && stop != Stop.DEPTH && !paused && !mayBeInflated && replays) {
+      return Optional.of(new Done<>(unconfirmed(graph, stop)));
+    }
+    var check = check(current);
+    var limit = check.interruption();
+    if (limit != null) {
+      return Optional.of(new Done<>(unconfirmed(replays ? graph : newRound().graph, limit)));
+    }
+    nextCheck *= paused ? GROWTH : 1;
+    if (check.isRefuted()) {
+      return Optional.of(new Refuted<>(paused));
+    }
+    if (!replays) {
+      throw new InvalidProtocolException(
+          "a counterexample does not replay with its stale messages",
+          "keep the handlers pure, and treat the members of a symmetric group alike");
+    }
+    confirmedDepth = Math.max(confirmedDepth, graph.completeDepth());
+    return paused ? Optional.empty() : Optional.of(new Done<>(graph));
+  }
+
+  /// Explores up to a number of states. Returns false if a wrong drop from a queue may have spoilt
+  /// the ids, or led to a state in which the protocol has broken a rule.
+  private boolean explore(RoundGraph<S, N, M, E> current, int states) {
     var part =
         SearchTask.<S, N, M, E>exhaustive(
-            task.questions(), limitsLeft(states), new Progress(search), /* checkpoints= */ null);
+            task.questions(), limitsLeft(states), new Progress(current), /* checkpoints= */ null);
     try {
-      new Exploration<>(search.cache, evaluator, search.graph, part, earlyStop, threads).run();
-      return true;
+      new Exploration<>(current.cache, evaluator, current.graph, part, earlyStop, threads).run();
+      return !hasDoubtfulIds();
     } catch (InvalidProtocolException | ExplorationException e) {
-      if (idle.areQueued && check(search).isRefuted()) {
+      if (idle.areQueued && check(current).isRefuted()) {
         return false;
       }
       throw e;
@@ -228,11 +248,11 @@ final class Rounds<S, N, M, E> {
 
   /// Brings the inference up to date, and checks the drops of a round against it. A round without
   /// drops needs neither, which saves the closure under symmetry.
-  private DropCheck check(Search<S, N, M, E> search) {
-    var check = new DropCheck(limitsLeft(task.limits().states()), search.cache.tree, threads);
-    if (search.round.dropCount() > 0 && check.closes(views)) {
+  private DropCheck check(RoundGraph<S, N, M, E> current) {
+    var check = new DropCheck(limitsLeft(task.limits().states()), current.cache.tree, threads);
+    if (current.round.dropCount() > 0 && check.closes(views)) {
       inference = new StaleMessages(unreduced.ids.contents, idle, views);
-      check.run(search.round, inference);
+      check.run(current.round, inference);
     }
     return check;
   }
@@ -258,10 +278,10 @@ final class Rounds<S, N, M, E> {
 
   /// Passes on the progress of a round, and each violation once, if it replays.
   private final class Progress implements ExploreProgress {
-    private final Search<S, N, M, E> search;
+    private final RoundGraph<S, N, M, E> current;
 
-    Progress(Search<S, N, M, E> search) {
-      this.search = search;
+    Progress(RoundGraph<S, N, M, E> current) {
+      this.current = current;
     }
 
     @Override
@@ -271,7 +291,7 @@ final class Rounds<S, N, M, E> {
 
     @Override
     public void found(String violation, StateGraph<?, ?> graph) {
-      if (paths.replayAll(search.cache, search.graph)
+      if (paths.replayAll(current.cache, current.graph)
           && !hasDoubtfulIds()
           && reported.add(violation)) {
         task.progress().found(violation, graph);
