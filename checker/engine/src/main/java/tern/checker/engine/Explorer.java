@@ -69,7 +69,12 @@ public final class Explorer {
     return run(
         system,
         new SearchTask<>(
-            List.of(goal), limits, progress, SearchTask.Until.GOAL, /* checkpoints= */ null, /* dropping= */ null));
+            List.of(goal),
+            limits,
+            progress,
+            SearchTask.Until.GOAL,
+            /* checkpoints= */ null,
+            /* dropping= */ null));
   }
 
   private <S, N, M, E> StateGraph<S, E> run(
@@ -109,6 +114,9 @@ public final class Explorer {
         drops && !cache.hasSetChannel()
             ? runRounds(apartCache, task.again(left))
             : runOnce(apartCache, task.again(left));
+    if (drops && cache.hasSetChannel()) {
+      apart = apart.keepingStale(StaleSearch.EQUAL_VALUES_DIFFER);
+    }
     // The merged graph warns that it may be inexact, which is better than losing its violation.
     return apart.complete() || apart.hasViolation() || !graph.hasViolation() ? apart : graph;
   }

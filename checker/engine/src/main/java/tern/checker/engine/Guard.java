@@ -142,7 +142,8 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   /// @param hasCrashed whether an actor with a given value has crashed for good
   public static <S, N, M, E> NodeSystem<S, N, M, E> droppingStale(
       Guard<S, N, M, E> guard, List<Predicate<S>> bounds, Predicate<N> hasCrashed) {
-    return new Guard<>(guard, bounds, guard.allowed, guard.symmetry, new StaleDropping<>(hasCrashed));
+    return new Guard<>(
+        guard, bounds, guard.allowed, guard.symmetry, new StaleDropping<>(hasCrashed));
   }
 
   /// Returns the rule for a further guard. A trusted system needs no test of its senders.

@@ -29,7 +29,8 @@ record SearchTask<S, N, M, E>(
       Limits limits,
       ExploreProgress progress,
       @Nullable Checkpoints<N, M, E> checkpoints) {
-    return new SearchTask<>(questions, limits, progress, Until.EXHAUSTED, checkpoints, /* dropping= */ null);
+    return new SearchTask<>(
+        questions, limits, progress, Until.EXHAUSTED, checkpoints, /* dropping= */ null);
   }
 
   /// Returns the task of repeating this search within other limits, without checkpoints.

@@ -19,7 +19,7 @@ import tern.checker.engine.usercode.Watchdog;
 ///    [stale][StaleMessages] according to the [ViewGraph] of the steps so far.
 /// 2. The round's own steps join that graph, and each drop is [checked][DropCheck]. If one is
 ///    refuted, a new round begins. The check is made at 10,000 states, at ten times more, and at
-///    the end.
+///    the end, which may be a limit on states or depth.
 ///
 /// **A complete round without a refuted drop has every reachable state of the actors.** Take any
 /// run of the protocol. A step that delivers, loses or duplicates an idle message changes no actor,
@@ -38,13 +38,17 @@ import tern.checker.engine.usercode.Watchdog;
 /// [merged][MergedValues] any values. On a persistent network, an idle message keeps out an equal
 /// one, so the [Explorer] uses no rounds there once it keeps equal values apart.
 final class StaleSearch<S, N, M, E> {
+  /// The reason why the rounds give way after they have merged values.
+  static final String EQUAL_VALUES_DIFFER =
+      "the protocol has equal values that differ, such as sets in their order";
+
   /// The number of states at the first check, unless the limit on states is close to it.
   private static final int FIRST_CHECK = 10_000;
 
   private static final int GROWTH = 10;
 
-  /// The number of rounds that may run to their end and be refuted, before nothing is dropped.
-  /// A round that is refuted at a pause does not count.
+  /// The number of rounds that may run to their end and be refuted, before nothing is dropped. A
+  /// round that is refuted at a pause does not count.
   private static final int MAX_REFUTED_AT_END = 8;
 
   /// The most time that the unreduced search gets after a call has hung in the rounds.
@@ -68,8 +72,9 @@ final class StaleSearch<S, N, M, E> {
   /// The number of states at which a round pauses for the next check.
   private long nextCheck;
 
-  /// The number of levels that a round has completed without a refuted drop.
-  private int confirmedDepth;
+  /// The number of levels that a round has completed without a refuted drop. The initial states
+  /// lack no message.
+  private int confirmedDepth = 1;
 
   /// The graph with the most violations so far, if there is any. A limit must not lose them.
   private @Nullable StateGraph<S, E> mostViolated;
@@ -143,7 +148,7 @@ final class StaleSearch<S, N, M, E> {
       Outcome<S, E> last, Function<Limits, StateGraph<S, E>> withoutRounds) {
     var limits = task.limits();
     if (!(last instanceof Hung<S, E>(var hang))) {
-      return withoutRounds.apply(limitsLeft(limits.states()));
+      return withoutRounds.apply(limitsLeft(limits.states())).keepingStale(EQUAL_VALUES_DIFFER);
     }
     // A hang is noticed only when no time is left.
     var time = Collections.min(List.of(limits.time(), TIME_AFTER_HANG));
@@ -151,7 +156,7 @@ final class StaleSearch<S, N, M, E> {
     if (graph.stopped().orElse(null) == Stop.TIME && !graph.hasViolation()) {
       throw hang;
     }
-    return graph;
+    return graph.keepingStale("a call did not return while Tern looked for them");
   }
 
   private Outcome<S, E> nextRound() {
@@ -204,11 +209,12 @@ final class StaleSearch<S, N, M, E> {
     if (replays && graph.violationCount() >= Math.max(1, violationsSoFar())) {
       mostViolated = graph;
     }
+    if (current.round.dropCount() == 0) {
+      confirmDepthOf(graph);
+    }
     var stop = graph.stopped().orElse(null);
-    // A round that gives up claims nothing about the states that it lacks, so needs no check,
-    // unless a wrong drop from a queue may have led it to the limit on states.
-    boolean mayBeInflated = idle.areQueued && stop == Stop.STATES;
-    if (stop != null && stop != Stop.DEPTH && !paused && !mayBeInflated && replays) {
+    // A violation that replays needs no check, and a limit on time or memory allows none.
+    if (replays && (stop == Stop.VIOLATION || stop == Stop.TIME || stop == Stop.MEMORY)) {
       return Optional.of(new Done<>(unconfirmed(graph, stop)));
     }
     var check = check(current);
@@ -225,8 +231,16 @@ final class StaleSearch<S, N, M, E> {
           "a counterexample does not replay with its stale messages",
           "keep the handlers pure, and treat the members of a symmetric group alike");
     }
+    confirmDepthOf(graph);
+    if (paused) {
+      return Optional.empty();
+    }
+    boolean lacksViolations = stop != null && graph.violationCount() < violationsSoFar();
+    return Optional.of(new Done<>(lacksViolations ? unconfirmed(graph, stop) : graph));
+  }
+
+  private void confirmDepthOf(StateGraph<S, E> graph) {
     confirmedDepth = Math.max(confirmedDepth, graph.completeDepth());
-    return paused ? Optional.empty() : Optional.of(new Done<>(graph));
   }
 
   /// Explores up to a number of states. Returns false if a wrong drop from a queue may have spoilt

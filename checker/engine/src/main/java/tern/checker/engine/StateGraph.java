@@ -62,6 +62,9 @@ public final class StateGraph<S, E> {
   /// The facts about the search if it has left out stale messages, or else null.
   private @Nullable StaleReport<S, E> staleReport;
 
+  /// The reason why a [StaleSearch] has given way to the search of this graph, or null.
+  private @Nullable String whyStaleKept;
+
   /// The number of levels that are known to be complete, if the graph may lack states because of a
   /// wrongly dropped message. Otherwise null.
   private @Nullable Integer confirmedDepth;
@@ -145,6 +148,12 @@ public final class StateGraph<S, E> {
 
   void setStaleReport(StaleReport<S, E> staleReport) {
     this.staleReport = staleReport;
+  }
+
+  /// Records why a [StaleSearch] has given way to the search of this graph, and returns the graph.
+  StateGraph<S, E> keepingStale(String reason) {
+    whyStaleKept = reason;
+    return this;
   }
 
   /// Records that a call has ended the exploration by not returning.
@@ -285,6 +294,13 @@ public final class StateGraph<S, E> {
     return Optional.ofNullable(staleReport);
   }
 
+  /// Returns a clause with the reason, if the search was to drop stale messages, but has given way
+  /// to one without that reduction.
+  @Internal
+  public Optional<String> whyStaleKept() {
+    return Optional.ofNullable(whyStaleKept);
+  }
+
   /// Returns a warning if one state stands for equal ones that may behave differently.
   ///
   /// @param hasOtherPredicates whether the caller evaluates predicates that are not among the
@@ -317,9 +333,13 @@ public final class StateGraph<S, E> {
   }
 
   /// Returns the number of breadth-first levels whose expansion has begun. For a complete graph,
-  /// this is one more than the greatest distance of any state from the initial states.
+  /// this is one more than the greatest distance of any state from the initial states. If a limit
+  /// has stopped the search before it had checked its drops of stale messages, only the levels that
+  /// it has confirmed count.
   public int depth() {
-    return totals.levels;
+    return confirmedDepth == null || stoppedBy == Stop.VIOLATION
+        ? totals.levels
+        : Math.min(totals.levels, confirmedDepth);
   }
 
   /// Returns the number of breadth-first levels whose states have all been checked and expanded.

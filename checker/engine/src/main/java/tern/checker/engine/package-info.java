@@ -33,8 +33,8 @@
 ///   `ProjectedResults`, `StatePairTest`, `ResultCounts`, `CachedPredicate`, `LazyState`.
 /// - **Skipping orders and symmetric states:** `SleepSets`, `SleepTracker`, `Commutation`,
 ///   `TransitionClasses`, `RenamingCache`.
-/// - **Dropping stale messages:** `StaleDropping`, `StaleSearch`, `Round`, `StaleMessages`, `IdleMessages`, `ViewGraph`,
-///   `DropCheck`, `UnreducedPaths`, `StaleReport`.
+/// - **Dropping stale messages:** `StaleDropping`, `StaleSearch`, `Round`, `StaleMessages`,
+///   `IdleMessages`, `ViewGraph`, `DropCheck`, `UnreducedPaths`, `StaleReport`.
 /// - **Results:** [StateGraph], [Cursor], [Path], [Verdict], [Footprint], `LazyStateGraph`,
 ///   [Counterparts], `Warning`.
 /// - **Checkpoints:** [Checkpoints], [CheckpointException], `CheckpointSummary`, [CheckpointFile],
