@@ -9,7 +9,21 @@ import tern.checker.engine.Internal;
 ///
 /// Two failures are equal if their descriptions are.
 @Internal
-public record DeferredFailure(String description, Throwable thrown) {
+public final class DeferredFailure {
+  private final String description;
+
+  /// Transient, since a search would otherwise report that equal values differ in it.
+  private final transient Throwable thrown;
+
+  DeferredFailure(String description, Throwable thrown) {
+    this.description = description;
+    this.thrown = thrown;
+  }
+
+  public Throwable thrown() {
+    return thrown;
+  }
+
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof DeferredFailure it && description.equals(it.description);
@@ -18,6 +32,11 @@ public record DeferredFailure(String description, Throwable thrown) {
   @Override
   public int hashCode() {
     return description.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return description;
   }
 
   /// Throws the exception. The result type lets a caller write `throw failure.rethrow()`.
