@@ -174,10 +174,11 @@ public final class Check<S, E> {
   /// The search reaches the same states of actors and history variables as without the reduction.
   /// The result's graph lacks the stale messages. A counterexample has them, but may not be
   /// shortest. Deadlock and liveness are not checked: the run warns of such properties, and lists
-  /// them as [undecided][Result#undecided].
+  /// them as [undecided][Result#undecided]. If no other property is left, [#requireHolds] fails.
   ///
   /// Equal values may differ, for example in the order of a `LinkedHashSet`. On an ordered or
-  /// persistent network, the search may then begin again and keep all messages.
+  /// persistent network, the search may then begin again and keep all messages. Its summary says
+  /// so.
   ///
   /// The run throws an [InvalidProtocolException] in these cases:
   ///

@@ -130,9 +130,8 @@ public final class CheckPlan<S, E> {
       throw new InvalidProtocolException(
           "symmetry reduction cannot check a Question", "use a Property");
     }
-    var allBounds = Stream.concat(Bounded.of(protocol.system()).stream(), bounds.stream()).toList();
     return new SymmetryReduction<>(
-        protocol.system(), representative, PropertyLists.withoutLiveness(properties), allBounds);
+        protocol.system(), representative, PropertyLists.withoutLiveness(properties), allBounds());
   }
 
   Result<S, E> runUntil(EarlyStop stop) {
@@ -140,6 +139,11 @@ public final class CheckPlan<S, E> {
     var result = buildResult(explore(protocol, stop), watchdog);
     return requireEnded(
         result, LimitAdviser.advise(this, result, Caller.TEST, List.of()), Caller.TEST);
+  }
+
+  /// Returns the graph of the search, even if a limit has stopped it.
+  StateGraph<S, E> explore() {
+    return explore(protocol, earlyStop);
   }
 
   private <N> StateGraph<S, E> explore(Protocol<S, N, E> searched, EarlyStop stop) {
@@ -171,10 +175,29 @@ public final class CheckPlan<S, E> {
     return result;
   }
 
-  LimitAdviser.Search<S> asSearch() {
-    var system = protocol.system();
-    return new LimitAdviser.Search<>(
-        system, Guard.within(system, bounds), properties, limits, symmetric, dropsStale);
+  NodeSystem<S, ?, ?, E> system() {
+    return protocol.system();
+  }
+
+  /// Returns the protocol's own bounds, and those of the check.
+  List<Predicate<S>> allBounds() {
+    return Stream.concat(Bounded.of(protocol.system()).stream(), bounds.stream()).toList();
+  }
+
+  /// Whether a search that drops stale messages would accept this check, as far as `states` show.
+  boolean canDropStale(List<S> states) {
+    try {
+      return staleReduction().accepts(properties, allBounds(), states);
+    } catch (InvalidProtocolException refused) {
+      return false;
+    }
+  }
+
+  /// Whether this check has no symmetry reduction yet, and nothing that rules one out.
+  boolean canAddSymmetry() {
+    return !symmetric
+        && protocol.questions().isEmpty()
+        && !(dropsStale && protocol.system() instanceof Symmetric);
   }
 
   /// Returns a check of only the liveness properties, with the protocol's own assumptions.

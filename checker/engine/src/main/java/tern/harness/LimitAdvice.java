@@ -16,7 +16,8 @@ import tern.checker.engine.Text;
 /// @param mostVaried the parts of the state that have the most values in the sample, with these
 ///   numbers
 /// @param ignoredMessages the mean number of messages in a state that their receivers would ignore
-/// @param remedies at most two, the most promising first
+/// @param reductions the sentences about the reductions that apply
+/// @param grown the values that have grown most since the first half of the levels
 @Internal
 public record LimitAdvice(
     int depth,
@@ -24,12 +25,30 @@ public record LimitAdvice(
     int sampled,
     List<Map.Entry<String, Integer>> mostVaried,
     double ignoredMessages,
-    List<String> remedies) {
+    List<String> reductions,
+    List<String> grown) {
 
   /// The place from which a search was started, which decides how a remedy is worded.
   public enum Caller {
     TEST,
     COMMAND
+  }
+
+  /// Returns the sentences of the advice: the reductions, and then the remedies for any protocol.
+  public List<String> remedies() {
+    var sentences = new ArrayList<>(reductions);
+    if (!grown.isEmpty()) {
+      sentences.add("If %s has no bound, add one.".formatted(Plain.of(Text.listed(grown, "or"))));
+    }
+    var verb = sentences.isEmpty() ? "Raise" : "Otherwise raise";
+    sentences.add(verb + " the limit, use smaller constants, or fuzz.");
+    return sentences;
+  }
+
+  /// Returns this advice with a sentence that qualifies its reductions, if it has any.
+  public LimitAdvice withCaveat(String sentence) {
+    var qualified = reductions.isEmpty() ? reductions : Copy.with(reductions, sentence);
+    return new LimitAdvice(depth, levels, sampled, mostVaried, ignoredMessages, qualified, grown);
   }
 
   /// Returns the lines with the figures.

@@ -88,6 +88,7 @@ public record Result<S, E>(
     }
     Warning.all(warnings).forEach(FuzzResult::print);
     DeclaredActions.line(neverHappened()).ifPresent(System.err::println);
+    keptLine().ifPresent(System.err::println);
     return this;
   }
 
@@ -109,21 +110,22 @@ public record Result<S, E>(
   public String summary() {
     if (goals().isEmpty()) {
       var all = properties == 1 ? "the property holds" : "all " + properties + " properties hold";
-      return summaryWith(Optional.of(all));
+      return summaryWith(Optional.of(all), List.of());
     }
     int others = properties - goals().size();
     var holding = others == 1 ? "1 property holds" : others + " properties hold";
-    return summaryWith(others == 0 ? Optional.empty() : Optional.of(holding));
+    return summaryWith(others == 0 ? Optional.empty() : Optional.of(holding), List.of());
   }
 
   /// Like [#summary()], but a pass names the properties that hold.
   ///
   /// @param checked the names of all properties, including the reachability goals
+  /// @param unchecked the names of the properties that the caller has left out
   @Internal
-  public String summaryNaming(List<String> checked) {
+  public String summaryNaming(List<String> checked, List<String> unchecked) {
     var goals = goals();
     var others = checked.stream().filter(it -> !goals.contains(it)).toList();
-    return summaryWith(clause(others, "holds", "hold"));
+    return summaryWith(clause(others, "holds", "hold"), unchecked);
   }
 
   /// Whether a property is an invariant that is violated by a failed assertion in its own code. The
@@ -146,15 +148,14 @@ public record Result<S, E>(
 
   /// Returns a clause with the names as its subject, if there are any.
   private static Optional<String> clause(List<String> names, String singular, String plural) {
-    if (names.size() < 2) {
-      return names.stream().findFirst().map(it -> Plain.of(it) + " " + singular);
-    }
-    var others = String.join(", ", names.subList(0, names.size() - 1));
-    return Optional.of(Plain.of(others + " and " + names.getLast()) + " " + plural);
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Plain.of(Text.listed(names, "and")) + " " + (names.size() == 1 ? singular : plural));
   }
 
   /// Returns the summary, with the clause that says which properties hold in case of a pass.
-  private String summaryWith(Optional<String> holding) {
+  private String summaryWith(Optional<String> holding, List<String> unchecked) {
     long cuts = graph.extent().outside();
     long states = graph.extent().size() - cuts;
     return Warning.sentences(warnings.stream().map(Plain::of).toList())
@@ -165,6 +166,7 @@ public record Result<S, E>(
             : "The bound cut the search at %s, checked but not explored.\n"
                 .formatted(Text.count(cuts, "further state")))
         + graph.staleReport().map(it -> staleLine(it.dropped())).orElse("")
+        + keptLine().map(it -> it + "\n").orElse("")
         + (symmetrySample == 0 ? "" : "States are counted up to symmetry.\n")
         + Text.format(
             "%s, %s, depth %d%s: %s",
@@ -172,7 +174,7 @@ public record Result<S, E>(
             Text.count(graph.transitions(), "step"),
             graph.depth(),
             graph.complete() ? "" : ", incomplete",
-            verdict(holding));
+            verdict(holding, unchecked));
   }
 
   private static String staleLine(boolean dropped) {
@@ -181,11 +183,19 @@ public record Result<S, E>(
         : "Stale messages were kept but not delivered, as the rounds that dropped them did not settle.\n";
   }
 
-  private String verdict(Optional<String> holding) {
+  private Optional<String> keptLine() {
+    return graph.whyStaleKept().map(it -> "Stale messages were not dropped, as " + it + ".");
+  }
+
+  private String verdict(Optional<String> holding, List<String> unchecked) {
     if (!holds()) {
-      var open = undecided.stream().filter(it -> !failsAssertion(it)).toList();
+      var open =
+          undecided.stream().filter(it -> !failsAssertion(it) && !unchecked.contains(it)).toList();
       return (violations.isEmpty() ? "no violation so far" : violations.size() + " violated")
           + (open.isEmpty() ? "" : "; not decided: " + Plain.of(String.join(", ", open)));
+    }
+    if (properties == 0 && !(undecided.isEmpty() && unchecked.isEmpty())) {
+      return "no property was checked";
     }
     if (properties == 0) {
       return graph.state(StateGraph.INITIAL) instanceof SelfDescribing

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.usercode.Watchdog;
 
 /// Prepares actors for a search that [drops stale messages][Check#dropStaleMessages]. That search
 /// has wrong values for the network and for the budgets of its faults, so this class refuses a
@@ -49,6 +50,25 @@ final class StaleReduction<S, E> {
   /// Returns the properties for a search to evaluate.
   List<Property<S>> searched(List<Property<S>> properties) {
     return properties.stream().map(this::watched).toList();
+  }
+
+  /// Whether a search would refuse none of the properties and bounds in the given states.
+  ///
+  /// @throws InvalidProtocolException if one of them reads what it must not
+  boolean accepts(List<Property<S>> properties, List<Predicate<S>> bounds, List<S> states) {
+    var tests = searched(properties.stream().filter(StaleReduction::decides).toList());
+    for (var state : states) {
+      Watchdog.atStart();
+      bounds.forEach(it -> watched("a bound", it).test(state));
+      for (var it : tests) {
+        if (it.kind() != Property.Kind.EVERY_STEP) {
+          var unused = it.test().test(state);
+        } else if (!it.allows(state, state)) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   private Property<S> watched(Property<S> property) {

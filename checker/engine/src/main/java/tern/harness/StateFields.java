@@ -1,12 +1,12 @@
 package tern.harness;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.ForeignCollections;
 import tern.checker.engine.reflect.InstanceFields;
@@ -17,6 +17,9 @@ import tern.checker.engine.reflect.ValueType;
 final class StateFields {
   /// The depth up to which a value is read. It may refer to itself.
   private static final int MAX_DEPTH = 6;
+
+  /// The messages of one kind.
+  private record InFlight(List<Envelope<?>> mails) {}
 
   private StateFields() {}
 
@@ -45,13 +48,21 @@ final class StateFields {
     for (int node = actors.roster().addresses().size(); node < world.nodes.size(); node++) {
       visitor.accept(actors.histories().atNode(node).name, world.nodes.get(node).state());
     }
-    var byKind = new TreeMap<String, List<Object>>();
+    var byKind = new TreeMap<String, List<Envelope<?>>>();
     for (var mail : world.messages()) {
-      byKind
-          .computeIfAbsent(ValueFormat.ofAction(mail.message()), unused -> new ArrayList<>())
-          .add(mail);
+      byKind.computeIfAbsent(kindOf(mail.message()), unused -> new ArrayList<>()).add(mail);
     }
-    byKind.forEach((kind, all) -> visitor.accept(kind + " messages", all));
+    byKind.forEach((kind, all) -> visitor.accept(kind + " messages", new InFlight(all)));
+  }
+
+  /// Returns the kind of a message. Numbers, and other values that name no kind, share one.
+  private static String kindOf(Object message) {
+    var kind = ValueFormat.ofAction(message);
+    return message instanceof Record
+            || message instanceof Enum
+            || !kind.equals(message.toString().strip())
+        ? kind
+        : "plain";
   }
 
   /// Returns the fields of a record or an object, or those of a spec's record; none for any other
@@ -74,31 +85,32 @@ final class StateFields {
     return kind == ValueType.Kind.RECORD || kind == ValueType.Kind.OBJECT;
   }
 
-  /// Returns the largest number or length under each name in a state, such as `server.log.term`.
-  static Map<String, Long> magnitudes(Object state) {
-    var magnitudes = new HashMap<String, Long>();
-    forEach(state, (name, value) -> measure(name, value, /* depth= */ 0, magnitudes));
-    return magnitudes;
+  /// Passes each number and each length in a state to `visitor`, under a name such as
+  /// `server.log.term`.
+  static void forEachMagnitude(Object state, ObjLongConsumer<String> visitor) {
+    forEach(state, (name, value) -> measure(name, value, /* depth= */ 0, visitor));
   }
 
   private static void measure(
-      String name, @Nullable Object given, int depth, Map<String, Long> into) {
-    var value =
-        ForeignCollections.toJdk(given instanceof Envelope<?> mail ? mail.message() : given);
-    if (value instanceof Number number) {
-      into.merge(name, Math.abs(number.longValue()), Math::max);
+      String name, @Nullable Object given, int depth, ObjLongConsumer<String> visitor) {
+    var value = ForeignCollections.toJdk(given);
+    if (value instanceof InFlight(var mails)) {
+      visitor.accept("the number of " + name, mails.size());
+      mails.forEach(it -> measure(name, it.message(), depth + 1, visitor));
+    } else if (value instanceof Number number) {
+      visitor.accept(name, Math.abs(number.longValue()));
     } else if (value instanceof CharSequence text) {
-      into.merge(name, (long) text.length(), Math::max);
+      visitor.accept(name, text.length());
     } else if (value != null && !ValueType.isAtom(value) && depth < MAX_DEPTH) {
       var fields = fields(value);
-      fields.forEach((field, it) -> measure(name + "." + field, it, depth + 1, into));
+      fields.forEach((field, it) -> measure(name + "." + field, it, depth + 1, visitor));
       if (value instanceof Map<?, ?> map) {
-        into.merge(name, (long) map.size(), Math::max);
+        visitor.accept(name, map.size());
       }
       if (fields.isEmpty() && !hasFields(value)) {
         var elements = elements(value);
-        into.merge(name, (long) elements.size(), Math::max);
-        elements.forEach(it -> measure(name, it, depth + 1, into));
+        visitor.accept(name, elements.size());
+        elements.forEach(it -> measure(name, it, depth + 1, visitor));
       }
     }
   }

@@ -8,65 +8,72 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
-import tern.checker.engine.IdleMessages;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.reflect.StructuralHash;
+import tern.checker.engine.usercode.Watchdog;
 
-/// The figures of a sample of a search's states.
+/// A sample of a search's states, with their figures. It depends only on the graph.
 final class StateSample<S> {
   private static final int STATES = 1_000;
+
+  /// The number of magnitudes at which a sample of very large states ends early.
+  private static final int MAX_MAGNITUDES = 200_000;
 
   /// A prime above the largest graph. Its multiples visit the states in a scattered order.
   private static final long STRIDE = 2_654_435_761L;
 
   final List<S> states = new ArrayList<>();
 
-  /// The hashes of the values of each [part][StateFields#forEach].
-  private final Map<String, Set<Long>> values = new TreeMap<>();
+  /// The largest [magnitudes][StateFields#forEachMagnitude].
+  private final Map<String, Long> largest = new HashMap<>();
 
-  /// The largest [magnitudes][StateFields#magnitudes].
-  final Map<String, Long> largest = new HashMap<>();
+  private long magnitudes;
 
-  /// Samples the first `count` states of a graph, as far as time allows.
-  StateSample(StateGraph<S, ?> graph, int count, BooleanSupplier isTimeUp) {
-    for (int i = 0; i < Math.min(count, STATES) && (i == 0 || !isTimeUp.getAsBoolean()); i++) {
-      var state = graph.state(count - 1 - (int) (i * STRIDE % count));
-      states.add(state);
-      StateFields.forEach(
-          state,
-          (name, value) ->
-              values
-                  .computeIfAbsent(name, unused -> new HashSet<>())
-                  .add(StructuralHash.hash(value)));
-      StateFields.magnitudes(state).forEach((name, it) -> largest.merge(name, it, Math::max));
+  /// Samples the first `count` states of a graph.
+  StateSample(StateGraph<S, ?> graph, int count) {
+    var cursor = graph.cursor(); // unlike the graph, it holds no lock while a user's code runs
+    for (int i = 0; i < Math.min(count, STATES) && magnitudes < MAX_MAGNITUDES; i++) {
+      Watchdog.atStart();
+      cursor.go(count - 1 - (int) (i * STRIDE % count));
+      states.add(cursor.state());
+      StateFields.forEachMagnitude(states.getLast(), this::note);
     }
   }
 
-  /// Returns the parts with more than one value, and their numbers of values, largest first.
+  private void note(String name, long magnitude) {
+    magnitudes++;
+    largest.merge(name, magnitude, Math::max);
+  }
+
+  /// Returns the [parts][StateFields#forEach] with more than one value, and their numbers of
+  /// values, largest first.
   List<Map.Entry<String, Integer>> mostVaried() {
-    return values.entrySet().stream()
+    var hashes = new TreeMap<String, Set<Long>>();
+    for (var state : states) {
+      StateFields.forEach(
+          state,
+          (name, value) ->
+              hashes
+                  .computeIfAbsent(name, unused -> new HashSet<>())
+                  .add(StructuralHash.hash(value)));
+    }
+    return hashes.entrySet().stream()
         .map(it -> Map.entry(it.getKey(), it.getValue().size()))
         .filter(it -> it.getValue() > 1)
         .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
         .toList();
   }
 
-  /// Returns the mean number of messages in a state that their receivers would ignore.
-  <M> double ignoredMessages(ActorSystem<M> system, BooleanSupplier isTimeUp) {
-    return states.stream()
-        .takeWhile(unused -> !isTimeUp.getAsBoolean())
-        .mapToLong(it -> ignoredIn(system, it))
-        .average()
-        .orElse(0);
-  }
-
-  @SuppressWarnings("unchecked") // the states of actors are worlds
-  private static <M> long ignoredIn(ActorSystem<M> system, Object state) {
-    var world = (World<M>) state;
-    return world.messages().stream()
-        .filter(
-            mail -> IdleMessages.isIgnored(system, mail.to().node(), world.node(mail.to()), mail))
-        .count();
+  /// Returns the names of the values that have grown since an earlier sample, largest growth first.
+  /// Among equals the shortest names come first, as they tend to be the causes.
+  List<String> grownSince(StateSample<S> early) {
+    var growth = new TreeMap<String, Long>();
+    largest.forEach((name, it) -> growth.put(name, it - early.largest.getOrDefault(name, 0L)));
+    growth.values().removeIf(it -> it <= 0);
+    return growth.keySet().stream()
+        .sorted(
+            Comparator.<String, Long>comparing(growth::get, Comparator.reverseOrder())
+                .thenComparingInt(String::length))
+        .toList();
   }
 }

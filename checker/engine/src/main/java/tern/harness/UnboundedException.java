@@ -39,12 +39,12 @@ public final class UnboundedException extends RuntimeException {
           graph.depth());
     }
     return Text.format(
-        "the search is incomplete after expanding %,d states and reaching %s; %s",
-        graph.extent().expanded(),
+        "the search is incomplete after expanding %s and reaching %s. %s",
+        Text.count(graph.extent().expanded(), "state"),
         reachedLimit(graph, limits),
         advice
-            .map(it -> String.join("; or ", it.remedies()))
-            .orElse("use smaller constants, or raise that limit"));
+            .map(it -> String.join(" ", it.remedies()))
+            .orElse("Raise the limit, or use smaller constants."));
   }
 
   private static String reachedLimit(StateGraph<?, ?> graph, Limits limits) {

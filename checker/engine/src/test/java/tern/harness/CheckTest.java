@@ -158,8 +158,7 @@ class CheckTest {
     var limits = new Limits(100, Duration.ofSeconds(9));
     var error = assertThrows(UnboundedException.class, () -> check.within(limits).run());
     assertTrue(
-        String.valueOf(error.getMessage()).contains("; bound the state, which keeps growing"),
-        error.toString());
+        String.valueOf(error.getMessage()).contains("If the state has no bound"), error.toString());
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -683,6 +684,111 @@ class StaleMessagesTest {
     var tiny = new Limits(Limits.MAX_STATES, Duration.ofMinutes(1), /* heap= */ 1);
     var memory = assertThrows(UnboundedException.class, reduced(system).within(tiny)::run);
     assertTrue(memory.toString().contains("the heap's limit"), memory::toString);
+  }
+
+  /// Returns a system whose receiver takes its message only at 7, beside four counters.
+  private static ActorSystem<String> lateUse() {
+    return sending(
+        List.of("m"),
+        Scripted.counter(7, (n, message, me) -> n == 7 ? BAD : me.ignore()),
+        (actors, it) -> {
+          actors.add("client", 4, Scripted.counter(6, (n, message, me) -> n));
+          neverBad(actors, it);
+        });
+  }
+
+  @Test
+  void theDropsAreCheckedAtTheLimitOnStates() {
+    int needed = Check.of(lateUse()).untilFirst().run().graph().size();
+    assertEquals(9, trace(reduced(lateUse()).untilFirst().maxStates(needed).run()).size());
+  }
+
+  @Test
+  void aLimitOnTimeReportsOnlyTheConfirmedDepth() {
+    var time = Duration.ofMillis(200);
+    var check =
+        reduced(large(150, (n, message, me) -> n))
+            .always(
+                "Slow",
+                world -> {
+                  if (world.states(Integer.class).equals(List.of(20, 20))) {
+                    LockSupport.parkNanos(time.toNanos());
+                  }
+                  return true;
+                });
+    var plan = CheckPlan.of(check.threads(1).maxTime(time));
+    var result = plan.evaluate(plan.explore());
+    var advice =
+        LimitAdviser.advise(plan, result, LimitAdvice.Caller.TEST, List.of()).orElseThrow();
+    assertEquals(1, result.graph().depth());
+    assertEquals(1, advice.depth());
+    assertTrue(advice.levels().size() <= 2, advice::toString);
+  }
+
+  @Test
+  void aRoundThatIsRefutedAtAPauseDoesNotCountAmongTheEight() {
+    var system =
+        sending(
+            numbers(12),
+            ascending(13),
+            (actors, it) -> actors.add("clock", Scripted.counter(60, (n, message, me) -> n)));
+    var result = reduced(system).maxStates(1_000).run();
+    assertEquals(10, report(result).round());
+    assertFalse(report(result).dropped());
+  }
+
+  @Test
+  void oneLineSaysThatTheRoundsHaveGivenWay() {
+    List<Consumer<Actors<Set<String>>>> networks = List.of(Actors::ordered, Actors::persistent);
+    for (var network : networks) {
+      ActorSystem<Set<String>> system =
+          actors -> {
+            actors.add("a", new Chooser());
+            network.accept(actors);
+          };
+      var plain = Check.of(system).run().toString().lines().toList();
+      var lines =
+          new ArrayList<>(Check.of(system).dropStaleMessages().run().toString().lines().toList());
+      lines.removeAll(plain);
+      assertEquals(1, lines.size(), lines::toString);
+      assertTrue(lines.getFirst().contains("not dropped"), lines::toString);
+    }
+  }
+
+  @Test
+  void anExceptionThatAnEmptyBudgetPreventsDoesNotEndTheRounds() {
+    var values = numbers(3);
+    var writer =
+        new Scripted<Integer>(
+            0,
+            (n, message, me) -> n,
+            (n, steps) ->
+                steps.add(
+                    "Write",
+                    me -> {
+                      me.spend("writes");
+                      me.send(me.self(), values.get(n));
+                      return n + 1;
+                    }));
+    var noisy =
+        new Scripted<Integer>(
+            0,
+            (n, message, me) -> n,
+            (n, steps) -> {
+              writer.steps(Math.min(n, values.size()), steps);
+              if (n == values.size()) {
+                steps.add("Rest", me -> n + 1);
+              }
+            });
+    ActorSystem<String> system =
+        actors -> {
+          actors.add("w", noisy);
+          actors.ordered().budget("writes", values.size()).always("True", it -> true);
+        };
+    assertEquals(List.of(), Check.of(system).run().warnings());
+    var result = reduced(system).run();
+    assertEquals(List.of(), result.warnings());
+    assertEquals(5, result.states());
   }
 
   @Test

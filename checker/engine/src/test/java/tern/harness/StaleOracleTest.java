@@ -85,6 +85,7 @@ class StaleOracleTest {
     assertEquals(rounds(result), rounds(parallel));
 
     compareEarlyStop(system, plain);
+    compareDepthAtLimit(system, plain, Math.max(1, result.graph().size() / 2));
     count(system, plain, result);
   }
 
@@ -100,6 +101,22 @@ class StaleOracleTest {
           assertTrue(violated(plain).containsAll(violated(first)));
           first.violations().forEach(it -> requireReal(system, it));
         });
+  }
+
+  /// Requires that a search which reaches its limit on states claims no level with a violation.
+  private static void compareDepthAtLimit(
+      RandomTerms system, Result<World<Note>, ActorEvent> plain, int states) {
+    var check = CheckPlan.of(reduced(system, 1).maxStates(states));
+    var graph = check.explore();
+    var result = check.evaluate(graph);
+    result.violations().stream()
+        .filter(it -> !isGoal(system, it))
+        .forEach(it -> requireReal(system, it));
+    if (result.violations().isEmpty()) {
+      plain.violations().stream()
+          .filter(it -> !isGoal(system, it))
+          .forEach(it -> assertTrue(it.path().length() + 1 >= graph.depth(), it::what));
+    }
   }
 
   /// Returns the visible parts of all states, and the pairs of them that a step changes.

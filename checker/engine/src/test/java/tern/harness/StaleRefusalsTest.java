@@ -214,6 +214,15 @@ class StaleRefusalsTest {
   }
 
   @Test
+  void aTestFailsIfEveryPropertyIsSkipped() {
+    var check = Check.of(ignored(Actors::noDeadlock)).dropStaleMessages();
+    assertEquals(List.of("NoDeadlock"), check.run().undecided());
+    var message =
+        String.valueOf(assertThrows(AssertionError.class, check::requireHolds).getMessage());
+    assertTrue(message.contains("NoDeadlock") && !message.contains("Promises"), message);
+  }
+
+  @Test
   void onlyActorsAreAccepted() {
     assertEquals(
         "stale messages can be dropped only for actors, but Machine is no ActorSystem; check it without that reduction",

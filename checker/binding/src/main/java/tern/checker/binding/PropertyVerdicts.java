@@ -12,6 +12,7 @@ import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.PropertyCase;
 import tern.checker.binding.report.PropertyCase.Outcome;
 import tern.checker.binding.report.ResultJson;
+import tern.checker.engine.Text;
 import tern.harness.CheckPlan;
 import tern.harness.LimitAdvice;
 import tern.harness.Paper;
@@ -40,7 +41,25 @@ public record PropertyVerdicts<S, E>(
     implements CommandResult {
   @Override
   public boolean holds() {
-    return check.requireEnded(result, advice, LimitAdvice.Caller.COMMAND).holds();
+    return check.requireEnded(result, qualifiedAdvice(), LimitAdvice.Caller.COMMAND).holds();
+  }
+
+  /// Returns the advice, with the properties that TLC may get wrong under the reductions of a spec.
+  private Optional<LimitAdvice> qualifiedAdvice() {
+    var temporal =
+        declared.stream().filter(it -> it.kind().isLiveness()).map(Property::name).toList();
+    if (temporal.isEmpty() || binding.leftOut().isEmpty()) {
+      return advice;
+    }
+    var names = Plain.of(Text.listed(temporal, "or"));
+    return advice.map(
+        it -> it.withCaveat("TLC may then miss a violation of liveness in " + names + "."));
+  }
+
+  /// Returns these verdicts with a sentence that qualifies any advised reduction.
+  public PropertyVerdicts<S, E> withCaveat(String sentence) {
+    var qualified = advice.map(it -> it.withCaveat(sentence));
+    return new PropertyVerdicts<>(binding, declared, checked, check, result, view, qualified);
   }
 
   public CaseVerdict verdict() {
@@ -125,7 +144,7 @@ public record PropertyVerdicts<S, E>(
     var others = Plain.of(String.join(", ", unchecked()));
     boolean passes = result.holds() && !checked.isEmpty();
     return (passes ? NetworkText.of(binding.system()) : "")
-        + result.summaryNaming(checked.stream().map(Property::name).toList())
+        + result.summaryNaming(checked.stream().map(Property::name).toList(), unchecked())
         + (passes ? constantsClause() : "")
         + (others.isEmpty() ? "" : "; not checked: " + others)
         + (binding.leftOut().isEmpty() ? "" : "; left out: " + String.join(", ", binding.leftOut()))
@@ -154,6 +173,12 @@ public record PropertyVerdicts<S, E>(
     return !result.undecided().contains(property.name()) || result.failsAssertion(property.name());
   }
 
+  private String whyUndecided() {
+    return result.graph().complete()
+        ? "an exception or a failure hides some states, or time ran out"
+        : "the search is incomplete";
+  }
+
   /// Returns a test case for each property, and for each violation that belongs to no property,
   /// such as a node's fatal failure.
   public List<PropertyCase> cases() {
@@ -164,11 +189,14 @@ public record PropertyVerdicts<S, E>(
       if (result.failsAssertion(it.name())) {
         continue;
       }
-      var outcome = isDecided(it) ? Outcome.PASSED : Outcome.SKIPPED;
-      cases.put(it.name(), new PropertyCase(it.name(), outcome, /* message= */ ""));
+      cases.put(
+          it.name(),
+          isDecided(it)
+              ? new PropertyCase(it.name(), Outcome.PASSED, /* message= */ "")
+              : new PropertyCase(it.name(), Outcome.SKIPPED, "not decided: " + whyUndecided()));
     }
     for (var name : unchecked()) {
-      cases.put(name, new PropertyCase(name, Outcome.SKIPPED, /* message= */ ""));
+      cases.put(name, new PropertyCase(name, Outcome.SKIPPED, "not checked: a reduction skips it"));
     }
     for (var it : result.violations()) {
       cases.put(it.property(), new PropertyCase(it.property(), Outcome.FAILURE, it.what()));
@@ -204,11 +232,14 @@ public record PropertyVerdicts<S, E>(
         .staleReport()
         .ifPresent(it ->
             json.putObject("staleMessages").put("dropped", it.dropped()).put("round", it.round()));
+    if (result.graph().whyStaleKept().isPresent()) {
+      json.putObject("staleMessages").put("dropped", false).put("round", 0);
+    }
     ResultJson.addIfAny(json, "warnings", result.warnings());
     ResultJson.addIfAny(json, "neverHappened", result.neverHappened());
     ResultJson.addIfAny(json, "notChecked", unchecked());
     ResultJson.addIfAny(json, "leftOut", binding.leftOut());
-    advice.ifPresent(it -> addAdvice(it, json.putObject("tooLarge")));
+    qualifiedAdvice().ifPresent(it -> addAdvice(it, json.putObject("tooLarge")));
     var violations = json.putArray("violations");
     for (var it : result.violations()) {
       var object = violations.addObject().put("property", it.property());

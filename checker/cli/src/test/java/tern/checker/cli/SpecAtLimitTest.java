@@ -1,6 +1,7 @@
 package tern.checker.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -25,6 +26,7 @@ final class SpecAtLimitTest {
       Sleep == day' = day + 1 /\\ UNCHANGED stage
       Endless == Advance \\/ Sleep
       Alike == Permutations(Guests)
+      Early == []<>(day = 0)
       ====
       """;
 
@@ -40,9 +42,14 @@ final class SpecAtLimitTest {
   @Test
   void aSymmetryThatWasLeftOutIsNamed() throws IOException {
     var error = explore("NEXT Advance SYMMETRY Alike", "").err();
-    assertTrue(
-        error.endsWith("states; use TLC, which applies the SYMMETRY Alike that Tern leaves out\n"),
-        error);
+    assertTrue(error.contains("Use TLC") && error.contains("SYMMETRY Alike"), error);
+    assertFalse(error.contains("liveness"), error);
+  }
+
+  @Test
+  void theAdviceToUseTlcNamesAPropertyThatItMayGetWrong() throws IOException {
+    var error = explore("NEXT Advance SYMMETRY Alike PROPERTY Early", "").err();
+    assertTrue(error.contains("liveness in Early"), error);
   }
 
   @Test
@@ -51,8 +58,6 @@ final class SpecAtLimitTest {
     var advice = json.get("tooLarge");
     assertEquals("[1,6,21,51]", advice.get("levels").toString());
     assertTrue(advice.at("/distinctValues/stage").asInt() > 1, advice::toString);
-    assertEquals(
-        "bound day, which keeps growing, with a guard or a CONSTRAINT",
-        advice.at("/remedies/0").asString());
+    assertTrue(advice.at("/remedies/0").asString().startsWith("If day"), advice::toString);
   }
 }

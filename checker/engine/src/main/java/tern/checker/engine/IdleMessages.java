@@ -13,8 +13,7 @@ import tern.checker.engine.store.PairMemo;
 /// duplicate the message. In a queue, an idle message must also let those behind it pass.
 ///
 /// Actor `i` is node `i`, and receives from link `i`. Thread-safe.
-@Internal
-public final class IdleMessages<N, M, E> {
+final class IdleMessages<N, M, E> {
   private static final int NO = 0;
   private static final int YES = 1;
 
@@ -72,15 +71,6 @@ public final class IdleMessages<N, M, E> {
     }
     moves.forEach(it -> actions.add(cache.system.action(it.event())));
     return true;
-  }
-
-  /// Whether no delivery of a message would change an actor that has this value, or have an effect.
-  public static <N, M> boolean isIgnored(
-      NodeSystem<?, N, M, ?> system, int actor, N value, M message) {
-    return Boolean.TRUE.equals(
-        CurrentViolations.outcome(() ->
-            system.receive(actor, value, message, /* place= */ 1).stream()
-                .allMatch(it -> goesUnnoticed(it, value))));
   }
 
   private static <N> boolean goesUnnoticed(Move<N, ?, ?> move, N before) {

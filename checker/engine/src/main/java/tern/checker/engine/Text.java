@@ -1,5 +1,6 @@
 package tern.checker.engine;
 
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -18,5 +19,11 @@ public final class Text {
   /// Returns a number with its noun, such as `1 step` or `2,000 steps`.
   public static String count(long number, String noun) {
     return Text.format("%,d %s%s", number, noun, number == 1 ? "" : "s");
+  }
+
+  /// Returns one or more items in the form `a, b and c`.
+  public static String listed(List<String> items, String conjunction) {
+    var others = String.join(", ", items.subList(0, items.size() - 1));
+    return items.size() == 1 ? items.getLast() : others + " " + conjunction + " " + items.getLast();
   }
 }

@@ -91,7 +91,11 @@ public final class ClassCheck implements CommandResult {
     // A missing file is reported here, before the search.
     var conformance = new ClassConformance(binding, module, options);
     var graph = search.get();
-    var explored = binding.evaluate(graph, limits, /* seconds= */ 0);
+    var explored =
+        binding
+            .evaluate(graph, limits, /* seconds= */ 0)
+            .withCaveat(
+                "A reduction needs --kernel-only, which skips the comparison with the spec.");
     var comparison = compare(graph, explored, () -> conformance.run(tlc, deadline.left()));
     return new ClassCheck(binding, explored, comparison, begin);
   }

@@ -7,6 +7,11 @@ import tern.checker.cli.command.AppliesTo.ProtocolKind;
 import tern.checker.cli.command.NotOnSpark;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
+import tern.checker.engine.Text;
+import tern.harness.Plain;
+import tern.harness.Promises;
+import tern.harness.Property;
+import tern.tla.UserError;
 
 /// The option `--drop-stale`.
 final class DropStaleOption {
@@ -21,7 +26,20 @@ final class DropStaleOption {
               + "network or a comparison with a spec is refused (default: keep every message).")
   boolean wanted;
 
+  /// Returns the binding with this option, which is refused if it would skip every property.
   ClassBinding applyTo(ClassBinding binding) {
-    return wanted ? binding.droppingStaleMessages() : binding;
+    if (!wanted) {
+      return binding;
+    }
+    var reduced = binding.droppingStaleMessages();
+    if (reduced.questions().isEmpty()
+        && binding.system() instanceof Promises<?> promises
+        && !promises.properties().isEmpty()) {
+      var names = promises.properties().stream().map(Property::name).toList();
+      throw new UserError(
+          "%s: --drop-stale would leave no property to check, since it skips %s; remove the option, or add an invariant"
+              .formatted(binding.name(), Plain.of(Text.listed(names, "and"))));
+    }
+    return reduced;
   }
 }
