@@ -253,7 +253,8 @@ public final class Check<S, E> {
   /// After a violation, the search stops as soon as every property is violated, or it has checked
   /// 100,000 states in all.
   ///
-  /// @throws AssertionError with a diagram of each violation, or if there is no property to check
+  /// @throws AssertionError with each violation, or if there is no property to check. The diagrams
+  ///   are its cause.
   public Result<S, E> requireHolds() {
     int states = Math.min(plan.earlyStop.afterViolation(), EarlyStop.SMALL_SEARCH);
     boolean whenAllViolated = PropertyLists.liveness(plan.properties).isEmpty();

@@ -1,10 +1,11 @@
 package tern.harness;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import tern.checker.engine.Text;
 import tern.checker.engine.Warning;
 
@@ -59,11 +60,13 @@ public record FuzzResult<S, E>(
   /// the [#unreached] and [#unchecked] properties on standard error, as a test that passes shows
   /// nothing else.
   ///
-  /// @throws AssertionError with a diagram of each violation and the random seed
+  /// @throws AssertionError with each violation, the call that replays it, and the random seed. The
+  ///   diagrams are its cause.
   public FuzzResult<S, E> requireHolds() {
     if (!holds()) {
-      var commands = violations.values().stream().map(Schedule::save).collect(Collectors.joining());
-      throw new AssertionError(("\n" + this + "\n" + commands).stripTrailing());
+      var parts =
+          violations.entrySet().stream().map(it -> it.getValue().asPartOfFailure(it.getKey()));
+      throw FailureReport.of(parts.toList(), summary());
     }
     notes.forEach(it -> System.err.println(Plain.of(it)));
     printOpenProperties(unreached, unchecked);
@@ -88,8 +91,11 @@ public record FuzzResult<S, E>(
 
   @Override
   public String toString() {
+    return violations.values().stream().map(it -> it + "\n").collect(joining()) + summary();
+  }
+
+  private String summary() {
     var text = new StringBuilder();
-    violations.values().forEach(it -> text.append(it).append('\n'));
     notes.forEach(it -> text.append(Plain.of(it)).append('\n'));
     var verdict = holds() ? "nothing found" : violations.size() + " violated";
     text.append(Text.format("%,d events, random seed %d: %s", events, seed, verdict));

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
@@ -78,11 +79,11 @@ public record Result<S, E>(
   /// actions that never happened, on standard error, as a test that passes shows nothing else.
   /// Saves each counterexample for `tern page`.
   ///
-  /// @throws AssertionError with a diagram of each violation, or if there was no property to check
+  /// @throws AssertionError with each violation, or if there was no property to check. The diagrams
+  ///   are its cause.
   public Result<S, E> requireHolds() {
     if (!holds() || properties == 0) {
-      var commands = violations instanceof ResultBuilder.Traced<?> it ? it.save.get() : "";
-      var error = new AssertionError(("\n" + this + "\n" + commands).stripTrailing());
+      var error = failure();
       graph.caught().forEach(it -> error.addSuppressed(it.thrown().exception()));
       throw error;
     }
@@ -90,6 +91,25 @@ public record Result<S, E>(
     DeclaredActions.line(neverHappened()).ifPresent(System.err::println);
     keptLine().ifPresent(System.err::println);
     return this;
+  }
+
+  private AssertionError failure() {
+    if (violations.isEmpty()) {
+      var verdict = holds() ? "No property was checked" : "The search is incomplete";
+      return new AssertionError(verdict + "\n" + summary());
+    }
+    var parts = IntStream.range(0, violations.size()).mapToObj(this::partOfFailure);
+    return FailureReport.of(parts.toList(), summary());
+  }
+
+  private FailureReport.Part partOfFailure(int index) {
+    var violation = violations.get(index);
+    var line = violation.what() + "\n";
+    return new FailureReport.Part(
+        violation.property(),
+        violation.text().equals(line) ? "" : violation.text(),
+        line,
+        violations instanceof ResultBuilder.Traced<?> it ? it.save.apply(index) : "");
   }
 
   /// Returns the declared actions that no step has taken; none unless the check passes.

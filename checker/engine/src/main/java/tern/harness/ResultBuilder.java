@@ -1,13 +1,12 @@
 package tern.harness;
 
-import static java.util.stream.Collectors.joining;
-
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
@@ -33,7 +32,7 @@ final class ResultBuilder<S, E> {
   private final List<String> undecided = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
-  /// For each counterexample, a function that saves it with the truth of the given properties.
+  /// For each violation, a function that saves any trace with the truth of the given properties.
   private final List<Function<List<Property<S>>, String>> traces = new ArrayList<>();
 
   private final List<Thrown> exceptions = new ArrayList<>();
@@ -99,7 +98,7 @@ final class ResultBuilder<S, E> {
     if (passes && graph.transitions() == 0) {
       warnings.add("the search took no step, so only the start was checked");
     }
-    Supplier<String> save = () -> traces.stream().map(it -> it.apply(checked)).collect(joining());
+    IntFunction<String> save = index -> traces.get(index).apply(checked);
     return new Result<>(
         graph,
         verdictCount,
@@ -163,10 +162,10 @@ final class ResultBuilder<S, E> {
   /// took. Components of [Result] for these purposes would break record patterns and equality.
   static final class Traced<V> extends AbstractList<V> {
     private final List<V> violations;
-    final Supplier<String> save;
+    final IntFunction<String> save;
     final List<String> neverHappened;
 
-    Traced(List<V> violations, Supplier<String> save, List<String> neverHappened) {
+    Traced(List<V> violations, IntFunction<String> save, List<String> neverHappened) {
       this.neverHappened = neverHappened;
       this.violations = List.copyOf(violations);
       this.save = save;
@@ -221,6 +220,7 @@ final class ResultBuilder<S, E> {
     long states = graph.extent().size() - graph.extent().outside();
     var line = markedLine(Text.format("%s is not reachable: %,d states, %s", name, states, scope));
     var emptyPath = real(new Path<>(graph.state(StateGraph.INITIAL), List.of()));
+    traces.add(unused -> "");
     violations.add(new Violation<>(name, line, emptyPath, List.of(), line + "\n"));
   }
 

@@ -68,8 +68,7 @@ public final class Schedule<S, E> {
     return this;
   }
 
-  /// Moves the diagram from the message of [#requireHolds] to its cause. jqwik and Maven print the
-  /// message three times, but the cause only once.
+  /// Moves the diagram from the message of [#requireHolds] to its [cause][Diagram].
   Schedule<S, E> withDiagramAsCause() {
     hasDiagramAsCause = true;
     return this;
@@ -137,17 +136,9 @@ public final class Schedule<S, E> {
     throw new ShrinkingFailure(verdict() + "\n" + ending() + save(), diagram, isShrunk);
   }
 
-  /// The diagram of a failure, as its cause.
-  private static final class Diagram extends Exception {
-    private static final long serialVersionUID = 1;
-
-    Diagram(String text) {
-      super(
-          "\n" + text,
-          /* cause= */ null,
-          /* enableSuppression= */ false,
-          /* writableStackTrace= */ false);
-    }
+  /// Saves the trace, and returns this schedule's part in the failure of a whole run.
+  FailureReport.Part asPartOfFailure(String name) {
+    return new FailureReport.Part(name, run.diagram().get() + verdictLines(), ending(), save());
   }
 
   private String verdict() {
@@ -167,11 +158,13 @@ public final class Schedule<S, E> {
   }
 
   private String conclusion() {
-    return Plain.of(remarks, "\n\t")
-        + names().stream()
-            .map(name ->
-                "✗ %s, after %s\n".formatted(Plain.of(name), Text.count(run.length(), "step")))
-            .collect(joining());
+    return Plain.of(remarks, "\n\t") + verdictLines();
+  }
+
+  private String verdictLines() {
+    return names().stream()
+        .map(name -> "✗ %s, after %s\n".formatted(Plain.of(name), Text.count(run.length(), "step")))
+        .collect(joining());
   }
 
   /// Returns a numbered line for each step.

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -144,12 +145,21 @@ class CheckTest {
   }
 
   @Test
-  void anAssertionErrorShowsTheDiagram() {
+  void anAssertionErrorBeginsWithTheVerdictAndHasTheDiagramAsItsCause() {
     var result = Check.of(new Lamp(), always("Dark", nodes -> !nodes.get(1))).run();
     var error = assertThrows(AssertionError.class, result::requireHolds);
+    var violation = result.violations().getFirst();
     assertEquals(
-        "\n" + result + "\nTo step through the trace in a browser: tern page FILE",
-        String.valueOf(error.getMessage()).replaceFirst("(?<=tern page ).*Lamp-.*", "FILE"));
+        List.of(
+            "1 violation: Dark",
+            violation.what(),
+            result.summary(),
+            "To step through the trace in a browser: tern page FILE"),
+        String.valueOf(error.getMessage())
+            .replaceFirst("(?<=tern page ).*Lamp-.*", "FILE")
+            .lines()
+            .toList());
+    assertEquals("\n" + violation.text(), requireNonNull(error.getCause()).getMessage());
   }
 
   @Test

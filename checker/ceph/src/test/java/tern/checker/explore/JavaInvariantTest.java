@@ -80,9 +80,9 @@ final class JavaInvariantTest {
   void aCounterexampleNamesTheRanksAsTheCommandsDo() {
     var check =
         Check.of(system).always("NoImport", it -> it.mds().forAll(m -> m._2.imports().isEmpty()));
-    var message =
-        String.valueOf(assertThrows(AssertionError.class, check::requireHolds).getMessage());
-    assertTrue(message.matches("(?s).*\\br0 +r1\\b.*"), message);
+    var diagram =
+        String.valueOf(assertThrows(AssertionError.class, check::requireHolds).getCause());
+    assertTrue(diagram.matches("(?s).*\\br0 +r1\\b.*"), diagram);
   }
 
   @Test

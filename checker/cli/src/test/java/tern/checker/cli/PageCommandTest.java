@@ -238,7 +238,7 @@ final class PageCommandTest {
     var result = Check.of(COUNTER).always("Low", n -> n < 2).run();
     var message =
         String.valueOf(assertThrows(AssertionError.class, result::requireHolds).getMessage());
-    assertTrue(message.startsWith("\n" + result + "\nThe trace was not saved"), message);
+    assertTrue(message.contains(result.summary() + "\nThe trace was not saved"), message);
   }
 
   @Test

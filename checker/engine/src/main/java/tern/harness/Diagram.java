@@ -1,0 +1,15 @@
+package tern.harness;
+
+/// The diagrams of a failed test, as the cause of its error. jqwik and Maven print the message up
+/// to three times, but the cause only once.
+final class Diagram extends Exception {
+  private static final long serialVersionUID = 1;
+
+  Diagram(String text) {
+    super(
+        "\n" + text,
+        /* cause= */ null,
+        /* enableSuppression= */ false,
+        /* writableStackTrace= */ false);
+  }
+}
