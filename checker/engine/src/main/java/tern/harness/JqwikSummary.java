@@ -48,6 +48,7 @@ public final class JqwikSummary {
   private long samplers;
   private boolean isBounded;
   private WalkCount count = WalkCount.NONE;
+  private long stepsTaken;
   private volatile boolean isClosed;
 
   /// Returns this property's copy of a sampler. jqwik may go on shrinking a failure after its time
@@ -68,6 +69,7 @@ public final class JqwikSummary {
     var schedule = sampler.draw(seed, steps);
     if (seeds.add(seed)) {
       count = count.plus(sampler.isCutOff, steps);
+      stepsTaken += schedule.steps().size();
     }
     if (seeds.size() > KEPT) {
       seeds.removeFirst();
@@ -132,10 +134,11 @@ public final class JqwikSummary {
         System.err.println(Fuzz.BOUND_NOTE);
       }
       DeclaredActions.line(actions.missing()).ifPresent(System.err::println);
-      System.err.println(
+      var walks =
           count
               .line("steps in Schedules.of(fuzz, steps)")
-              .orElse(Text.count(count.walks(), "walk") + " ran, and none was cut off."));
+              .orElse(Text.count(count.walks(), "walk") + " ran, and none was cut off.");
+      System.err.println(Text.format("%s Steps in all: %,d.", walks, stepsTaken));
       FuzzResult.printOpenProperties(goals.missing(), List.copyOf(unchecked));
     }
   }

@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
@@ -145,13 +146,17 @@ final class PassSummaryTest {
 
   @Test
   void theSamplersOfOnePropertyShareOneSummary() {
-    assertEquals(
-        "50 walks ran, and none was cut off.\n",
+    var steps = new AtomicInteger();
+    var printed =
         ofProperty(
             seed ->
                 Fuzz.of(chain(seed % 4))
                     .sometimes("Done", world -> world.states(Integer.class).contains(3)),
-            Schedule::requireHolds));
+            schedule -> {
+              schedule.requireHolds();
+              steps.addAndGet(schedule.events().size());
+            });
+    assertEquals("50 walks ran, and none was cut off. Steps in all: " + steps + ".\n", printed);
   }
 
   @Test

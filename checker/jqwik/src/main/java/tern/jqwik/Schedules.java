@@ -39,9 +39,9 @@ public final class Schedules {
 
   /// Returns a generator of schedules of up to `steps` steps, for the protocol and the invariants
   /// of `fuzz`. A schedule ends early if it violates an invariant. When the property ends, a
-  /// summary names what never happened, and counts the schedules that were cut off. A warning names
-  /// each violation that the property has not read, and each `sometimes` property that was not
-  /// reached.
+  /// summary names what never happened, and counts the steps, the schedules, and those that were
+  /// cut off. A warning names each violation that the property has not read, and each `sometimes`
+  /// property that was not reached.
   ///
   /// Each try is one walk of the fuzzer's [strategy][Fuzz#strategy], and depends only on its seed.
   /// Give `fuzz` all its properties before this call, since the generator does not see later ones.

@@ -37,7 +37,7 @@ class ScheduleWarningsProperties {
     assertEquals(
         List.of(
             "Never happened: Down.",
-            "Cut off after 5 steps: 10 of 10 walks; for longer ones, raise steps in Schedules.of(fuzz, steps).",
+            "Cut off after 5 steps: 10 of 10 walks; for longer ones, raise steps in Schedules.of(fuzz, steps). Steps in all: 50.",
             "Warning: no walk reached Negative."),
         PRINTED
             .toString(UTF_8)
