@@ -59,7 +59,9 @@ final class StaleReduction<S, E> {
     var tests = searched(properties.stream().filter(StaleReduction::decides).toList());
     for (var state : states) {
       Watchdog.atStart();
-      bounds.forEach(it -> watched("a bound", it).test(state));
+      for (var bound : bounds) {
+        var unused = watched("a bound", bound).test(state);
+      }
       for (var it : tests) {
         if (it.kind() != Property.Kind.EVERY_STEP) {
           var unused = it.test().test(state);

@@ -235,8 +235,10 @@ final class StaleSearch<S, N, M, E> {
     if (paused) {
       return Optional.empty();
     }
-    boolean lacksViolations = stop != null && graph.violationCount() < violationsSoFar();
-    return Optional.of(new Done<>(lacksViolations ? unconfirmed(graph, stop) : graph));
+    if (stop != null && graph.violationCount() < violationsSoFar()) {
+      return Optional.of(new Done<>(unconfirmed(graph, stop)));
+    }
+    return Optional.of(new Done<>(graph));
   }
 
   private void confirmDepthOf(StateGraph<S, E> graph) {
