@@ -686,21 +686,32 @@ class StaleMessagesTest {
     assertTrue(memory.toString().contains("the heap's limit"), memory::toString);
   }
 
-  /// Returns a system whose receiver takes its message only at 7, beside four counters.
-  private static ActorSystem<String> lateUse() {
-    return sending(
-        List.of("m"),
-        Scripted.counter(7, (n, message, me) -> n == 7 ? BAD : me.ignore()),
-        (actors, it) -> {
-          actors.add("client", 4, Scripted.counter(6, (n, message, me) -> n));
-          neverBad(actors, it);
-        });
+  /// An actor that sends a message to the actor `r` at its start.
+  private record EarlySender() implements Actor<Boolean, String> {
+    @Override
+    public Boolean start(Context<String> me) {
+      me.send(me.address("r"), "m");
+      return true;
+    }
+
+    @Override
+    public Boolean receive(Boolean sent, Address from, String message, Context<String> me) {
+      return me.ignore();
+    }
   }
 
   @Test
   void theDropsAreCheckedAtTheLimitOnStates() {
-    int needed = Check.of(lateUse()).untilFirst().run().graph().size();
-    assertEquals(9, trace(reduced(lateUse()).untilFirst().maxStates(needed).run()).size());
+    ActorSystem<String> system =
+        actors -> {
+          actors.add("s", new EarlySender());
+          actors.add("client", 5, Scripted.counter(6, (n, message, me) -> n));
+          var receiver = Scripted.counter(7, (n, message, me) -> n == 7 ? BAD : me.ignore());
+          neverBad(actors, actors.add("r", receiver));
+        };
+    int needed = Check.of(system).untilFirst().run().graph().size();
+    int limit = 10 * (needed / 10 + 1); // the only pause is then at a tenth of it
+    assertEquals(8, trace(reduced(system).untilFirst().maxStates(limit).run()).size());
   }
 
   @Test
