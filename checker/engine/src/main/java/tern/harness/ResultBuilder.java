@@ -1,5 +1,7 @@
 package tern.harness;
 
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,6 +21,7 @@ import tern.checker.engine.Text;
 import tern.checker.engine.Thrown;
 import tern.checker.engine.liveness.Lasso;
 import tern.checker.engine.usercode.HangException;
+import tern.checker.engine.usercode.OptionalWork;
 import tern.checker.engine.usercode.Watchdog;
 
 /// Builds the [Result] of a [Check] from an explored graph: it finds out which properties are
@@ -88,12 +91,14 @@ final class ResultBuilder<S, E> {
           "the symmetry was tested on a sample, not proved; also check a small instance without it");
     }
     reportInterruption(liveness, sample);
-    warnings.addAll(VacuousPasses.ofHistory(system, graph));
-    warnings.addAll(VacuousPasses.ofHiddenDeadlock(system, checked, graph));
+    if (graph.complete()) {
+      probe(() -> VacuousPasses.ofHistory(system, graph));
+      probe(() -> VacuousPasses.ofHiddenDeadlock(system, checked, graph));
+    }
     addOmitted(omitted);
     warnings.addAll(others.ofDeclarations().get());
     graph.mergeWarning(liveness.fairness().isPresent()).ifPresent(warnings::add);
-    warnings.addAll(others.ofPurity().get());
+    probe(others.ofPurity());
     boolean passes = violations.isEmpty() && graph.complete();
     if (passes && graph.transitions() == 0) {
       warnings.add("the search took no step, so only the start was checked");
@@ -107,6 +112,12 @@ final class ResultBuilder<S, E> {
         liveness.fairness().orElse(""),
         warnings,
         sample.states);
+  }
+
+  /// Adds the warnings of a probe, which may read every state of the graph.
+  private void probe(Supplier<List<String>> probe) {
+    var more = Duration.of(graph.size(), ChronoUnit.MICROS);
+    OptionalWork.attempt(more, probe).ifPresent(warnings::addAll);
   }
 
   private List<String> neverHappened() {

@@ -7,6 +7,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
+import tern.checker.engine.usercode.Watchdog;
 
 /// Finds the ways in which a search can pass without testing what its author meant, and returns
 /// sentences for [Result#warnings]. See also [IgnoredDeclarations].
@@ -41,6 +42,7 @@ final class VacuousPasses {
       return List.of();
     }
     for (int state = graph.size() - 1; state >= 0; state--) {
+      Watchdog.atStart();
       if (!(graph.state(state) instanceof World<?> world && world.lacksResults())) {
         return List.of();
       }
@@ -63,6 +65,7 @@ final class VacuousPasses {
     var property = wanted.getFirst();
     var cursor = graph.cursor();
     for (int number = 0; number < graph.size(); number++) {
+      Watchdog.atStart();
       int state = number;
       var idle = new ArrayList<E>();
       var progressing = new ArrayList<E>();

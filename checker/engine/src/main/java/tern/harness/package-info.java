@@ -58,14 +58,15 @@
 /// - **Reducing a search:** `SymmetryReduction`, `SymmetrySample`, `ActorSymmetry`,
 ///   `HandlerSymmetry`, `AddressRenaming`, `ColourRefinement`, `SymmetryTerm`, `StaleReduction`.
 /// - **Advice after a limit:** [UnboundedException], `LimitAdviser`, `LimitAdvice`, `LevelSizes`,
-///   `StateSample`, `StateFields`, `GrowthProbe`.
+///   `StateSample`, `StateFields`, `IgnoredMessages`.
 /// - **Fuzzing:** [Fuzz], [FuzzResult], [Schedule], [Scheduling], [Sampler], `FuzzSearch`,
 ///   `SystemUnderTest`, `Replayer`, `JqwikSummary`, `StableText`, `CoverageSummary`.
 /// - **Fuzzing mutable code:** [Simulation], `MutableSubject`, `NamedStepsSubject`,
 ///   `SimulatorSubject`, `SimulationContext`, `CurrentStep`, `Timelines`.
 /// - **The simulator:** [Simulator], [SimulatedNode], [SimulatedNetwork], [SimulatedStep],
 ///   `SimulatedExecutor`, `SimulatedTime`, `EnabledStep`, `Packet`, `CalmPhase`.
-/// - **Delaying tasks in the simulator:** `DelayPolicy`, `WalkDelays`, `BlockingMonitor`.
+/// - **Delaying tasks in the simulator:** `DelayPolicy`, `WalkDelays`, `BlockingMonitor`,
+///   `WaitTrials`, `WaitTimer`.
 /// - **Linearizability:** [History], [HistoryResult], [Sequential], [Register], `Linearizer`,
 ///   `HistoryValue`, `HistoryDiagram`.
 /// - **Errors and warnings:** `Mistakes`, `VacuousPasses`, `IgnoredDeclarations`, `PurityCheck`,
@@ -76,7 +77,8 @@
 /// - **Describing steps and values:** `TransitionDescriber`, `SimulatorRecorder`, [Happening],
 ///   `ActorEventText`, `ChosenValues`, `EffectLines`, `StateLines`, `Differences`, `ListChanges`,
 ///   `ValueFormat`, [Plain], [OneLine].
-/// - **Drawing a trace:** [Paper], `SequenceDiagram`, `TraceText`, [Lanes], `BriefFailure`.
+/// - **Drawing a trace:** [Paper], `SequenceDiagram`, `TraceText`, [Lanes], `BriefFailure`,
+///   `FailureReport`, `Diagram`.
 /// - **Data for the browser page:** `Page*`, `StepTitle`, `NodeFields`, `SimulatorPage`,
 ///   `TraceFiles`.
 @NullMarked

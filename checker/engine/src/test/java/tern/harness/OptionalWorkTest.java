@@ -109,6 +109,35 @@ class OptionalWorkTest {
     assertTrue(failures.get() > 0);
   }
 
+  /// The only step changes nothing, so a probe asks whether the state is a proper end.
+  @ParameterizedTest
+  @EnumSource
+  void theProbeForAHiddenDeadlockLeavesAPass(Failure failure) {
+    var listener =
+        new Actor<Integer, String>() {
+          @Override
+          public Integer start(Context<String> me) {
+            me.send(me.self(), "Ping");
+            return 0;
+          }
+
+          @Override
+          public Integer receive(Integer now, Address from, String message, Context<String> me) {
+            return now;
+          }
+        };
+    ActorSystem<String> system = actors -> actors.persistent().add("listener", listener);
+    var fail = inOptionalWork(failure);
+    var check =
+        Check.of(system)
+            .noDeadlock(unused -> {
+              fail.run();
+              return false;
+            });
+    assertTrue(check.run().holds());
+    assertEquals(1, failures.get());
+  }
+
   @Test
   void aMethodThatHangsIsCalledOnceForItsWarning() {
     var working = Check.of(new Undeclared(() -> {})).always("Natural", n -> n >= 0).run();
