@@ -316,7 +316,8 @@ public final class Fuzz<S, E> {
 
   /// Runs the fuzzer, and returns its result if it found no violation. Intended for tests.
   ///
-  /// @throws AssertionError with a diagram of each violation and the random seed
+  /// @throws AssertionError with each violation, the call that replays it, and the random seed. The
+  ///   diagrams are its cause.
   public FuzzResult<S, E> requireHolds() {
     return run().requireHolds();
   }
