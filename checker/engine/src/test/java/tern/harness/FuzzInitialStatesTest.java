@@ -63,7 +63,7 @@ class FuzzInitialStatesTest {
   @ValueSource(ints = {0, 1_999, 999})
   void theRestIsCheckedAfterTheLastRound(int faulty) {
     var result = fuzz.always("Usual", it -> it.layout != faulty).events(10).run();
-    assertEquals(1, result.violations().get("Usual").steps().size());
+    assertEquals(Set.of("Usual"), result.violations().keySet());
     assertFalse(result.toString().contains(UNCHECKED), result.toString());
   }
 
