@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.List;
 import java.util.regex.Matcher;
-import tern.checker.engine.Text;
 
 /// Builds the error of a [Check] or a [Fuzz] that has found violations. The first line of its
 /// message names them, as a build tool's summary may show no more. The diagrams are its cause.
@@ -20,7 +19,7 @@ final class FailureReport {
 
   static AssertionError of(List<Part> parts, String summary) {
     var names = parts.stream().map(it -> oneLine(it.name)).collect(joining(", "));
-    var message = new StringBuilder(Text.count(parts.size(), "violation") + ": " + names + "\n");
+    var message = new StringBuilder("Violated: " + names + "\n");
     parts.forEach(it -> message.append(it.ending));
     message.append(summary).append('\n');
     parts.forEach(it -> message.append(parts.size() == 1 ? it.saved : savedWithName(it)));

@@ -151,7 +151,7 @@ class CheckTest {
     var violation = result.violations().getFirst();
     assertEquals(
         List.of(
-            "1 violation: Dark",
+            "Violated: Dark",
             violation.what(),
             result.summary(),
             "To step through the trace in a browser: tern page FILE"),

@@ -59,7 +59,7 @@ class FailureReportTest {
     var error = failure(result::requireHolds);
     var lines = lines(error);
     assertEquals(
-        "4 violations: Sane throws IllegalStateException, Beyond, Early, Stuck", lines.getFirst());
+        "Violated: Sane throws IllegalStateException, Beyond, Early, Stuck", lines.getFirst());
     assertEquals(
         result.violations().stream().map(Violation::what).toList(),
         lines.stream().filter(it -> it.startsWith("✗")).toList());
@@ -80,7 +80,7 @@ class FailureReportTest {
     var error = failure(result::requireHolds);
     var message = String.valueOf(error.getMessage());
     var diagrams = String.valueOf(requireNonNull(error.getCause()).getMessage());
-    assertEquals("2 violations: Early, Sane throws IllegalStateException", lines(error).getFirst());
+    assertEquals("Violated: Early, Sane throws IllegalStateException", lines(error).getFirst());
     for (var schedule : result.violations().values()) {
       var diagram = schedule.toString().replace(schedule.ending(), "");
       assertTrue(message.contains(schedule.ending()), message);
@@ -96,7 +96,7 @@ class FailureReportTest {
   void aFailureWithoutATraceHasNoCause() {
     var machine = new Machine<>(0, n -> Machine.go(1));
     var unreachable = failure(Check.of(machine).sometimes("Two", n -> n == 2)::requireHolds);
-    assertEquals("1 violation: Two", lines(unreachable).getFirst());
+    assertEquals("Violated: Two", lines(unreachable).getFirst());
     assertNull(unreachable.getCause());
     assertEquals(
         "No property was checked", lines(failure(Check.of(machine)::requireHolds)).getFirst());
