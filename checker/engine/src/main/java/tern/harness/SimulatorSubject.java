@@ -7,9 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Move;
@@ -22,6 +24,9 @@ import tern.checker.engine.usercode.Watchdog;
 /// list, [#find] creates one on request. The one requested last has the index after the listed
 /// steps. The same holds for a step whose [delays][DelayPolicy] are no longer allowed.
 final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubject {
+  /// The number of an exception's causes that are searched, since they may form a cycle.
+  private static final int MAX_CAUSES = 20;
+
   private static final String CALM = "Calm";
 
   /// The name under which the [WaitTrials] know the closing of an instance. No step has it.
@@ -204,16 +209,19 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
         violated().stream().filter(it -> !it.endsWith(CurrentViolations.GOAL)).toList();
     var suspects = trials.due(violations, isSearching);
     if (!suspects.isEmpty()) {
+      boolean hasTimedOut = violations.stream().anyMatch(this::isTimeout);
       var seen = violated; // code that is not deterministic may not repeat them
       violated = new CurrentViolations();
-      trials.findGuilty(suspects).ifPresent(it -> simulator.delays.abandonAfterTrial(it));
+      trials
+          .findGuilty(suspects, hasTimedOut)
+          .ifPresent(it -> simulator.delays.abandonAfterTrial(it));
       violated = seen;
       endIfAbandoned();
     }
   }
 
-  /// Takes steps in a new walk, as far as they are enabled, and returns the violations that the
-  /// last one has [discarded][#discarded].
+  /// Takes those of some steps that are enabled, in a new walk. Returns the violations after the
+  /// last one, even if they are [discarded][#discarded].
   private List<String> repeat(List<String> steps) {
     restart();
     for (var name : steps) {
@@ -223,11 +231,15 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
         take(step);
       } else if (name.equals(END)) {
         end();
-      } else {
-        break;
       }
     }
-    return discarded;
+    return isAbandoned() ? discarded : violated();
+  }
+
+  private boolean isTimeout(String violation) {
+    return Stream.iterate(exception(violation), Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .anyMatch(TimeoutException.class::isInstance);
   }
 
   private void execute(int step) {

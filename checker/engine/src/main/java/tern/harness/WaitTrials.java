@@ -21,6 +21,9 @@ import tern.checker.engine.usercode.Watchdog;
 /// [BlockingMonitor] sees while a task is delayed is only *suspect*, and the walk goes on. Before
 /// the walk reports a violation, a *trial* repeats the steps up to the suspect, with and without
 /// running the tasks. A plain sleep, or a wait for a real thread, takes equally long in both.
+///
+/// After the walk's last suspect, a trial also takes the remaining steps, to see whether the
+/// violation stays. It does not after an earlier one, since a later timeout could renew it.
 final class WaitTrials {
   /// The number of times that a trial measures each variant, since a busy machine prolongs a wait.
   private static final int MIN_ROUNDS = 2;
@@ -38,13 +41,13 @@ final class WaitTrials {
   private static final double FAR_SHORTER = 0.25;
 
   /// The number of a walk's suspects at one site that get a trial, so that the work is linear in
-  /// the walk's length. They are the longest, since no wait outlasts one that expires.
+  /// the walk's length. They are the last and the longest, which are the likeliest to have expired.
   private static final int TRIED_PER_SITE = 3;
 
   private final SimulationContext context;
 
-  /// Takes the named steps in a new walk, which replaces the current one. If the last step abandons
-  /// that walk, it returns the violations that the step would have had.
+  /// Takes the named steps in a new walk, which replaces the current one. It returns the violations
+  /// after the last step, even if that step abandons the walk.
   private final UnaryOperator<List<String>> repeater;
 
   /// The steps of the current walk, including the one that is running.
@@ -56,6 +59,7 @@ final class WaitTrials {
   /// The suspect that the last step has added, if any.
   private Optional<Wait> newSuspect = Optional.empty();
 
+  private int lastSuspectStep;
   private volatile Position position = Position.START;
   private boolean isInTrial;
 
@@ -106,6 +110,7 @@ final class WaitTrials {
     var wait = new Wait(position, site);
     if (!isInTrial && samples.merge(wait, 1, Integer::sum) == 1) {
       newSuspect = Optional.of(wait);
+      lastSuspectStep = wait.position.steps;
     }
   }
 
@@ -133,21 +138,30 @@ final class WaitTrials {
 
   private Stream<Wait> longestOfEachSite() {
     return samples.keySet().stream()
-        .sorted(Comparator.<Wait, Integer>comparing(samples::get).reversed())
+        .sorted(Comparator.comparing(this::isInLastStep).thenComparing(samples::get).reversed())
         .collect(groupingBy(Wait::site, LinkedHashMap::new, toList()))
         .values()
         .stream()
         .flatMap(ofSite -> ofSite.stream().limit(TRIED_PER_SITE));
   }
 
+  /// Whether no later step of the walk has a suspect.
+  private boolean isInLastStep(Wait wait) {
+    return wait.position.steps == lastSuspectStep;
+  }
+
   /// Returns the site of a suspect that fails its trial. If none does, the walk is again in the
   /// state after its steps. Past the time limit, only the first suspect is tried.
-  Optional<Site> findGuilty(List<Suspect> suspects) {
+  ///
+  /// @param hasTimedOut whether a violation comes from a `TimeoutException`, so that a trial which
+  ///   avoids it has shortened the wait, however little
+  Optional<Site> findGuilty(List<Suspect> suspects, boolean hasTimedOut) {
     var walk = List.copyOf(steps);
     isInTrial = true;
     try {
       for (var suspect : suspects) {
-        if (isGuilty(suspect)) {
+        boolean isLast = isInLastStep(suspect.timedWait);
+        if (isGuilty(suspect, isLast ? walk : suspect.steps, isLast && hasTimedOut)) {
           return Optional.of(suspect.timedWait.site);
         }
         context.acquitted.add(suspect);
@@ -165,15 +179,18 @@ final class WaitTrials {
   }
 
   /// Runs a trial. The variant with the tasks goes first, as a cold start would favour the second.
-  private boolean isGuilty(Suspect suspect) {
+  private boolean isGuilty(Suspect suspect, List<String> stepsWithTasks, boolean hasTimedOut) {
     var released = new ArrayList<WaitTimer>(); // only the walks that avoid a violation
     var held = new ArrayList<WaitTimer>();
     boolean mayBeCold =
         context.acquitted.isEmpty() && samples.getOrDefault(suspect.timedWait, 0) < BRIEF_SAMPLES;
     for (int round = 1; round <= MAX_ROUNDS; round++) {
       var timer = timer(suspect.timedWait, /* runsTasks= */ true);
-      var remaining = timer.measure(() -> repeater.apply(suspect.steps));
+      var remaining = timer.measure(() -> repeater.apply(stepsWithTasks));
       if (suspect.violations.isEmpty() || !remaining.containsAll(suspect.violations)) {
+        if (hasTimedOut) {
+          return true;
+        }
         released.add(timer);
       }
       held.add(timer(suspect.timedWait, /* runsTasks= */ false));

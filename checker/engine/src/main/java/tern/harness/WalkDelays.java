@@ -38,6 +38,9 @@ final class WalkDelays {
   private volatile boolean isAbandoned;
   private boolean delaysFactory;
 
+  /// Whether only a trial has abandoned the walk, which then goes on after the step.
+  private volatile boolean resumes;
+
   /// Whether a property is being tested.
   boolean isInProperty;
 
@@ -134,6 +137,7 @@ final class WalkDelays {
 
   private void abandon(Object cause, String reason, String remedy) {
     isAbandoned = true;
+    resumes = false;
     context.delayPolicy.limit(
         cause, used == Level.ALL ? Level.IN_ORDER : Level.NONE, reason, remedy);
   }
@@ -149,9 +153,11 @@ final class WalkDelays {
     startSubstitute(/* afterwards= */ () -> {});
   }
 
-  /// Like [#release], but limits no delays, and lets the step go on once the tasks have run.
+  /// Like [#release], but limits no delays, and lets the step and the walk go on once the tasks
+  /// have run.
   void releaseForTrial() {
     if (substitute == null) {
+      resumes = !isAbandoned;
       isAbandoned = true;
       startSubstitute(this::endSubstitution);
     }
@@ -204,6 +210,10 @@ final class WalkDelays {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
+    }
+    if (resumes) {
+      resumes = false;
+      isAbandoned = thread != null && thread.isAlive();
     }
   }
 }

@@ -325,6 +325,38 @@ final class TimedWaitsTest {
   }
 
   @Test
+  void aRaceBeforeAWaitIsKeptIfItFailsOnlyALaterStep() {
+    Consumer<Server> start =
+        it -> {
+          var wasEarly = new AtomicBoolean();
+          it.loading()
+              .once(
+                  "Read",
+                  () -> {
+                    wasEarly.set(!it.ready.isDone());
+                    it.poll();
+                  });
+          it.once("Use", () -> it.isWrong = wasEarly.get());
+        };
+    assertEquals(List.of("Right"), searched(start, Copy.with(EARLY_READ, "Use at a")));
+  }
+
+  @Test
+  void aShortTimeoutAfterLongerWaitsInTheSameLineIsNotReported() {
+    assertOnlyReplayFails(
+        it -> {
+          var calls = new AtomicInteger();
+          Executable read =
+              () -> {
+                boolean isLast = calls.incrementAndGet() == 4;
+                (isLast ? it.ready : disk(200)).get(isLast ? TIMEOUT_MILLIS : 10_000, MILLISECONDS);
+              };
+          it.loading().node.step("Read", () -> unchecked(read));
+        },
+        List.of("StayBusy at a", "Read at a", "Read at a", "Read at a", "Read at a"));
+  }
+
+  @Test
   @Tag("exhaustive")
   void aSearchFindsARaceBesideASleepOrARealThread() {
     for (var wait : List.<Executable>of(() -> Thread.sleep(40), () -> disk(40).get(10, SECONDS))) {
