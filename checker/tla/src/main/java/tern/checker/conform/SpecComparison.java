@@ -114,7 +114,7 @@ public final class SpecComparison<S, E> {
               new ClassExplorer<>(
                   protocol, mapping, unconstrained, properties, required, left, progress);
       var explorer = explorers.get();
-      var runs = new Runs(tlc, input, new SpecDoubts(tlc));
+      var runs = new Runs(tlc, input, new SpecDoubts(tlc), new FailingParts(tlc, input.spec(used)));
       var checking = runs.run(used, explorer, left.get().time());
       var comparing = checking;
       if (violation(checking.verdict()) != null) {
@@ -158,15 +158,14 @@ public final class SpecComparison<S, E> {
         || behaviour.steps().isEmpty()) {
       return Optional.empty();
     }
-    var spec = runs.input().spec(config.without(ConfigFile.IGNORED));
     var loading = Duration.ofSeconds((long) Math.ceil(checking.seconds()));
-    try (var parts = new FailingParts(runs.tlc(), spec, loading)) {
-      return parts.find(name, behaviour.steps().getLast().state());
+    try (var parts = runs.parts()) {
+      return parts.find(name, behaviour.steps().getLast().state(), loading);
     }
   }
 
   /// The runs of TLC on one spec, with the doubts that they have raised.
-  private record Runs(TlcJar tlc, TlcInput input, SpecDoubts doubts) {
+  private record Runs(TlcJar tlc, TlcInput input, SpecDoubts doubts, FailingParts parts) {
     /// Runs TLC with the configuration `entries`, and cancels it after `time`.
     TlcResult run(ConfigFile entries, GraphListener listener, Duration time) {
       var timer = new CompletableFuture<Boolean>();

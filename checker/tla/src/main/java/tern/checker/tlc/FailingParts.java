@@ -1,11 +1,16 @@
 package tern.checker.tlc;
 
+import static java.util.stream.Collectors.toMap;
+
+import java.io.File;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.usercode.OptionalWork;
@@ -20,7 +25,9 @@ public final class FailingParts implements AutoCloseable {
 
   private final TlcJar jar;
   private final TlcSpec spec;
-  private final Duration loading;
+
+  /// The [#versions] of the modules that the search has loaded.
+  private final Map<File, Long> loaded;
 
   /// The results so far, each of which a command shows several times.
   private final Map<Map.Entry<String, Value>, Optional<String>> known = new HashMap<>();
@@ -31,24 +38,34 @@ public final class FailingParts implements AutoCloseable {
   private volatile @Nullable ChildProcess child;
   private volatile @Nullable SpecService service;
 
-  /// Prepares the search for failing parts, without starting TLC.
-  ///
-  /// @param loading a time in which another TLC has loaded the spec
-  public FailingParts(TlcJar jar, TlcSpec spec, Duration loading) {
+  /// Notes the versions of the modules that a search is about to load. Does not start TLC.
+  public FailingParts(TlcJar jar, TlcSpec spec) {
     this.jar = jar;
     this.spec = spec;
-    this.loading = loading;
+    this.loaded = versions();
+  }
+
+  /// Returns the time of the last change of each module in the spec's directories.
+  private Map<File, Long> versions() {
+    return Stream.concat(Stream.of(spec.directory()), spec.library().stream())
+        .map(it -> it.toFile().listFiles((directory, name) -> name.endsWith(".tla")))
+        .filter(Objects::nonNull)
+        .flatMap(Stream::of)
+        .collect(toMap(it -> it, File::lastModified, Math::max));
   }
 
   /// Returns a line with the place, the source and the values of the smallest part of an invariant
-  /// that is false in a state. Empty if TLC cannot tell in time.
-  public synchronized Optional<String> find(String invariant, Value state) {
+  /// that is false in a state. Empty if TLC cannot tell in time, or a module has changed meanwhile.
+  ///
+  /// @param loading a time in which another TLC has loaded the spec
+  public synchronized Optional<String> find(String invariant, Value state, Duration loading) {
     return known.computeIfAbsent(
         Map.entry(invariant, state),
-        unused -> abandoned.contains(invariant) ? Optional.empty() : ask(invariant, state));
+        unused ->
+            abandoned.contains(invariant) ? Optional.empty() : ask(invariant, state, loading));
   }
 
-  private Optional<String> ask(String invariant, Value state) {
+  private Optional<String> ask(String invariant, Value state, Duration loading) {
     var line =
         Optional.ofNullable(service)
             .or(() -> OptionalWork.attempt(loading.multipliedBy(SLOWER_LOADING), this::start))
@@ -63,9 +80,12 @@ public final class FailingParts implements AutoCloseable {
   private SpecService start() {
     var started = ChildProcess.start(jar, spec, JvmOptions.FEW_REQUESTS);
     child = started;
-    var loaded = SpecService.load(started, spec, JvmOptions.FEW_REQUESTS.threads());
-    service = loaded;
-    return loaded;
+    var tlc = SpecService.load(started, spec, JvmOptions.FEW_REQUESTS.threads());
+    if (!versions().entrySet().containsAll(loaded.entrySet())) {
+      throw new IllegalStateException("a module has changed since the search has loaded it");
+    }
+    service = tlc;
+    return tlc;
   }
 
   /// Ends TLC, if it is running.

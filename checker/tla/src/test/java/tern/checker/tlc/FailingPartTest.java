@@ -66,6 +66,7 @@ final class FailingPartTest {
         UpTo(i) == [term : 0..i, by : {"a"}]
         Clashing == \\A i \\in {2} : x.log[i] \\in UpTo(i - 1)
         Agreeing == \\A i \\in {2} : x.log[i] \\in UpTo(i)
+        Within == (LET I == INSTANCE Inner WITH x <- [leader |-> "c"] IN I!Led) \\/ x.leader = "b"
         """;
     var state =
         "[x |-> [leader |-> \"a\", log |-> <<[term |-> 1, by |-> \"a\"], [term |-> 3, by |-> \"a\"]>>]]";
@@ -95,7 +96,8 @@ final class FailingPartTest {
               "Local",
               "Bullets",
               "Clashing",
-              "Agreeing");
+              "Agreeing",
+              "Within");
       assertEquals(
           """
           Own.tla:5  x.log[2].term \\in 0..2  is false where x.log[2].term = 3
@@ -121,10 +123,21 @@ final class FailingPartTest {
           where x.leader = "a", x.log = <<[term |-> 1, by |-> "a"], [term |-> 3, by |-> "a"]>>
           Own.tla:34  the part that begins here fails
           Own.tla:34  x.log[i].term \\in 0..i  is false for i = 2, where x.log[i].term = 3, 0..i = 0..2
+          Own.tla:37  (LET I == INSTANCE Inner WITH x <- [leader |-> "c"] IN I!Led) \\/ x.leader = "b"  is false where x.leader = "a"
           """,
           names.stream()
               .map(it -> service.failingPart(it, ValueReader.parse(state)).orElse("none") + "\n")
               .collect(joining()));
+    }
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aSpecThatHasChangedSinceItWasLoadedGivesNoPart() throws IOException {
+    var spec = Specs.own(directory, BEHAVIOUR + "Small == x < 3", "");
+    try (var service = SpecService.open(Specs.TLC, spec, 1)) {
+      Files.writeString(spec.module(), Files.readString(spec.module()).replace("x < 3", "x > 9"));
+      assertEquals(Optional.empty(), service.failingPart("Small", ValueReader.parse("[x |-> 3]")));
     }
   }
 

@@ -63,6 +63,13 @@ record Membership(String path, Value value, Consumer<PartLine> addNames) {
     return line.describe(set, path + " " + relation + " " + Formulas.source(set));
   }
 
+  /// Returns the result of this function for a key, which looks like a name if it is a model value.
+  private Membership entry(Value key, Value result) {
+    var text = key.toString();
+    return new Membership(
+        path + "[" + text + "]", result, addNames.andThen(it -> it.declare(text, key)));
+  }
+
   private Membership part(String selector, Value part) {
     return new Membership(path + selector, part, addNames);
   }
@@ -109,7 +116,7 @@ record Membership(String path, Value value, Consumer<PartLine> addNames) {
     }
     var keys = function.getDomainAsValues();
     return IntStream.range(0, keys.length)
-        .mapToObj(i -> part("[" + keys[i] + "]", function.values[i]))
+        .mapToObj(i -> entry(keys[i], function.values[i]))
         .flatMap(it -> it.find(range, scope).stream())
         .findFirst();
   }

@@ -48,7 +48,12 @@ record PartScope(ITool tool, TLCState state, Context bound, Map<SymbolNode, Sema
   }
 
   void noteOrigins(LetInNode let) {
-    Stream.of(let.getLets()).forEach(it -> origins.put(it, it.getBody()));
+    definitions(let).forEach(it -> origins.put(it, it.getBody()));
+  }
+
+  /// Returns the definitions that are written in a `LET`, and not taken from an `INSTANCE`.
+  static Stream<OpDefNode> definitions(LetInNode let) {
+    return Stream.of(let.getLets()).filter(it -> it.getSource().equals(it));
   }
 
   void noteOrigins(OpApplNode quantifier) {

@@ -75,7 +75,8 @@ final class PartValues {
   private static Stream<SemanticNode> children(SemanticNode node) {
     return switch (node) {
       case LetInNode let ->
-          Stream.concat(Stream.of(let.getLets()).map(OpDefNode::getBody), Stream.of(let.getBody()));
+          Stream.concat(
+              PartScope.definitions(let).map(OpDefNode::getBody), Stream.of(let.getBody()));
       case OpArgNode argument ->
           argument.getOp() instanceof OpDefNode it && argument.getName().toString().equals("LAMBDA")
               ? Stream.of(it.getBody())
