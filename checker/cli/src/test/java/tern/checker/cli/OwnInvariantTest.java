@@ -92,7 +92,7 @@ final class OwnInvariantTest {
         outcome.out(),
         "PairedInv, in 4 steps",
         "✗ PairedInv is violated. Guarantees.tla:3  ",
-        "where DOMAIN mds[0].exports = {}\nOneExportInv holds in every state.\nAll 50 built-in",
+        "where DOMAIN mds[0].exports = {}, mds[0].exports = <<>>\nOneExportInv holds in every state.\nAll 50 built-in",
         "Not checked: EndsProp. Only TLC can check that:",
         "'PairedInv fails'");
     assertEquals("", outcome.err());

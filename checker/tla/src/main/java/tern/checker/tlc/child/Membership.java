@@ -35,10 +35,11 @@ record Membership(String path, Value value, Consumer<PartLine> addNames) {
   static Optional<String> of(OpApplNode test, PartScope scope) {
     var left = test.getArgs()[0];
     var source = Formulas.source(left);
-    var path =
-        PartValues.isName(left) || PartValues.isSelection(left) ? source : "(" + source + ")";
+    boolean isElement = SpecTree.opcode(test) == OPCODE_in;
+    boolean needsBrackets = isElement && !PartValues.isName(left) && !PartValues.isSelection(left);
+    var path = needsBrackets ? "(" + source + ")" : source;
     var whole = new Membership(path, scope.value(left), new PartValues(left, scope)::addNames);
-    return SpecTree.opcode(test) == OPCODE_in
+    return isElement
         ? whole.inParts(test.getArgs()[1], scope)
         : whole.inElements(test.getArgs()[1], scope);
   }
