@@ -2,9 +2,11 @@ package tern.checker.lab.validate;
 
 import static tern.checker.lab.validate.LoggedEvent.NO_INO;
 
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,8 @@ final class IncarnationReader {
     RULES.on("export_go_synced \\[", (it, _) -> it.beginCompletion(Kind.SYNCED));
     RULES.on("export_logged_finish \\[", (it, _) -> it.beginCompletion(Kind.EXPORT_LOGGED));
     RULES.on("import_logged(_start)? \\[", (it, _) -> it.beginCompletion(Kind.IMPORT_LOGGED));
-    RULES.on("handle_export_discover (on )?#", (it, _) -> it.resume(Kind.RESUME_DISCOVER));
+    RULES.on("handle_export_discover (on )?#", (it, _) -> it.resumeDiscover());
+    RULES.on("waiting for root", (it, _) -> it.putOffDiscover());
     RULES.on(
         "handle_export_prep (on .*subsequent|obsolete)", (it, _) -> it.resume(Kind.RESUME_PREP));
     RULES.on("(create aux subtree|set auxsubtree bit) on", (it, _) -> it.addEvent(Kind.PIN));
@@ -68,6 +71,9 @@ final class IncarnationReader {
 
   /// For each thread, the message that has arrived, but whose handler has yet to log a line.
   private final Map<String, LoggedMessage> unhandled = new HashMap<>();
+
+  /// The exporters' discovers that wait until the rank's cache is open, oldest first.
+  private final Queue<LoggedMessage> awaitingCache = new ArrayDeque<>();
 
   private @Nullable Span openSpan;
   private @Nullable LoggedEvent step;
@@ -157,9 +163,10 @@ final class IncarnationReader {
   /// first line.
   private @Nullable LoggedEvent beginReceive() {
     var message = unhandled.remove(line().thread());
-    if (message == null) {
-      return null;
-    }
+    return message == null ? null : beginReceive(message);
+  }
+
+  private LoggedEvent beginReceive(LoggedMessage message) {
     endSpan();
     step = addEvent(Kind.RECEIVE);
     step.message = message;
@@ -227,8 +234,31 @@ final class IncarnationReader {
 
   /// Notes a handler that runs again for a message that it had put off.
   private void resume(Kind kind) {
-    if (step == null || !step.at.equals(line())) {
+    if (!beginsStep()) {
       beginStep(kind);
+    }
+  }
+
+  /// Whether the running handler has begun at the current line.
+  private boolean beginsStep() {
+    return step != null && step.at.equals(line());
+  }
+
+  /// Takes back the arrival of an exporter's discover, whose handler waits until the cache is open.
+  /// The kernel has no such wait, so it receives the message only when that handler runs again.
+  private void putOffDiscover() {
+    if (continuesSpan() && hasReceived("export_discover(")) {
+      received().ifPresent(awaitingCache::add);
+      span().events.remove(step);
+      step = null;
+    }
+  }
+
+  private void resumeDiscover() {
+    if (beginsStep() || awaitingCache.isEmpty()) {
+      resume(Kind.RESUME_DISCOVER);
+    } else {
+      beginReceive(awaitingCache.remove());
     }
   }
 

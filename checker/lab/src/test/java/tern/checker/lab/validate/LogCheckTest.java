@@ -50,6 +50,14 @@ final class LogCheckTest extends LogCheckCase {
   }
 
   @Test
+  void aDiscoverThatWaitsForTheCacheToOpenIsReceivedOnlyThen() {
+    var logs = named("pacific-unopened-cache");
+    var check = logs.check(directory);
+    assertTrue(check.isExact(), check.text().toString());
+    assertSays(LOST, "only the kernel sends discover", logs.replace("waiting for root", "waits"));
+  }
+
+  @Test
   void aDepartureIsNamedAndEndsTheAcceptedSteps() {
     var json = named("reef-load").check(directory).json();
     assertEquals("followed", json.path("verdict").asString());
