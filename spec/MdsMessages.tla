@@ -132,6 +132,9 @@ MMDSCacheRejoinAck(dirs, imported) ==
 SessionOpen == [type |-> "SessionOpen"]
 SessionClose == [type |-> "SessionClose"]
 
+(* The client must connect (repair InviteClient). It stands for the map. *)
+Invite == [type |-> "Invite"]
+
 (* The client must acknowledge the first `seq` cap messages. *)
 FlushMsg(seq) == [type |-> "FlushMsg", seq |-> seq]
 

@@ -9,6 +9,10 @@ LOCAL INSTANCE PropertyPhases
 (* state.                                                                  *)
 LOCAL OnReplica(d) == {r \in Ranks : \E c \in Clients : d \in Elsewhere(c, r)}
 
+(* Whether client k has released the file in d, as in HasReleased of       *)
+(* module Clients.                                                         *)
+LOCAL HasDropped(k, d) == d \in DOMAIN k.caps /\ k.caps[d] = Empty
+
 (* Whether m is journaling caps on d that a replica holder has exported,   *)
 (* and so has yet to answer.                                               *)
 LOCAL LogsCapsOn(m, d) == \E i \in DOMAIN m.journal : m.journal[i].kind = "ESessions" /\ m.journal[i].dir = d
@@ -19,9 +23,9 @@ LOCAL LogsCapsOn(m, d) == \E i \in DOMAIN m.journal : m.journal[i].kind = "ESess
 (* has one. Exempt are caps that replica holders issued initially, and     *)
 (* clients whose session is being killed or has queued messages, which     *)
 (* EvictionInv and SessionsAgreeInv check. A client may have no cap if it  *)
-(* was told that the cap has ended: with an incarnation that had been      *)
-(* replaced, or with its session at a replica holder. It then asks for a   *)
-(* new cap when it needs one.                                              *)
+(* has released the file, or was told that the cap has ended: with an      *)
+(* incarnation that had been replaced, or with its session at a replica    *)
+(* holder. It then asks for a new cap when it needs one.                   *)
 (* Without it: a client writes with a cap that no rank knows, or cannot    *)
 (* write.                                                                  *)
 CapsInv ==
@@ -37,20 +41,21 @@ CapsInv ==
                        /\ mds[r].cache[d].auth \/ r \in OnReplica(d)
                        /\ cap.capId = known[r].capId /\ cap.mseq = known[r].mseq
             IN /\ Cardinality(issuers \ OnReplica(d)) <= 1
-               /\ issuers = {} => d \in clients[c].unheard
+               /\ issuers = {} => d \in clients[c].unheard \/ HasDropped(clients[c], d)
                /\ issuers \ OnReplica(d) # {} /\ d \in Tree.clients[c].caps => d \in DOMAIN clients[c].authCap
                /\ DOMAIN known = issuers
                /\ \A r \in issuers : agrees(r)
 
 (* A rank that may change a file knows the cap of every mounted client     *)
-(* that has an auth cap on the file, or began with one. No client of the   *)
-(* model gives up an auth cap by itself.                                   *)
+(* that has an auth cap on the file, or began with one and has not         *)
+(* released the file.                                                      *)
 (* Without it: one client's cached writes are lost, or overwrite those of  *)
 (* another client.                                                         *)
 KnownCapInv ==
     \A c \in {c \in Clients : IsMounted(clients[c])} :
         \A d \in Tree.clients[c].caps \cup DOMAIN clients[c].authCap : \A r \in Servers(mds) :
-            d \in Held(mds[r]) /\ CanAuthPin(mds[r], d) => c \in DOMAIN CapsOn(mds[r], d)
+            d \in Held(mds[r]) /\ CanAuthPin(mds[r], d) /\ ~HasDropped(clients[c], d) =>
+                c \in DOMAIN CapsOn(mds[r], d)
 
 (* Every cap that a rank has issued belongs to one of its sessions.        *)
 (* Without it: nothing removes the cap, and the next export of its file    *)

@@ -19,7 +19,7 @@ MaxExports == 0     \* exports that the balancer requests
 MaxPins == 0        \* client requests that pin a dirfrag for a while
 MaxLocks == 0       \* client requests that hold a lock which a migration needs
 MaxWaiters == 0     \* auth-pin requests of other ranks that wait for a freeze
-MaxTrims == 0       \* replicas that are trimmed
+MaxTrims == 0       \* replicas that are trimmed, and releases of caps that are made or delayed
 MaxStops == 0       \* ranks that the monitor stops
 MaxDrains == 0      \* passes in which a stopping rank exports its subtrees
 MaxEpochs == 0      \* maps that change nothing

@@ -447,6 +447,14 @@ public sealed interface Event {
   /// A client opens a session on its own initiative. Ceph: `Client::_open_mds_session`.
   record ClientConnect(Client c, Rank r) implements AtClient, Environment {}
 
+  /// A client drops the file in `d` from its cache, and releases its caps on it unasked. Ceph:
+  /// `Client::remove_all_caps`.
+  record ClientReleaseCap(Client c, Dir d) implements AtClient, Environment {}
+
+  /// A client's release of a cap waits in its queue, so its later messages to the rank overtake the
+  /// release. Ceph: `__ceph_queue_cap_release`, in Linux's client.
+  record DelayCapRelease(Rank r, Client c) implements Hearing, Environment {}
+
   /// A client disappears without closing its sessions.
   record ClientGone(Client c) implements AtClient, Environment {}
 

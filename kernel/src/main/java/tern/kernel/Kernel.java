@@ -236,6 +236,7 @@ public final class Kernel {
       case Event.HandleMdsMapAndTrim _ -> EarlyTrimming.handleMdsMapAndTrim(turn, input);
 
       // Other work of a rank, on caps, replicas, export pins and its journal.
+      case Event.DelayCapRelease e -> turn.hear(e, input, CapReleases::delayCapRelease);
       case Event.GatherCaps(_, var d) -> CapExports.gatherCaps(turn, d);
       case Event.HandleOsdMap _ -> Blacklisting.handleOsdMap(turn);
       case Event.ReissueCaps _ -> RejoinedCaps.reissueCaps(turn);

@@ -114,7 +114,8 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
       case Call.RequestOpen _, Call.RequestClose _, Call.FlushMsgAck _ ->
           e instanceof Event.HandleClientSession;
       case Call.Accept _ -> e instanceof Event.HandleAccept;
-      case Call.CapRelease _ -> e instanceof Event.HandleCapRelease;
+      case Call.CapRelease _ ->
+          e instanceof Event.HandleCapRelease || e instanceof Event.DelayCapRelease;
       case Call.ClientReconnect _ -> e instanceof Event.HandleClientReconnect;
       case Call.Silence _ -> e instanceof Event.ReconnectTick;
       case Call.OfSession _, Call.OfCap _, Call.Reconnect _ -> false;
@@ -125,7 +126,10 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
   /// and their time-outs, but as a rule nothing else.
   private static boolean mayReceive(Event.Hearing e, Mds m) {
     return switch (e) {
-      case Event.HandleClientSession _, Event.HandleAccept _, Event.HandleCapRelease _ ->
+      case Event.HandleClientSession _,
+          Event.HandleAccept _,
+          Event.HandleCapRelease _,
+          Event.DelayCapRelease _ ->
           Sessions.handlesSession(m, e.c());
       case Event.HandleClientReconnect _, Event.ReconnectTick _ ->
           m.state() == MdsMap.State.RECONNECT

@@ -114,6 +114,7 @@ final class Inbox {
     switch (event) {
       case Event.Delivery e -> from(e.p()).remove();
       case Event.Seeing e -> maps = maps.drop(e.k());
+      case Event.DelayCapRelease e -> from(e.c()).add(from(e.c()).remove());
       case Event.Hearing e -> from(e.c()).poll();
       default -> {
         // No other event consumes an input.

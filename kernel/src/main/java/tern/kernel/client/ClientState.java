@@ -9,6 +9,7 @@ import lombok.With;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
+import tern.kernel.Internal;
 import tern.kernel.Rank;
 import tern.kernel.session.Cap;
 
@@ -18,7 +19,8 @@ import tern.kernel.session.Cap;
 /// TLA+: `clients[c]`. Ceph: `Client`.
 ///
 /// @param sessions the state of the client's session with each rank
-/// @param caps the client's caps on the file in each dirfrag, by the rank that issued them
+/// @param caps the client's caps on the file in each dirfrag, by the rank that issued them. An
+///   empty entry says that the client has released the file
 /// @param authCap for each dirfrag, the rank whose cap is the authoritative one (the auth cap)
 /// @param instances for each rank, the latest incarnation that has asked the client to reconnect
 /// @param unheard the dirfrags on which the client was told that its cap has ended, and has not
@@ -111,6 +113,17 @@ public record ClientState(
   /// Whether the client is mounted, but knows of no session with rank `r`. TLA+: `IsUnaware`.
   public boolean isUnawareOf(Rank r) {
     return isMounted() && !sessions.containsKey(r);
+  }
+
+  /// Whether the client has released the file in `d`, and wants no cap on it. TLA+: `HasReleased`.
+  @Internal
+  public boolean hasReleased(Dir d) {
+    return caps.get(d).exists(TreeMap::isEmpty);
+  }
+
+  /// Returns a copy that has released the file in `d`. TLA+: `ClientReleaseCap`.
+  ClientState released(Dir d) {
+    return withCaps(caps.put(d, TreeMap.empty())).withAuthCap(authCap.remove(d));
   }
 
   /// Returns the client's state after it has disappeared. TLA+: `Disappear`.

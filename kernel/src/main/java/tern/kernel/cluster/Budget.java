@@ -12,7 +12,8 @@ import tern.kernel.Event;
 /// @param pins client requests that hold an auth pin for a while
 /// @param locks client requests that hold a lock that a migration needs
 /// @param waiters requests from other ranks that wait for a freezing subtree
-/// @param trims replicas that are dropped from a cache
+/// @param trims replicas that are dropped from a cache, and releases of caps that are made or
+///   delayed
 /// @param stops ranks that the monitor tells to stop
 /// @param drains passes in which a stopping rank exports subtrees
 /// @param epochs MDS maps in which only the epoch changes
@@ -187,7 +188,7 @@ public record Budget(
     LOCKS,
     /// Requests from other ranks that wait for a freezing subtree; see [Budget#waiters].
     WAITERS,
-    /// Replicas that are dropped from a cache; see [Budget#trims].
+    /// Replicas that are dropped from a cache, and releases of caps; see [Budget#trims].
     TRIMS,
     /// Ranks that the monitor tells to stop; see [Budget#stops].
     STOPS,
@@ -313,6 +314,7 @@ public record Budget(
           Event.HandleOsdMap _,
           Event.UnmountTimeout _ ->
           null;
+      case Event.ClientReleaseCap _, Event.DelayCapRelease _ -> Kind.TRIMS;
       case Event.ClientGone _ -> Kind.GONE;
       case Event.ResetSession _ -> Kind.RESETS;
       case Event.GatherCaps _ -> Kind.GATHERS;

@@ -77,6 +77,13 @@ public final class Calls {
     return put(calls, c, r, new Line(line.up().tail(), line.down()));
   }
 
+  /// Returns the connections in which the first message from client `c` to rank `r` is the last.
+  static TreeMap<Client, TreeMap<Rank, Line>> delayUp(
+      TreeMap<Client, TreeMap<Rank, Line>> calls, Client c, Rank r) {
+    var line = line(calls, c, r);
+    return put(calls, c, r, new Line(line.up().tail().append(line.up().head()), line.down()));
+  }
+
   /// Returns the connections without the first message from rank `r` to client `c`. TLA+: `Take`.
   static TreeMap<Client, TreeMap<Rank, Line>> takeDown(
       TreeMap<Client, TreeMap<Rank, Line>> calls, Client c, Rank r) {

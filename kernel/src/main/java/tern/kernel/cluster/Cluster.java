@@ -261,8 +261,11 @@ public record Cluster(
   }
 
   /// Returns the connections between clients and ranks after an event. If the event consumed a
-  /// client's message, that message is removed.
+  /// client's message, that message is removed. A delayed release moves to the tail instead.
   private TreeMap<Client, TreeMap<Rank, Calls.Line>> withoutClientMessage(Event.AtRank event) {
+    if (event instanceof Event.DelayCapRelease(var r, var c)) {
+      return Calls.delayUp(calls, c, r);
+    }
     return event instanceof Event.Hearing hearing && !clients.get(hearing.c()).get().gone()
         ? Calls.takeUp(calls, hearing.c(), hearing.r())
         : calls;

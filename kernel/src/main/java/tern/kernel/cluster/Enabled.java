@@ -46,7 +46,7 @@ public final class Enabled {
       all = all.appendAll(withTrims(maps(m, cluster.maps().get(r).get().size()), cluster.budget()));
       all = all.appendAll(halt(m, cluster.monitor().map().stateOf(r), cluster.budget()));
       all = all.appendAll(environment(rules, m, cluster.budget()));
-      all = all.appendAll(hearings(cluster, r));
+      all = all.appendAll(withTrims(hearings(cluster, r), cluster.budget()));
       all = all.appendAll(blacklistings(m, cluster.blacklisted()));
     }
     all = all.appendAll(clients(rules, cluster));
@@ -243,14 +243,19 @@ public final class Enabled {
     };
   }
 
-  /// Returns the optional events of client `c` that the budget allows: connecting, disappearing,
-  /// unmounting and being blacklisted.
+  /// Returns the optional events of client `c` that the budget allows: connecting, releasing a
+  /// file, disappearing, unmounting and being blacklisted.
   public static Vector<Event.AtClient> wishes(Rules rules, Client c, Budget budget) {
     var ranks = rules.firstMap().state().keySet().toVector();
     Vector<Event.AtClient> all =
         rules.settings().injectSessionRace()
             ? ranks.map(r -> new Event.ClientConnect(c, r))
             : Vector.empty();
+    if (budget.trims() > 0) {
+      all =
+          all.appendAll(
+              rules.tree().parent().keySet().toVector().map(d -> new Event.ClientReleaseCap(c, d)));
+    }
     if (budget.gone() > 0) {
       all = all.append(new Event.ClientGone(c));
     }
@@ -321,20 +326,22 @@ public final class Enabled {
     };
   }
 
-  /// Returns `events` and, if the budget allows a trim, their forms that also trim the cache.
+  /// Returns `events` and, if the budget allows a trim, their forms that spend one.
   public static Vector<Event.AtRank> withTrims(
       Vector<? extends Event.AtRank> events, Budget budget) {
     Vector<Event.AtRank> plain = Vector.narrow(events);
     return budget.trims() > 0 ? plain.appendAll(plain.flatMap(Enabled::andTrim)) : plain;
   }
 
-  /// Returns the form of `event` that also trims the cache, if it has one.
+  /// Returns the form of `event` that spends a trim, if it has one. That form also trims the cache,
+  /// or delays a client's release.
   public static Option<Event.AtRank> andTrim(Event event) {
     return switch (event) {
       case Event.HandleExportNotifyAck(var r, var p) ->
           Option.of(new Event.HandleExportNotifyAckAndTrim(r, p));
       case Event.HandleResolve(var r, var p) -> Option.of(new Event.HandleResolveAndTrim(r, p));
       case Event.HandleMdsMap(var r, var k) -> Option.of(new Event.HandleMdsMapAndTrim(r, k));
+      case Event.HandleCapRelease(var r, var c) -> Option.of(new Event.DelayCapRelease(r, c));
       default -> Option.none();
     };
   }

@@ -51,7 +51,7 @@ public final class ClientInvariants {
     boolean hadAuthCap = initial.caps().contains(d);
     return owners <= 1
         && (owners == 0 || !hadAuthCap || k.authCap().containsKey(d))
-        && (!issuers.isEmpty() || k.unheard().contains(d))
+        && (!issuers.isEmpty() || k.unheard().contains(d) || k.hasReleased(d))
         && known.keySet().equals(issuers.keySet())
         && issuers.keysIterator().forAll(r -> isImportingOnlyWhileLogged(ranks, r, c, d))
         && issuers
@@ -97,7 +97,14 @@ public final class ClientInvariants {
         .forAll(client -> {
           var c = client._1;
           var files =
-              model.shape().clients().get(c).get().caps().addAll(client._2.authCap().keySet());
+              model
+                  .shape()
+                  .clients()
+                  .get(c)
+                  .get()
+                  .caps()
+                  .addAll(client._2.authCap().keySet())
+                  .reject(client._2::hasReleased);
           return ranks
               .valuesIterator()
               .forAll(known -> files.forAll(d -> known.get(d).forAll(it -> it.contains(c))));

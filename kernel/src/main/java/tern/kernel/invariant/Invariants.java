@@ -194,16 +194,15 @@ public final class Invariants {
                   + "other issuer. A client that began with an auth cap still has one. Exempt are"
                   + " caps that replica holders issued initially, and clients whose session is "
                   + "being killed or has queued messages, which EvictionInv and SessionsAgreeInv "
-                  + "check. A client may have no cap if it was told that the cap has ended: with "
-                  + "an incarnation that had been replaced, or with its session at a replica "
-                  + "holder. It then asks for a new cap when it needs one.",
+                  + "check. A client may have no cap if it has released the file, or was told "
+                  + "that the cap has ended: with an incarnation that had been replaced, or with "
+                  + "its session at a replica holder. It then asks for a new cap when it needs one.",
               "a client writes with a cap that no rank knows, or cannot write.",
               new Check.OfClients<>(CapView::of, ClientInvariants::capsInv)),
           inv(
               "KnownCapInv",
               "A rank that may change a file knows the cap of every mounted client that has"
-                  + " an auth cap on the file, or began with one. No client of the model gives up"
-                  + " an auth cap by itself.",
+                  + " an auth cap on the file, or began with one and has not released the file.",
               "one client's cached writes are lost, or overwrite those of another client.",
               new Check.OfRanksAndClients<>(
                   ClientInvariants::writableCaps, ClientInvariants::knownCapInv)),

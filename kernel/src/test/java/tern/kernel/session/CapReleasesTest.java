@@ -20,6 +20,11 @@ import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
+import tern.kernel.cluster.Budget;
+import tern.kernel.cluster.Budget.Kind;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.kernel.cluster.Shapes;
 import tern.kernel.exporting.Export;
 import tern.kernel.journal.Entry;
 
@@ -51,6 +56,46 @@ final class CapReleasesTest {
     assertEquals(taken(none.at(R1)), none.step(RELEASE));
     var gone = given(MESSAGE).with(R1, m -> m.withCache(m.cache().remove(A)));
     assertEquals(taken(gone.at(R1)), gone.step(RELEASE));
+  }
+
+  /// Returns a scene in which rank 0 has recovered with the client's cap, and the client has
+  /// released that cap. The release has seq 0.
+  private static Fixture releasedAfterRecovery() {
+    var budget = Budget.NONE.with(Kind.TRIMS, 1).with(Kind.FAILURES, 1).with(Kind.STANDBYS, 1);
+    var model = Model.of(Shapes.named("client"), budget, TreeSet.empty());
+    return new Fixture(model, Cluster.initial(model))
+        .then(new Event.Halt(R0))
+        .rest()
+        .then(new Event.ClientReleaseCap(C1, A));
+  }
+
+  @Test
+  void aReleaseThatCrossesAGrantEndsTheCap() {
+    var granted = releasedAfterRecovery().then(new Event.ReissueCaps(R0));
+    assertEquals(taken(without(granted.at(R0))), granted.step(new Event.HandleCapRelease(R0, C1)));
+  }
+
+  @Test
+  void aReleaseThatCrossesAnImportMessageIsIgnored() {
+    for (var cap : Vector.of(new Cap(1, 1, 1, false), new Cap(1, 2, 0, false))) {
+      var scene =
+          releasedAfterRecovery()
+              .with(R0, m -> m.withSessionMap(m.sessionMap().withCaps(A, TreeMap.of(C1, cap))));
+      assertEquals(taken(scene.at(R0)), scene.step(new Event.HandleCapRelease(R0, C1)));
+    }
+    var gathered = given(new Call.CapRelease(A, 1, 0));
+    assertEquals(taken(gathered.at(R1)), gathered.step(RELEASE));
+  }
+
+  @Test
+  void delayCapReleaseLetsTheAnswerToAFlushOvertake() {
+    var ack = new Call.FlushMsgAck(0);
+    var scene =
+        Fixture.allowing(Kind.TRIMS, "clientGather").says(C1, R1, MESSAGE).says(C1, R1, ack);
+    var delayed = scene.then(new Event.DelayCapRelease(R1, C1));
+    assertEquals(Vector.of(ack, MESSAGE), delayed.line(C1, R1).up());
+    assertEquals(scene.at(R1), delayed.at(R1));
+    assertEquals(scene.cluster().budget().trims() - 1, delayed.cluster().budget().trims());
   }
 
   private static Mds waiting(Mds m) {

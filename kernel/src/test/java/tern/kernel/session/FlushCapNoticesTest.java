@@ -31,7 +31,10 @@ import tern.kernel.invariant.QuietInvariants;
 /// Runs whole clusters in which a client is late to read that its cap has moved.
 final class FlushCapNoticesTest {
   private static final TreeSet<Repair> SOUND = TreeSet.of(Repair.values());
-  private static final TreeSet<Repair> OTHERS = SOUND.remove(Repair.FlushCapNotices);
+
+  /// An invited client would connect early, and so take other steps than these runs.
+  private static final TreeSet<Repair> OTHERS =
+      SOUND.remove(Repair.FlushCapNotices).remove(Repair.InviteClient);
 
   /// A run, with the invariants that its states have violated.
   private record Run(Model model, Cluster state, TreeSet<String> violated) {

@@ -223,7 +223,20 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
               Input.Blacklisted _ ->
               Vector.empty();
         };
-    return Enabled.withTrims(events, bounds).flatMap(event -> rankMoves(at, event, message));
+    return Enabled.withTrims(events, bounds)
+        .flatMap(event -> rankMoves(at, event, message))
+        .map(move -> withDelayedRelease(move, message));
+  }
+
+  /// If a move delays the release in `message`, returns it with that release sent again.
+  private Move<Member, Input, Event> withDelayedRelease(
+      Move<Member, Input, Event> move, Input message) {
+    if (move.event() instanceof Event.DelayCapRelease(var r, var c)
+        && message instanceof Input.Said(var release)) {
+      var again = clientLinks.sendToRank(c, new Reaction.Say(r, release));
+      return move(move.event(), /* completesFailure= */ false, move.next(), List.of(again));
+    }
+    return move;
   }
 
   /// Returns the move of an event at a rank, or no move if the event is disabled.

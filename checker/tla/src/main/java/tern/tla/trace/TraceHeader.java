@@ -29,7 +29,7 @@ public record TraceHeader(
     @Nullable String violates,
     int revision) {
   /// The current revision of Ceph's model. It rises with each release that corrects the model.
-  public static final int REVISION = 7;
+  public static final int REVISION = 8;
 
   /// The revision of a trace whose header names none.
   public static final int NO_REVISION = 0;

@@ -211,7 +211,14 @@ public enum Correction {
       "With FlushCapNotices, a rank in rejoin keeps a client's requests and releases until it is active.",
       Footprint.ofSteps(
               m -> canFail(m) && hasClients(m) && m.repairs().contains(Repair.FlushCapNotices))
-          .adding("RetryClientSession"));
+          .adding("RetryClientSession")),
+
+  // Before this revision, a client released only a cap that an authority had gathered.
+  LAST_ISSUE(
+      /* revision= */ 8,
+      "A rank accepts a release that has crossed a grant of the cap.",
+      Footprint.ofSteps(m -> canFail(m) && hasClients(m) && m.bounds().gathers() > 0)
+          .adding("ClientReleaseCap", "DelayCapRelease"));
 
   final int revision;
   final String sentence;

@@ -55,7 +55,7 @@ final class ActionInference {
     return !call.parameters().isEmpty() || Actions.parameters(call.action()).isEmpty();
   }
 
-  /// Returns the form of an event that also trims the cache, or the event itself if it has none.
+  /// Returns the form of an event that spends a trim, or the event itself if it has none.
   private static Event withTrim(Event event) {
     return Option.<Event>narrow(Enabled.andTrim(event)).getOrElse(event);
   }
@@ -153,6 +153,17 @@ final class ActionInference {
     }
     if (actor.clientState(after).blacklisted() && !actor.clientState(before).blacklisted()) {
       return new Event.BlacklistClient(c);
+    }
+    var released =
+        actor
+            .clientState(after)
+            .caps()
+            .keySet()
+            .find(d ->
+                actor.clientState(after).hasReleased(d)
+                    && !actor.clientState(before).hasReleased(d));
+    if (released.isDefined()) {
+      return new Event.ClientReleaseCap(c, released.get());
     }
     if (before.budget().unmounts() != after.budget().unmounts()) {
       return new Event.ClientUnmount(c);

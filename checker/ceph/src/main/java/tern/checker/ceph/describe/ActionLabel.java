@@ -524,6 +524,14 @@ record ActionLabel(String label, Explanation usual, Explanation refusal) {
           action(
               "Connect to {r}",
               "The client needs the rank, so it connects and asks for a session.");
+      case Event.ClientReleaseCap _ ->
+          action(
+              "Release the cap on {d}",
+              "The client drops the file from its cache, and releases its cap at each issuer.");
+      case Event.DelayCapRelease _ ->
+          action(
+              "Delay a release of {c}",
+              "The release waits in the client's queue, so the client's later messages overtake it.");
       case Event.ClientGone _ ->
           action(
               "{c} crashes", "The client crashes. Messages in flight to it and from it are lost.");

@@ -114,6 +114,7 @@ public record MessageLabel(
   public static MessageLabel of(Call call) {
     return switch (call) {
       case Call.SessionOpen m -> general(m, "Your session is open");
+      case Call.Invite m -> general(m, "I have a session for you: connect");
       case Call.SessionClose m -> general(m, "Your session is closed");
       case Call.FlushMsg m -> numbered(m, m.seq(), "Confirm that you have all my messages");
       case Call.Reconnect m -> general(m, "I am back: reconnect");

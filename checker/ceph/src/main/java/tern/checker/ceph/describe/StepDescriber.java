@@ -63,7 +63,7 @@ public final class StepDescriber {
     var sent =
         delivery.sent().stream()
             .filter(message -> !message.from().isMonitor())
-            .map(message -> "sends " + message.title() + " to " + message.to())
+            .map(message -> sending(message, actor))
             .toList();
     return new StepDescription(
         steps,
@@ -76,6 +76,13 @@ public final class StepDescriber {
         changes.isEmpty() && sent.isEmpty() ? List.of(TraceDescription.NOTHING) : changes,
         sent,
         fate(after, actor));
+  }
+
+  /// Describes a new message. If it is addressed to the actor, the step has only delayed it.
+  private static String sending(InFlight message, Participant actor) {
+    return message.from().isClient() && message.to().equals(actor)
+        ? "%s follows the later messages of %s".formatted(message.title(), message.from())
+        : "sends " + message.title() + " to " + message.to();
   }
 
   /// Returns the participant that took a step. The candidates are, in order of preference: the

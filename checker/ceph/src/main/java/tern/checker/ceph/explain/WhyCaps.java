@@ -99,9 +99,11 @@ final class WhyCaps extends Paragraph {
     var wrong =
         all.filter(it -> !it.agrees(end) || (issuers.size() > 1 && issuers.contains(it.rank())));
     wrong.forEach(this::describeDisagreement);
+    var known = Participant.of(client).clientState(end);
     if (wrong.isEmpty()
         && issued.isEmpty()
-        && !Participant.of(client).clientState(end).unheard().contains(dir)) {
+        && !known.unheard().contains(dir)
+        && !known.hasReleased(dir)) {
       say("No rank has a cap on the file in %s for %s, and %s has none.", dir, client, client);
       all.forEach(this::describeLoss);
     }

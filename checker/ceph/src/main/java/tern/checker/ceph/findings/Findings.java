@@ -23,7 +23,7 @@ import tern.tla.support.Suggestions;
 /// | in a release's `evidence`: `remedy` | after a run with `--remedy` |
 /// | `effect`, such as `"hang"` | unless a rank aborts |
 /// | `together`, a list of other repairs | if the trace survives `repair` alone |
-/// | `without`, a list of later repairs | if the trace has the `protocol` `sound`, and these also prevent it |
+/// | `without`, a list of later repairs | if the trace has the `protocol` `sound`, and these prevent it or change its steps |
 ///
 /// @param compared the sources after Reef with which the findings were compared
 public record Findings(

@@ -28,7 +28,9 @@ public record EnabledRepairs(EnumSet<Repair> repairs, boolean reef) {
               5,
               Repair.RespawnReadonlyImporter,
               6,
-              Repair.SkipEmptyParts));
+              Repair.SkipEmptyParts,
+              7,
+              Repair.InviteClient));
 
   /// Returns the repairs of a model, and the release to which they apply.
   public static EnabledRepairs of(Model model) {

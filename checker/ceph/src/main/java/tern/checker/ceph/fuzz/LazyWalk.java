@@ -282,7 +282,7 @@ public final class LazyWalk {
   }
 
   /// Tries a source's step. Usually takes it only if it is weakly fair. One time in
-  /// [#VARIANT_ODDS], prefers its variant that also trims the cache, and accepts an optional step.
+  /// [#VARIANT_ODDS], prefers its variant that spends a trim, and accepts an optional step.
   private boolean takeOrVary(Event event) {
     if (random.nextInt(VARIANT_ODDS) > 0) {
       return state.isOwed(event) && take(event);

@@ -47,6 +47,7 @@ public enum FairSource {
   static @Nullable Source of(Event event) {
     return switch (event) {
       case Event.HandleExportNotifyAckAndTrim _, Event.HandleResolveAndTrim _ -> null;
+      case Event.DelayCapRelease _ -> null;
       case Event.AdvanceQueues _, Event.FailExportDiscover _, Event.HandleAckAfterSplit _ -> null;
       case Event.Delivery delivery -> new Source(CHANNELS, delivery.r(), delivery.p());
 

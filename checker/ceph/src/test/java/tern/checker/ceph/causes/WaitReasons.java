@@ -55,14 +55,14 @@ record WaitReasons(Cluster cluster, Mds m) {
     return TreeSet.ofAll(failing.map(Map.Entry::getKey));
   }
 
-  /// A mounted client with a cap here is connected, or something under way will direct it here.
+  /// A mounted client with a cap here is connected, invited, or about to connect.
   private boolean clientsWillConnect() {
     return mounted()
         .forAll(c -> {
           var session =
               m.sessionMap().sessions().get(c).filter(it -> it.state() == Session.State.OPEN);
           var queued = only(Call.CapImport.class, session.toVector().flatMap(Session::outbox));
-          return queued.isEmpty() || isConnecting(c) || queued.exists(it -> willRedirect(c, it));
+          return queued.isEmpty() || isConnecting(c);
         });
   }
 
@@ -72,27 +72,7 @@ record WaitReasons(Cluster cluster, Mds m) {
     return line.up()
             .exists(it -> it instanceof Call.RequestOpen || it instanceof Call.ClientReconnect)
         || (hasSession && line.down().exists(Call.Reconnect.class::isInstance))
-        || redirections(c).exists(peer -> peer.instance() == m.incarnation());
-  }
-
-  /// Whether a cap's former issuer will redirect the client, even if it fails first. Its next
-  /// incarnation knows only the caps that the client reports, so the client must still hold this
-  /// one.
-  private boolean willRedirect(Client c, Call.CapImport queued) {
-    var d = queued.dir();
-    var p = queued.peer().rank();
-    boolean reports = cluster.clients().get(c).get().caps().get(d).exists(it -> it.containsKey(p));
-    boolean underWay =
-        mds(p)
-                .exports()
-                .values()
-                .exists(it -> it instanceof Export.Acked e && e.peerImported().containsKey(d))
-            || sent(p, Message.MExportCapsAck.class)
-                .exists(it -> it.dir().equals(d) && it.imported().containsKey(c))
-            || mds(p).sessionMap().reconnected().get(d).exists(it -> it.containsKey(c))
-            || willAskToReconnect(p)
-            || mds(p).sessionMap().reconnectGather().contains(c);
-    return reports && underWay;
+        || line.down().contains(new Call.Invite());
   }
 
   /// The flush of each notice, or its answer, is in flight, unless the client is gone. This rank

@@ -49,7 +49,7 @@ final class ContinuationTest {
   @Tag("exhaustive")
   void withoutItsRepairALateDenialLeadsToAFrozenSubtree() {
     var file = StoredTraces.TESTS.resolve("repaired/late-denial.ndjson");
-    var found = continued(file, 40, Repair.ReadmitClient).keySet();
+    var found = continued(file, 40, Repair.ReadmitClient, Repair.InviteClient).keySet();
     assertTrue(found.contains("RestInv"), found.toString());
   }
 

@@ -62,6 +62,7 @@ final class OpenViolationsTest {
     assertEquals(List.of(), KernelViolation.at(model, KernelMachine.path(allowed)));
   }
 
+  /// These traces have no steps for an invitation.
   @ParameterizedTest
   @CsvSource({
     "readonly-importer, StopCanEndInv, RespawnReadonlyImporter",
@@ -69,7 +70,7 @@ final class OpenViolationsTest {
   })
   void aTraceViolatesItsGuaranteeWithoutItsRepair(String name, String property, Repair repair) {
     var trace = TraceFile.read(StoredTraces.TESTS.resolve("repaired/" + name + ".ndjson"));
-    var model = StoredTraces.model(trace.head(), repair);
+    var model = StoredTraces.model(trace.head(), repair, Repair.InviteClient);
     var last =
         KernelMachine.path(TraceReplay.run(trace, new KernelMachine(model)).behaviour()).last();
     assertFalse(Invariants.named(property).holds(model, last));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -55,21 +56,33 @@ final class WideSearchTest {
   @Test
   @Tag("exhaustive")
   void walksTakeEveryActionThatIsEnabledAlongThem() {
-    var enabled = new HashSet<Class<?>>();
+    var enabledIn = new LinkedHashMap<Class<?>, Model>();
     var taken = new HashSet<Class<?>>();
-    for (int seed = 0; seed < 400; seed++) {
+    for (int seed = 0; seed < 60; seed++) {
       var model = random(seed, Protocol.SOUND).withReef(seed % 2 == 0);
       var walk = new LazyWalk(model, Cluster.initial(model), new SplittableRandom(seed));
-      while (walk.events().size() < 200 && (walk.takeAny() || walk.takeOptional())) {
-        if (seed < 60 && walk.events().size() % 16 == 0) {
-          walk.state().enabled(model).forEach(it -> enabled.add(it.getClass()));
+      while (goesOn(walk)) {
+        if (walk.events().size() % 16 == 0) {
+          walk.state().enabled(model).forEach(it -> enabledIn.putIfAbsent(it.getClass(), model));
         }
       }
       walk.events().forEach(it -> taken.add(it.getClass()));
     }
-    assertTrue(enabled.size() > 60, enabled.toString());
-    enabled.removeAll(taken);
-    assertEquals(Set.of(), enabled);
+    assertTrue(enabledIn.size() > 60, enabledIn.keySet().toString());
+    enabledIn.forEach((action, model) -> {
+      for (int seed = 0; seed < 2_000 && !taken.contains(action); seed++) {
+        var walk = new LazyWalk(model, Cluster.initial(model), new SplittableRandom(seed));
+        while (goesOn(walk)) {
+          taken.add(walk.events().getLast().getClass());
+        }
+      }
+      assertTrue(taken.contains(action), action.getSimpleName());
+    });
+  }
+
+  /// Takes another step, unless the walk has ended or has 200 steps.
+  private static boolean goesOn(LazyWalk walk) {
+    return walk.events().size() < 200 && (walk.takeAny() || walk.takeOptional());
   }
 
   @Test

@@ -86,7 +86,12 @@ public final class Remedies {
               ceph -> ceph.holder(1).session(ceph.client("c1")).isEmpty());
       case "unanswered-revoke" ->
           new Remedy("Evict the client that does not answer: " + EVICTION, ceph -> evict(ceph, 0));
-      case "untold-session", "idle-session", "untold-gather", "cap-at-dead-rank", "late-import" ->
+      case "untold-session",
+          "idle-session",
+          "untold-gather",
+          "untold-release",
+          "cap-at-dead-rank",
+          "late-import" ->
           new Remedy(
               ("When all ranks are active, evict the client's old session if one is left: %s. Then"
                       + " mount the file system again.")

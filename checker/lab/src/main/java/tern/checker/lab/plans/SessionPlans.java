@@ -21,6 +21,7 @@ import static tern.checker.lab.plans.Recipes.reverseImportBeforeItIsDurable;
 import static tern.checker.lab.plans.Recipes.startWithSessionsAtBothRanks;
 import static tern.checker.lab.plans.Recipes.symptomIf;
 import static tern.checker.lab.relay.MessageType.CAPS_EXPORT;
+import static tern.checker.lab.relay.MessageType.CAP_RELEASE;
 import static tern.checker.lab.relay.MessageType.CLIENT_RECONNECT;
 import static tern.checker.lab.relay.MessageType.EXPORT_ACK;
 import static tern.checker.lab.relay.MessageType.EXPORT_CAPS;
@@ -103,6 +104,11 @@ final class SessionPlans {
             .control("The answer arrives before the stop.")
             .otherMeans(
                 "The authority is rank 0, the stopping rank is 1, and the cap is on the root."),
+        Plan.of("untold-release", SessionPlans::untoldRelease)
+            .order(
+                "A client releases its cap after the exporter has sent it, and before the notice.")
+            .control("The client releases its cap after the export.")
+            .delays(delivery(EXPORT_ACK, 1, 0)),
         Plan.of("reversed-import", SessionPlans::reversedImport)
             .order("The exporter dies while the importer journals the import.")
             .control(DURABLE_FIRST)
@@ -343,6 +349,23 @@ final class SessionPlans {
         .begin("create", "/a/new")
         .error()
         .map("rank 0 evicts a healthy client, whose next create fails: "::concat);
+  }
+
+  private static Optional<String> untoldRelease(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f");
+    var client = ceph.client("c1");
+    client.stat("/a/f");
+    var ack = exportUntilAck(ceph);
+    releaseInControl(ceph, ack);
+    int releases = ceph.sent("c1", "a", CAP_RELEASE);
+    client.call("drop_cache");
+    ceph.until("cap_release from c1 to a", () -> ceph.sent("c1", "a", CAP_RELEASE) > releases);
+    ack.release();
+    ceph.awaitSent("a", "c1", CAPS_EXPORT);
+    ceph.settle();
+    boolean known = knowsRank(ceph, 1);
+    boolean evicts = evictsIdleClient(ceph, "b");
+    return evictsClient(ceph, "a", known, () -> evicts);
   }
 
   private static Optional<String> reversedImport(LabCluster ceph) {

@@ -54,9 +54,9 @@ record ReportSteps(
           entry("ClientReconnect", "MClientReconnect"),
           entry("ERejoinSessions", "ESessions"));
 
-  /// The model's messages that Ceph does not send. They stand for a map that a client reads, a new
+  /// The model's messages that Ceph does not send. They stand for maps that a client reads, a new
   /// connection and a timeout.
-  private static final List<String> UNSENT = List.of("Reconnect", "Accept", "Silence");
+  private static final List<String> UNSENT = List.of("Reconnect", "Invite", "Accept", "Silence");
 
   private static final Pattern WORD = Pattern.compile("\\b[A-Z]\\w+");
 

@@ -90,6 +90,10 @@ class Client:
     def sync(self):
         self.fs.sync_fs()
 
+    def drop_cache(self):
+        """Makes the next tick drop every unused file, and release its caps."""
+        self.fs.conf_set("client_cache_size", "0")
+
     def save(self, parent, name):
         """Writes a new file, and calls fsync on it and on its directory."""
         # A second look-up of the parent could go to a rank that has a replica.

@@ -40,6 +40,7 @@ public record Detector(List<StateSamples> samples) {
           "client-unmounts",
           "client-near-recovers",
           "client-recovers",
+          "client-release-gather",
           "client-replica",
           "client-stops",
           "clients-gather",
