@@ -1,6 +1,7 @@
 package tern.checker.cli.traces;
 
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -188,7 +189,7 @@ public final class ValidateCommand extends Subcommand {
     var chosen =
         generatedSize
             .map(it -> GeneratedModel.of(models, it, header.head()))
-            .orElseGet(() -> new TraceModel(models).asRecorded(name, header));
+            .orElseGet(() -> new TraceModel(models).accepting(name, header, this::mayAccept));
     var validator = new Validator(chosen.model(), chosen.own().strictProperties(), log, mode);
     var rejected = firstRejectedByKernel(validator, chosen);
     validator.warnings().forEach(it -> note(Plain.of(it)));
@@ -204,6 +205,18 @@ public final class ValidateCommand extends Subcommand {
             : new LogReport(logName, validator, rejected, /* tlc= */ null);
     printValidation(new Validation(name, chosen.established(), validator, report), warning);
     return report.mismatch().isEmpty();
+  }
+
+  /// Whether a model's kernel accepts the log, or the log is a stream that cannot be read again.
+  private boolean mayAccept(CephBinding model) {
+    return !Files.isRegularFile(file)
+        || TextFiles.read(
+            file,
+            in -> {
+              var log = TraceFile.log(file.toString(), in, Set.copyOf(ignored));
+              var validator = new Validator(model.model(), List.of(), log, Mode.KERNEL);
+              return firstRejectedByKernel(validator, model).isEmpty();
+            });
   }
 
   private void printValidation(Validation result, Optional<String> warning) {
