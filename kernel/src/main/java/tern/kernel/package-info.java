@@ -73,7 +73,7 @@
 ///
 /// Types and methods marked [tern.kernel.Internal] are not part of the stable API.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel;
 

@@ -37,7 +37,7 @@ final class ChosenValues {
     try {
       return chosen.isEmpty()
           ? Optional.empty()
-          : Optional.of(PageState.brief("chooses " + values.collect(joining(", then "))));
+          : Optional.of(ValueFormat.brief("chooses " + values.collect(joining(", then "))));
     } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
       return Optional.empty(); // an option's toString must not hide a trace
     }

@@ -115,7 +115,8 @@ abstract class MutableSubject<S> implements Subject {
   }
 
   /// Whether the last step has [abandoned][WalkDelays] the walk.
-  public final boolean isAbandoned() {
+  @Override
+  public final boolean hasAbandonedWalk() {
     return isAbandoned;
   }
 

@@ -123,7 +123,7 @@ final class NamedStepsSubject<S extends Simulation> extends MutableSubject<S> {
   private static String page(List<String> steps, List<String> outlines, List<String> conclusion) {
     var states =
         outlines.stream()
-            .map(it -> new PageState(List.of(Map.of("outline", PageState.brief(it))), List.of()))
+            .map(it -> new PageState(List.of(Map.of("outline", ValueFormat.brief(it))), List.of()))
             .toList();
     var actions = new ArrayList<PageState.Action>();
     for (int i = 0; i < steps.size(); i++) {

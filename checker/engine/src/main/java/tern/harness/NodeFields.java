@@ -96,14 +96,14 @@ final class NodeFields {
         var result = round.completed().get(actor);
         if (result != null) {
           var times = " (time " + call.begins + "–" + ends + ")";
-          fields.put(call.field, PageState.brief(call.operation + " → " + text(result) + times));
+          fields.put(call.field, ValueFormat.brief(call.operation + " → " + text(result) + times));
         }
       });
     }
   }
 
   private void put(String name, String text) {
-    fields.merge(PageState.brief(name), PageState.brief(text), (a, b) -> a + ", " + b);
+    fields.merge(ValueFormat.brief(name), ValueFormat.brief(text), (a, b) -> a + ", " + b);
   }
 
   private static boolean hasParts(Record record) {

@@ -67,7 +67,7 @@ final class PageActions<N, M, E> {
     }
     // A message that an unreliable network has held back is no longer in a channel.
     if (unwrappedEvent(transition.move()) instanceof ActorEvent.Receive it) {
-      var text = PageState.brief(NodeFields.text(it.message()));
+      var text = ValueFormat.brief(NodeFields.text(it.message()));
       return new InFlightMessage(it.from().node(), transition.node(), text);
     }
     return null;
@@ -108,7 +108,7 @@ final class PageActions<N, M, E> {
   private static String label(Object event, @Nullable InFlightMessage message, StepTitle title) {
     var messageText = message == null ? "" : message.text();
     var label =
-        PageState.brief(
+        ValueFormat.brief(
             switch (event) {
               case ActorEvent.Own it -> NodeFields.text(it.label());
               case ActorEvent.Timeout it -> "Timeout " + it.timer();
@@ -127,7 +127,7 @@ final class PageActions<N, M, E> {
     var received = step.received();
     var message = received == null ? null : findInFlight(received, step.node(), from);
     var title = StepTitle.escaped(step.event());
-    var label = message == null ? PageState.brief(title) : message.text();
+    var label = message == null ? ValueFormat.brief(title) : message.text();
     var caption =
         new Caption(
             title, label, /* chosen= */ null, step.node(), Kind.THROWS, message, Fate.DELIVERED);

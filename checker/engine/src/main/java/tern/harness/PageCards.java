@@ -41,7 +41,7 @@ final class PageCards<N, M> {
     }
     for (int budget = 0; budget < system.purse().size(); budget++) {
       if (system.purse().get(budget) > 0 && !system.budgetName(budget).isEmpty()) {
-        budgetNames.put(budget, PageState.brief(system.budgetName(budget)));
+        budgetNames.put(budget, ValueFormat.brief(system.budgetName(budget)));
       }
     }
     if (!budgetNames.isEmpty()) {
@@ -54,7 +54,7 @@ final class PageCards<N, M> {
     var name = hasSingleNode && ownName.equals(DEFAULT_NODE_NAME) ? protocolName : ownName;
     boolean shared = system.isHiddenInDiagrams(node) && !hasLinks(node);
     boolean ordered = !hasSingleNode && !shared && receivesInOrder(node);
-    return new PageJson.Node(PageState.brief(name), shared, ordered);
+    return new PageJson.Node(ValueFormat.brief(name), shared, ordered);
   }
 
   private boolean hasLinks(int node) {
@@ -119,7 +119,7 @@ final class PageCards<N, M> {
     return describedMessages.computeIfAbsent(
         new MessageOnLink(link, message),
         unused -> {
-          var text = PageState.brief(NodeFields.text(content(message)));
+          var text = ValueFormat.brief(NodeFields.text(content(message)));
           return new InFlightMessage(channel.sender(message), channel.to(), text);
         });
   }

@@ -112,7 +112,7 @@ public final class PageJson {
             case LEADS_TO -> "leadsTo";
             case NO_DEADLOCK -> "noDeadlock";
           };
-      return new Claim(PageState.brief(property.name()), kind, lasso, verdict);
+      return new Claim(ValueFormat.brief(property.name()), kind, lasso, verdict);
     }
   }
 

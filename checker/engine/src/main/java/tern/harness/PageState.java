@@ -16,9 +16,6 @@ import tern.harness.Happening.Fate;
 public record PageState(List<Map<String, String>> cards, List<InFlightMessage> inFlight) {
   public static final PageState EMPTY = new PageState(List.of(), List.of());
 
-  /// The most characters of a value or a label. A longer text ends in an ellipsis.
-  static final int MAX_LENGTH = 300;
-
   /// The name of the field that holds a node's status, such as `crashed`. The page shows no name.
   static final String STATUS_FIELD = "";
 
@@ -62,14 +59,21 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> i
     public static Caption of(
         String name, int at, Kind kind, @Nullable InFlightMessage message, Fate fate) {
       return new Caption(
-          StepTitle.escaped(name), brief(name), /* chosen= */ null, at, kind, message, fate);
+          StepTitle.escaped(name),
+          ValueFormat.brief(name),
+          /* chosen= */ null,
+          at,
+          kind,
+          message,
+          fate);
     }
 
     /// Returns this caption with the lines about its choices, if there are any.
     public Caption choosing(List<String> lines) {
       return lines.isEmpty()
           ? this
-          : new Caption(title, label, brief(String.join("; ", lines)), at, kind, message, fate);
+          : new Caption(
+              title, label, ValueFormat.brief(String.join("; ", lines)), at, kind, message, fate);
     }
   }
 
@@ -112,13 +116,5 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> i
       }
     }
     return new Action(caption, sets, removes, List.copyOf(adds));
-  }
-
-  /// Returns a text in visible characters, and no longer than [#MAX_LENGTH].
-  public static String brief(String text) {
-    var plain = Plain.of(text);
-    return plain.codePointCount(0, plain.length()) <= MAX_LENGTH
-        ? plain
-        : plain.substring(0, plain.offsetByCodePoints(0, MAX_LENGTH - 1)) + "…";
   }
 }

@@ -96,7 +96,7 @@ public final class PageStates<S, N, M, E> {
     stepProperties.forEach(it -> truths.add(!violations.containsKey(it.name())));
     var sentences =
         Stream.concat(
-            violations.values().stream().map(PageState::brief), facts.violated().stream());
+            violations.values().stream().map(ValueFormat::brief), facts.violated().stream());
     return Facts.ofState(truths, sentences.toList(), facts.cut());
   }
 
@@ -163,7 +163,7 @@ public final class PageStates<S, N, M, E> {
       truths.add(evaluation.isTrue());
       evaluation.violation().ifPresent(violations::add);
     }
-    var sentences = violations.stream().map(PageState::brief).toList();
+    var sentences = violations.stream().map(ValueFormat::brief).toList();
     return new Visit<>(listing.steps(), Facts.ofState(truths, sentences, isOutsideBound));
   }
 

@@ -77,7 +77,7 @@ public final class PageTrace {
             nodes.stream()
                 .map(it ->
                     new PageJson.Node(
-                        PageState.brief(it), /* shared= */ false, /* ordered= */ false))
+                        ValueFormat.brief(it), /* shared= */ false, /* ordered= */ false))
                 .toList(),
             initial);
     var violated =

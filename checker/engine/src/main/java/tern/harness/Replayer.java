@@ -20,7 +20,6 @@ import tern.checker.engine.Subject;
 import tern.checker.engine.Walker;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.Shrinker;
-import tern.checker.engine.fuzz.TimedSubject;
 import tern.checker.engine.usercode.ThrowSite;
 import tern.checker.engine.usercode.Watchdog;
 
@@ -114,7 +113,7 @@ final class Replayer<S, E> {
       mutable.isReplay = true;
     }
     var whole = replayWritten(steps);
-    if (TimedSubject.hasAbandonedWalk(subject)) {
+    if (subject.hasAbandonedWalk()) {
       return withoutVerdict(whole, whole.events().size());
     } else if (!whole.holds() || steps.isEmpty()) {
       return whole;
@@ -125,7 +124,7 @@ final class Replayer<S, E> {
       while (taken < steps.size() && subject.violated().isEmpty()) {
         subject.take(subject.require(steps, taken));
         taken++;
-        if (TimedSubject.hasAbandonedWalk(subject)) {
+        if (subject.hasAbandonedWalk()) {
           return withoutVerdict(whole, taken);
         }
       }

@@ -15,7 +15,6 @@ import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Cut;
 import tern.checker.engine.fuzz.SampledWalk;
 import tern.checker.engine.fuzz.Shrinker;
-import tern.checker.engine.fuzz.TimedSubject;
 import tern.checker.engine.fuzz.WalkSummary;
 
 /// Generates and shrinks random schedules of a protocol, for property-based testing libraries such
@@ -146,8 +145,7 @@ public final class Sampler<S, E> {
         .filter(it -> it.size() < steps.size())
         .distinct()
         .map(rest -> replayer.observe(() -> Shrinker.follow(subject, rest, () -> false)))
-        .filter(it ->
-            it.holds() ? !TimedSubject.hasAbandonedWalk(subject) : keepsViolation(schedule, it))
+        .filter(it -> it.holds() ? !subject.hasAbandonedWalk() : keepsViolation(schedule, it))
         .map(it -> it.shortening(schedule));
   }
 

@@ -167,7 +167,7 @@ final class SimulatorRecorder {
   Happening.Received sent(SimulatedNode from, SimulatedNode to, Supplier<String> message) {
     var text = String.valueOf(safely(message));
     current.sentLines.addSend(text, to.name());
-    current.sentMessages.add(new InFlightMessage(from.index, to.index, PageState.brief(text)));
+    current.sentMessages.add(new InFlightMessage(from.index, to.index, ValueFormat.brief(text)));
     return new Happening.Received(from.index, text, entries.size());
   }
 
@@ -182,7 +182,7 @@ final class SimulatorRecorder {
   }
 
   private static InFlightMessage inFlight(Happening.Received received, int to) {
-    return new InFlightMessage(received.from(), to, PageState.brief(received.message()));
+    return new InFlightMessage(received.from(), to, ValueFormat.brief(received.message()));
   }
 
   /// Records how the current step has changed the views. It may change those of other nodes too.

@@ -233,7 +233,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
         end();
       }
     }
-    return isAbandoned() ? discarded : violated();
+    return hasAbandonedWalk() ? discarded : violated();
   }
 
   private boolean isTimeout(String violation) {
@@ -516,13 +516,19 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
   }
 
   @Override
-  public int work() {
+  public int eventsOfLastStep() {
     return work;
   }
 
   @Override
-  public boolean isUnordered() {
+  public boolean mayHoldMessages() {
     return simulator.isUnordered();
+  }
+
+  /// Returns 0, so that the coverage of a simulation depends on its state alone.
+  @Override
+  public int coverageOf(Choice step) {
+    return 0;
   }
 
   @Override
@@ -547,7 +553,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
     recorder = new SimulatorRecorder();
     try {
       reset();
-      for (int i = 0; i < steps.size() && !isAbandoned(); i++) {
+      for (int i = 0; i < steps.size() && !hasAbandonedWalk(); i++) {
         int step = require(steps, i);
         events.add(step < steps() ? enabled.get(step).event() : requested.event());
         take(step);

@@ -28,7 +28,7 @@ final class StateLines {
       return lines;
     }
     if (state.nodes().size() == 1 && state.links().isEmpty() && !(first instanceof ActorState)) {
-      return List.of(title + ": " + PageState.brief(ValueFormat.components(first)));
+      return List.of(title + ": " + ValueFormat.brief(ValueFormat.components(first)));
     }
     var lines = new ArrayList<String>();
     for (var value : state.nodes()) {
@@ -70,7 +70,7 @@ final class StateLines {
   /// Returns a title, followed by a line for each part of a state.
   static List<String> titled(String title, List<String> parts) {
     return Stream.concat(
-            Stream.of(title + ":"), parts.stream().map(it -> "• " + PageState.brief(it)))
+            Stream.of(title + ":"), parts.stream().map(it -> "• " + ValueFormat.brief(it)))
         .toList();
   }
 

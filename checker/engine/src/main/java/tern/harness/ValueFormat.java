@@ -17,7 +17,18 @@ import tern.checker.engine.reflect.ValueType;
 /// Formats values in the notation of TLA+, such as `Prepared(1)` and `{1, 2}`.
 @Internal
 public final class ValueFormat {
+  /// The most characters of a [brief][#brief] text. A longer one ends in an ellipsis.
+  private static final int MAX_LENGTH = 300;
+
   private ValueFormat() {}
+
+  /// Returns a text in visible characters, and no longer than [#MAX_LENGTH].
+  public static String brief(String text) {
+    var plain = Plain.of(text);
+    return plain.codePointCount(0, plain.length()) <= MAX_LENGTH
+        ? plain
+        : plain.substring(0, plain.offsetByCodePoints(0, MAX_LENGTH - 1)) + "…";
+  }
 
   /// Returns an event's action name: a record's class name, an enum constant, or else the text
   /// before the first parenthesis.

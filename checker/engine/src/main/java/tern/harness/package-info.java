@@ -39,7 +39,7 @@
 /// }
 /// ```
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 ///
 /// ## The classes by job
 ///

@@ -40,7 +40,7 @@
 /// directory to remove or rename has a replica or a cap, is a subtree root, or is named in the
 /// model's settings.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.runtime;
 

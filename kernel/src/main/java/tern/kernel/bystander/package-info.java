@@ -1,6 +1,6 @@
 /// The bystander: a rank that holds a replica of a subtree that migrates between two other ranks.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel.bystander;
 

@@ -1,7 +1,7 @@
 /// A rank's metadata cache: the directory tree, dirfrags, the subtree map, auth pins, freezes and
 /// replicas.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel.cache;
 

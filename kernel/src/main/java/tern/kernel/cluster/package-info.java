@@ -1,7 +1,7 @@
 /// The whole system as one value: all ranks and clients, the channels between them, the monitor,
 /// and the budgets of optional actions.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel.cluster;
 

@@ -1,7 +1,7 @@
 /// The optional actions of the environment (the balancer, client requests and cache trimming), and
 /// the actions that end those requests.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel.environment;
 

@@ -1,6 +1,6 @@
 /// The exporter: the rank that gives up a subtree. Each file handles one stage of the export.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel.exporting;
 

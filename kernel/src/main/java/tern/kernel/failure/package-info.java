@@ -1,6 +1,6 @@
 /// The failure of a rank: which of its state survives, and how the other ranks react.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel.failure;
 

@@ -1,6 +1,6 @@
 /// The importer: the rank that receives a subtree. Each file handles one stage of the import.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel.importing;
 

@@ -3,7 +3,7 @@
 ///
 /// TLA+: modules `Properties` and `Reachability`.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel.invariant;
 

@@ -1,6 +1,6 @@
 /// A rank's journal: its entries, and the ownership of dirfrags that their replay yields.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel.journal;
 

@@ -2,7 +2,7 @@
 ///
 /// TLA+: module `RemotePinning`.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel.pinning;
 

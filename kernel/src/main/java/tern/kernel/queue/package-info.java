@@ -1,6 +1,6 @@
 /// The export queue, its throttle, and the splitting of subtrees that are too large for one export.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel.queue;
 

@@ -1,7 +1,7 @@
 /// The recovery of a failed rank, and the other ranks' part in it: journal replay, resolve (which
 /// settles authority) and rejoin (which rebuilds the replica maps).
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel.recovery;
 

@@ -3,7 +3,7 @@
 /// TLA+: module `Sessions`. Ceph: `SessionMap`, `Capability`, and the parts of `Server` and
 /// `Migrator` that deal with them.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel.session;
 

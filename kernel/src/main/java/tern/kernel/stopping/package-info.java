@@ -1,6 +1,6 @@
 /// A rank's handling of MDS maps, and its orderly shutdown.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel.stopping;
 

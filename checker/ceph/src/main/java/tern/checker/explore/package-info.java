@@ -11,7 +11,7 @@
 ///             ExploreProgress.NONE);
 /// ```
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.checker.explore;
 

@@ -9,7 +9,7 @@
 ///     .thenNothingIsWrong();
 /// ```
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.checker.scenario;
 

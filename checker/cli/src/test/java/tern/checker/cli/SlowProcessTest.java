@@ -6,9 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests that `tern fuzz FILE.tla` lets one process fall behind, however a step names it.
 @Tag("exhaustive")
@@ -31,16 +32,32 @@ final class SlowProcessTest {
         has' = [has EXCEPT ![m.to] = m.entry] /\\ committed' = last /\\ UNCHANGED last
       Delivered == Write \\/ Receive
       CanCatchUp == \\A f \\in Followers : last - has[f] <= 30 \\/ <<>>[1]
+      Behind == {f \\in Followers : has[f] < last}
+      Anyone == has' \\in {[has EXCEPT ![f] = last] : f \\in Behind}
+                /\\ committed' = last /\\ UNCHANGED last
+      Unnamed == Write \\/ Anyone
       ====
       """;
 
   @ParameterizedTest
-  @ValueSource(strings = {"Quantified", "Listed", "Delivered"})
-  void aFollowerMissesThirtyEntries(String next, @TempDir Path directory) throws IOException {
+  @CsvSource({"Quantified, 1", "Listed, 2", "Delivered, 3"})
+  void aFollowerMissesThirtyEntries(String next, int seed, @TempDir Path directory)
+      throws IOException {
+    var outcome = MainTest.tern(2, fuzzCommand(next, seed, directory), directory);
+    assertTrue(outcome.err().contains("Lag.tla:15"), outcome.toString());
+  }
+
+  /// The control has the same state graph, but no step has an argument that a walk could starve.
+  @Test
+  void noFollowerFallsThatFarBehindIfNoStepNamesIt(@TempDir Path directory) throws IOException {
+    var outcome = MainTest.tern(0, fuzzCommand("Unnamed", 1, directory), directory);
+    assertTrue(outcome.out().contains("20,000 events"), outcome.toString());
+  }
+
+  /// Writes the spec with the given next-state relation, and returns the command that fuzzes it.
+  private static String fuzzCommand(String next, int seed, Path directory) throws IOException {
     Files.writeString(directory.resolve("Lag.tla"), SPEC);
     Files.writeString(directory.resolve("Lag.cfg"), "INIT Init INVARIANT CanCatchUp NEXT " + next);
-    var command = "fuzz TMP/Lag.tla --threads 1 --random-seed 1 --events 20000 --steps 100";
-    var outcome = MainTest.tern(2, command, directory);
-    assertTrue(outcome.err().contains("Lag.tla:15"), outcome.toString());
+    return "fuzz TMP/Lag.tla --threads 1 --events 20000 --steps 100 --random-seed " + seed;
   }
 }

@@ -12,6 +12,8 @@ import tern.checker.engine.usercode.PrintableText;
 ///
 /// Some kinds of walk need more than every system has. They ask for a [Walker], or for a
 /// `TimedSubject`.
+///
+/// Although this interface is internal, released programs use it, so its signatures are frozen.
 @Internal
 public interface Subject {
   /// The beginning of the name of a violation that [#end] finds.
@@ -36,6 +38,16 @@ public interface Subject {
     return IntStream.empty();
   }
 
+  /// Whether the initial state, in which the subject must be, has a step beyond the [#steps].
+  default boolean startsWithUnlistedStep() {
+    return false;
+  }
+
+  /// Whether a walk may hold back a message while later ones of its channel overtake it.
+  default boolean mayHoldMessages() {
+    return false;
+  }
+
   /// Whether an enabled step is known to leave the state unchanged.
   default boolean stutters(int step) {
     return false;
@@ -43,6 +55,17 @@ public interface Subject {
 
   /// Takes the enabled step with the given index.
   void take(int step);
+
+  /// Returns the number of events that the last [#take] has executed.
+  default int eventsOfLastStep() {
+    return 1;
+  }
+
+  /// Whether the last step could not be completed, so that the walk has ended without a result.
+  /// Later walks avoid the cause.
+  default boolean hasAbandonedWalk() {
+    return false;
+  }
 
   /// Returns the names of the properties that the current state or the last step violates. If a
   /// node has failed fatally, the list also has the failure's name.
@@ -68,6 +91,11 @@ public interface Subject {
   /// remaining budget. The fuzzer uses it as a second measure of coverage.
   default long detail(int node) {
     return 0;
+  }
+
+  /// Returns the hash that a step adds to the coverage of the state after it.
+  default int coverageOf(Choice step) {
+    return step.action().hashCode();
   }
 
   /// Returns a snapshot of the current state, or null if states cannot be copied. Snapshots of

@@ -8,7 +8,7 @@
 /// that commute, only one order is looked up ([SleepSets]). The package is independent of any
 /// protocol.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 ///
 /// ## The classes by job
 ///

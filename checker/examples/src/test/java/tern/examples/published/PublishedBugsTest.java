@@ -15,9 +15,10 @@ import tern.harness.Check;
 import tern.harness.Walk;
 import tern.harness.World;
 
-/// [Check#dropStaleMessages] finds six published bugs, and verifies their fixes. A language model
-/// wrote the protocols from excerpts of the sources and from memory, so each matches the mechanism
-/// of its bug, but not every published step.
+/// [Check#dropStaleMessages] finds six published bugs, and verifies five of the fixes at the size
+/// of their bug. Zyzzyva's fix is not searched. A language model wrote the protocols from excerpts
+/// of the sources and from memory, so each matches the mechanism of its bug, but not every
+/// published step.
 ///
 /// `-Dpublished.slow=true` adds the cases that take over ten seconds.
 class PublishedBugsTest {
@@ -56,10 +57,7 @@ class PublishedBugsTest {
         Stream.of(
             new Fix(new PaxosPromise(3, 2, 3, true), 60_925),
             new Fix(new ZabSync(3, 3, 1, 1, true), 1_695_574),
-            new Fix(new Vr(3, 1, 1, 2, true), 478_929),
-            // These two are too small to have the bug even without the fix.
-            new Fix(new Reconfig(3, 3, 2, 1, true), 1_024),
-            new Fix(new Zyzzyva(2, true), 564_796));
+            new Fix(new Vr(3, 1, 1, 2, true), 478_929));
     var slow = Stream.of(new Fix(new Reconfig(4, 4, 3, 2, true), 960_846));
     return SLOW ? Stream.concat(quick, slow) : quick;
   }

@@ -17,7 +17,7 @@
 /// so damage to the last records looks like a torn write. A process also stops if the disk is full
 /// or a sync fails. A copy of a [tern.runtime.local.FileStorage] must include its `.tern-store`.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.runtime.local;
 

@@ -1,6 +1,6 @@
 /// Encodes records as bytes, for network messages and journals.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.runtime.wire;
 

@@ -30,7 +30,7 @@
 /// left out if it leaves the class's own bound, or if the spec has the same step and a constraint
 /// cuts it off; a second TLC process computes those steps. Initial states are treated alike.
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.checker.conform;
 

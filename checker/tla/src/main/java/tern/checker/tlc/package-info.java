@@ -8,7 +8,7 @@
 /// The code that calls TLC is in [tern.checker.tlc.child] and runs only in the child, so the caller
 /// can choose the [TlcJar].
 ///
-/// Stable: programs written against this package work with every later release.
+/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.checker.tlc;
 

@@ -1,38 +1,42 @@
 package tern.checker.cli.verify;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
-@Isolated // replaces standard error
 final class UntilHintTest {
-  private static String printedBy(UntilHint hint) {
-    var original = System.err;
-    var bytes = new ByteArrayOutputStream();
-    System.setErr(new PrintStream(bytes, /* autoFlush= */ true, UTF_8));
-    try {
-      hint.printIfDue();
-    } finally {
-      System.setErr(original);
-    }
-    return bytes.toString(UTF_8);
+  private final List<String> printed = new ArrayList<>();
+  private Instant now = Instant.EPOCH;
+
+  private void printAfter(int millis, UntilHint hint) {
+    now = now.plusMillis(millis);
+    hint.printIfDue();
   }
 
   @Test
-  void theHintIsPrintedOnceUnlessTheOptionWasGiven() throws InterruptedException {
-    var given = new UntilHint(/* untilFirst= */ true);
-    var omitted = new UntilHint(/* untilFirst= */ false);
-    given.violationFound();
-    omitted.violationFound();
-    Thread.sleep(1_100);
+  void theHintIsPrintedOnceASecondAfterTheFirstViolation() {
+    var hint = new UntilHint(/* untilFirst= */ false, () -> now, printed::add);
+    printAfter(5_000, hint);
+    hint.violationFound();
+    printAfter(999, hint);
+    assertEquals(List.of(), printed);
 
-    assertEquals("", printedBy(given));
-    assertTrue(printedBy(omitted).contains("--until first"));
-    assertEquals("", printedBy(omitted));
+    hint.violationFound();
+    printAfter(1, hint);
+    assertTrue(printed.getFirst().contains("--until first"));
+    printAfter(5_000, hint);
+    assertEquals(1, printed.size());
+  }
+
+  @Test
+  void theHintIsNotPrintedIfTheOptionWasGiven() {
+    var hint = new UntilHint(/* untilFirst= */ true, () -> now, printed::add);
+    hint.violationFound();
+    printAfter(5_000, hint);
+    assertEquals(List.of(), printed);
   }
 }

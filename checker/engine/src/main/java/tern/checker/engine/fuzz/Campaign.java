@@ -189,8 +189,7 @@ public final class Campaign {
 
   /// Whether the subject, in its initial state, has no step of any kind.
   private boolean hasNothingToDo() {
-    return subject.steps() == 0
-        && !(subject instanceof TimedSubject timed && timed.startsWithUnlistedStep());
+    return subject.steps() == 0 && !subject.startsWithUnlistedStep();
   }
 
   private void runLocalRound(int steps, BooleanSupplier isTimeUp) {

@@ -38,8 +38,8 @@ final class Corpus {
   /// A state with new coverage, from which later walks can resume.
   static final class Entry {
     /// The hash that identifies this entry's coverage. It is computed from a summary of the state
-    /// and, unless the system has timers, from the action that led to that state. The hash's lowest
-    /// bit is set if the measure is [Measure#DETAIL].
+    /// and from the [step][Subject#coverageOf] that led to that state. The hash's lowest bit is set
+    /// if the measure is [Measure#DETAIL].
     final long feature;
 
     /// The steps that lead to the state.
@@ -79,8 +79,7 @@ final class Corpus {
   static long feature(Subject subject, Subject.Choice step, Measure measure) {
     boolean isDetail = measure == Measure.DETAIL;
     long summary = isDetail ? subject.detail(step.node()) : subject.outline();
-    long hash =
-        HashMixer.mix(summary, subject instanceof TimedSubject ? 0 : step.action().hashCode());
+    long hash = HashMixer.mix(summary, subject.coverageOf(step));
     return hash << 1 | (isDetail ? 1 : 0);
   }
 

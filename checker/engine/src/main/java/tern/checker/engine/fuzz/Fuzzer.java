@@ -28,12 +28,6 @@ final class Fuzzer {
   /// The part of all events that calm phases may take.
   private static final double CALM_SHARE = 1 / 8.0;
 
-  /// The number of walks over which the length of a timed system's walks grows to its maximum. Such
-  /// walks never end by themselves, and short ones find shallow bugs sooner.
-  private static final int GROWTH_WALKS = 32;
-
-  private static final int MIN_STEPS = 20;
-
   final Stepper stepper;
 
   /// The violations of the current round, which the campaign collects and clears.
@@ -91,20 +85,11 @@ final class Fuzzer {
     } else {
       walks++;
       nameStepsOnError(() -> {
-        var walk = kinds.walk(maxLength());
+        var walk = kinds.walk(kinds.scheduled.maxLength(kinds.strategy, walks));
         walksCutOff += walk.isCutOff() ? 1 : 0;
         keepIfLongest(walk.scheduled());
       });
     }
-  }
-
-  private int maxLength() {
-    long limit = settings.steps();
-    if (subject instanceof TimedSubject && kinds.strategy == Strategy.REPLAY) {
-      long grown = limit * Math.min(walks, GROWTH_WALKS) / GROWTH_WALKS;
-      limit = Math.min(limit, Math.max(MIN_STEPS, grown));
-    }
-    return (int) limit;
   }
 
   /// Runs a walk, and adds its steps so far to the report of a mistake in the protocol.

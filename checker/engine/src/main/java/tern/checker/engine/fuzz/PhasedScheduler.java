@@ -126,10 +126,7 @@ final class PhasedScheduler {
     }
     if (!hasBegun) {
       hasBegun = true;
-      boolean holds =
-          subject instanceof TimedSubject timed
-              && timed.isUnordered()
-              && random.nextInt(HOLDING_ODDS) == 0;
+      boolean holds = subject.mayHoldMessages() && random.nextInt(HOLDING_ODDS) == 0;
       held = holds ? new HeldMessages(random, steps) : null;
     }
     if (stepsLeft-- <= 0) {

@@ -29,15 +29,9 @@ public record SampledWalk(
     var random = new SplittableRandom(seed);
     var stepper = new Stepper(subject, settings.events(), steps, random, (name, feature) -> true);
     var kinds = new WalkKinds(stepper, settings, RULES, random);
-    if (subject instanceof TimedSubject timed) {
-      timed.forgetSeeding();
-    }
+    kinds.scheduled.forgetSeeding();
     var sample = next(stepper, kinds, steps, /* longest= */ List.of());
-    boolean wasTrial =
-        subject instanceof TimedSubject timed
-            && timed.violated().isEmpty()
-            && (kinds.scheduled.isShort() || timed.lacksSeeding());
-    return wasTrial ? next(stepper, kinds, steps, sample.longest) : sample;
+    return kinds.scheduled.wasTrial() ? next(stepper, kinds, steps, sample.longest) : sample;
   }
 
   /// Takes walks until one is not abandoned.
@@ -49,7 +43,7 @@ public record SampledWalk(
       do {
         walk = kinds.walk(steps);
         longest = walk.scheduled().length > longest.size() ? walk.scheduled().schedule() : longest;
-      } while (TimedSubject.hasAbandonedWalk(stepper.subject));
+      } while (stepper.subject.hasAbandonedWalk());
       return new SampledWalk(
           stepper.prefix().schedule(), walk.isCutOff(), stepper.actions(), longest);
     } catch (InvalidProtocolException e) {

@@ -17,6 +17,12 @@ final class ScheduledWalks {
 
   private static final int FRESH_ODDS_IF_TIMED = 2;
 
+  /// The number of walks over which the length of a timed system's walks grows to its maximum. Such
+  /// walks never end by themselves, and short ones find shallow bugs sooner.
+  private static final int GROWTH_WALKS = 32;
+
+  private static final int MIN_STEPS = 20;
+
   /// An index that no step of a schedule has.
   private static final int NO_INDEX = -1;
 
@@ -40,6 +46,7 @@ final class ScheduledWalks {
   private final @Nullable TimedSubject timed;
   private final @Nullable EvaluatorWalks evaluatorWalks;
   private final Rules rules;
+  private final int stepLimit;
   private final boolean avoidsStutters;
   private final SplittableRandom random;
   private final Scheduler scheduler;
@@ -63,14 +70,39 @@ final class ScheduledWalks {
     this.timed = subject instanceof TimedSubject it ? it : null;
     this.evaluatorWalks = evaluatorWalks;
     this.rules = rules;
+    this.stepLimit = settings.steps();
     this.avoidsStutters = settings.strategy() != Strategy.UNIFORM;
     this.random = random;
-    this.scheduler = new Scheduler(random, subject, settings.steps());
+    this.scheduler = new Scheduler(random, /* hasTimers= */ timed != null, stepLimit);
+    if (timed != null) {
+      stepper.countVisits();
+    }
   }
 
-  /// See [Scheduler#isShort].
-  boolean isShort() {
-    return scheduler.isShort();
+  /// Returns the most steps that a campaign's walk may take.
+  ///
+  /// @param number the walk's position among those of its thread, from 1
+  int maxLength(Strategy scheduling, long number) {
+    if (timed == null || scheduling != Strategy.REPLAY) {
+      return stepLimit;
+    }
+    long grown = stepLimit * Math.min(number, GROWTH_WALKS) / GROWTH_WALKS;
+    return (int) Math.min(stepLimit, Math.max(MIN_STEPS, grown));
+  }
+
+  /// Makes the seeding of the next walk independent of the walks so far.
+  void forgetSeeding() {
+    if (timed != null) {
+      timed.forgetSeeding();
+    }
+  }
+
+  /// Whether the last walk has only shown how to schedule a simulation: that its walks are short,
+  /// or that they need random numbers.
+  boolean wasTrial() {
+    return timed != null
+        && timed.violated().isEmpty()
+        && (scheduler.isShort() || timed.lacksSeeding());
   }
 
   /// Takes a walk of up to `maxLength` steps.
@@ -192,7 +224,7 @@ final class ScheduledWalks {
     boolean isFree = system.steps() == 0;
     if (calm != NO_STEP && (isCalmDue() || isFree) && !stepper.isStopped()) {
       stepper.take(calm);
-      calmEvents += isFree ? 0 : system.work();
+      calmEvents += isFree ? 0 : system.eventsOfLastStep();
     }
   }
 

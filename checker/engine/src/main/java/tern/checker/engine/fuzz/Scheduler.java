@@ -98,10 +98,10 @@ final class Scheduler {
   private boolean isShort;
 
   /// Creates a scheduler for walks of up to `steps` steps.
-  Scheduler(SplittableRandom random, Subject subject, int steps) {
+  Scheduler(SplittableRandom random, boolean hasTimers, int steps) {
     this.random = random;
     this.phases = new PhasedScheduler(random, steps);
-    this.hasTimers = subject instanceof TimedSubject;
+    this.hasTimers = hasTimers;
   }
 
   /// Draws the length at which a walk of `taken` steps so far enters its calm phase. It is `limit`

@@ -231,9 +231,8 @@ public final class Shrinker {
     int wasted = 0; // the effort since the last improvement, in mutations
     while (wasted < MAX_MUTATIONS && best.size() > 1 && !isOver()) {
       current = violating(mutate(current, random), best.size()).orElse(current);
-      if (subject instanceof TimedSubject timed) {
-        wasted += timed.work() / best.size(); // a long calm phase costs as much as many replays
-      }
+      // A long calm phase costs as much as many replays.
+      wasted += subject.eventsOfLastStep() / best.size();
       if (current.size() < best.size()) {
         wasted = adopt(current) ? 0 : wasted + MUTATIONS_PER_REFUSAL;
         current = best;

@@ -39,6 +39,7 @@ final class Stepper {
   private final Set<String> actions = new HashSet<>();
   private long events;
   private boolean isStopped;
+  private boolean countsVisits;
 
   // The current walk.
   private SchedulePrefix prefix = SchedulePrefix.START;
@@ -56,6 +57,11 @@ final class Stepper {
     this.stepLimit = stepLimit;
     this.corpus = new Corpus(random);
     this.listener = listener;
+  }
+
+  /// Makes the walks report each [visit][Corpus#visit] to known coverage.
+  void countVisits() {
+    countsVisits = true;
   }
 
   /// Returns the number of events of all walks so far.
@@ -198,7 +204,7 @@ final class Stepper {
     prefix = new SchedulePrefix(prefix, choice.name());
     Watchdog.at(prefix);
     subject.take(step);
-    events += subject instanceof TimedSubject timed ? timed.work() : 1;
+    events += subject.eventsOfLastStep();
     actions.add(choice.action());
     boolean needsFeature = measuresCoverage || !subject.violated().isEmpty();
     long feature =
@@ -234,7 +240,7 @@ final class Stepper {
       var entry = new Corpus.Entry(feature, prefix, subject.save());
       corpus.add(entry);
       novel.add(entry);
-    } else if (subject instanceof TimedSubject) {
+    } else if (countsVisits) {
       corpus.visit(feature, prefix);
     }
   }

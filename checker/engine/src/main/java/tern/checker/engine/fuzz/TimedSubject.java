@@ -9,7 +9,7 @@ import tern.checker.engine.Subject;
 ///
 /// Besides its listed [#steps], it has steps with too many variants to list: a [#seeding], a
 /// [wait][#waiting] and the [#calm] phase. These methods return the index of such a step, or
-/// [#NO_STEP], and [#find] knows its name.
+/// [#NO_STEP], and [#find] knows its name. Only [ScheduledWalks] asks whether a subject is timed.
 public interface TimedSubject extends Subject {
   /// Returns a step that gives a new walk random numbers of its own, if the system uses any.
   int seeding(RandomGenerator random);
@@ -30,24 +30,6 @@ public interface TimedSubject extends Subject {
   /// Returns a step that ends the walk with a calm phase, in which only fair steps are taken.
   int calm();
 
-  /// Whether the initial state, in which the subject must be, has a step that is not listed.
-  boolean startsWithUnlistedStep();
-
-  /// Returns the number of events that the last [#take] has executed.
-  int work();
-
   /// Whether the current walk must not choose a step, although a replay may take it.
   boolean isAvoided(int step);
-
-  /// Whether the last step could not be completed, so that the walk has ended without a result.
-  /// Later walks avoid the cause.
-  boolean isAbandoned();
-
-  /// Whether messages may overtake each other.
-  boolean isUnordered();
-
-  /// Whether a subject is timed, and its walk [has been abandoned][#isAbandoned()].
-  static boolean hasAbandonedWalk(Subject subject) {
-    return subject instanceof TimedSubject timed && timed.isAbandoned();
-  }
 }

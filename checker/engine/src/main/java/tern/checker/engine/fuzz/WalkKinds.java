@@ -19,39 +19,49 @@ import tern.checker.engine.fuzz.ScheduledWalks.Start;
 /// instead, and only the [Scheduler] varies its walks.
 ///
 /// A uniform choice uses up the allowed faults early. Under priorities, an optional step tends
-/// either to use up its budget at once, or to wait until no message is in flight. On Ceph's models,
-/// the [HoldSearch] gets about five steps in six, since its steps are cheap.
+/// either to use up its budget at once, or to wait until no message is in flight.
 ///
 /// To add a kind, give it a method here, and add that to `kinds`. This changes the walks of every
 /// random seed. The benchmark of the whole mix is `tern fuzz --findings`, whose results are in
 /// `bench.md`. No benchmark isolates the share of one kind.
 final class WalkKinds {
-  /// The work charged for a step that is found without listing the others; any other step counts as
-  /// 1. The charge is deliberately too low, so that the [HoldSearch] gets most of the time.
-  private static final double LAZY_STEP_WORK = 1 / 48.0;
-
   /// The strategies of the half of the walks from a novel state that use no priorities.
   private static final List<Strategy> SIMPLE =
       List.of(Strategy.UNIFORM, Strategy.PARTITIONS, Strategy.SLOW_NODES);
 
   /// A kind of guided walk.
   ///
-  /// @param weight its share of the work, relative to the other kinds that apply
+  /// @param weight its share of the steps, relative to the other kinds that apply
+  /// @param lazyWeight its share while `isLazy` holds
   /// @param applies tells whether it may come next
   /// @param walk takes a walk of up to a given length
-  /// @param isLazy tells whether its steps count as [#LAZY_STEP_WORK]
   private record Kind(
       int weight,
+      int lazyWeight,
+      BooleanSupplier isLazy,
       BooleanSupplier applies,
-      IntFunction<WalkStatistics> walk,
-      BooleanSupplier isLazy) {
+      IntFunction<WalkStatistics> walk) {
     Kind(int weight, BooleanSupplier applies, IntFunction<WalkStatistics> walk) {
-      this(weight, applies, walk, /* isLazy= */ () -> false);
+      this(weight, weight, /* isLazy= */ () -> false, applies, walk);
+    }
+
+    /// Returns the work that [Shares] charges for a step, which gives the kind its current weight.
+    double stepWork() {
+      return isLazy.getAsBoolean() ? (double) weight / lazyWeight : 1;
     }
   }
 
+  /// The kinds, each with its share of the steps. On Ceph's models, the [HoldSearch] is *lazy*: it
+  /// finds a step without listing the others. Such steps are cheap, so it gets five in six there.
   private final List<Kind> kinds =
-      List.of(priorities(), uniform(), partitions(), slowNodes(), novelStates(), heldMessages());
+      List.of(
+          priorities(/* weight= */ 8),
+          uniform(/* weight= */ 25),
+          partitions(/* weight= */ 15),
+          slowNodes(/* weight= */ 12),
+          novelStates(/* weight= */ 30),
+          heldMessages(/* weight= */ 10, /* lazyWeight= */ 480));
+
   private final Shares shares = new Shares(kinds.stream().mapToDouble(Kind::weight).toArray());
 
   final Strategy strategy;
@@ -112,7 +122,7 @@ final class WalkKinds {
   private WalkStatistics guidedWalk(int maxLength) {
     int next = shares.next(it -> kinds.get(it).applies.getAsBoolean());
     hasWalked = true;
-    double stepWork = kinds.get(next).isLazy.getAsBoolean() ? LAZY_STEP_WORK : 1;
+    double stepWork = kinds.get(next).stepWork();
     var walk = kinds.get(next).walk.apply(maxLength);
     shares.charge(next, Math.max(1, walk.events()) * stepWork);
     return walk;
@@ -124,9 +134,9 @@ final class WalkKinds {
 
   /// Walks from the initial state by the priorities of a [Scheduler], which were fitted to Ceph's
   /// early findings. They feed the corpus.
-  private Kind priorities() {
+  private Kind priorities(int weight) {
     return new Kind(
-        8,
+        weight,
         () -> true,
         length ->
             scheduled.walk(Strategy.GUIDED, Start.INITIAL, /* measuresCoverage= */ true, length));
@@ -134,27 +144,29 @@ final class WalkKinds {
 
   /// Uniform walks, which find the bugs of some other protocols sooner than priorities do. A
   /// system's own walks replace them.
-  private Kind uniform() {
+  private Kind uniform(int weight) {
     return new Kind(
-        25,
+        weight,
         () -> evaluatorWalks == null || !evaluatorWalks.isUseful(),
         length -> plainWalk(Strategy.UNIFORM, length));
   }
 
   /// Walks under the changing partitions of a [PhasedScheduler].
-  private Kind partitions() {
-    return new Kind(15, () -> hasSeveralNodes, length -> plainWalk(Strategy.PARTITIONS, length));
+  private Kind partitions(int weight) {
+    return new Kind(
+        weight, () -> hasSeveralNodes, length -> plainWalk(Strategy.PARTITIONS, length));
   }
 
   /// Walks in which a [PhasedScheduler] pauses one node after another.
-  private Kind slowNodes() {
-    return new Kind(12, () -> hasSeveralNodes, length -> plainWalk(Strategy.SLOW_NODES, length));
+  private Kind slowNodes(int weight) {
+    return new Kind(
+        weight, () -> hasSeveralNodes, length -> plainWalk(Strategy.SLOW_NODES, length));
   }
 
   /// Walks from a state of the [Corpus], which they feed in turn.
-  private Kind novelStates() {
+  private Kind novelStates(int weight) {
     return new Kind(
-        30,
+        weight,
         () -> true,
         length -> {
           var scheduling =
@@ -166,12 +178,13 @@ final class WalkKinds {
   /// Parts of the [HoldSearch], which was tuned on `tern fuzz --findings`. It needs a system that
   /// comes to rest. It never comes first, because the first walk may be the only one, as in a
   /// [SampledWalk].
-  private Kind heldMessages() {
+  private Kind heldMessages(int weight, int lazyWeight) {
     return new Kind(
-        10,
+        weight,
+        lazyWeight,
+        () -> requireNonNull(holdSearch).isLazy(),
         () -> holdSearch != null && holdSearch.applies() && hasWalked,
-        length -> requireNonNull(holdSearch).walk(length),
-        () -> requireNonNull(holdSearch).isLazy());
+        length -> requireNonNull(holdSearch).walk(length));
   }
 
   /// Frees the states of the [HoldSearch], which then takes no further walk.

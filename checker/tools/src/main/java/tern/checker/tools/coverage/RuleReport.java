@@ -11,6 +11,7 @@ import tern.checker.engine.Text;
 import tern.checker.tools.rules.CoverageRule;
 import tern.checker.tools.rules.CoverageRules;
 import tern.checker.tools.rules.Reasons;
+import tern.checker.tools.rules.Section;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The output of `tern coverage --rows`: for each protocol rule ([CoverageRule]), the smallest
@@ -100,14 +101,14 @@ public record RuleReport(List<RuleResult> results, boolean coversAllModels) {
         : List.of();
   }
 
-  /// Returns the section numbers, in order.
-  public List<String> sections() {
+  /// Returns the sections, in order.
+  public List<Section> sections() {
     return results.stream().map(result -> result.rule().section()).distinct().toList();
   }
 
   /// Returns the results for the protocol rules in one section of the report.
-  public List<RuleResult> inSection(String section) {
-    return results.stream().filter(result -> result.rule().section().equals(section)).toList();
+  public List<RuleResult> inSection(Section section) {
+    return results.stream().filter(result -> result.rule().section() == section).toList();
   }
 
   /// Returns the hand-written reasons why some protocol rules are not exercised, in the order of
@@ -120,7 +121,7 @@ public record RuleReport(List<RuleResult> results, boolean coversAllModels) {
   public String text() {
     var text = new StringBuilder();
     for (var section : sections()) {
-      text.append("section %s%n".formatted(section));
+      text.append("section %s: %s%n".formatted(section.id, section.title));
       for (var result : inSection(section)) {
         text.append(
             "  %-34s %s%n  %-34s   %s%n"
@@ -158,7 +159,7 @@ public record RuleReport(List<RuleResult> results, boolean coversAllModels) {
           JSON.createObjectNode()
               .put("kind", "row")
               .put("row", result.rule().id())
-              .put("section", result.rule().section())
+              .put("section", result.rule().section().id)
               .put("words", result.rule().words());
       result
           .coveredBy()

@@ -1,38 +1,18 @@
 package tern.checker.tools.docs;
 
-import static java.util.Map.entry;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import tern.checker.tools.coverage.RuleReport;
 import tern.checker.tools.coverage.RuleReport.RuleResult;
 import tern.checker.tools.rules.Reasons;
+import tern.checker.tools.rules.Section;
 
 /// Generates the report that shows which model exercises each rule of the protocol, or why none
 /// does. The rules, called rows, are taken from Ceph's source and concern failure, recovery and
 /// related cases.
 final class RowsTable {
-  /// The title of each section of the report, by section number. A section groups related protocol
-  /// rules.
-  private static final Map<String, String> ABOUT =
-      Map.ofEntries(
-          entry("1.8", "cancelling an export"),
-          entry("1.9", "failure or stop of a rank, and the outcome"),
-          entry("1.10", "MDS maps, message delivery, journal"),
-          entry("1.11", "journal entries and replay"),
-          entry("1.12", "resolve and rejoin"),
-          entry("3.1", "how a rank fails, dropped messages"),
-          entry("3.7", "cancelled exports and cache expiry, details"),
-          entry("3.8", "failure or stop of a rank, details"),
-          entry("3.9", "journal, resolve and rejoin, details"),
-          entry("5.1", "the export queue"),
-          entry("5.2", "splitting a large tree"),
-          entry("5.3", "exporting the parts of a split tree"),
-          entry("6", "starting an export"),
-          entry("7", "stopping a rank"));
-
   private RowsTable() {}
 
   static String of(RuleReport report) {
@@ -40,7 +20,7 @@ final class RowsTable {
   }
 
   private static String counts(RuleReport report) {
-    var heads = new ArrayList<>(List.of("section", "subject", "rows", "exercised"));
+    var heads = new ArrayList<>(List.of("section", "rows", "exercised"));
     for (var kind : Reasons.Kind.values()) {
       heads.add(kind.toString());
     }
@@ -49,9 +29,8 @@ final class RowsTable {
     return table.toString();
   }
 
-  private static List<String> counts(String section, List<RuleResult> results) {
-    var cells =
-        new ArrayList<>(List.of(section, ABOUT.getOrDefault(section, ""), "" + results.size()));
+  private static List<String> counts(Section section, List<RuleResult> results) {
+    var cells = new ArrayList<>(List.of(section.title, "" + results.size()));
     cells.add("" + results.stream().filter(result -> result.coveredBy().isPresent()).count());
     for (var kind : Reasons.Kind.values()) {
       var reasons = results.stream().flatMap(result -> result.reason().stream());
@@ -67,8 +46,8 @@ final class RowsTable {
       var rule = result.rule();
       result
           .coveredBy()
-          .ifPresent(
-              it -> table.add(rule.section(), "`" + rule.id() + "`", rule.words(), it.where()));
+          .ifPresent(it ->
+              table.add(rule.section().title, "`" + rule.id() + "`", rule.words(), it.where()));
     }
     return MarkdownTable.folded("Every row, with the smallest model that exercises it", table);
   }

@@ -19,7 +19,7 @@ import tern.kernel.importing.Import;
 /// during a migration. Each rule is a [CoverageRule] that some model should exercise.
 final class CacheRules extends RuleTable {
   CacheRules() {
-    section("1.12");
+    section(Section.RECOVERY);
     subtrees();
     expires();
   }
@@ -108,7 +108,7 @@ final class CacheRules extends RuleTable {
   }
 
   private void expires() {
-    section("3.7");
+    section(Section.CANCEL_DETAILS);
     on(HandleCacheExpire.class)
         .importRule(
             "expire.prepped",

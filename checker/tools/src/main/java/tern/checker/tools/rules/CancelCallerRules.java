@@ -16,7 +16,7 @@ import tern.kernel.exporting.Export.Warning;
 /// Each rule is a [CoverageRule] that some model should exercise.
 final class CancelCallerRules extends RuleTable {
   CancelCallerRules() {
-    section("1.8");
+    section(Section.CANCEL);
     on(DispatchExportDir.class)
         .exportRule(
             "cancel.by.dispatch",
@@ -60,7 +60,7 @@ final class CancelCallerRules extends RuleTable {
         "The failure of the importer cancels an export in EXPORTING.",
         Exporting.class,
         e -> e.losesPeer() && !e.step().failures().isEmpty() && e.isCancelled());
-    section("3.7");
+    section(Section.CANCEL_DETAILS);
     onNewMap.exportRule(
         "cancel.by.peer-stop.warning",
         "The stop of the importer cancels an export in WARNING.",

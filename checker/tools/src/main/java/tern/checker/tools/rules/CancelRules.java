@@ -21,7 +21,7 @@ import tern.kernel.exporting.Export.Warning;
 /// afterwards. Each rule is a [CoverageRule] that some model should exercise.
 final class CancelRules extends RuleTable {
   CancelRules() {
-    section("1.8");
+    section(Section.CANCEL);
     phases();
     cleanup();
   }

@@ -8,10 +8,9 @@ import tern.kernel.Event;
 /// model should exercise ("cover"). The command line and `rows.json` call a rule a row.
 ///
 /// @param id the rule's permanent identifier
-/// @param section a number that groups related rules
 /// @param words a one-line description of the rule
 /// @param proof the condition under which a step covers the rule
-public record CoverageRule(String id, String section, String words, Proof proof) {
+public record CoverageRule(String id, Section section, String words, Proof proof) {
   /// The condition under which a step counts as exercising a protocol rule.
   public sealed interface Proof {
     /// Matches a step of one rank that fails no assertion and satisfies the predicate `taken`.

@@ -1,6 +1,6 @@
 package tern.checker.tools.rules;
 
-import static java.util.Comparator.comparingInt;
+import static java.util.Comparator.comparing;
 
 import java.util.Collections;
 import java.util.HashMap;
@@ -47,19 +47,12 @@ public final class CoverageRules {
     var all = new LinkedHashMap<String, CoverageRule>();
     // The sort is stable, so the rules of one section stay in their order of definition.
     var rules = tables.stream().flatMap(table -> table.rules.stream());
-    for (var rule : rules.sorted(comparingInt(it -> place(it.section()))).toList()) {
+    for (var rule : rules.sorted(comparing(CoverageRule::section)).toList()) {
       if (all.put(rule.id(), rule) != null) {
         throw new IllegalStateException("duplicate row id: " + rule.id());
       }
     }
     return Collections.unmodifiableSequencedMap(all);
-  }
-
-  /// Returns the sort key of a section number, which has the form `chapter.number` or `chapter`.
-  private static int place(String section) {
-    var parts = section.split("\\.", 2);
-    int number = parts.length == 1 ? 0 : Integer.parseInt(parts[1]);
-    return 100 * Integer.parseInt(parts[0]) + number;
   }
 
   /// Returns the protocol rules that a step with this type of event could exercise.

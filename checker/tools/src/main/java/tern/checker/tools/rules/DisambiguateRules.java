@@ -19,7 +19,7 @@ import tern.kernel.journal.Entry;
 /// some model should exercise.
 final class DisambiguateRules extends RuleTable {
   DisambiguateRules() {
-    section("1.12");
+    section(Section.RECOVERY);
     assertion(
         "resolve.finished.survivor",
         "An assertion fails if a surviving rank still has an ambiguous import after the last"

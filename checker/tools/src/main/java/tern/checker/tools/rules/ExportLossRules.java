@@ -15,7 +15,7 @@ import tern.kernel.journal.Entry;
 /// rule is a [CoverageRule] that some model should exercise.
 final class ExportLossRules extends RuleTable {
   ExportLossRules() {
-    section("1.9");
+    section(Section.FAILURE);
     exports();
     bystanders();
   }

@@ -15,7 +15,7 @@ import tern.kernel.importing.Import.Prepped;
 /// that the models should exercise.
 final class ImportLossRules extends RuleTable {
   ImportLossRules() {
-    section("1.9");
+    section(Section.FAILURE);
     imports();
     aborts();
   }

@@ -24,7 +24,7 @@ import tern.kernel.journal.Replay.Standing;
 /// as the entry is durable, and a restarted rank begins with the accumulated state.
 final class JournalRules extends RuleTable {
   JournalRules() {
-    section("1.11");
+    section(Section.JOURNAL);
     events();
     replay();
     results();
@@ -85,7 +85,7 @@ final class JournalRules extends RuleTable {
     unexercisable(
         "journal.subtree-map.resolve",
         "No ESubtreeMap is written between the journal entries of a resolve.");
-    section("3.9");
+    section(Section.RECOVERY_DETAILS);
     on(HandleResolve.class)
         .rule(
             "journal.import-finish.mine",
@@ -115,7 +115,7 @@ final class JournalRules extends RuleTable {
         i ->
             (i.ends() || i.endsUpIn(Import.Aborting.class))
                 && i.step().after().journal().equals(i.step().before().journal()));
-    section("1.11");
+    section(Section.JOURNAL);
   }
 
   private void replay() {

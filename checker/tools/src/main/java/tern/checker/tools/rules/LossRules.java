@@ -15,7 +15,7 @@ import tern.kernel.importing.Import.Prepped;
 /// models should exercise.
 final class LossRules extends RuleTable {
   LossRules() {
-    section("3.8");
+    section(Section.FAILURE_DETAILS);
     onNewMap.rule(
         "loss.pins.freezing",
         "handle_mds_failure_or_stop auth-pins each export in FREEZING while it loops over the"

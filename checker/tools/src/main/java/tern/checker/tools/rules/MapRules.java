@@ -31,7 +31,7 @@ import tern.kernel.journal.Entry;
 /// is one rule that the models should exercise.
 final class MapRules extends RuleTable {
   MapRules() {
-    section("1.10");
+    section(Section.MAPS);
     delivery();
     maps();
     journal();
@@ -202,7 +202,7 @@ final class MapRules extends RuleTable {
   /// Adds the coverage rules for exceptions to the normal handling of messages. Normally, a rank
   /// drops a stale message, and handles a message only after the MDS maps that precede it.
   private void deliveryExceptions() {
-    section("3.1");
+    section(Section.CRASH);
     on(ResumeExportDiscover.class)
         .rule(
             "stale.resumed.discover",
@@ -252,7 +252,7 @@ final class MapRules extends RuleTable {
   /// that comes back up. Also adds the rules for the order in which a rank handles the map's
   /// changes.
   private void specialMapCases() {
-    section("3.8");
+    section(Section.FAILURE_DETAILS);
     onNewMap.rule(
         "map.joined.replay",
         "A rank that was not up appears in replay: this is handled as a failure, for the"
@@ -321,7 +321,7 @@ final class MapRules extends RuleTable {
 
   /// Adds the coverage rules for the ways in which a rank can fail.
   private void failures() {
-    section("3.1");
+    section(Section.CRASH);
     on(Halt.class)
         .rule(
             "failure.halts-first",

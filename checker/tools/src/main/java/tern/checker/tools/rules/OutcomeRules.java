@@ -17,7 +17,7 @@ import tern.kernel.journal.Entry;
 /// the outcome.
 final class OutcomeRules extends RuleTable {
   OutcomeRules() {
-    section("1.9");
+    section(Section.FAILURE);
     exporter();
     importer();
     both();
@@ -83,7 +83,7 @@ final class OutcomeRules extends RuleTable {
             + " the import immediately.",
         Set.of(Export.Notifying.class),
         Set.of(Import.Finishing.class));
-    section("3.8");
+    section(Section.FAILURE_DETAILS);
     on(Halt.class)
         .clusterRule(
             "outcome.exporter.done-acking",
@@ -95,7 +95,7 @@ final class OutcomeRules extends RuleTable {
             "The exporter crashes while its last MExportDirFinish is in flight to an importer in"
                 + " FINISHING: the importer gets the subtree.",
             step -> haltsAfterExport(step, Import.Finishing.class));
-    section("1.9");
+    section(Section.FAILURE);
   }
 
   private void exporterHalts(
@@ -216,14 +216,14 @@ final class OutcomeRules extends RuleTable {
             + " no other rank claims it.",
         Set.of(Import.Finishing.class),
         Set.of(Export.Notifying.class));
-    section("3.8");
+    section(Section.FAILURE_DETAILS);
     importerHalts(
         "prepped-exporting",
         "in PREPPED, while the subtree is in flight to it: the exporter takes the subtree"
             + " back.",
         Set.of(Import.Prepped.class),
         Set.of(Export.Exporting.class));
-    section("1.9");
+    section(Section.FAILURE);
   }
 
   private void importerHalts(

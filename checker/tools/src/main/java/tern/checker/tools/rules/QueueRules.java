@@ -16,7 +16,7 @@ import tern.kernel.queue.ExportQueue;
 /// exercise.
 final class QueueRules extends RuleTable {
   QueueRules() {
-    section("5.1");
+    section(Section.QUEUE);
     beginnings();
     triggers();
   }

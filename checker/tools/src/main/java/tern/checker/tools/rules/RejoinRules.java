@@ -14,7 +14,7 @@ import tern.kernel.Message.MMDSCacheRejoinAck;
 /// replicas.
 final class RejoinRules extends RuleTable {
   RejoinRules() {
-    section("1.12");
+    section(Section.RECOVERY);
     sent();
     received();
     expires();
@@ -34,7 +34,7 @@ final class RejoinRules extends RuleTable {
         "rejoin.exporting",
         "An assertion fails if a rank sends its rejoins while an export is in progress.",
         Assertion.RejoinSendRejoinsExporting);
-    section("3.9");
+    section(Section.RECOVERY_DETAILS);
     onAnyStep.rule(
         "rejoin.weak",
         "A recovering rank sends each other rank a weak rejoin, which lists its replicas of"
@@ -149,7 +149,7 @@ final class RejoinRules extends RuleTable {
   }
 
   private void expires() {
-    section("3.7");
+    section(Section.CANCEL_DETAILS);
     onAnyStep.rule(
         "expire.unsent.resolve",
         "A rank that trims a replica sends no cache expire to an authority in replay or"

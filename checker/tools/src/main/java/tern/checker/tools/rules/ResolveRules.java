@@ -20,7 +20,7 @@ import tern.kernel.recovery.Recovery;
 /// Each [CoverageRule] is one rule that the models should exercise.
 final class ResolveRules extends RuleTable {
   ResolveRules() {
-    section("1.12");
+    section(Section.RECOVERY);
     received();
     recoveryDetails();
   }
@@ -164,7 +164,7 @@ final class ResolveRules extends RuleTable {
   }
 
   private void recoveryDetails() {
-    section("3.9");
+    section(Section.RECOVERY_DETAILS);
     on(HandleResolve.class)
         .rule(
             "resolve.theirs.trim",

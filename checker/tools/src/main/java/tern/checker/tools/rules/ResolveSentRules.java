@@ -16,7 +16,7 @@ import tern.kernel.importing.Import;
 /// Each [CoverageRule] is one rule that the models should exercise.
 final class ResolveSentRules extends RuleTable {
   ResolveSentRules() {
-    section("1.12");
+    section(Section.RECOVERY);
     gathered();
     sent();
   }

@@ -2,7 +2,9 @@ package tern.checker.tools.rules;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tern.checker.tools.rules.CoverageRule.Proof;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
@@ -20,11 +22,11 @@ abstract class RuleTable {
   /// Adds rules that a rank can exercise when it handles a new MDS map.
   final Trigger onNewMap = on(Event.HandleMdsMap.class);
 
-  private String section = "";
+  private @Nullable Section section;
 
-  /// Sets the section number for the rules that are added next.
-  final void section(String number) {
-    section = number;
+  /// Sets the section of the rules that are added next.
+  final void section(Section next) {
+    section = next;
   }
 
   /// Returns the means of adding rules that only a step with this type of event can exercise.
@@ -44,7 +46,7 @@ abstract class RuleTable {
   }
 
   private void add(String id, String words, Proof proof) {
-    rules.add(new CoverageRule(id, section, words, proof));
+    rules.add(new CoverageRule(id, Objects.requireNonNull(section), words, proof));
   }
 
   /// Adds the rules for one type of event to a table.

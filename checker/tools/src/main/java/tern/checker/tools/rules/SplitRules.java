@@ -15,9 +15,9 @@ import tern.kernel.queue.ExportBase;
 /// exercise.
 final class SplitRules extends RuleTable {
   SplitRules() {
-    section("5.2");
+    section(Section.SPLIT);
     parts();
-    section("5.3");
+    section(Section.PARTS);
     ends();
   }
 

@@ -23,7 +23,7 @@ import tern.kernel.queue.Queued;
 /// should exercise.
 final class StartRules extends RuleTable {
   StartRules() {
-    section("6");
+    section(Section.START);
     refusals();
     waits();
     empties();

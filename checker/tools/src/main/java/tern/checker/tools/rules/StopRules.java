@@ -17,7 +17,7 @@ import tern.kernel.cache.DirAuth;
 /// that the models should exercise.
 final class StopRules extends RuleTable {
   StopRules() {
-    section("7");
+    section(Section.STOP);
     queues();
     ends();
   }

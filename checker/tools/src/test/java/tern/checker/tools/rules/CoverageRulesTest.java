@@ -39,12 +39,9 @@ final class CoverageRulesTest {
   }
 
   @Test
-  void theFailureAndRecoverySectionsHaveRows() {
-    var sections = new TreeSet<String>();
-    CoverageRules.byId().values().forEach(row -> sections.add(row.section()));
-    assertTrue(
-        sections.containsAll(List.of("1.8", "1.9", "1.10", "1.11", "1.12", "3.7", "3.8", "3.9")),
-        sections.toString());
+  void everySectionHasRowsAndTheyComeInItsOrder() {
+    var sections = CoverageRules.byId().values().stream().map(CoverageRule::section).distinct();
+    assertEquals(List.of(Section.values()), sections.toList());
   }
 
   @Test
