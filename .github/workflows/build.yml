@@ -1,7 +1,12 @@
-# Runs the README's two commands, the format check and the lint. .ci/run is the complete check.
+# Runs the README's two commands, the format check and the lint, and once a week the exhaustive tier.
+# .ci/run is the complete check.
 name: build
 
-on: [push, pull_request]
+on:
+  push:
+  pull_request:
+  schedule:
+    - cron: "17 3 * * 1" # on Mondays
 
 permissions:
   contents: read
@@ -35,3 +40,16 @@ jobs:
           cache: maven
       - run: mvn -B -q -ntp -Pformat,spark,proof,studies spotless:check
       - run: mvn -B -q package -Pfull -Dmaven.javadoc.skip=false -DskipTests -Dpage.skip -Ddistribution.skip
+
+  exhaustive:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: mvn -B verify -Pexhaustive
