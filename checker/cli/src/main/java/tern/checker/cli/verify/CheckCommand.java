@@ -49,7 +49,7 @@ import tern.tla.support.StatusLine;
 @Command(
     name = "check",
     description = {
-      "Checks a TLA+ spec and its Java version, and compares them.",
+      "Checks a model or class, and compares it with its TLA+ spec.",
       "For an example or your own Java class, checks its properties, and compares it with its spec if it has one.",
       "The spec and the kernel are two descriptions of Ceph's migration protocol. A case "
           + "is one model under one variant of the protocol (see --protocol). For each case, "

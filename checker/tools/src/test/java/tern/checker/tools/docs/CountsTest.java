@@ -31,12 +31,17 @@ final class CountsTest {
   /// Returns every phrase with a count, as the manual must have it.
   private static List<String> phrases() {
     long large = models(Size.LARGE).count();
+    long sideEffects = findings(it -> it.protocol() == Manifest.Protocol.SOUND);
+    int properties = Invariants.mustHold().size();
+    int invariants = Invariants.mustHold().count(it -> it.kind() == Property.Kind.INV);
     return List.of(
         "%d findings".formatted(FINDINGS.size()),
+        "%d in Tern's model of Ceph, and %d side effects of Tern's own repairs"
+            .formatted(FINDINGS.size() - sideEffects, sideEffects),
+        "%d properties above, %d are invariants, and %d are rules for single steps"
+            .formatted(properties, invariants, properties - invariants),
         "%d repairs".formatted(Repair.values().length),
-        "%d invariants"
-            .formatted(
-                Invariants.mustHold().count(property -> property.kind() == Property.Kind.INV)),
+        "%d invariants".formatted(invariants),
         "%d models".formatted(MANIFEST.models().size()),
         "%d small models".formatted(models(Size.DEFAULT).count()),
         Text.format(
