@@ -54,7 +54,7 @@ class FuzzInitialStatesTest {
             .events(1_000)
             .run();
     assertTrue(result.holds());
-    assertTrue(afterRounds.getFirst() <= 1, "before any walk: " + afterRounds);
+    assertTrue(afterRounds.getFirst() <= 5, "before any walk: " + afterRounds);
     assertTrue(afterRounds.get(1) < 250, "after the first round: " + afterRounds);
     assertEquals(LAYOUTS, begun.size());
   }
@@ -71,6 +71,18 @@ class FuzzInitialStatesTest {
   void aRunThatEndsAtAViolationWarnsOfTheRest() {
     var result = fuzz.always("Few", it -> it.moves < 3).untilFirst().run();
     assertTrue(result.toString().contains("the run ended " + UNCHECKED), result.toString());
+  }
+
+  /// A step may cost so much that the time limit allows only one round.
+  @Test
+  void underATimeLimitCheapChecksComeBeforeAnyWalk() {
+    var result =
+        fuzz.always("Usual", it -> it.layout != LAYOUTS - 1)
+            .time(Duration.ofMinutes(10))
+            .untilFirst()
+            .run();
+    assertEquals(Set.of("Usual"), result.violations().keySet());
+    assertEquals(0, result.events());
   }
 
   /// Checking all initial states would take four seconds.

@@ -26,12 +26,6 @@ public final class Campaign {
   /// The steps of each thread in the first round. The number doubles up to [Fuzzer#ROUND_STEPS].
   private static final int FIRST_ROUND_STEPS = 250;
 
-  /// The steps of a thread's walks for each initial state that is checked after their round.
-  private static final int STEPS_PER_START = 4;
-
-  /// The fewest initial states that are checked after a round, which a violation may cut short.
-  private static final int MIN_STARTS = 16;
-
   private static final int RESERVE_BYTES = 4 << 20;
 
   /// The number of stored steps that are replayed before the first walk. The rest of a larger
@@ -138,8 +132,9 @@ public final class Campaign {
     watchdog.run(() -> endWalk(/* taken= */ List.of())); // checks the initial state
     var isTimeUp = settings.clock();
     long begin = System.nanoTime();
-    var starts = watchdog.call(() -> new InitialStates(subject, this::endWalk));
+    var starts = watchdog.call(() -> new InitialStates(subject, settings.time(), this::endWalk));
     initialStates = starts;
+    checkPortion(starts);
     if (directory != null) {
       load(directory);
       replayMore(FIRST_REPLAY_STEPS, isTimeUp);
@@ -150,15 +145,13 @@ public final class Campaign {
         !done;
         roundSteps = Math.min(2 * roundSteps, Fuzzer.ROUND_STEPS)) {
       subject.tidy();
-      long before = events();
       if (remote == null) {
         runLocalRound(roundSteps, isTimeUp);
       } else {
         remote.run(fuzzers.getFirst(), begin);
       }
       shareNovelStates();
-      long share = (events() - before) / settings.threads() / STEPS_PER_START;
-      checkStarts(starts, Math.max(MIN_STARTS, share), isTimeUp);
+      checkPortion(starts);
       boolean reachedEventLimit = events() >= settings.events();
       if (!reachedEventLimit) {
         replayMore(remote == null ? Fuzzer.ROUND_STEPS : remote.batchSteps(), isTimeUp);
@@ -167,8 +160,7 @@ public final class Campaign {
       done = isStopped || reachedEventLimit || isTimeUp.getAsBoolean();
     }
     while (!isStopped && !starts.areChecked() && !isTimeUp.getAsBoolean()) {
-      subject.tidy();
-      checkStarts(starts, Fuzzer.ROUND_STEPS / STEPS_PER_START, isTimeUp);
+      watchdog.run(() -> starts.checkUntil(isTimeUp));
       isStopped = reportViolations(onViolations);
     }
     if (!starts.areChecked()) {
@@ -180,10 +172,10 @@ public final class Campaign {
     }
   }
 
-  /// Checks the next `count` initial states.
-  private void checkStarts(InitialStates all, long count, BooleanSupplier isTimeUp) {
+  /// Checks the next portion of the initial states.
+  private void checkPortion(InitialStates all) {
     if (!all.areChecked()) {
-      watchdog.run(() -> all.check(count, isTimeUp));
+      watchdog.run(all::checkPortion);
     }
   }
 

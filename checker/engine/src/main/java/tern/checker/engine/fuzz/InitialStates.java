@@ -1,5 +1,6 @@
 package tern.checker.engine.fuzz;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -9,25 +10,48 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
+import tern.checker.engine.usercode.OptionalWork;
 import tern.checker.engine.usercode.Watchdog;
 
 /// Checks all initial states of a subject that has several, in portions. Walks begin in only some.
+///
+/// A check may cost far less than a step of a walk, or far more. Under a time limit, the clock
+/// therefore sets the portions, so that the walks get most of the time and cheap checks are all
+/// made. Otherwise the portions are counted, so that the run can be repeated.
 final class InitialStates {
+  /// The part of the time limit that the checks may take before any walk.
+  private static final double FIRST_SHARE = 0.1;
+
+  /// The part of the elapsed time that they may take in addition.
+  private static final double LATER_SHARE = 0.3;
+
+  /// The factor by which each counted portion exceeds the one before.
+  private static final int GROWTH = 4;
+
+  /// The number of states after which the subject may free memory.
+  private static final int STATES_PER_TIDY = 2_000;
+
   private final Subject subject;
   private final Consumer<List<String>> onViolation;
   private final Spliterator.OfInt steps;
   private final Set<String> violated = new HashSet<>();
   private long unchecked;
+  private long portion = 1;
+  private final Duration limit;
+  private final long begin = OptionalWork.nanoTime();
+  private long spentNanos;
 
   /// The step to an initial state that has shown a mistake in the protocol, or null.
   private volatile @Nullable List<String> failed;
 
   /// Prepares the check, without calling the protocol's properties.
   ///
+  /// @param limit the time limit of the whole run
   /// @param onViolation receives the step to each state with a new violation, while the subject is
   ///   in that state
-  InitialStates(Subject subject, Consumer<List<String>> onViolation) {
+  InitialStates(Subject subject, Duration limit, Consumer<List<String>> onViolation) {
     this.subject = subject;
+    this.limit = limit;
     this.onViolation = onViolation;
     this.steps = subject.startsToCheck().spliterator();
     this.unchecked = steps.estimateSize();
@@ -37,13 +61,36 @@ final class InitialStates {
     return unchecked == 0;
   }
 
-  /// Checks the next `count` states, or fewer if time is up.
-  void check(long count, BooleanSupplier isTimeUp) {
-    for (long i = 0; i < count && !areChecked() && !isTimeUp.getAsBoolean(); i++) {
+  /// Checks the portion that is due before the next round of walks.
+  void checkPortion() {
+    if (limit.compareTo(Watchdog.NO_LIMIT) < 0) {
+      checkUntil(this::hasHadItsShare);
+    } else {
+      portion = Math.min(GROWTH * portion, unchecked);
+      long rest = unchecked - portion;
+      checkUntil(() -> unchecked == rest);
+    }
+  }
+
+  private boolean hasHadItsShare() {
+    long elapsed = OptionalWork.nanoTime() - begin;
+    return elapsed >= limit.toNanos()
+        || spentNanos >= FIRST_SHARE * limit.toNanos() + LATER_SHARE * elapsed;
+  }
+
+  /// Checks states until `isOver`, or until one has a new violation.
+  void checkUntil(BooleanSupplier isOver) {
+    int known = violated.size();
+    while (!areChecked() && violated.size() == known && !isOver.getAsBoolean()) {
+      long before = System.nanoTime();
+      if (unchecked % STATES_PER_TIDY == 0) {
+        subject.tidy();
+      }
       Watchdog.atStart();
       subject.reset();
       steps.tryAdvance((int step) -> check(step));
       unchecked--;
+      spentNanos += System.nanoTime() - before;
     }
   }
 
