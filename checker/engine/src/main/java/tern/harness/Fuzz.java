@@ -293,7 +293,8 @@ public final class Fuzz<S, E> {
   List<Warning> warnings(WalkSummary walks) {
     var warnings = new ArrayList<Warning>();
     if (slowReplayer == null || !walks.longest().isEmpty()) {
-      OptionalWork.attempt(() -> DeterminismCheck.warning(plainReplayer().subject, walks.longest()))
+      OptionalWork.attemptRepeat(
+              () -> DeterminismCheck.warning(plainReplayer().subject, walks.longest()))
           .ifPresent(it -> it.ifPresent(warnings::add));
     }
     warnings.addAll(system.endRun());

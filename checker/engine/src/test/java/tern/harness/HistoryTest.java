@@ -17,12 +17,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.parallel.Isolated;
 import tern.checker.engine.InvalidProtocolException;
 import tern.harness.Register.Operation;
 import tern.harness.Register.Read;
 import tern.harness.Register.Write;
 import tern.harness.Sequential.Next;
 
+@Isolated("shortens the patience")
 class HistoryTest {
   private static final Duration AMPLE = Duration.ofMinutes(1);
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -16,6 +17,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tern.checker.engine.Step;
@@ -23,6 +25,7 @@ import tern.checker.engine.usercode.OptionalWork;
 import tern.checker.engine.usercode.Watchdog;
 
 /// Makes a user's code fail only in optional work, which must leave the verdicts as they are.
+@Isolated("shortens the patience")
 class OptionalWorkTest {
   private final Semaphore gate = new Semaphore(0);
   private final AtomicInteger failures = new AtomicInteger();
@@ -102,11 +105,27 @@ class OptionalWorkTest {
   @ParameterizedTest
   @EnumSource
   void theTestOfDeterminismLeavesTheVerdictsOfTheFuzzer(Failure failure) {
-    var fuzz = Fuzz.of(new Counter(inOptionalWork(failure))).seed(1).events(100);
+    var fuzz =
+        Fuzz.of(new Counter(inOptionalWork(failure)))
+            .seed(1)
+            .events(100)
+            .time(Duration.ofMinutes(1));
     assertTrue(fuzz.always("Natural", n -> n >= 0).run().holds());
     assertTrue(failures.getAndSet(0) > 0);
     assertEquals(Set.of("Small"), fuzz.always("Small", n -> n < 3).run().violations().keySet());
     assertTrue(failures.get() > 0);
+  }
+
+  @Test
+  void withoutATimeLimitTheTestOfDeterminismStaysOnTheCallersThread() {
+    var threads = ConcurrentHashMap.<Thread>newKeySet();
+    var fuzz =
+        Fuzz.simulate(sim -> {
+          sim.node("a").step("Note", () -> threads.add(Thread.currentThread()));
+          return sim;
+        });
+    assertTrue(fuzz.always("True", unused -> true).events(100).run().holds());
+    assertEquals(Set.of(Thread.currentThread()), threads);
   }
 
   /// The only step changes nothing, so a probe asks whether the state is a proper end.

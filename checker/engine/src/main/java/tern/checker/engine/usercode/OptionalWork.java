@@ -43,6 +43,18 @@ public final class OptionalWork {
     }
   }
 
+  /// Like [#attempt(Supplier)], for a job that only repeats calls of a user's code that have
+  /// returned. If those ran without a time limit, it stays on the caller's thread as they did, with
+  /// that thread's locks and `ThreadLocal`s.
+  public static <T> Optional<T> attemptRepeat(Supplier<T> job) {
+    if (Watchdog.isWatching()) {
+      return attempt(job);
+    }
+    var task = new FutureTask<>(job::get);
+    task.run();
+    return task.state() == Future.State.SUCCESS ? Optional.of(task.resultNow()) : Optional.empty();
+  }
+
   /// Like [#attempt(Supplier)], for a caller that says why there is no result.
   ///
   /// @throws ExecutionException with the job's exception as its cause, or none if it was abandoned
