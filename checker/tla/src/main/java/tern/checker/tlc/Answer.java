@@ -1,8 +1,13 @@
 package tern.checker.tlc;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import tern.checker.engine.Internal;
 import tern.checker.value.ByteReader;
 
 /// The pending result of a request to a [SpecService]. The reply is decoded on the thread that
@@ -14,6 +19,20 @@ public final class Answer<T> {
   Answer(CompletableFuture<ByteReader> bytes, Function<ByteReader, T> decoder) {
     this.bytes = bytes;
     this.decoder = decoder;
+  }
+
+  /// Waits for a limited time, and returns whether the result has arrived without a fault.
+  @Internal
+  public boolean succeedsWithin(Duration time) {
+    try {
+      var unused = bytes.get(time.toNanos(), TimeUnit.NANOSECONDS);
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    } catch (ExecutionException | TimeoutException e) {
+      return false;
+    }
   }
 
   /// Waits for the result and returns it.

@@ -25,6 +25,7 @@ public final class FailingParts implements AutoCloseable {
 
   private final TlcJar jar;
   private final TlcSpec spec;
+  private final JvmOptions options;
 
   /// The [#versions] of the modules that the search has loaded.
   private final Map<File, Long> loaded;
@@ -40,6 +41,13 @@ public final class FailingParts implements AutoCloseable {
 
   /// Notes the versions of the modules that a search is about to load. Does not start TLC.
   public FailingParts(TlcJar jar, TlcSpec spec) {
+    this(jar, spec, /* shortRun= */ true);
+  }
+
+  /// Like the public constructor, with the JIT compilers of the search's TLC, so that costly
+  /// constants take no longer the second time.
+  FailingParts(TlcJar jar, TlcSpec spec, boolean shortRun) {
+    this.options = new JvmOptions(/* threads= */ 1, JvmOptions.DEFAULT_HEAP, shortRun);
     this.jar = jar;
     this.spec = spec;
     this.loaded = versions();
@@ -78,9 +86,9 @@ public final class FailingParts implements AutoCloseable {
   }
 
   private SpecService start() {
-    var started = ChildProcess.start(jar, spec, JvmOptions.FEW_REQUESTS);
+    var started = ChildProcess.start(jar, spec, options);
     child = started;
-    var tlc = SpecService.load(started, spec, JvmOptions.FEW_REQUESTS.threads());
+    var tlc = SpecService.load(started, spec, options, /* checksAssumptions= */ false);
     if (!versions().entrySet().containsAll(loaded.entrySet())) {
       throw new IllegalStateException("a module has changed since the search has loaded it");
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -138,6 +139,17 @@ final class FailingPartTest {
     try (var service = SpecService.open(Specs.TLC, spec, 1)) {
       Files.writeString(spec.module(), Files.readString(spec.module()).replace("x < 3", "x > 9"));
       assertEquals(Optional.empty(), service.failingPart("Small", ValueReader.parse("[x |-> 3]")));
+    }
+  }
+
+  /// The search has checked them, which may have taken most of its time.
+  @Test
+  @Tag("exhaustive")
+  void theSecondTlcSkipsTheAssumptions() throws IOException {
+    var spec = Specs.own(directory, BEHAVIOUR + "ASSUME FALSE\nSmall == x < 3", "");
+    try (var parts = new FailingParts(Specs.TLC, spec)) {
+      var line = parts.find("Small", ValueReader.parse("[x |-> 3]"), Duration.ofSeconds(10));
+      assertTrue(line.orElseThrow().contains("x < 3  is false"), line::toString);
     }
   }
 

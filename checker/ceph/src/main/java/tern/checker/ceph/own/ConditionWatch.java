@@ -1,5 +1,6 @@
 package tern.checker.ceph.own;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,10 @@ import tern.checker.value.Value;
 /// TLC's answer for a masked state, with the conditions, applies to every state that looks the
 /// same. Once every condition has arisen, TLC is no longer asked for them.
 final class ConditionWatch {
+  /// The time within which an answer needs no [OptionalWork], whose thread would cost as much as a
+  /// usual evaluation.
+  private static final Duration QUICK = Duration.ofMillis(50);
+
   private static final Comparator<Condition> BY_PLACE =
       Comparator.<Condition, String>comparing(it -> it.spot().module())
           .thenComparingInt(it -> it.spot().line())
@@ -51,7 +56,8 @@ final class ConditionWatch {
       return Optional.empty();
     }
     try {
-      var answer = OptionalWork.call(() -> tlc.valueInPartial(invariant, state, modules));
+      var asked = tlc.valueInPartial(invariant, state, modules);
+      var answer = asked.succeedsWithin(QUICK) ? asked.await() : OptionalWork.call(asked::await);
       if (answer.value().equals(Bool.TRUE)) {
         add(answer.conditions());
       }

@@ -105,12 +105,12 @@ final class InvariantQuery {
   /// Evaluates only the invariant. Asks a new TLC if a probe has ended this one.
   private SpecService.Probed withoutProbe(SpecService service, Value state) {
     try {
-      return service.valueInPartial(named.name(), state, Set.of());
+      return service.valueInPartial(named.name(), state, Set.of()).await();
     } catch (TlcException e) {
       if (service.isRunning()) {
         throw e;
       }
-      return tlc.get().valueInPartial(named.name(), state, Set.of());
+      return tlc.get().valueInPartial(named.name(), state, Set.of()).await();
     }
   }
 
