@@ -20,11 +20,15 @@ import tern.checker.engine.usercode.Watchdog;
 /// it outlasts the property `tern.patience`. Waits with a timeout count once they add up to a fifth
 /// of that, or at once if they are for a future.
 ///
-/// While a task is delayed, the monitor reports each timed wait to the [WaitTrials], and
-/// [releases][WalkDelays#release] a step that seems to block. A wait that goes on without such a
-/// task may be [unrelated][DelayPolicy#noteUnrelated] to the delays, and so gets more time.
+/// While a task is delayed, the monitor [releases][WalkDelays#release] a step that seems to block.
+/// In a search, it does so before a timeout can expire, since the code may record that outside the
+/// walk. A wait that goes on without such a task may be [unrelated][DelayPolicy#noteUnrelated] to
+/// the delays, and so gets more time. Its timeout can then expire, which the [WaitTrials] judge.
 final class BlockingMonitor {
   private static final int POLL_MILLIS = 10;
+
+  /// The time for which a step may wait before any release. A real executor can be that late.
+  private static final int BRIEF_MILLIS = 20;
 
   /// The time that a released step gets to wake up.
   private static final int WAKE_MILLIS = 40;
@@ -100,10 +104,9 @@ final class BlockingMonitor {
       undelayedMillis = waitingMillis > 0 && !isDelayed ? undelayedMillis + POLL_MILLIS : 0;
       if (waitingMillis > 0) {
         var callers = callers();
-        boolean isParked = LockSupport.getBlocker(watched) != null;
-        if (isDelayed && waitingMillis > millisUntilRelease(context, callers)) {
+        if (isDelayed && waitingMillis > millisUntilRelease(walk, callers)) {
           release(before, callers);
-        } else if (walk.isAbandoned() ? isParked && undelayedMillis > WAKE_MILLIS : !isDelayed) {
+        } else if (walk.isAbandoned() ? isParked() && undelayedMillis >= WAKE_MILLIS : !isDelayed) {
           // A released step that sleeps may be polling.
           context.delayPolicy.noteUnrelated(callers);
         }
@@ -120,30 +123,45 @@ final class BlockingMonitor {
     }
   }
 
-  /// Reports a timed wait with a delayed task, and returns whether there is one. The step cannot
-  /// end meanwhile, however long this takes in a cold JVM.
+  /// Reports a timed wait other than a sleep while a task is delayed, and returns whether there is
+  /// one. The step cannot end meanwhile, however long this takes in a cold JVM.
   private synchronized boolean reportTimedWait() {
     var walk = running;
     var trials = walk == null ? null : walk.trials;
     if (walk == null || trials == null || watched.getState() != Thread.State.TIMED_WAITING) {
       return false;
     }
-    boolean isParked = LockSupport.getBlocker(watched) != null;
-    var callers = callers();
-    boolean isDelayed = walk.holdsTask();
-    if (isDelayed) {
-      trials.noteSample(new WaitTrials.Site(callers, isParked));
+    var stack = watched.getStackTrace();
+    boolean isSuspect = (isParked() || isInObjectWait(stack)) && walk.holdsTask();
+    if (isSuspect) {
+      trials.noteSample(callers(stack));
     }
-    return isDelayed;
+    return isSuspect;
   }
 
-  private static long millisUntilRelease(SimulationContext context, List<String> callers) {
+  /// Whether the thread waits on a future, a queue or the like, as opposed to sleeping.
+  private boolean isParked() {
+    return LockSupport.getBlocker(watched) != null;
+  }
+
+  private static boolean isInObjectWait(StackTraceElement[] stack) {
+    return stack.length > 0 && stack[0].getClassName().equals(Object.class.getName());
+  }
+
+  private long millisUntilRelease(WalkDelays walk, List<String> callers) {
+    var context = walk.context;
     long patience = Watchdog.patienceMillis();
     if (context.hasCoroutine || context.delayPolicy.isUnrelated(callers)) {
       return patience / 2;
     }
     boolean isKnownToWait = context.delayPolicy.allowed() != DelayPolicy.Level.ALL;
-    return isKnownToWait ? 0 : patience / 10;
+    var trials = walk.trials;
+    boolean mayTimeOut =
+        watched.getState() == Thread.State.TIMED_WAITING
+            && isParked()
+            && trials != null
+            && !trials.isInTrial();
+    return mayTimeOut || isKnownToWait ? BRIEF_MILLIS : patience / 10;
   }
 
   /// Runs an action on the walk whose step is running, if any. The step cannot end meanwhile.
@@ -166,7 +184,10 @@ final class BlockingMonitor {
   /// Returns the places at which the watched thread is, innermost first. They do not depend on the
   /// caller of the step.
   List<String> callers() {
-    var stack = watched.getStackTrace();
+    return callers(watched.getStackTrace());
+  }
+
+  static List<String> callers(StackTraceElement[] stack) {
     var frames =
         ThrowSite.outsideLibraries(Stream.of(stack))
             .takeWhile(it -> !it.getClassName().equals(MutableSubject.class.getName()));

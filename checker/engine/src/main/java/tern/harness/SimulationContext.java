@@ -29,8 +29,6 @@ final class SimulationContext {
   /// The waits that a trial has shown to be independent of the delays.
   final Set<WaitTrials.Suspect> acquitted = ConcurrentHashMap.newKeySet();
 
-  private final AtomicLong suspects = new AtomicLong();
-  private final AtomicLong guiltySleeps = new AtomicLong();
   private final AtomicLong networks = new AtomicLong();
 
   SimulationContext(DelayPolicy delayPolicy) {
@@ -41,16 +39,6 @@ final class SimulationContext {
   boolean samplesNextNetwork() {
     long number = networks.getAndIncrement();
     return number < SAMPLING_PERIOD || number % SAMPLING_PERIOD == 0;
-  }
-
-  /// Counts a [suspect][WaitTrials] wait, and returns its number in the run, from 1.
-  long countSuspect() {
-    return suspects.incrementAndGet();
-  }
-
-  /// Counts a sleep that has failed its trial, and returns its number in the run, from 1.
-  long countGuiltySleep() {
-    return guiltySleeps.incrementAndGet();
   }
 
   /// Returns the warnings that hold however many walks follow, about threads and waits.
@@ -66,8 +54,6 @@ final class SimulationContext {
     timedWaitMillis.set(0);
     hasBlocked = false;
     acquitted.clear();
-    suspects.set(0);
-    guiltySleeps.set(0);
     networks.set(0);
     return all;
   }

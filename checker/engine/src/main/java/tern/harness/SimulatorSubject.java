@@ -207,14 +207,12 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
     }
     var violations =
         violated().stream().filter(it -> !it.endsWith(CurrentViolations.GOAL)).toList();
-    var suspects = trials.due(violations, isSearching);
+    var suspects = violations.isEmpty() ? List.<WaitTrials.Suspect>of() : trials.due(violations);
     if (!suspects.isEmpty()) {
-      boolean hasTimedOut = violations.stream().anyMatch(this::isTimeout);
+      var expired = violations.stream().flatMap(this::sitesOfTimeouts).toList();
       var seen = violated; // code that is not deterministic may not repeat them
       violated = new CurrentViolations();
-      trials
-          .findGuilty(suspects, hasTimedOut)
-          .ifPresent(it -> simulator.delays.abandonAfterTrial(it));
+      trials.findGuilty(suspects, expired).ifPresent(it -> simulator.delays.abandonAfterWaitIn(it));
       violated = seen;
       endIfAbandoned();
     }
@@ -236,10 +234,12 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
     return hasAbandonedWalk() ? discarded : violated();
   }
 
-  private boolean isTimeout(String violation) {
+  /// Returns the sites that have thrown a `TimeoutException` behind a violation.
+  private Stream<List<String>> sitesOfTimeouts(String violation) {
     return Stream.iterate(exception(violation), Objects::nonNull, Throwable::getCause)
         .limit(MAX_CAUSES)
-        .anyMatch(TimeoutException.class::isInstance);
+        .filter(TimeoutException.class::isInstance)
+        .map(it -> BlockingMonitor.callers(it.getStackTrace()));
   }
 
   private void execute(int step) {

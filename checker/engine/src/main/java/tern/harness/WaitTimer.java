@@ -17,6 +17,9 @@ final class WaitTimer {
   /// The least difference between two times that is not put down to the sampling.
   private static final long RESOLUTION_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+  /// The time by which a real executor can be late.
+  static final long BRIEF_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
+
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   private final Thread watched = Thread.currentThread();
@@ -95,6 +98,11 @@ final class WaitTimer {
 
   private boolean isWaiting() {
     return watched.getState() == Thread.State.TIMED_WAITING;
+  }
+
+  /// Whether the waits were seen, and have together taken less than [#BRIEF_NANOS].
+  boolean isBrief() {
+    return !totals.isEmpty() && totals.getLast() < BRIEF_NANOS;
   }
 
   boolean isShorterThanAll(List<WaitTimer> others, double part) {

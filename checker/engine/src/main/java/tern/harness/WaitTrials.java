@@ -17,10 +17,13 @@ import tern.checker.engine.usercode.Watchdog;
 /// rule: **a violation does not count if running the delayed tasks during an earlier timed wait
 /// shortens that wait, and avoids the violation.**
 ///
+/// The rule leaves out a sleep, and a wait that gives up within [WaitTimer#BRIEF_NANOS]. Code that
+/// fails after these has a real race.
+///
 /// Nothing shows what a thread waits for, or whether its timeout has expired. So a wait that the
 /// [BlockingMonitor] sees while a task is delayed is only *suspect*, and the walk goes on. Before
 /// the walk reports a violation, a *trial* repeats the steps up to the suspect, with and without
-/// running the tasks. A plain sleep, or a wait for a real thread, takes equally long in both.
+/// running the tasks. A wait for a real thread takes equally long in both.
 ///
 /// After the walk's last suspect, a trial also takes the remaining steps, to see whether the
 /// violation stays. It does not after an earlier one, since a later timeout could renew it.
@@ -56,12 +59,9 @@ final class WaitTrials {
   /// The number of samples that have shown each suspect of the current walk.
   private final Map<Wait, Integer> samples = new LinkedHashMap<>();
 
-  /// The suspect that the last step has added, if any.
-  private Optional<Wait> newSuspect = Optional.empty();
-
   private int lastSuspectStep;
   private volatile Position position = Position.START;
-  private boolean isInTrial;
+  private volatile boolean isInTrial;
 
   /// A time in a walk.
   ///
@@ -71,13 +71,8 @@ final class WaitTrials {
     static final Position START = new Position(0, 0);
   }
 
-  /// A place at which the code waits.
-  ///
-  /// @param isParked whether it waits on a future, a queue or the like, as opposed to sleeping
-  record Site(List<String> callers, boolean isParked) {}
-
-  /// The waits of one step at one site.
-  private record Wait(Position position, Site site) {}
+  /// The waits of one step at one site, which its [callers][BlockingMonitor#callers] identify.
+  private record Wait(Position position, List<String> site) {}
 
   /// A wait, with the steps that lead to it and the violations that it may have caused.
   record Suspect(List<String> steps, Wait timedWait, List<String> violations) {}
@@ -98,7 +93,6 @@ final class WaitTrials {
   void beginStep(String name) {
     steps.add(name);
     position = new Position(steps.size(), 0);
-    newSuspect = Optional.empty();
   }
 
   void beginCalmStep() {
@@ -106,12 +100,15 @@ final class WaitTrials {
   }
 
   /// Notes a sample of a timed wait while a task is delayed.
-  void noteSample(Site site) {
+  void noteSample(List<String> site) {
     var wait = new Wait(position, site);
     if (!isInTrial && samples.merge(wait, 1, Integer::sum) == 1) {
-      newSuspect = Optional.of(wait);
       lastSuspectStep = wait.position.steps;
     }
+  }
+
+  boolean isInTrial() {
+    return isInTrial;
   }
 
   /// Whether the walk has suspects, and is not itself part of a trial.
@@ -119,18 +116,10 @@ final class WaitTrials {
     return !isInTrial && !samples.isEmpty();
   }
 
-  /// Returns the suspects that need a trial after the last step, the longest first.
-  ///
-  /// Without a violation, a search tries its first, second, fourth, ... parked suspect. That limits
-  /// the delays of code which goes on after a timeout, and whose walks would otherwise be slow.
-  List<Suspect> due(List<String> violations, boolean isSearching) {
-    var waits =
-        violations.isEmpty()
-            ? newSuspect.stream()
-                .filter(it -> isSearching && it.site.isParked)
-                .filter(unused -> Long.bitCount(context.countSuspect()) == 1)
-            : longestOfEachSite();
-    return waits
+  /// Returns the suspects that may have caused the violations after the last step, the longest
+  /// first.
+  List<Suspect> due(List<String> violations) {
+    return longestOfEachSite()
         .map(it -> new Suspect(List.copyOf(steps.subList(0, it.position.steps)), it, violations))
         .filter(it -> !context.acquitted.contains(it))
         .toList();
@@ -153,15 +142,16 @@ final class WaitTrials {
   /// Returns the site of a suspect that fails its trial. If none does, the walk is again in the
   /// state after its steps. Past the time limit, only the first suspect is tried.
   ///
-  /// @param hasTimedOut whether a violation comes from a `TimeoutException`, so that a trial which
-  ///   avoids it has shortened the wait, however little
-  Optional<Site> findGuilty(List<Suspect> suspects, boolean hasTimedOut) {
+  /// @param expired the sites that have thrown a `TimeoutException` behind a violation. A trial
+  ///   that avoids the violation has shortened such a wait, however little.
+  Optional<List<String>> findGuilty(List<Suspect> suspects, List<List<String>> expired) {
     var walk = List.copyOf(steps);
     isInTrial = true;
     try {
       for (var suspect : suspects) {
         boolean isLast = isInLastStep(suspect.timedWait);
-        if (isGuilty(suspect, isLast ? walk : suspect.steps, isLast && hasTimedOut)) {
+        boolean hasTimedOut = isLast && expired.contains(suspect.timedWait.site);
+        if (isGuilty(suspect, isLast ? walk : suspect.steps, hasTimedOut)) {
           return Optional.of(suspect.timedWait.site);
         }
         context.acquitted.add(suspect);
@@ -187,15 +177,15 @@ final class WaitTrials {
     for (int round = 1; round <= MAX_ROUNDS; round++) {
       var timer = timer(suspect.timedWait, /* runsTasks= */ true);
       var remaining = timer.measure(() -> repeater.apply(stepsWithTasks));
-      if (suspect.violations.isEmpty() || !remaining.containsAll(suspect.violations)) {
-        if (hasTimedOut) {
-          return true;
-        }
+      if (!remaining.containsAll(suspect.violations)) {
         released.add(timer);
       }
       held.add(timer(suspect.timedWait, /* runsTasks= */ false));
       var unused = held.getLast().measure(() -> repeater.apply(suspect.steps));
-      if (released.stream().anyMatch(it -> it.isShorterThanAll(held, FAR_SHORTER))) {
+      if (held.getLast().isBrief()) {
+        return false;
+      } else if (released.stream()
+          .anyMatch(it -> hasTimedOut || it.isShorterThanAll(held, FAR_SHORTER))) {
         return true;
       } else if (round >= (mayBeCold ? MAX_ROUNDS : MIN_ROUNDS)
           && released.stream().noneMatch(it -> it.isShorterThanAll(held, SHORTER))) {
@@ -206,6 +196,6 @@ final class WaitTrials {
   }
 
   private WaitTimer timer(Wait wait, boolean runsTasks) {
-    return new WaitTimer(() -> position.equals(wait.position), wait.site.callers, runsTasks);
+    return new WaitTimer(() -> position.equals(wait.position), wait.site, runsTasks);
   }
 }

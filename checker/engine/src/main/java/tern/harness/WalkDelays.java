@@ -17,10 +17,6 @@ final class WalkDelays {
   /// The time that a task may still take once the blocked step has returned.
   private static final Duration GRACE = Duration.ofSeconds(1);
 
-  /// The number of walks that a sleep may end before it limits the delays. A loop that polls for a
-  /// task may be harmless, and the race that its walk has shown may then occur without that loop.
-  private static final int FREE_SLEEPS = 16;
-
   final SimulationContext context;
 
   private final SimulatedTime time;
@@ -125,14 +121,6 @@ final class WalkDelays {
   /// @param callers the methods in which the step waits, innermost first
   void abandonAfterWaitIn(List<String> callers) {
     abandon(callers, "a step waited in " + callers.getFirst(), "use a callback");
-  }
-
-  /// Abandons the walk because of a wait that has failed its trial.
-  void abandonAfterTrial(WaitTrials.Site site) {
-    isAbandoned = true;
-    if (site.isParked() || context.countGuiltySleep() > FREE_SLEEPS) {
-      abandonAfterWaitIn(site.callers());
-    }
   }
 
   private void abandon(Object cause, String reason, String remedy) {

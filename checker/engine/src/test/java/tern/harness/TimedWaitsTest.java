@@ -118,9 +118,14 @@ final class TimedWaitsTest {
         .seed(1);
   }
 
+  /// Returns a server that has a coroutine. Its waits are not released early, so trials judge them.
+  private static Fuzz<Server, SimulatedStep> withTrials(Consumer<Server> start) {
+    return server(start.andThen(unused -> Thread.startVirtualThread(() -> {})));
+  }
+
   /// Returns the violations that a search would report after these steps, and the end of the walk.
   private static List<String> searched(Consumer<Server> start, List<String> steps) {
-    return server(start).follow(steps).violated();
+    return withTrials(start).follow(steps).violated();
   }
 
   /// Requires that the steps show a violation in a replay, but not in a search.
@@ -209,7 +214,7 @@ final class TimedWaitsTest {
   @Test
   void aTimeoutInTheCalmPhaseIsNotReported() {
     var fuzz =
-        server(
+        withTrials(
                 it -> {
                   it.node.schedule("Early", Duration.ZERO, () -> {});
                   it.node.schedule("Read", Duration.ZERO, () -> unchecked(() -> await(it.ready)));
@@ -222,17 +227,61 @@ final class TimedWaitsTest {
   }
 
   @Test
-  void aLoopOfSleepsThatGivesUpIsNotReported() {
+  void aRaceAfterALoopOfSleepsIsKept() {
+    assertRaceIsKept(it ->
+        it.loading()
+            .once(
+                "Read",
+                () -> {
+                  it.poll();
+                  it.requireReady();
+                }));
+  }
+
+  @Test
+  void aTimeoutOnAMonitorIsNotReported() {
     assertOnlyReplayFails(
+        it -> {
+          var monitor = new Object();
+          it.ready.thenRun(() -> wakeAll(monitor));
+          it.loading()
+              .once(
+                  "Read",
+                  () -> {
+                    awaitOnce(monitor);
+                    it.requireReady();
+                  });
+        },
+        EARLY_READ);
+  }
+
+  private static void wakeAll(Object monitor) {
+    synchronized (monitor) {
+      monitor.notifyAll();
+    }
+  }
+
+  @SuppressWarnings("WaitNotInLoop") // it gives up after one timeout
+  private static void awaitOnce(Object monitor) throws InterruptedException {
+    synchronized (monitor) {
+      monitor.wait(TIMEOUT_MILLIS);
+    }
+  }
+
+  @Test
+  void aTimeoutExceptionFromAnotherPlaceIsKept() {
+    Consumer<Server> start =
         it ->
             it.loading()
                 .once(
                     "Read",
                     () -> {
-                      it.poll();
-                      it.requireReady();
-                    }),
-        EARLY_READ);
+                      disk(TIMEOUT_MILLIS).get(10, SECONDS);
+                      if (!it.ready.isDone()) {
+                        throw new TimeoutException("a deadline in simulated time");
+                      }
+                    });
+    assertEquals(List.of(THROWS), searched(start, EARLY_READ));
   }
 
   @Test
@@ -263,17 +312,24 @@ final class TimedWaitsTest {
         EARLY_READ);
   }
 
+  /// The code could log a timeout outside the walk, where no trial can take it back.
   @Test
-  void codeThatGoesOnAfterATimeoutDoesNotSlowEveryWalk() {
+  void aLongTimeoutDoesNotExpireInASearch() {
     var timeouts = new AtomicInteger();
     assertPassesWithFewerDelays(
-        server(
-                it -> {
-                  it.loading().once("Read", it::awaitOrGiveUp);
-                  it.onClose = () -> timeouts.addAndGet(it.hasGivenUp ? 1 : 0);
-                })
+        server(it ->
+                it.loading()
+                    .once(
+                        "Read",
+                        () -> {
+                          try {
+                            it.ready.get(450, MILLISECONDS);
+                          } catch (TimeoutException e) {
+                            timeouts.incrementAndGet();
+                          }
+                        }))
             .events(2_000));
-    assertTrue(timeouts.get() < 10, timeouts::toString);
+    assertEquals(0, timeouts.get());
   }
 
   @Test
@@ -376,8 +432,8 @@ final class TimedWaitsTest {
           it.loading().once("Poll", it::poll);
           it.once("Read", it::requireReady);
         });
-    assertTrue(fuzz.follow(List.of("StayBusy at a", "Poll at a", "Read at a")).holds());
-    assertEquals(List.of(), fuzz.system.lastingWarnings());
+    assertFalse(fuzz.follow(List.of("StayBusy at a", "Poll at a", "Read at a")).holds());
+    assertFalse(fuzz.system.lastingWarnings().toString().contains("later walks"));
   }
 
   @Test
@@ -393,11 +449,11 @@ final class TimedWaitsTest {
   void theTrialsOfAWalkDoNotGrowWithItsWaits() {
     var walks = new AtomicInteger();
     var subject =
-        server(
+        withTrials(
                 it -> {
                   walks.incrementAndGet();
                   it.loading().once("Read", it::requireReady);
-                  it.node.step("Sleep", () -> unchecked(() -> Thread.sleep(20)));
+                  it.node.step("Sleep", () -> unchecked(() -> disk(20).get(10, SECONDS)));
                 })
             .subject();
     var steps = "StayBusy at a," + "Sleep at a,".repeat(14) + "Read at a";
