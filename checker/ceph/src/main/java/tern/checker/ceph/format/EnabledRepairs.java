@@ -59,17 +59,34 @@ public record EnabledRepairs(EnumSet<Repair> repairs, boolean reef) {
 
   /// Returns a remark for a file that `sound` rejects, if it has gained repairs since its release.
   public Optional<String> newerThan(TraceHeader head) {
-    var first = FIRST_REPAIR_AFTER.ceilingEntry(head.revision());
-    if (!isAll()
-        || !"sound".equals(head.protocol())
-        || first == null
-        || head.revision() == TraceHeader.NO_REVISION) {
-      return Optional.empty();
-    }
-    var newer = repairs.stream().filter(it -> it.compareTo(first.getValue()) >= 0).toList();
-    return Optional.of(
-        "the file was written when the variant sound had fewer repairs, so one of these may be the cause: "
-            + list(newer));
+    return firstNewerThan(head)
+        .filter(_ -> isAll())
+        .map(first -> repairs.stream().filter(it -> it.compareTo(first) >= 0).toList())
+        .map(newer ->
+            "the file was written when the variant sound had fewer repairs, so one of these may be the cause: "
+                + list(newer));
+  }
+
+  /// Returns a header that lists the repairs which `sound` had in the last release with a file's
+  /// revision. Empty unless the file names `sound`, and that variant has gained repairs since.
+  public static Optional<TraceHeader> asReleased(TraceHeader head) {
+    return firstNewerThan(head)
+        .map(first -> Arrays.stream(Repair.values(), 0, first.ordinal()).map(Repair::toString))
+        .map(names ->
+            new TraceHeader(
+                head.model(),
+                "seed",
+                names.toList(),
+                head.set(),
+                head.violates(),
+                head.revision()));
+  }
+
+  private static Optional<Repair> firstNewerThan(TraceHeader head) {
+    return "sound".equals(head.protocol()) && head.revision() != TraceHeader.NO_REVISION
+        ? Optional.ofNullable(FIRST_REPAIR_AFTER.ceilingEntry(head.revision()))
+            .map(Map.Entry::getValue)
+        : Optional.empty();
   }
 
   /// Whether every repair is in force.

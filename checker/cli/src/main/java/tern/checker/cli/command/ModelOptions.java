@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import tern.checker.binding.Installation;
 import tern.checker.binding.userclass.ClassPath;
 import tern.checker.binding.userclass.Examples;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.model.ModelPath;
@@ -88,6 +90,20 @@ public final class ModelOptions {
   /// Whether the command line has the option `name`.
   public boolean isGiven(String name) {
     return command != null && command.commandLine().getParseResult().hasMatchedOption(name);
+  }
+
+  /// Returns the header with which to read a file again if `sound` rejects it, because that variant
+  /// has [gained repairs][EnabledRepairs#asReleased] since. Empty if `--protocol` is given.
+  public Optional<TraceHeader> asReleased(TraceHeader head) {
+    return protocol == null ? EnabledRepairs.asReleased(head) : Optional.empty();
+  }
+
+  /// Says that a file is read with the repairs that `sound` had in an earlier release.
+  public void noteFormerRepairs(String file, CephBinding former) {
+    note(
+        Plain.of(
+            "%s was written when the variant sound had fewer repairs; reading it as %s"
+                .formatted(file, former.protocol())));
   }
 
   /// Prints a line on standard error.

@@ -3,7 +3,6 @@ package tern.checker.cli.traces;
 import io.vavr.collection.Iterator;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.function.Predicate;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.correction.StoredTrace;
@@ -13,7 +12,6 @@ import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.cli.command.ModelOptions;
-import tern.harness.Plain;
 import tern.tla.UserError;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceFormatException;
@@ -60,41 +58,25 @@ record TraceModel(ModelOptions options) {
         || ModelOptions.recordedProtocol(trace.head()) != Protocol.SOUND) {
       return chosen;
     }
-    var best = StoredTrace.bestFitting(chosen, formerly(chosen, trace), it -> fit(it, trace));
-    return noteIfFormer(best, chosen, trace);
-  }
-
-  /// Returns the model of a log. If an earlier release has written the log under `sound`, and only
-  /// an earlier set of repairs accepts it, uses that set unless `--protocol` is given.
-  CephBinding accepting(String name, Trace header, Predicate<CephBinding> accepts) {
-    var chosen = asRecorded(name, header);
-    if (options.isGiven("--protocol")
-        || EnabledRepairs.of(chosen.model()).newerThan(header.head()).isEmpty()
-        || accepts.test(chosen)) {
-      return chosen;
-    }
-    return noteIfFormer(formerly(chosen, header).find(accepts).getOrElse(chosen), chosen, header);
-  }
-
-  private CephBinding noteIfFormer(CephBinding best, CephBinding sound, Trace trace) {
-    if (!best.protocol().equals(sound.protocol())) {
-      options.note(
-          Plain.of(
-              "%s was written when the variant sound had fewer repairs; reading it as %s"
-                  .formatted(trace.file(), best.protocol())));
+    var best = withBestFittingRepairs(chosen, trace);
+    if (!best.protocol().equals(chosen.protocol())) {
+      options.noteFormerRepairs(trace.file(), best);
     }
     return best;
   }
 
-  /// Returns the model of `sound` with each earlier set of repairs that a trace may have had.
-  private Iterator<CephBinding> formerly(CephBinding sound, Trace trace) {
+  /// Returns `sound`, or its model with the repairs of an earlier release if `trace` gets further
+  /// with those.
+  private CephBinding withBestFittingRepairs(CephBinding sound, Trace trace) {
     var head = trace.head();
     var model = String.valueOf(sound.head().model());
-    return Iterator.ofAll(EnabledRepairs.formerlySound())
-        .takeWhile(it -> head.revision() < 4 || it.size() >= REPAIRS_OF_REVISION_4)
-        .map(
-            it -> new TraceHeader(model, Protocol.SEED.toString(), it, head.set(), head.violates()))
-        .map(it -> options.choose(model, it));
+    var former =
+        Iterator.ofAll(EnabledRepairs.formerlySound())
+            .takeWhile(it -> head.revision() < 4 || it.size() >= REPAIRS_OF_REVISION_4)
+            .map(it ->
+                new TraceHeader(model, Protocol.SEED.toString(), it, head.set(), head.violates()))
+            .map(it -> options.choose(model, it));
+    return StoredTrace.bestFitting(sound, former, it -> fit(it, trace));
   }
 
   /// Returns how far a model allows a trace, as [StoredTrace#fit] measures it.

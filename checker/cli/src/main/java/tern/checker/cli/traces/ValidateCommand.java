@@ -1,7 +1,6 @@
 package tern.checker.cli.traces;
 
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +43,7 @@ import tern.tla.log.RejectedLine;
 import tern.tla.support.StatusLine;
 import tern.tla.support.TextFiles;
 import tern.tla.trace.LogReader;
+import tern.tla.trace.Trace;
 
 /// The command `tern validate`, which checks that the Java kernel and the TLA+ spec allow every
 /// step in a log from another implementation of the protocol. A line of the log may omit its
@@ -134,6 +134,14 @@ public final class ValidateCommand extends Subcommand {
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private TlcOption tlc = new TlcOption();
 
+  /// The result of a log on the kernel of one model.
+  private record KernelRun(
+      LogReader log, CephBinding chosen, Validator validator, Optional<RejectedLine> rejected) {
+    boolean getsFurtherThan(RejectedLine other) {
+      return rejected.map(it -> it.line() > other.line()).orElse(true);
+    }
+  }
+
   @Override
   protected boolean run() {
     var jar = tlc.jar();
@@ -177,46 +185,66 @@ public final class ValidateCommand extends Subcommand {
 
   private boolean validateAgainstCeph(String logName, InputStream in, TlcJar jar) {
     refuse(List.of("--config", "--library", "--exact"), "%s needs --spec FILE.tla");
+    var run = runKernel(logName, new RewindableInput(in));
+    var header = run.log.header();
+    var chosen = run.chosen;
+    var validator = run.validator;
+    var rejected = run.rejected;
+    validator.warnings().forEach(it -> note(Plain.of(it)));
+    var warning =
+        rejected.isEmpty()
+            ? checkHeader(run.log, chosen, validator)
+            : EnabledRepairs.of(chosen.model())
+                .newerThan(header.head())
+                .map(it -> Warning.of(it).line());
+    var report =
+        rejected.isEmpty() && validator.mode() == Mode.SPEC
+            ? checkWithTlc(logName, validator, chosen, jar)
+            : new LogReport(logName, validator, rejected, /* tlc= */ null);
+    printValidation(
+        new Validation(modelName(header), chosen.established(), validator, report), warning);
+    return report.mismatch().isEmpty();
+  }
+
+  /// Runs a log on the kernel. If `sound` rejects a log of an earlier release, and the repairs of
+  /// that release get further, returns the run with those.
+  private KernelRun runKernel(String logName, RewindableInput in) {
     var log = TraceFile.log(logName, in, Set.copyOf(ignored));
-    var header = log.header();
-    var name = model != null ? model : header.head().model();
-    if (name == null) {
-      throw new UserError(header.place() + ": the log does not name its model; add --model MODEL");
+    var released = models.asReleased(log.header().head());
+    if (released.isEmpty()) {
+      in.forget();
     }
+    var run = runKernel(log, log.header());
+    if (released.isPresent() && run.rejected.isPresent() && in.rewind()) {
+      var header = new Trace(logName, log.header().line(), released.get(), List.of());
+      var former = runKernel(TraceFile.log(logName, in, Set.copyOf(ignored)), header);
+      if (former.getsFurtherThan(run.rejected.get())) {
+        models.noteFormerRepairs(logName, former.chosen);
+        return former;
+      }
+    }
+    return run;
+  }
+
+  private KernelRun runKernel(LogReader log, Trace header) {
+    var name = modelName(header);
     var generatedSize = ClusterSize.named(name);
     var requestedMode = kernelOnly ? Mode.KERNEL : Mode.SPEC;
     var mode = generatedSize.isPresent() ? Mode.GENERATED : requestedMode;
     var chosen =
         generatedSize
             .map(it -> GeneratedModel.of(models, it, header.head()))
-            .orElseGet(() -> new TraceModel(models).accepting(name, header, this::mayAccept));
+            .orElseGet(() -> new TraceModel(models).asRecorded(name, header));
     var validator = new Validator(chosen.model(), chosen.own().strictProperties(), log, mode);
-    var rejected = firstRejectedByKernel(validator, chosen);
-    validator.warnings().forEach(it -> note(Plain.of(it)));
-    var warning =
-        rejected.isEmpty()
-            ? checkHeader(log, chosen, validator)
-            : EnabledRepairs.of(chosen.model())
-                .newerThan(header.head())
-                .map(it -> Warning.of(it).line());
-    var report =
-        rejected.isEmpty() && mode == Mode.SPEC
-            ? checkWithTlc(logName, validator, chosen, jar)
-            : new LogReport(logName, validator, rejected, /* tlc= */ null);
-    printValidation(new Validation(name, chosen.established(), validator, report), warning);
-    return report.mismatch().isEmpty();
+    return new KernelRun(log, chosen, validator, firstRejectedByKernel(validator, chosen));
   }
 
-  /// Whether a model's kernel accepts the log, or the log is a stream that cannot be read again.
-  private boolean mayAccept(CephBinding model) {
-    return !Files.isRegularFile(file)
-        || TextFiles.read(
-            file,
-            in -> {
-              var log = TraceFile.log(file.toString(), in, Set.copyOf(ignored));
-              var validator = new Validator(model.model(), List.of(), log, Mode.KERNEL);
-              return firstRejectedByKernel(validator, model).isEmpty();
-            });
+  private String modelName(Trace header) {
+    var name = model != null ? model : header.head().model();
+    if (name == null) {
+      throw new UserError(header.place() + ": the log does not name its model; add --model MODEL");
+    }
+    return name;
   }
 
   private void printValidation(Validation result, Optional<String> warning) {

@@ -18,6 +18,7 @@ import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
 import tern.checker.binding.Installation;
 import tern.checker.binding.report.Units;
+import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.fuzz.FindingBenchmark;
 import tern.checker.ceph.fuzz.FindingBenchmarkReport;
@@ -330,14 +331,28 @@ public final class FuzzCommand extends ProtocolCommand {
     var head = saved.head();
     var name =
         words.isEmpty() ? models.resolve(String.valueOf(head.model()), file) : words.getFirst();
-    var binding = bind(models, name, head);
+    var replay = replayOn(bind(models, name, head), file, saved);
+    var released = models.asReleased(head);
+    if (released.isPresent()
+        && !replay.isPossible()
+        && bind(models, name, released.get()) instanceof CephBinding former) {
+      var asReleased = replayOn(former, file, saved);
+      if (asReleased.isPossible()) {
+        models.noteFormerRepairs(file.toString(), former);
+        return asReleased.run();
+      }
+    }
+    return replay.run();
+  }
+
+  private FuzzReplay replayOn(Binding<?, ?, ?> binding, Path file, StepsFile saved) {
     var task =
         new FuzzTask(
             saved.hasHeader() ? binding : scaled(binding), // a header has the scaled budgets
             words.size() > 1 ? wordsFrom(1) : saved.predicate(),
             options.faults().isEmpty() ? saved.network() : options.faults(),
             /* maxFaults= */ Math.max(scale, saved.faults()));
-    return new FuzzReplay(file, saved, task, this).run();
+    return new FuzzReplay(file, saved, task, this);
   }
 
   /// Returns the model names among the command-line arguments. The names may be followed by a

@@ -12,6 +12,7 @@ import tern.checker.cli.command.StepsFile;
 import tern.checker.cli.command.Subcommand;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Causes;
+import tern.checker.engine.fuzz.Shrinker;
 import tern.harness.Fault;
 import tern.tla.UserError;
 
@@ -39,6 +40,11 @@ final class FuzzReplay {
         task.binding() instanceof CephBinding ceph
             ? EnabledRepairs.of(ceph.model()).newerThan(saved.head())
             : Optional.empty();
+  }
+
+  /// Whether every step can be taken.
+  boolean isPossible() {
+    return Shrinker.followStored(target.subject(), saved.steps()).size() == saved.steps().size();
   }
 
   /// Returns whether the steps reach a violation. If the last state has none, the diagram ends in
