@@ -16,10 +16,14 @@ import tern.checker.engine.usercode.Watchdog;
 /// Checks all initial states of a subject that has several, in portions. Walks begin in only some.
 ///
 /// A check may cost far less than a step of a walk, or far more. Under a time limit, the clock
-/// therefore sets the portions, so that the walks get most of the time and cheap checks are all
-/// made. Otherwise the portions are counted, so that the run can be repeated.
+/// therefore sets the portions: the checks are all made if they fit within the limit, and otherwise
+/// leave most of it to the walks. Without a limit, the portions are counted, so that the run can be
+/// repeated.
 final class InitialStates {
-  /// The part of the time limit that the checks may take before any walk.
+  /// The part of the time limit within which the checks must be likely to end, to be made at once.
+  private static final double FITTING_SHARE = 0.9;
+
+  /// The part of the time limit that the checks may otherwise take before any walk.
   private static final double FIRST_SHARE = 0.1;
 
   /// The part of the elapsed time that they may take in addition.
@@ -35,6 +39,7 @@ final class InitialStates {
   private final Consumer<List<String>> onViolation;
   private final Spliterator.OfInt steps;
   private final Set<String> violated = new HashSet<>();
+  private final long total;
   private long unchecked;
   private long portion = 1;
   private final Duration limit;
@@ -54,7 +59,8 @@ final class InitialStates {
     this.limit = limit;
     this.onViolation = onViolation;
     this.steps = subject.startsToCheck().spliterator();
-    this.unchecked = steps.estimateSize();
+    this.total = steps.estimateSize();
+    this.unchecked = total;
   }
 
   boolean areChecked() {
@@ -73,9 +79,20 @@ final class InitialStates {
   }
 
   private boolean hasHadItsShare() {
-    long elapsed = OptionalWork.nanoTime() - begin;
-    return elapsed >= limit.toNanos()
-        || spentNanos >= FIRST_SHARE * limit.toNanos() + LATER_SHARE * elapsed;
+    double whole = limit.toNanos();
+    double spent = spentNanos / whole;
+    double needed = spent / Math.max(1, total - unchecked) * unchecked;
+    return !mayGoOn((OptionalWork.nanoTime() - begin) / whole, spent, needed);
+  }
+
+  /// Whether the checks go on before the next round. Each time is a fraction of the limit.
+  ///
+  /// @param elapsed the time of checks and walks so far
+  /// @param spent the time of the checks so far
+  /// @param needed an estimate of the time for the remaining checks
+  static boolean mayGoOn(double elapsed, double spent, double needed) {
+    return elapsed + needed <= FITTING_SHARE
+        || (elapsed < 1 && spent < FIRST_SHARE + LATER_SHARE * elapsed);
   }
 
   /// Checks states until `isOver`, or until one has a new violation.
