@@ -1,6 +1,7 @@
 package tern.checker.cli.traces;
 
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -149,9 +150,13 @@ public final class ValidateCommand extends Subcommand {
       ignore("--tlc", "--kernel-only skips TLC");
       models.skipOwnInvariants();
     }
-    return file.toString().equals("-")
+    return isStandardInput()
         ? validate("stdin", System.in, jar)
         : TextFiles.read(file, in -> validate(file.toString(), in, jar));
+  }
+
+  private boolean isStandardInput() {
+    return file.toString().equals("-");
   }
 
   private boolean validate(String logName, InputStream in, TlcJar jar) {
@@ -185,7 +190,14 @@ public final class ValidateCommand extends Subcommand {
 
   private boolean validateAgainstCeph(String logName, InputStream in, TlcJar jar) {
     refuse(List.of("--config", "--library", "--exact"), "%s needs --spec FILE.tla");
-    var run = runKernel(logName, new RewindableInput(in));
+    var input =
+        new RereadableInput(in, isStandardInput() || !Files.isRegularFile(file) ? null : file);
+    KernelRun run;
+    try {
+      run = runKernel(logName, input);
+    } finally {
+      input.dropCopy();
+    }
     var header = run.log.header();
     var chosen = run.chosen;
     var validator = run.validator;
@@ -208,22 +220,22 @@ public final class ValidateCommand extends Subcommand {
 
   /// Runs a log on the kernel. If `sound` rejects a log of an earlier release, and the repairs of
   /// that release get further, returns the run with those.
-  private KernelRun runKernel(String logName, RewindableInput in) {
+  private KernelRun runKernel(String logName, RereadableInput in) {
     var log = TraceFile.log(logName, in, Set.copyOf(ignored));
     var released = models.asReleased(log.header().head());
     if (released.isEmpty()) {
-      in.forget();
+      in.dropCopy();
     }
     var run = runKernel(log, log.header());
-    if (released.isPresent() && run.rejected.isPresent() && in.rewind()) {
-      var header = new Trace(logName, log.header().line(), released.get(), List.of());
-      var former = runKernel(TraceFile.log(logName, in, Set.copyOf(ignored)), header);
-      if (former.getsFurtherThan(run.rejected.get())) {
-        models.noteFormerRepairs(logName, former.chosen);
-        return former;
-      }
+    if (released.isEmpty() || run.rejected.isEmpty()) {
+      return run;
     }
-    return run;
+    var header = new Trace(logName, log.header().line(), released.get(), List.of());
+    var former =
+        in.readAgain(again -> runKernel(TraceFile.log(logName, again, Set.copyOf(ignored)), header))
+            .filter(it -> it.getsFurtherThan(run.rejected.orElseThrow()));
+    former.ifPresent(it -> models.noteFormerRepairs(logName, it.chosen));
+    return former.orElse(run);
   }
 
   private KernelRun runKernel(LogReader log, Trace header) {
