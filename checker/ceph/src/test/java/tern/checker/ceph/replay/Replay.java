@@ -194,7 +194,7 @@ final class Replay implements AroundPropertyHook, AroundContainerHook {
 
   static String summary(long traces, long steps, int actions) {
     return Text.format(
-        "Spec and kernel agree on %,d traces with %,d steps, which cover %d of %d actions.",
+        "Spec and kernel agree on %,d traces with %,d steps. With their next steps, they cover %d of %d actions.",
         traces, steps, actions, ACTIONS.size());
   }
 
