@@ -18,7 +18,7 @@ import tern.checker.engine.Step;
 
 /// Tests how a fuzzing run is divided between walks and the check of all initial states.
 class FuzzInitialStatesTest {
-  private static final int LAYOUTS = 2_000;
+  private static final int LAYOUTS = 10_000;
   private static final String UNCHECKED = "before all initial states were checked";
 
   private record State(int layout, int moves) {}
@@ -45,7 +45,7 @@ class FuzzInitialStatesTest {
   private final Fuzz<State, String> fuzz = Fuzz.of(new Layouts()).seed(1);
 
   @Test
-  void walksHaveMostOfTheFirstRound() {
+  void walksBeginAfterAPortionOfTheChecks() {
     var begun = ConcurrentHashMap.<Integer>newKeySet();
     var afterRounds = new ArrayList<Integer>();
     var result =
@@ -54,13 +54,12 @@ class FuzzInitialStatesTest {
             .events(1_000)
             .run();
     assertTrue(result.holds());
-    assertTrue(afterRounds.getFirst() <= 5, "before any walk: " + afterRounds);
-    assertTrue(afterRounds.get(1) < 250, "after the first round: " + afterRounds);
+    assertTrue(afterRounds.get(1) < LAYOUTS / 2, "after the first round: " + afterRounds);
     assertEquals(LAYOUTS, begun.size());
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1_999, 999})
+  @ValueSource(ints = {0, LAYOUTS - 1, LAYOUTS / 2})
   void theRestIsCheckedAfterTheLastRound(int faulty) {
     var result = fuzz.always("Usual", it -> it.layout != faulty).events(10).run();
     assertEquals(Set.of("Usual"), result.violations().keySet());
@@ -85,7 +84,19 @@ class FuzzInitialStatesTest {
     assertEquals(0, result.events());
   }
 
-  /// Checking all initial states would take four seconds.
+  @Test
+  void aReachedGoalDoesNotPutOffTheChecks() {
+    var result =
+        fuzz.sometimes("Second", it -> it.layout > 0)
+            .always("Usual", it -> it.layout != LAYOUTS / 2)
+            .time(Duration.ofMinutes(10))
+            .untilFirst()
+            .run();
+    assertEquals(Set.of("Usual"), result.violations().keySet());
+    assertEquals(0, result.events());
+  }
+
+  /// Checking all initial states would take twenty seconds.
   @Test
   void aCostlyInvariantLeavesTimeForWalks() {
     var result =

@@ -98,8 +98,8 @@ public final class Campaign {
   /// Fuzzes until the limit on events or on time is reached. If memory runs out or a call hangs,
   /// `onViolations` receives the violations of the unfinished round before the error is rethrown.
   ///
-  /// @param onViolations receives the violations of each round, and returns true to stop early. Its
-  ///   first call comes before any walk, with the violations that the stored corpus reproduces.
+  /// @param onViolations receives the violations of each round, and returns true to stop early.
+  ///   Before any walk, it receives the violations that the stored corpus reproduces.
   public void run(Predicate<List<RawViolation>> onViolations) {
     try {
       fuzz(onViolations);
@@ -134,12 +134,12 @@ public final class Campaign {
     long begin = System.nanoTime();
     var starts = watchdog.call(() -> new InitialStates(subject, settings.time(), this::endWalk));
     initialStates = starts;
-    checkPortion(starts);
+    boolean isStopped = check(starts, starts.nextPortion(), onViolations);
     if (directory != null) {
       load(directory);
       replayMore(FIRST_REPLAY_STEPS, isTimeUp);
     }
-    boolean isStopped = reportViolations(onViolations);
+    isStopped |= reportViolations(onViolations);
     boolean done = isStopped || hasNoSteps;
     for (int roundSteps = FIRST_ROUND_STEPS;
         !done;
@@ -151,18 +151,15 @@ public final class Campaign {
         remote.run(fuzzers.getFirst(), begin);
       }
       shareNovelStates();
-      checkPortion(starts);
       boolean reachedEventLimit = events() >= settings.events();
       if (!reachedEventLimit) {
         replayMore(remote == null ? Fuzzer.ROUND_STEPS : remote.batchSteps(), isTimeUp);
       }
-      isStopped = reportViolations(onViolations);
+      isStopped =
+          reportViolations(onViolations) || check(starts, starts.nextPortion(), onViolations);
       done = isStopped || reachedEventLimit || isTimeUp.getAsBoolean();
     }
-    while (!isStopped && !starts.areChecked() && !isTimeUp.getAsBoolean()) {
-      watchdog.run(() -> starts.checkUntil(isTimeUp));
-      isStopped = reportViolations(onViolations);
-    }
+    isStopped = isStopped || check(starts, isTimeUp, onViolations);
     if (!starts.areChecked()) {
       var end = isStopped ? "the run ended" : "the time ran out";
       notes.add(Warning.of(end + " before all initial states were checked").sentence());
@@ -172,11 +169,16 @@ public final class Campaign {
     }
   }
 
-  /// Checks the next portion of the initial states.
-  private void checkPortion(InitialStates all) {
-    if (!all.areChecked()) {
-      watchdog.run(all::checkPortion);
+  /// Checks initial states until `isOver`, and reports each new violation at once. Returns whether
+  /// `onViolations` has stopped the run.
+  private boolean check(
+      InitialStates starts, BooleanSupplier isOver, Predicate<List<RawViolation>> onViolations) {
+    while (!starts.areChecked() && watchdog.call(() -> starts.checkUntil(isOver))) {
+      if (reportViolations(onViolations)) {
+        return true;
+      }
     }
+    return false;
   }
 
   /// Whether the subject, in its initial state, has no step of any kind.

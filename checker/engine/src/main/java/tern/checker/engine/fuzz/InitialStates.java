@@ -29,6 +29,9 @@ final class InitialStates {
   /// The part of the elapsed time that they may take in addition.
   private static final double LATER_SHARE = 0.3;
 
+  /// The size of the first counted portion.
+  private static final int FIRST_PORTION = 4_096;
+
   /// The factor by which each counted portion exceeds the one before.
   private static final int GROWTH = 4;
 
@@ -41,10 +44,13 @@ final class InitialStates {
   private final Set<String> violated = new HashSet<>();
   private final long total;
   private long unchecked;
-  private long portion = 1;
+  private long portion = FIRST_PORTION;
   private final Duration limit;
   private final long begin = OptionalWork.nanoTime();
   private long spentNanos;
+
+  /// The time of the slowest check. The estimate leaves it out, since it may include a warm-up.
+  private long slowestNanos;
 
   /// The step to an initial state that has shown a mistake in the protocol, or null.
   private volatile @Nullable List<String> failed;
@@ -67,22 +73,21 @@ final class InitialStates {
     return unchecked == 0;
   }
 
-  /// Checks the portion that is due before the next round of walks.
-  void checkPortion() {
+  /// Returns the test for the end of the portion that is due before the next round of walks.
+  BooleanSupplier nextPortion() {
     if (limit.compareTo(Watchdog.NO_LIMIT) < 0) {
-      checkUntil(this::hasHadItsShare);
-    } else {
-      portion = Math.min(GROWTH * portion, unchecked);
-      long rest = unchecked - portion;
-      checkUntil(() -> unchecked == rest);
+      return this::hasHadItsShare;
     }
+    long rest = unchecked - portion;
+    portion = Math.min(GROWTH * portion, total);
+    return () -> unchecked <= rest;
   }
 
   private boolean hasHadItsShare() {
     double whole = limit.toNanos();
-    double spent = spentNanos / whole;
-    double needed = spent / Math.max(1, total - unchecked) * unchecked;
-    return !mayGoOn((OptionalWork.nanoTime() - begin) / whole, spent, needed);
+    double each = (spentNanos - slowestNanos) / whole / Math.max(1, total - unchecked - 1);
+    double elapsed = (OptionalWork.nanoTime() - begin) / whole;
+    return !mayGoOn(elapsed, spentNanos / whole, each * unchecked);
   }
 
   /// Whether the checks go on before the next round. Each time is a fraction of the limit.
@@ -95,8 +100,8 @@ final class InitialStates {
         || (elapsed < 1 && spent < FIRST_SHARE + LATER_SHARE * elapsed);
   }
 
-  /// Checks states until `isOver`, or until one has a new violation.
-  void checkUntil(BooleanSupplier isOver) {
+  /// Checks states until `isOver`, or until one has a new violation. Returns whether one has.
+  boolean checkUntil(BooleanSupplier isOver) {
     int known = violated.size();
     while (!areChecked() && violated.size() == known && !isOver.getAsBoolean()) {
       long before = System.nanoTime();
@@ -107,8 +112,11 @@ final class InitialStates {
       subject.reset();
       steps.tryAdvance((int step) -> check(step));
       unchecked--;
-      spentNanos += System.nanoTime() - before;
+      long nanos = System.nanoTime() - before;
+      spentNanos += nanos;
+      slowestNanos = Math.max(slowestNanos, nanos);
     }
+    return violated.size() > known;
   }
 
   private void check(int step) {
