@@ -4,43 +4,40 @@ import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import tern.tla.support.TextFiles;
 
-/// A stream that can be read a second time. A regular file is opened again, and the bytes of a pipe
-/// are copied to a temporary file. Closing this stream has no effect, so a parser may do so.
+/// A stream that can be read a second time. The bytes of a pipe are copied for that, at first to
+/// memory and then to a temporary file. Closing this stream has no effect, so a parser may do so.
 final class RereadableInput extends InputStream {
+  static final int MEMORY_BYTES = 4 << 20;
+
   private final InputStream source;
 
-  /// Null for a pipe.
-  private final @Nullable Path file;
+  /// A second stream of the same regular file; null for a pipe.
+  private final @Nullable InputStream second;
 
-  /// Null if the bytes are not copied.
-  private @Nullable FileChannel copy;
+  private final ByteArrayOutputStream start = new ByteArrayOutputStream();
 
-  /// Wraps the stream of a regular file, or of a pipe if `file` is null.
-  RereadableInput(InputStream source, @Nullable Path file) {
+  /// The bytes after [#start]; null if there are none.
+  private @Nullable FileChannel rest;
+
+  private boolean isCopying;
+
+  /// The reason why the copy is incomplete, or null.
+  private @Nullable IOException failure;
+
+  RereadableInput(InputStream source, @Nullable InputStream second) {
     this.source = source;
-    this.file = file;
-    this.copy = file == null ? temporaryFile() : null;
-  }
-
-  private static @Nullable FileChannel temporaryFile() {
-    try {
-      return FileChannel.open(Files.createTempFile("tern-", ".log"), READ, WRITE, DELETE_ON_CLOSE);
-    } catch (IOException _) {
-      return null; // most logs are read only once
-    }
+    this.second = second;
+    this.isCopying = second == null;
   }
 
   @Override
@@ -52,37 +49,50 @@ final class RereadableInput extends InputStream {
   @Override
   public int read(byte[] bytes, int offset, int length) throws IOException {
     int count = source.read(bytes, offset, length);
-    var unwritten = ByteBuffer.wrap(bytes, offset, Math.max(count, 0));
-    try {
-      while (copy != null && unwritten.hasRemaining()) {
-        copy.write(unwritten);
+    if (isCopying && count > 0) {
+      try {
+        copy(bytes, offset, count);
+      } catch (IOException e) {
+        failure = e; // it matters only to a second reading
+        dropCopy();
       }
-    } catch (IOException _) {
-      dropCopy(); // a full disk must not end the first reading
     }
     return count;
   }
 
-  /// Returns what `reader` makes of the input from its first byte. Empty for a pipe without a copy.
-  <T> Optional<T> readAgain(Function<InputStream, T> reader) {
-    if (file != null) {
-      return Optional.of(TextFiles.read(file, reader));
+  private void copy(byte[] bytes, int offset, int count) throws IOException {
+    if (start.size() < MEMORY_BYTES) {
+      start.write(bytes, offset, count);
+      return;
     }
-    try {
-      return copy == null
-          ? Optional.empty()
-          : Optional.of(
-              reader.apply(
-                  new SequenceInputStream(Channels.newInputStream(copy.position(0)), source)));
-    } catch (IOException _) {
-      return Optional.empty();
+    if (rest == null) {
+      rest = FileChannel.open(Files.createTempFile("tern-", ".log"), READ, WRITE, DELETE_ON_CLOSE);
     }
+    Channels.newOutputStream(rest).write(bytes, offset, count);
+  }
+
+  /// Returns the input from its first byte. Call it at most once, and before [#dropCopy].
+  ///
+  /// @throws IOException if a pipe could not be copied
+  InputStream again() throws IOException {
+    if (failure != null) {
+      throw failure;
+    }
+    if (second != null) {
+      return second;
+    }
+    var afterStart =
+        rest == null
+            ? source
+            : new SequenceInputStream(Channels.newInputStream(rest.position(0)), source);
+    return new SequenceInputStream(new ByteArrayInputStream(start.toByteArray()), afterStart);
   }
 
   /// Deletes the copy of a pipe, and copies no further bytes.
   void dropCopy() {
-    try (var _ = copy) {
-      copy = null;
+    isCopying = false;
+    try (var _ = rest) {
+      rest = null;
     } catch (IOException _) {
       // Nothing reads the copy any more.
     }

@@ -1,5 +1,6 @@
 package tern.checker.cli.traces;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,14 +191,11 @@ public final class ValidateCommand extends Subcommand {
 
   private boolean validateAgainstCeph(String logName, InputStream in, TlcJar jar) {
     refuse(List.of("--config", "--library", "--exact"), "%s needs --spec FILE.tla");
-    var input =
-        new RereadableInput(in, isStandardInput() || !Files.isRegularFile(file) ? null : file);
-    KernelRun run;
-    try {
-      run = runKernel(logName, input);
-    } finally {
-      input.dropCopy();
-    }
+    // A file is opened again now, since a log may be rotated while it is read.
+    var run =
+        isStandardInput() || !Files.isRegularFile(file)
+            ? runKernel(logName, new RereadableInput(in, /* second= */ null))
+            : TextFiles.read(file, second -> runKernel(logName, new RereadableInput(in, second)));
     var header = run.log.header();
     var chosen = run.chosen;
     var validator = run.validator;
@@ -221,21 +219,31 @@ public final class ValidateCommand extends Subcommand {
   /// Runs a log on the kernel. If `sound` rejects a log of an earlier release, and the repairs of
   /// that release get further, returns the run with those.
   private KernelRun runKernel(String logName, RereadableInput in) {
-    var log = TraceFile.log(logName, in, Set.copyOf(ignored));
-    var released = models.asReleased(log.header().head());
-    if (released.isEmpty()) {
+    try {
+      var log = TraceFile.log(logName, in, Set.copyOf(ignored));
+      var released = models.asReleased(log.header().head());
+      if (released.isEmpty()) {
+        in.dropCopy();
+      }
+      var run = runKernel(log, log.header());
+      if (released.isEmpty() || run.rejected.isEmpty()) {
+        return run;
+      }
+      var header = new Trace(logName, log.header().line(), released.get(), List.of());
+      var former = runKernel(TraceFile.log(logName, in.again(), Set.copyOf(ignored)), header);
+      if (!former.getsFurtherThan(run.rejected.get())) {
+        return run;
+      }
+      models.noteFormerRepairs(logName, former.chosen);
+      return former;
+    } catch (IOException e) {
+      throw new UserError(
+          "%s is from an earlier release and must be read twice, but its temporary copy has failed (%s): pass a file"
+              .formatted(logName, TextFiles.reason(e)),
+          e);
+    } finally {
       in.dropCopy();
     }
-    var run = runKernel(log, log.header());
-    if (released.isEmpty() || run.rejected.isEmpty()) {
-      return run;
-    }
-    var header = new Trace(logName, log.header().line(), released.get(), List.of());
-    var former =
-        in.readAgain(again -> runKernel(TraceFile.log(logName, again, Set.copyOf(ignored)), header))
-            .filter(it -> it.getsFurtherThan(run.rejected.orElseThrow()));
-    former.ifPresent(it -> models.noteFormerRepairs(logName, it.chosen));
-    return former.orElse(run);
   }
 
   private KernelRun runKernel(LogReader log, Trace header) {
