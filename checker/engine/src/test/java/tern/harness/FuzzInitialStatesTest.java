@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,20 @@ class FuzzInitialStatesTest {
             .run();
     assertEquals(Set.of("Usual"), result.violations().keySet());
     assertEquals(0, result.events());
+  }
+
+  @Test
+  void aSlowReportDoesNotHideTheViolationOfALaterState() {
+    var limit = Duration.ofSeconds(3);
+    var isFirst = new AtomicBoolean(true);
+    var result =
+        fuzz.always("Early", it -> it.layout != 1)
+            .always("Late", it -> it.layout != 100)
+            .time(limit)
+            .progress(
+                events -> LockSupport.parkNanos(isFirst.getAndSet(false) ? limit.toNanos() : 0))
+            .run();
+    assertEquals(Set.of("Early", "Late"), result.violations().keySet());
   }
 
   /// Checking all initial states would take twenty seconds.

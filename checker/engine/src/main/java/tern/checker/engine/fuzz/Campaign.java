@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.HangException;
+import tern.checker.engine.usercode.OptionalWork;
 import tern.checker.engine.usercode.Watchdog;
 
 /// A fuzzing run. It executes random walks in rounds of a fixed number of steps. Threads exchange
@@ -139,7 +140,7 @@ public final class Campaign {
       load(directory);
       replayMore(FIRST_REPLAY_STEPS, isTimeUp);
     }
-    isStopped |= reportViolations(onViolations);
+    isStopped = isStopped || reportViolations(onViolations);
     boolean done = isStopped || hasNoSteps;
     for (int roundSteps = FIRST_ROUND_STEPS;
         !done;
@@ -174,9 +175,11 @@ public final class Campaign {
   private boolean check(
       InitialStates starts, BooleanSupplier isOver, Predicate<List<RawViolation>> onViolations) {
     while (!starts.areChecked() && watchdog.call(() -> starts.checkUntil(isOver))) {
+      long before = OptionalWork.nanoTime();
       if (reportViolations(onViolations)) {
         return true;
       }
+      starts.extendLimit(OptionalWork.nanoTime() - before);
     }
     return false;
   }

@@ -46,7 +46,7 @@ final class InitialStates {
   private long unchecked;
   private long portion = FIRST_PORTION;
   private final Duration limit;
-  private final long begin = OptionalWork.nanoTime();
+  private long begin = OptionalWork.nanoTime();
   private long spentNanos;
 
   /// The time of the slowest check. The estimate leaves it out, since it may include a warm-up.
@@ -81,6 +81,11 @@ final class InitialStates {
     long rest = unchecked - portion;
     portion = Math.min(GROWTH * portion, total);
     return () -> unchecked <= rest;
+  }
+
+  /// Gives back the time for reporting one violation, which must not hide those of later states.
+  void extendLimit(long nanos) {
+    begin += nanos;
   }
 
   private boolean hasHadItsShare() {
