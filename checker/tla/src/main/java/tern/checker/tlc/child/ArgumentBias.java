@@ -16,7 +16,7 @@ import tlc2.value.impl.Value;
 /// a field of such a value, as with the receiver of a message, or an action's parameter.
 ///
 /// The constants here were tuned on specs whose bug needs one slow process, and on the four specs
-/// of `bench.md` with the most hits.
+/// that the table in `bench.md` marks.
 final class ArgumentBias {
   /// While there is no bias, one in this many steps begins one.
   private static final int BEGIN_ODDS = 4;

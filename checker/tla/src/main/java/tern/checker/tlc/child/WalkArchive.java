@@ -13,8 +13,8 @@ final class WalkArchive {
   /// The number of combinations at which the archive starts afresh, which bounds its memory.
   private static final int MAX_ENTRIES = 4_000;
 
-  /// The number of random entries of which [#draw] takes the rarest. Tuned on the first table of
-  /// "Fuzzing a spec" in `bench.md`.
+  /// The number of random entries of which [#draw] takes the rarest. Tuned on the specs that
+  /// "Fuzzing a spec" in `bench.md` names.
   private static final int CANDIDATES = 8;
 
   /// The largest count of an action that makes a difference to a combination.

@@ -27,7 +27,7 @@ final class WalkSeries {
   private static final long BATCH_NANOS = 200_000_000;
 
   /// One in this many walks starts in an initial state, and the others in one from an archive.
-  /// Tuned on the first table of "Fuzzing a spec" in `bench.md`.
+  /// Tuned on the specs that "Fuzzing a spec" in `bench.md` names.
   private static final int FRESH_ODDS = 4;
 
   /// The number of states up to which the walks can count as repetitive.

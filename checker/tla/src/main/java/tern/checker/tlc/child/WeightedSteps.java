@@ -18,7 +18,7 @@ import tlc2.tool.TLCState;
 /// order follows a weight for each action's name, so that an action with many arguments does not
 /// crowd out the others. Some walks also have an [ArgumentBias].
 ///
-/// The constants here were tuned on the first table of "Fuzzing a spec" in `bench.md`.
+/// The constants here were tuned on the specs that "Fuzzing a spec" in `bench.md` names.
 final class WeightedSteps {
   /// The largest ratio between two weights, of which each walk draws one.
   private static final List<Integer> SPREADS = List.of(4, 32, 1_000);
