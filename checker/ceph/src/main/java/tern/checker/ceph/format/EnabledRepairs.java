@@ -71,7 +71,8 @@ public record EnabledRepairs(EnumSet<Repair> repairs, boolean reef) {
   /// revision. Empty unless the file names `sound`, and that variant has gained repairs since.
   public static Optional<TraceHeader> asReleased(TraceHeader head) {
     return firstNewerThan(head)
-        .map(first -> Arrays.stream(Repair.values(), 0, first.ordinal()).map(Repair::toString))
+        .map(first ->
+            Arrays.stream(Repair.values()).takeWhile(it -> it != first).map(Repair::toString))
         .map(names ->
             new TraceHeader(
                 head.model(),
