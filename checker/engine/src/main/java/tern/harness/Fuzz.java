@@ -165,7 +165,8 @@ public final class Fuzz<S, E> {
     return this;
   }
 
-  /// Sets the time limit of the run (default: none).
+  /// Sets the time limit of the run (default: none). The check of many initial states may go on
+  /// after it, until that check alone has taken as long.
   public Fuzz<S, E> time(Duration time) {
     this.time = time;
     return this;

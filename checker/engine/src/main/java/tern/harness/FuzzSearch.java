@@ -32,6 +32,9 @@ final class FuzzSearch<S, E> {
   private final SortedMap<String, Schedule<S, E>> confirmed = new TreeMap<>();
   private final List<String> notes = new ArrayList<>();
 
+  /// The last number that the progress listener has received; negative before its first call.
+  private long reportedEvents = -1;
+
   /// The settings of a search, apart from those of its campaign.
   ///
   /// @param seed the campaign's random seed, for an error message
@@ -77,7 +80,10 @@ final class FuzzSearch<S, E> {
   private void runCampaign() {
     campaign.run(hits -> {
       hits.forEach(this::examine);
-      settings.progress().accept(campaign.events());
+      if (campaign.events() != reportedEvents) {
+        reportedEvents = campaign.events();
+        settings.progress().accept(reportedEvents);
+      }
       return isDone();
     });
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,40 @@ class FuzzInitialStatesTest {
                 events -> LockSupport.parkNanos(isFirst.getAndSet(false) ? limit.toNanos() : 0))
             .run();
     assertEquals(Set.of("Early", "Late"), result.violations().keySet());
+  }
+
+  /// The first checks suggest that all would take 200 seconds, but they take about one.
+  @Test
+  void aWrongEstimateLeavesNoStateUnchecked() {
+    var costly = new AtomicInteger(40);
+    var limit = Duration.ofSeconds(4);
+    var result =
+        fuzz.always(
+                "Usual",
+                it -> {
+                  if (it.moves == 0 && costly.getAndDecrement() > 0) {
+                    LockSupport.parkNanos(20_000_000);
+                  }
+                  return it.layout != LAYOUTS - 1;
+                })
+            .time(limit)
+            .progress(events -> LockSupport.parkNanos(events > 0 ? limit.toNanos() : 0))
+            .run();
+    assertEquals(Set.of("Usual"), result.violations().keySet());
+    assertFalse(result.toString().contains(UNCHECKED), result.toString());
+  }
+
+  @Test
+  void theListenerIsNotCalledForEachInitialViolation() {
+    var calls = new ArrayList<Long>();
+    var result =
+        fuzz.always("First", it -> it.layout != 1)
+            .always("Second", it -> it.layout != 2)
+            .progress(calls::add)
+            .events(10)
+            .run();
+    assertEquals(Set.of("First", "Second"), result.violations().keySet());
+    assertEquals(List.of(0L, 10L), calls);
   }
 
   /// Checking all initial states would take twenty seconds.

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.HangException;
-import tern.checker.engine.usercode.OptionalWork;
 import tern.checker.engine.usercode.Watchdog;
 
 /// A fuzzing run. It executes random walks in rounds of a fixed number of steps. Threads exchange
@@ -160,7 +159,7 @@ public final class Campaign {
           reportViolations(onViolations) || check(starts, starts.nextPortion(), onViolations);
       done = isStopped || reachedEventLimit || isTimeUp.getAsBoolean();
     }
-    isStopped = isStopped || check(starts, isTimeUp, onViolations);
+    isStopped = isStopped || check(starts, starts::haveTakenTheLimit, onViolations);
     if (!starts.areChecked()) {
       var end = isStopped ? "the run ended" : "the time ran out";
       notes.add(Warning.of(end + " before all initial states were checked").sentence());
@@ -175,11 +174,9 @@ public final class Campaign {
   private boolean check(
       InitialStates starts, BooleanSupplier isOver, Predicate<List<RawViolation>> onViolations) {
     while (!starts.areChecked() && watchdog.call(() -> starts.checkUntil(isOver))) {
-      long before = OptionalWork.nanoTime();
       if (reportViolations(onViolations)) {
         return true;
       }
-      starts.extendLimit(OptionalWork.nanoTime() - before);
     }
     return false;
   }

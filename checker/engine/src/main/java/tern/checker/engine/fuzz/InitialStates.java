@@ -16,9 +16,12 @@ import tern.checker.engine.usercode.Watchdog;
 /// Checks all initial states of a subject that has several, in portions. Walks begin in only some.
 ///
 /// A check may cost far less than a step of a walk, or far more. Under a time limit, the clock
-/// therefore sets the portions: the checks are all made if they fit within the limit, and otherwise
-/// leave most of it to the walks. Without a limit, the portions are counted, so that the run can be
-/// repeated.
+/// therefore sets the portions: the checks come first if they are likely to fit within the limit,
+/// and otherwise leave most of it to the walks. Without a limit, the portions are counted, so that
+/// the run can be repeated.
+///
+/// The last portion follows the walks, and may go past the limit. So neither a wrong estimate nor a
+/// slow walk or report decides which states are checked.
 final class InitialStates {
   /// The part of the time limit within which the checks must be likely to end, to be made at once.
   private static final double FITTING_SHARE = 0.9;
@@ -46,7 +49,7 @@ final class InitialStates {
   private long unchecked;
   private long portion = FIRST_PORTION;
   private final Duration limit;
-  private long begin = OptionalWork.nanoTime();
+  private final long begin = OptionalWork.nanoTime();
   private long spentNanos;
 
   /// The time of the slowest check. The estimate leaves it out, since it may include a warm-up.
@@ -83,9 +86,9 @@ final class InitialStates {
     return () -> unchecked <= rest;
   }
 
-  /// Gives back the time for reporting one violation, which must not hide those of later states.
-  void extendLimit(long nanos) {
-    begin += nanos;
+  /// Whether the checks alone have taken the time limit, which ends the last portion.
+  boolean haveTakenTheLimit() {
+    return Duration.ofNanos(spentNanos).compareTo(limit) >= 0;
   }
 
   private boolean hasHadItsShare() {
