@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -20,12 +19,12 @@ import tern.checker.engine.Step;
 
 /// Tests how a fuzzing run is divided between walks and the check of all initial states.
 class FuzzInitialStatesTest {
-  private static final int LAYOUTS = 10_000;
+  static final int LAYOUTS = 10_000;
   private static final String UNCHECKED = "before all initial states were checked";
 
-  private record State(int layout, int moves) {}
+  record State(int layout, int moves) {}
 
-  private record Layouts() implements StateMachine<State, String> {
+  record Layouts() implements StateMachine<State, String> {
     @Override
     public State initial() {
       return new State(0, 0);
@@ -110,27 +109,6 @@ class FuzzInitialStatesTest {
                 events -> LockSupport.parkNanos(isFirst.getAndSet(false) ? limit.toNanos() : 0))
             .run();
     assertEquals(Set.of("Early", "Late"), result.violations().keySet());
-  }
-
-  /// The first checks suggest that all would take 200 seconds, but they take about one.
-  @Test
-  void aWrongEstimateLeavesNoStateUnchecked() {
-    var costly = new AtomicInteger(40);
-    var limit = Duration.ofSeconds(4);
-    var result =
-        fuzz.always(
-                "Usual",
-                it -> {
-                  if (it.moves == 0 && costly.getAndDecrement() > 0) {
-                    LockSupport.parkNanos(20_000_000);
-                  }
-                  return it.layout != LAYOUTS - 1;
-                })
-            .time(limit)
-            .progress(events -> LockSupport.parkNanos(events > 0 ? limit.toNanos() : 0))
-            .run();
-    assertEquals(Set.of("Usual"), result.violations().keySet());
-    assertFalse(result.toString().contains(UNCHECKED), result.toString());
   }
 
   @Test

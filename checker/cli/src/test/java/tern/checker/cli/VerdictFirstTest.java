@@ -166,6 +166,13 @@ final class VerdictFirstTest {
     assertHas("before all initial states were checked", result.toString());
   }
 
+  @Test
+  void anErrorInAWalkHidesNoViolationOfAnInitialState() {
+    var result = json(1, "fuzz TMP/Shelves.tla --threads 1 --random-seed 1 --events 1000");
+    assertEquals("Usual", result.at("/violations/0/property").asString());
+    assertHas("the run has ended with an error", result.toString());
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aPageThatHangsOrThrowsLosesNoTrace(boolean hangs) throws Exception {

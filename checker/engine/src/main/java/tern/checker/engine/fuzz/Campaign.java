@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.HangException;
@@ -145,10 +146,15 @@ public final class Campaign {
         !done;
         roundSteps = Math.min(2 * roundSteps, Fuzzer.ROUND_STEPS)) {
       subject.tidy();
-      if (remote == null) {
-        runLocalRound(roundSteps, isTimeUp);
-      } else {
-        remote.run(fuzzers.getFirst(), begin);
+      try {
+        if (remote == null) {
+          runLocalRound(roundSteps, isTimeUp);
+        } else {
+          remote.run(fuzzers.getFirst(), begin);
+        }
+      } catch (InvalidProtocolException | HangException | OutOfMemoryError e) {
+        checkAfterFailure(starts, e);
+        throw e;
       }
       shareNovelStates();
       boolean reachedEventLimit = events() >= settings.events();
@@ -159,7 +165,10 @@ public final class Campaign {
           reportViolations(onViolations) || check(starts, starts.nextPortion(), onViolations);
       done = isStopped || reachedEventLimit || isTimeUp.getAsBoolean();
     }
-    isStopped = isStopped || check(starts, starts::haveTakenTheLimit, onViolations);
+    if (!isStopped && !starts.areChecked()) {
+      watchdog.setElapsed(starts.spent()); // or a slow check would count as a hang
+      isStopped = check(starts, starts::haveTakenTheLimit, onViolations);
+    }
     if (!starts.areChecked()) {
       var end = isStopped ? "the run ended" : "the time ran out";
       notes.add(Warning.of(end + " before all initial states were checked").sentence());
@@ -179,6 +188,21 @@ public final class Campaign {
       }
     }
     return false;
+  }
+
+  /// Collects the violations of the remaining initial states, which a failed walk must not hide.
+  private void checkAfterFailure(InitialStates starts, Throwable failure) {
+    try {
+      boolean hasFound = !starts.areChecked();
+      while (hasFound) {
+        hasFound = watchdog.call(() -> starts.checkUntil(starts::haveTakenTheLimit));
+      }
+    } catch (RuntimeException | OutOfMemoryError e) {
+      // The walk's failure is reported, unless only this one forbids further calls of the subject.
+      if (e instanceof HangException && !(failure instanceof HangException)) {
+        throw e;
+      }
+    }
   }
 
   /// Whether the subject, in its initial state, has no step of any kind.
@@ -259,9 +283,10 @@ public final class Campaign {
 
   /// Returns the steps after which a walk has shown the mistake that [#run] has thrown, if any.
   public Optional<List<String>> failedWalk() {
-    return Optional.ofNullable(initialStates)
-        .flatMap(InitialStates::failedWalk)
-        .or(() -> fuzzers.stream().flatMap(it -> Stream.ofNullable(it.failedWalk())).findFirst());
+    return fuzzers.stream()
+        .flatMap(it -> Stream.ofNullable(it.failedWalk()))
+        .findFirst()
+        .or(() -> Optional.ofNullable(initialStates).flatMap(InitialStates::failedWalk));
   }
 
   /// Returns the violations at the end of a walk, and one step further.

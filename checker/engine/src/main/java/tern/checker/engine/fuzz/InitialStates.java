@@ -86,9 +86,14 @@ final class InitialStates {
     return () -> unchecked <= rest;
   }
 
+  /// Returns the time that the checks have taken.
+  Duration spent() {
+    return Duration.ofNanos(spentNanos);
+  }
+
   /// Whether the checks alone have taken the time limit, which ends the last portion.
   boolean haveTakenTheLimit() {
-    return Duration.ofNanos(spentNanos).compareTo(limit) >= 0;
+    return spent().compareTo(limit) >= 0;
   }
 
   private boolean hasHadItsShare() {
