@@ -1,5 +1,6 @@
 package tern.harness;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static tern.harness.FuzzInitialStatesTest.LAYOUTS;
 
@@ -72,5 +73,8 @@ class DeferredInitialStatesTest {
                 })
             .run();
     assertEquals(Set.of("Usual"), result.violations().keySet());
+    assertEquals(
+        new State(LAYOUTS - 1, 0),
+        requireNonNull(result.violations().get("Usual")).states().getLast());
   }
 }

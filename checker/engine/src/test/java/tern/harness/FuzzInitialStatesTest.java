@@ -1,5 +1,6 @@
 package tern.harness;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -109,6 +110,22 @@ class FuzzInitialStatesTest {
                 events -> LockSupport.parkNanos(isFirst.getAndSet(false) ? limit.toNanos() : 0))
             .run();
     assertEquals(Set.of("Early", "Late"), result.violations().keySet());
+  }
+
+  @Test
+  void aWalkWithoutMemoryHidesNoViolationOfAnInitialState() {
+    var last = new State(LAYOUTS - 1, 0);
+    var result =
+        fuzz.always(
+                "Usual",
+                it -> {
+                  if (it.moves == 5) {
+                    throw new OutOfMemoryError();
+                  }
+                  return !it.equals(last);
+                })
+            .run();
+    assertEquals(last, requireNonNull(result.violations().get("Usual")).states().getLast());
   }
 
   @Test

@@ -166,9 +166,11 @@ final class VerdictFirstTest {
     assertHas("before all initial states were checked", result.toString());
   }
 
-  @Test
-  void anErrorInAWalkHidesNoViolationOfAnInitialState() {
-    var result = json(1, "fuzz TMP/Shelves.tla --threads 1 --random-seed 1 --events 1000");
+  @ParameterizedTest
+  @ValueSource(strings = {"Shelves", "Undefined"})
+  void anErrorInAWalkHidesNoViolationOfAnInitialState(String config) {
+    var options = " --threads 1 --random-seed 1 --events 1000";
+    var result = json(1, "fuzz TMP/Shelves.tla --config TMP/" + config + ".cfg" + options);
     assertEquals("Usual", result.at("/violations/0/property").asString());
     assertHas("the run has ended with an error", result.toString());
   }

@@ -103,14 +103,20 @@ public final class Campaign {
   ///   Before any walk, it receives the violations that the stored corpus reproduces.
   public void run(Predicate<List<RawViolation>> onViolations) {
     try {
-      fuzz(onViolations);
+      try {
+        fuzz(onViolations);
+      } catch (InvalidProtocolException e) {
+        checkAfterFailure(onViolations);
+        throw e;
+      }
       subject.requireUnchanged();
     } catch (OutOfMemoryError e) {
       reserve = null;
-      ranOutOfMemory = true;
       fuzzers.forEach(Fuzzer::clear);
       replay.clear();
       subject.tidy();
+      tryToCheckAfterFailure(onViolations);
+      ranOutOfMemory = true;
       var unused = reportViolations(onViolations);
       throw e;
     } catch (HangException e) {
@@ -118,6 +124,7 @@ public final class Campaign {
       var unused = reportViolations(onViolations);
       throw e;
     } finally {
+      noteUncheckedStates();
       if (!hangs) {
         subject.end();
       }
@@ -152,8 +159,8 @@ public final class Campaign {
         } else {
           remote.run(fuzzers.getFirst(), begin);
         }
-      } catch (InvalidProtocolException | HangException | OutOfMemoryError e) {
-        checkAfterFailure(starts, e);
+      } catch (HangException e) {
+        tryToCheckAfterFailure(onViolations); // the call hangs in a fork of the subject
         throw e;
       }
       shareNovelStates();
@@ -165,13 +172,8 @@ public final class Campaign {
           reportViolations(onViolations) || check(starts, starts.nextPortion(), onViolations);
       done = isStopped || reachedEventLimit || isTimeUp.getAsBoolean();
     }
-    if (!isStopped && !starts.areChecked()) {
-      watchdog.setElapsed(starts.spent()); // or a slow check would count as a hang
-      isStopped = check(starts, starts::haveTakenTheLimit, onViolations);
-    }
-    if (!starts.areChecked()) {
-      var end = isStopped ? "the run ended" : "the time ran out";
-      notes.add(Warning.of(end + " before all initial states were checked").sentence());
+    if (!isStopped) {
+      checkRest(starts, onViolations);
     }
     if (!replay.isDone()) {
       notes.addAll(replay.notes());
@@ -190,18 +192,44 @@ public final class Campaign {
     return false;
   }
 
-  /// Collects the violations of the remaining initial states, which a failed walk must not hide.
-  private void checkAfterFailure(InitialStates starts, Throwable failure) {
+  private void checkRest(InitialStates starts, Predicate<List<RawViolation>> onViolations) {
+    if (!starts.areChecked()) {
+      watchdog.setElapsed(starts.spent()); // or a slow check would count as a hang
+      var unused = check(starts, starts::haveTakenTheLimit, onViolations);
+    }
+  }
+
+  /// Checks the remaining initial states, whose violations a failure elsewhere must not hide. Other
+  /// violations stay [#unfinished], since their replay might repeat the failure.
+  private void checkAfterFailure(Predicate<List<RawViolation>> onViolations) {
+    var starts = initialStates;
+    if (starts == null || starts.failedWalk().isPresent()) {
+      return;
+    }
+    var others = unfinished();
+    pending.clear();
+    fuzzers.forEach(it -> it.violations.clear());
     try {
-      boolean hasFound = !starts.areChecked();
-      while (hasFound) {
-        hasFound = watchdog.call(() -> starts.checkUntil(starts::haveTakenTheLimit));
-      }
+      checkRest(starts, onViolations);
+    } finally {
+      pending.addAll(others);
+    }
+  }
+
+  /// Like [#checkAfterFailure], after a failure that may have left the protocol unable to run.
+  private void tryToCheckAfterFailure(Predicate<List<RawViolation>> onViolations) {
+    try {
+      checkAfterFailure(onViolations);
     } catch (RuntimeException | OutOfMemoryError e) {
-      // The walk's failure is reported, unless only this one forbids further calls of the subject.
-      if (e instanceof HangException && !(failure instanceof HangException)) {
-        throw e;
-      }
+      hangs |= e instanceof HangException; // the caller reports the first failure
+    }
+  }
+
+  private void noteUncheckedStates() {
+    var starts = initialStates;
+    if (starts != null && !starts.areChecked()) {
+      var end = starts.haveTakenTheLimit() ? "the time ran out" : "the run ended";
+      notes.add(Warning.of(end + " before all initial states were checked").sentence());
     }
   }
 
@@ -283,10 +311,9 @@ public final class Campaign {
 
   /// Returns the steps after which a walk has shown the mistake that [#run] has thrown, if any.
   public Optional<List<String>> failedWalk() {
-    return fuzzers.stream()
-        .flatMap(it -> Stream.ofNullable(it.failedWalk()))
-        .findFirst()
-        .or(() -> Optional.ofNullable(initialStates).flatMap(InitialStates::failedWalk));
+    return Optional.ofNullable(initialStates)
+        .flatMap(InitialStates::failedWalk)
+        .or(() -> fuzzers.stream().flatMap(it -> Stream.ofNullable(it.failedWalk())).findFirst());
   }
 
   /// Returns the violations at the end of a walk, and one step further.
