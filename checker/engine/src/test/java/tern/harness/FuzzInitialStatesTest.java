@@ -124,7 +124,9 @@ class FuzzInitialStatesTest {
                   }
                   return !it.equals(last);
                 })
+            .always("Few", it -> it.moves < 3)
             .run();
+    assertEquals(Set.of("Few", "Usual"), result.violations().keySet());
     assertEquals(last, requireNonNull(result.violations().get("Usual")).states().getLast());
   }
 

@@ -52,9 +52,12 @@ public final class Campaign {
   /// The violations that have been passed to the callback of [#run], until it returns.
   private final List<RawViolation> pending = Collections.synchronizedList(new ArrayList<>());
 
-  /// Memory that is set aside for reporting violations, and is released when the heap is full.
-  @SuppressWarnings("UnusedVariable") // it only occupies memory
-  private byte @Nullable [] reserve = new byte[RESERVE_BYTES];
+  /// The violations that wait for the end of [#checkAfterFailure].
+  private volatile List<RawViolation> heldBack = List.of();
+
+  /// Memory that is released when the heap is full. The first part is for reporting violations, and
+  /// a second is for the remaining initial states.
+  private final List<byte[]> reserves = new ArrayList<>(List.of(new byte[RESERVE_BYTES]));
 
   private boolean ranOutOfMemory;
 
@@ -111,17 +114,18 @@ public final class Campaign {
       }
       subject.requireUnchanged();
     } catch (OutOfMemoryError e) {
-      reserve = null;
+      reserves.removeLast();
       fuzzers.forEach(Fuzzer::clear);
       replay.clear();
       subject.tidy();
       tryToCheckAfterFailure(onViolations);
+      reserves.clear();
       ranOutOfMemory = true;
-      var unused = reportViolations(onViolations);
+      reportUnfinished(onViolations);
       throw e;
     } catch (HangException e) {
       hangs = true;
-      var unused = reportViolations(onViolations);
+      reportUnfinished(onViolations);
       throw e;
     } finally {
       noteUncheckedStates();
@@ -143,6 +147,9 @@ public final class Campaign {
     var starts = watchdog.call(() -> new InitialStates(subject, settings.time(), this::endWalk));
     initialStates = starts;
     boolean isStopped = check(starts, starts.nextPortion(), onViolations);
+    if (!starts.areChecked()) {
+      reserves.add(new byte[RESERVE_BYTES]);
+    }
     if (directory != null) {
       load(directory);
       replayMore(FIRST_REPLAY_STEPS, isTimeUp);
@@ -206,14 +213,10 @@ public final class Campaign {
     if (starts == null || starts.failedWalk().isPresent()) {
       return;
     }
-    var others = unfinished();
+    heldBack = unfinished();
     pending.clear();
     fuzzers.forEach(it -> it.violations.clear());
-    try {
-      checkRest(starts, onViolations);
-    } finally {
-      pending.addAll(others);
-    }
+    checkRest(starts, onViolations);
   }
 
   /// Like [#checkAfterFailure], after a failure that may have left the protocol unable to run.
@@ -365,6 +368,12 @@ public final class Campaign {
     }
   }
 
+  private void reportUnfinished(Predicate<List<RawViolation>> onViolations) {
+    pending.addAll(heldBack);
+    heldBack = List.of();
+    var unused = reportViolations(onViolations);
+  }
+
   /// Passes the violations that have been collected to `onViolations`, and returns its answer.
   private boolean reportViolations(Predicate<List<RawViolation>> onViolations) {
     for (var fuzzer : fuzzers) {
@@ -413,7 +422,8 @@ public final class Campaign {
   /// Returns the violations that the callback of [#run] has not received yet, or is still handling.
   /// Thread-safe.
   public List<RawViolation> unfinished() {
-    var all = new ArrayList<>(pending);
+    var all = new ArrayList<>(heldBack);
+    all.addAll(pending);
     fuzzers.forEach(it -> all.addAll(it.violations));
     return all;
   }
