@@ -9,6 +9,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import tern.checker.engine.EarlyStop;
+import tern.checker.engine.Internal;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
@@ -54,6 +55,7 @@ public final class Check<S, E> {
   /// once for each distinct value or view.
   ///
   /// A question of kind `REACH` is violated if no state satisfies it, like a `sometimes` property.
+  @Internal
   @SafeVarargs
   @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Check<S, E> of(
@@ -225,12 +227,14 @@ public final class Check<S, E> {
   }
 
   /// Sets the limits of the search (default: ten million states, ten minutes and the JVM's heap).
+  @Internal
   public Check<S, E> within(Limits limits) {
     plan.limits = limits;
     return this;
   }
 
   /// Sets the width and colour of diagrams (default: 100 columns, no colour).
+  @Internal
   public Check<S, E> on(Paper paper) {
     plan.paper = paper;
     return this;

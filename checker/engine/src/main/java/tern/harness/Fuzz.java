@@ -203,11 +203,6 @@ public final class Fuzz<S, E> {
     return this;
   }
 
-  /// Sets the strategy for choosing walks (default: [Scheduling#GUIDED]).
-  public Fuzz<S, E> strategy(Scheduling scheduling) {
-    return strategy(Strategy.valueOf(scheduling.name()));
-  }
-
   /// Sets the directory in which the fuzzer saves its progress for later runs: the violations that
   /// it found, and the states that added coverage. A run replays the saved violations first.
   public Fuzz<S, E> corpus(Path directory) {
@@ -247,14 +242,21 @@ public final class Fuzz<S, E> {
     if (system.isBounded()) {
       notes.add(BOUND_NOTE);
     }
-    warnings(campaign, !found.violations().isEmpty()).forEach(it -> notes.add(it.sentence()));
+    var warnings = new ArrayList<>(found.warnings());
+    warnings.addAll(warnings(campaign, !found.violations().isEmpty()));
     var neverHappened = neverHappened(campaign);
     if (found.violations().isEmpty()) {
       DeclaredActions.line(neverHappened).ifPresent(notes::add);
       campaign.walkCount().line("Fuzz.steps").ifPresent(notes::add);
     }
     return new FuzzResult<>(
-        seed, campaign.events(), found.violations(), unreached, unchecked(), notes);
+        seed,
+        campaign.events(),
+        found.violations(),
+        unreached,
+        unchecked(),
+        notes,
+        warnings.stream().map(Warning::text).toList());
   }
 
   /// Returns the declared actions that a campaign on the [#subject] has not taken.
@@ -379,6 +381,7 @@ public final class Fuzz<S, E> {
 
   /// Returns a sampler that generates random schedules of the protocol one at a time, by this
   /// fuzzer's strategy, and checks its `always` properties on each.
+  @Internal
   public Sampler<S, E> sampler() {
     return sampler(new DelayPolicy());
   }

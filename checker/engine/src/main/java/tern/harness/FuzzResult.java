@@ -16,31 +16,24 @@ import tern.checker.engine.Warning;
 /// @param violations a shrunk schedule for each violated invariant and each failure, by name
 /// @param unreached the `sometimes` properties that no walk satisfied; they may still be reachable
 /// @param unchecked the liveness properties, which only [Check] can decide
-/// @param notes a sentence for each thing that limited the run, such as walks that were cut off, or
-///   a simulation that is not deterministic; those that begin with `Warning` are the [#warnings]
+/// @param notes a sentence for each thing that limited the run, such as walks that were cut off
+/// @param warnings a sentence for each reason why the run may have been unable to find a violation,
+///   such as a simulation that is not deterministic
 public record FuzzResult<S, E>(
     long seed,
     long events,
     SortedMap<String, Schedule<S, E>> violations,
     List<String> unreached,
     List<String> unchecked,
-    List<String> notes) {
+    List<String> notes,
+    List<String> warnings) {
 
   public FuzzResult {
     violations = Collections.unmodifiableSortedMap(new TreeMap<>(violations));
     unreached = List.copyOf(unreached);
     unchecked = List.copyOf(unchecked);
     notes = List.copyOf(notes);
-  }
-
-  /// Creates a result without notes.
-  public FuzzResult(
-      long seed,
-      long events,
-      SortedMap<String, Schedule<S, E>> violations,
-      List<String> unreached,
-      List<String> unchecked) {
-    this(seed, events, violations, unreached, unchecked, List.of());
+    warnings = List.copyOf(warnings);
   }
 
   /// Whether the run found no violation.
@@ -48,17 +41,9 @@ public record FuzzResult<S, E>(
     return violations.isEmpty();
   }
 
-  /// Returns a sentence for each reason why the run may have been unable to find a violation.
-  public List<String> warnings() {
-    return notes.stream()
-        .flatMap(it -> Warning.textIn(it).stream())
-        .map(it -> it.replaceFirst("\\.$", ""))
-        .toList();
-  }
-
-  /// Returns this result if the run found no violation. Intended for tests. Prints the [#notes] and
-  /// the [#unreached] and [#unchecked] properties on standard error, as a test that passes shows
-  /// nothing else.
+  /// Returns this result if the run found no violation. Intended for tests. Prints the [#warnings],
+  /// the [#notes] and the [#unreached] and [#unchecked] properties on standard error, as a test
+  /// that passes shows nothing else.
   ///
   /// @throws AssertionError with each violation, the call that replays it, and the random seed. The
   ///   diagrams are its cause.
@@ -68,6 +53,7 @@ public record FuzzResult<S, E>(
           violations.entrySet().stream().map(it -> it.getValue().asPartOfFailure(it.getKey()));
       throw FailureReport.of(parts.toList(), summary());
     }
+    Warning.all(warnings).forEach(FuzzResult::print);
     notes.forEach(it -> System.err.println(Plain.of(it)));
     printOpenProperties(unreached, unchecked);
     return this;
@@ -95,7 +81,7 @@ public record FuzzResult<S, E>(
   }
 
   private String summary() {
-    var text = new StringBuilder();
+    var text = new StringBuilder(Warning.sentences(warnings.stream().map(Plain::of).toList()));
     notes.forEach(it -> text.append(Plain.of(it)).append('\n'));
     var verdict = holds() ? "nothing found" : violations.size() + " violated";
     text.append(Text.format("%,d events, random seed %d: %s", events, seed, verdict));

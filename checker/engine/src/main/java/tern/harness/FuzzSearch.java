@@ -31,6 +31,7 @@ final class FuzzSearch<S, E> {
   private final Settings<S, E> settings;
   private final SortedMap<String, Schedule<S, E>> confirmed = new TreeMap<>();
   private final List<String> notes = new ArrayList<>();
+  private final List<Warning> warnings = new ArrayList<>();
 
   /// The last number that the progress listener has received; negative before its first call.
   private long reportedEvents = -1;
@@ -52,7 +53,8 @@ final class FuzzSearch<S, E> {
   /// The result of a search.
   ///
   /// @param notes a sentence for each event that has limited the search
-  record Findings<S, E>(SortedMap<String, Schedule<S, E>> violations, List<String> notes) {}
+  record Findings<S, E>(
+      SortedMap<String, Schedule<S, E>> violations, List<String> notes, List<Warning> warnings) {}
 
   private FuzzSearch(Subject subject, Campaign campaign, Settings<S, E> settings) {
     this.campaign = campaign;
@@ -105,7 +107,7 @@ final class FuzzSearch<S, E> {
     if (triage.found().isEmpty()) {
       throw e;
     }
-    notes.add(Warning.lasting(String.valueOf(e.getMessage())).sentence());
+    warnings.add(Warning.lasting(String.valueOf(e.getMessage())));
     return findings(HANG);
   }
 
@@ -135,6 +137,8 @@ final class FuzzSearch<S, E> {
           found.name(), Replayer.asSeen(found.schedule(), List.of(found.raw()), whyNotReplayed));
     }
     return new Findings<>(
-        violations, Stream.concat(campaign.notes().stream(), notes.stream()).toList());
+        violations,
+        Stream.concat(campaign.notes().stream(), notes.stream()).toList(),
+        Stream.concat(campaign.warning().stream(), warnings.stream()).toList());
   }
 }

@@ -104,7 +104,8 @@ final class LivenessResults<S, E> {
   private void warnOfVacuous(List<Property<S>> passed) {
     var impossible =
         passed.stream()
-            .map(it -> new Property<S>(it.name(), it.kind(), state -> false, it.premise()))
+            .map(it ->
+                new Property<S>(it.name(), it.kind(), state -> false, it.premise(), it.allows()))
             .toList();
     for (var it : search(impossible)) {
       if (it.answer() == LivenessAnswer.HOLDS) {

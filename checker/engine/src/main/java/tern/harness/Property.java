@@ -10,36 +10,44 @@ import java.util.function.Predicate;
 ///
 /// @param name the name in reports, which no other property may have; if the TLA+ spec has the same
 ///   property, use its name
-/// @param test a pure predicate on the global state; for a property of steps it is always true, and
-///   [#allows] has the verdict
+/// @param test a pure predicate on the global state; for a property of steps it is always true
 /// @param premise for a leads-to property, the states from which `test` must come true; for the
 ///   other kinds, a predicate that is always true
-public record Property<S>(String name, Kind kind, Predicate<S> test, Predicate<S> premise) {
-  @SuppressWarnings("UnnecessaryLambda") // one instance, so that equal properties stay equal
-  private static final Predicate<Object> TRUE = state -> true;
+/// @param allows for a property of steps, a pure predicate on the states before and after a step;
+///   for the other kinds, a predicate that is always true
+public record Property<S>(
+    String name, Kind kind, Predicate<S> test, Predicate<S> premise, BiPredicate<S, S> allows) {
+  // Each has one instance, so that equal properties stay equal.
+  @SuppressWarnings("UnnecessaryLambda")
+  private static final Predicate<Object> ANY_STATE = state -> true;
+
+  @SuppressWarnings("UnnecessaryLambda")
+  private static final BiPredicate<Object, Object> ANY_STEP = (before, after) -> true;
 
   public Property {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(kind, "kind");
     Objects.requireNonNull(test, "test");
     Objects.requireNonNull(premise, "premise");
-    if ((kind == Kind.EVERY_STEP) != (test instanceof StepTest)) {
+    Objects.requireNonNull(allows, "allows");
+    if ((kind == Kind.EVERY_STEP) == allows.equals(ANY_STEP)) {
       throw new IllegalArgumentException(name + ": create a property of steps with everyStep()");
     }
   }
 
-  /// The test of a property of steps. No single state violates it.
-  private record StepTest<S>(BiPredicate<S, S> allows) implements Predicate<S> {
-    @Override
-    public boolean test(S state) {
-      return true;
-    }
+  /// Creates a property of states, without a premise.
+  public Property(String name, Kind kind, Predicate<S> test) {
+    this(name, kind, test, anyState(), anyStep());
   }
 
-  /// Creates a property without a premise.
   @SuppressWarnings("unchecked") // the predicate accepts any object
-  public Property(String name, Kind kind, Predicate<S> test) {
-    this(name, kind, test, (Predicate<S>) TRUE);
+  private static <S> Predicate<S> anyState() {
+    return (Predicate<S>) ANY_STATE;
+  }
+
+  @SuppressWarnings("unchecked") // the predicate accepts any objects
+  private static <S> BiPredicate<S, S> anyStep() {
+    return (BiPredicate<S, S>) ANY_STEP;
   }
 
   /// The kind of a property, which determines when its test must be true.
@@ -80,13 +88,12 @@ public record Property<S>(String name, Kind kind, Predicate<S> test, Predicate<S
   /// Returns a property of steps: `test` must be true of the states before and after every step
   /// that changes the state (`[][A]_vars` in TLA+).
   public static <S> Property<S> everyStep(String name, BiPredicate<S, S> test) {
-    return new Property<>(
-        name, Kind.EVERY_STEP, new StepTest<>(Objects.requireNonNull(test, "test")));
+    return new Property<>(name, Kind.EVERY_STEP, anyState(), anyState(), test);
   }
 
   /// Whether this property allows a step. Only a [property of steps][#everyStep] forbids any.
   public boolean allows(S before, S after) {
-    return !(test instanceof StepTest<S> step) || step.allows.test(before, after);
+    return allows.test(before, after);
   }
 
   /// Returns a reachability property: `test` must be true in at least one reachable state.
@@ -114,7 +121,7 @@ public record Property<S>(String name, Kind kind, Predicate<S> test, Predicate<S
   /// Returns a liveness property: whenever `premise` is true, `goal` must be true then or later
   /// (`~>` in TLA+).
   public static <S> Property<S> leadsTo(String name, Predicate<S> premise, Predicate<S> goal) {
-    return new Property<>(name, Kind.LEADS_TO, goal, premise);
+    return new Property<>(name, Kind.LEADS_TO, goal, premise, anyStep());
   }
 
   /// Returns a leads-to property for each of `values`, named like `Served(1)`.

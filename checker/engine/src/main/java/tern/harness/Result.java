@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Question;
@@ -14,48 +15,99 @@ import tern.checker.engine.Warning;
 
 /// The result of a [Check].
 ///
-/// @param graph the reachable states and steps; incomplete if a limit was reached after a violation
-///   was found
-/// @param properties the number of properties checked
-/// @param violations the fatal failures, the exceptions, then the violated properties in their
-///   order
-/// @param undecided the names of the properties that are neither violated nor known to hold,
-///   because the search stopped early, a node failed, a step or the property itself threw, or a
-///   reduction left out liveness or deadlock
-/// @param fairness the assumption under which the liveness properties were checked; empty if none
-///   was checked
-/// @param warnings a sentence for each likely mistake that leaves the verdicts valid, such as a
-///   check that cannot fail, or a [Fairness] that matches no step
-/// @param symmetrySample the number of states on whose steps the symmetry was tested; 0 without
-///   [symmetry reduction][Check#symmetry()]
-public record Result<S, E>(
-    StateGraph<S, E> graph,
-    int properties,
-    List<Violation<S, E>> violations,
-    List<String> undecided,
-    String fairness,
-    List<String> warnings,
-    int symmetrySample) {
+/// @param <S> a state
+/// @param <E> an event
+public final class Result<S, E> {
+  private final StateGraph<S, E> graph;
+  private final int properties;
+  private final List<Violation<S, E>> violations;
+  private final List<String> undecided;
+  private final String fairness;
+  private final List<String> warnings;
+  private final int symmetrySample;
+  private final List<String> neverHappened;
 
-  /// Creates a result without warnings or symmetry reduction.
-  public Result(
+  /// Saves the trace of the violation with an index, and returns the lines that say how to open it.
+  private final IntFunction<String> save;
+
+  Result(
       StateGraph<S, E> graph,
       int properties,
       List<Violation<S, E>> violations,
       List<String> undecided,
-      String fairness) {
-    this(graph, properties, violations, undecided, fairness, List.of(), 0);
+      String fairness,
+      List<String> warnings,
+      int symmetrySample,
+      List<String> neverHappened,
+      IntFunction<String> save) {
+    this.graph = graph;
+    this.properties = properties;
+    this.violations = List.copyOf(violations);
+    this.undecided = List.copyOf(undecided);
+    this.fairness = fairness;
+    this.warnings = List.copyOf(warnings);
+    this.symmetrySample = symmetrySample;
+    this.neverHappened = neverHappened;
+    this.save = save;
   }
 
-  /// Creates a result in which every property is decided, and none is about liveness.
-  public Result(StateGraph<S, E> graph, int properties, List<Violation<S, E>> violations) {
-    this(graph, properties, violations, List.of(), "");
+  /// Returns this result with the verdicts and warnings of a check that has run beside the search.
+  @Internal
+  public Result<S, E> with(
+      int properties,
+      List<Violation<S, E>> violations,
+      List<String> undecided,
+      List<String> warnings) {
+    return new Result<>(
+        graph,
+        properties,
+        violations,
+        undecided,
+        fairness,
+        warnings,
+        symmetrySample,
+        violations.isEmpty() ? neverHappened : List.of(),
+        unused -> "");
   }
 
-  public Result {
-    undecided = List.copyOf(undecided);
-    violations = violations instanceof ResultBuilder.Traced ? violations : List.copyOf(violations);
-    warnings = List.copyOf(warnings);
+  /// Returns the reachable states and steps; incomplete if a limit was reached.
+  @Internal
+  public StateGraph<S, E> graph() {
+    return graph;
+  }
+
+  /// Returns the number of properties checked.
+  public int properties() {
+    return properties;
+  }
+
+  /// Returns the fatal failures, the exceptions, and then the violated properties in their order.
+  public List<Violation<S, E>> violations() {
+    return violations;
+  }
+
+  /// Returns the names of the properties that are neither violated nor known to hold, because the
+  /// search stopped early, a node failed, a step or the property itself threw, or a reduction left
+  /// out liveness or deadlock.
+  public List<String> undecided() {
+    return undecided;
+  }
+
+  /// Returns the assumption under which the liveness properties were checked; empty if none was.
+  public String fairness() {
+    return fairness;
+  }
+
+  /// Returns a sentence for each likely mistake that leaves the verdicts valid, such as a check
+  /// that cannot fail, or a [Fairness] that matches no step.
+  public List<String> warnings() {
+    return warnings;
+  }
+
+  /// Returns the number of states on whose steps the symmetry was tested; 0 without [symmetry
+  /// reduction][Check#symmetry()].
+  public int symmetrySample() {
+    return symmetrySample;
   }
 
   /// Returns the number of states within the bound, which TLC calls distinct states. The graph also
@@ -109,13 +161,13 @@ public record Result<S, E>(
         violation.property(),
         violation.text().equals(line) ? "" : violation.text(),
         line,
-        violations instanceof ResultBuilder.Traced<?> it ? it.save.apply(index) : "");
+        save.apply(index));
   }
 
   /// Returns the declared actions that no step has taken; none unless the check passes.
   @Internal
   public List<String> neverHappened() {
-    return violations instanceof ResultBuilder.Traced<?> it ? it.neverHappened : List.of();
+    return neverHappened;
   }
 
   /// Returns a diagram of each violation, followed by any warnings, assumed fairness and cuts, and

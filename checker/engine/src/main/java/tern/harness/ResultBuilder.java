@@ -2,7 +2,6 @@ package tern.harness;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -107,11 +106,13 @@ final class ResultBuilder<S, E> {
     return new Result<>(
         graph,
         verdictCount,
-        new Traced<>(violations, save, passes ? neverHappened() : List.of()),
+        violations,
         undecided,
         liveness.fairness().orElse(""),
         warnings,
-        sample.states);
+        sample.states,
+        passes ? neverHappened() : List.of(),
+        save);
   }
 
   /// Adds the warnings of a probe, which may read every state of the graph.
@@ -166,30 +167,6 @@ final class ResultBuilder<S, E> {
       return new SymmetryTest(watchdog.call(() -> reduction.testSymmetry(graph)), Optional.empty());
     } catch (HangException e) {
       return new SymmetryTest(0, Optional.of(e));
-    }
-  }
-
-  /// A list of violations that can save their traces, and that knows the actions which a pass never
-  /// took. Components of [Result] for these purposes would break record patterns and equality.
-  static final class Traced<V> extends AbstractList<V> {
-    private final List<V> violations;
-    final IntFunction<String> save;
-    final List<String> neverHappened;
-
-    Traced(List<V> violations, IntFunction<String> save, List<String> neverHappened) {
-      this.neverHappened = neverHappened;
-      this.violations = List.copyOf(violations);
-      this.save = save;
-    }
-
-    @Override
-    public V get(int index) {
-      return violations.get(index);
-    }
-
-    @Override
-    public int size() {
-      return violations.size();
     }
   }
 

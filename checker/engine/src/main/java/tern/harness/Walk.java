@@ -124,6 +124,7 @@ public final class Walk<S, N, M, E> {
   }
 
   /// Returns a description of each step taken so far.
+  @Internal
   public List<Happening> happenings() {
     return happeningsNamed(it -> it.happening().event());
   }
@@ -140,6 +141,7 @@ public final class Walk<S, N, M, E> {
   ///
   /// @param repeated the number of steps at the end of the trace that repeat forever; 0 if the
   ///   trace stays in its last state forever, or negative if it simply ends
+  @Internal
   public String diagram(int repeated, Paper paper) {
     return diagram(repeated < 0 ? new TraceEnd.Finite() : TraceEnd.forever(repeated), paper);
   }

@@ -59,8 +59,8 @@
 ///   `HandlerSymmetry`, `AddressRenaming`, `ColourRefinement`, `SymmetryTerm`, `StaleReduction`.
 /// - **Advice after a limit:** [UnboundedException], `LimitAdviser`, `LimitAdvice`, `LevelSizes`,
 ///   `StateSample`, `StateFields`, `IgnoredMessages`.
-/// - **Fuzzing:** [Fuzz], [FuzzResult], [Schedule], [Scheduling], [Sampler], `FuzzSearch`,
-///   `SystemUnderTest`, `Replayer`, `JqwikSummary`, `StableText`, `CoverageSummary`.
+/// - **Fuzzing:** [Fuzz], [FuzzResult], [Schedule], [Sampler], `FuzzSearch`, `SystemUnderTest`,
+///   `Replayer`, `JqwikSummary`, `StableText`, `CoverageSummary`.
 /// - **Fuzzing mutable code:** [Simulation], `MutableSubject`, `NamedStepsSubject`,
 ///   `SimulatorSubject`, `SimulationContext`, `CurrentStep`, `Timelines`.
 /// - **The simulator:** [Simulator], [SimulatedNode], [SimulatedNetwork], [SimulatedStep],

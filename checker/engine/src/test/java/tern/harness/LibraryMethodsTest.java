@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Step;
 
@@ -113,16 +112,5 @@ final class LibraryMethodsTest {
     var copy = Copy.without(Map.of("a", 1, "b", 2), "a");
     assertEquals(Map.of("b", 2), copy);
     assertThrows(UnsupportedOperationException.class, copy::clear);
-  }
-
-  @Test
-  void shorterConstructorsSupplyTheDefaults() {
-    var result = Check.of(new Door()).always("Inside", it -> it < 2).run();
-    assertEquals(result, new Result<>(result.graph(), 1, result.violations()));
-    assertEquals(
-        new FuzzResult<>(1, 2, new TreeMap<>(), List.of("a"), List.of("b"), List.of()),
-        new FuzzResult<>(1, 2, new TreeMap<>(), List.of("a"), List.of("b")));
-    assertEquals(
-        Happening.Fate.DELIVERED, new Happening("Tick", 0, null, List.of(), List.of()).fate());
   }
 }

@@ -3,7 +3,6 @@ package tern.harness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Link;
@@ -56,11 +55,11 @@ class SchedulingTest {
     }
   }
 
-  private static List<String> unreached(Scheduling scheduling) {
+  private static List<String> unreached(Strategy strategy) {
     return Fuzz.of(new Clocks())
         .sometimes("BothRunApart", it -> it.get(0) > LONG && it.get(1) > LONG)
         .sometimes("OneStandsStill", it -> it.get(0) == 0 && it.get(1) > LONG)
-        .strategy(scheduling)
+        .strategy(strategy)
         .seed(1)
         .steps(600)
         .events(60_000)
@@ -70,15 +69,8 @@ class SchedulingTest {
 
   @Test
   void partitionsHoldBackMessagesAndSlowNodesHoldBackSteps() {
-    assertEquals(List.of("BothRunApart", "OneStandsStill"), unreached(Scheduling.UNIFORM));
-    assertEquals(List.of("OneStandsStill"), unreached(Scheduling.PARTITIONS));
-    assertEquals(List.of(), unreached(Scheduling.SLOW_NODES));
-  }
-
-  @Test
-  void theHarnessOffersEveryStrategy() {
-    assertEquals(
-        Stream.of(Strategy.values()).map(Enum::name).toList(),
-        Stream.of(Scheduling.values()).map(Enum::name).toList());
+    assertEquals(List.of("BothRunApart", "OneStandsStill"), unreached(Strategy.UNIFORM));
+    assertEquals(List.of("OneStandsStill"), unreached(Strategy.PARTITIONS));
+    assertEquals(List.of(), unreached(Strategy.SLOW_NODES));
   }
 }

@@ -23,6 +23,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tern.checker.engine.Strategy;
 
 class SimulatorTest {
   private final AtomicInteger open = new AtomicInteger();
@@ -157,12 +158,12 @@ class SimulatorTest {
 
   @Test
   void aMessageCanOutlastALeaseWithoutAnyTimer() {
-    for (var scheduling : Scheduling.values()) {
-      var steps = steps(leases(it -> {}).strategy(scheduling).untilFirst(), "InTime");
+    for (var strategy : Strategy.values()) {
+      var steps = steps(leases(it -> {}).strategy(strategy).untilFirst(), "InTime");
       assertLinesMatch(
           List.of("Write at a", "Wait\\(\\d+ ms\\)", "Deliver(a, b, Note)"),
           steps,
-          scheduling.name());
+          strategy.name());
     }
     var sampler = leases(it -> {}).sampler();
     assertTrue(LongStream.range(0, 1_000).anyMatch(seed -> !sampler.draw(seed, 10).holds()));
@@ -363,7 +364,7 @@ class SimulatorTest {
             .steps(100)
             .events(60_000);
     assertEquals(List.of(), fuzz.run().unreached());
-    assertEquals(List.of("Done"), fuzz.strategy(Scheduling.SLOW_NODES).run().unreached());
+    assertEquals(List.of("Done"), fuzz.strategy(Strategy.SLOW_NODES).run().unreached());
   }
 
   @Test
@@ -391,7 +392,7 @@ class SimulatorTest {
             .threads(2)
             .corpus(corpus);
     assertEquals(2, steps(fuzz, "All").size());
-    assertFalse(fuzz.events(1).strategy(Scheduling.UNIFORM).calmSteps(3).run().holds());
+    assertFalse(fuzz.events(1).strategy(Strategy.UNIFORM).calmSteps(3).run().holds());
     var sampler = fuzz.sampler();
     var failing =
         LongStream.range(0, 200)

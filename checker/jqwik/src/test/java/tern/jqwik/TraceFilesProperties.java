@@ -17,9 +17,9 @@ import net.jqwik.api.lifecycle.BeforeContainer;
 import net.jqwik.api.lifecycle.PerProperty;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import tern.checker.engine.Step;
+import tern.checker.engine.Strategy;
 import tern.harness.Fuzz;
 import tern.harness.Schedule;
-import tern.harness.Scheduling;
 import tern.harness.StateMachine;
 
 /// Lets two properties of one protocol fail, and checks the trace files that they leave.
@@ -55,7 +55,7 @@ class TraceFilesProperties {
   @Provide
   Arbitrary<Schedule<Integer, String>> schedules() {
     return Schedules.of(
-        Fuzz.of(new Sum()).always("Small", n -> n < 5).strategy(Scheduling.UNIFORM), 200);
+        Fuzz.of(new Sum()).always("Small", n -> n < 5).strategy(Strategy.UNIFORM), 200);
   }
 
   @Property(seed = "1")

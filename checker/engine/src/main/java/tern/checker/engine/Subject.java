@@ -3,7 +3,6 @@ package tern.checker.engine;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.reflect.HashMixer;
 import tern.checker.engine.usercode.PrintableText;
 
 /// The system under test as the fuzzer drives it: a current state whose enabled steps are numbered
@@ -12,8 +11,6 @@ import tern.checker.engine.usercode.PrintableText;
 ///
 /// Some kinds of walk need more than every system has. They ask for a [Walker], or for a
 /// `TimedSubject`.
-///
-/// Although this interface is internal, released programs use it, so its signatures are frozen.
 @Internal
 public interface Subject {
   /// The beginning of the name of a violation that [#end] finds.
@@ -200,10 +197,5 @@ public interface Subject {
   /// Returns the violation name under which an exception thrown by the system is reported.
   static String thrown(Throwable e) {
     return "throws " + e.getClass().getSimpleName();
-  }
-
-  /// Combines a hash with one more number, for users' programs. Tern itself calls [HashMixer#mix].
-  static long mix(long hash, long number) {
-    return HashMixer.mix(hash, number);
   }
 }

@@ -23,8 +23,6 @@ import tern.checker.engine.store.HeapMonitor;
 ///
 /// Of the steps of Tern's own systems, it hashes only the result of the one that is taken. With
 /// [FairMoves], a [WalkerView] also finds a step without listing the others.
-///
-/// Although this class is internal, released programs use it, so its signatures are frozen.
 @Internal
 public final class Walker<S, N, M, E> implements Subject {
   /// The heap usage at which the caches are discarded, unless half of the heap is less.

@@ -28,7 +28,6 @@ import tern.checker.tlc.wire.Doubt;
 import tern.harness.DeclaredActions;
 import tern.harness.Paper;
 import tern.harness.Property;
-import tern.harness.Result;
 import tern.harness.Violation;
 import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
@@ -173,17 +172,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
       warnings.add(
           "TLC would fail with this deadlock; say CHECK_DEADLOCK TRUE or FALSE in the .cfg file");
     }
-    var merged =
-        new Result<>(
-            result.graph(),
-            checked.size(),
-            violations.isEmpty()
-                ? result.violations()
-                : violations, // keeps the neverHappened of a pass
-            undecided,
-            /* fairness= */ "",
-            warnings,
-            /* symmetrySample= */ 0);
+    var merged = result.with(checked.size(), violations, undecided, warnings);
     return new PropertyVerdicts<>(
         binding,
         declared,

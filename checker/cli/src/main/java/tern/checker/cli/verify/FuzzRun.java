@@ -108,7 +108,8 @@ final class FuzzRun {
   ///
   /// @param log the file for the longest walk, or null
   boolean run(@Nullable Path log) {
-    var warnings = runCampaign();
+    var warnings = new ArrayList<>(runCampaign());
+    campaign.warning().ifPresent(warnings::addFirst);
     report.stopClock();
     showNewNotes();
     boolean found = finishReport(warnings);

@@ -128,7 +128,6 @@ public final class Campaign {
       reportUnfinished(onViolations);
       throw e;
     } finally {
-      noteUncheckedStates();
       if (!hangs) {
         subject.end();
       }
@@ -228,12 +227,12 @@ public final class Campaign {
     }
   }
 
-  private void noteUncheckedStates() {
-    var starts = initialStates;
-    if (starts != null && !starts.areChecked()) {
-      var end = starts.haveTakenTheLimit() ? "the time ran out" : "the run ended";
-      notes.add(Warning.of(end + " before all initial states were checked").sentence());
-    }
+  /// Returns a warning if the run has left initial states unchecked.
+  public Optional<Warning> warning() {
+    return Optional.ofNullable(initialStates)
+        .filter(it -> !it.areChecked())
+        .map(it -> it.haveTakenTheLimit() ? "the time ran out" : "the run ended")
+        .map(end -> Warning.lasting(end + " before all initial states were checked"));
   }
 
   /// Whether the subject, in its initial state, has no step of any kind.

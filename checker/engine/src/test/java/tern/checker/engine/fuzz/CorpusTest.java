@@ -155,11 +155,11 @@ class CorpusTest {
 
   @Test
   void theTimeLimitEndsTheReplay() throws IOException {
+    var result = largeCorpus().time(Duration.ofNanos(1)).run();
     assertEquals(
-        List.of(
-            "The run ended with 2,001 of 2,001 corpus entries not yet replayed.",
-            "Warning: no walk took a step, so only the start was checked."),
-        largeCorpus().time(Duration.ofNanos(1)).run().notes());
+        List.of("The run ended with 2,001 of 2,001 corpus entries not yet replayed."),
+        result.notes());
+    assertEquals(List.of("no walk took a step, so only the start was checked"), result.warnings());
   }
 
   @Test
