@@ -33,7 +33,7 @@
 
   <properties>
     <!-- Tern's version. -->
-    <revision>1.7</revision>
+    <revision>2.0</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <error-prone.version>2.50.0</error-prone.version>
@@ -304,29 +304,6 @@
               <flattenMode>resolveCiFriendliesOnly</flattenMode>
               <updatePomFile>true</updatePomFile>
               <outputDirectory>${project.build.directory}</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Installs relocation POMs, so that a project that depends on an earlier version gets this version.
-           install-file would not do: in a parallel build, Maven 3.8 lets it empty the class paths of other modules. -->
-      <plugin>
-        <artifactId>maven-resources-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>relocation</id>
-            <phase>install</phase>
-            <goals><goal>copy-resources</goal></goals>
-            <configuration>
-              <outputDirectory>${settings.localRepository}/${project.groupId}/${project.artifactId}</outputDirectory>
-              <overwrite>true</overwrite>
-              <fileNameFiltering>true</fileNameFiltering>
-              <resources>
-                <resource>
-                  <directory>${maven.multiModuleProjectDirectory}/.mvn/relocations/module</directory>
-                  <filtering>true</filtering>
-                </resource>
-              </resources>
             </configuration>
           </execution>
         </executions>

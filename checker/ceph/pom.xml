@@ -77,27 +77,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Installs relocation POMs, so that a project that depends on tern:words gets this artifact. -->
-      <plugin>
-        <artifactId>maven-resources-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>words</id>
-            <phase>install</phase>
-            <goals><goal>copy-resources</goal></goals>
-            <configuration>
-              <outputDirectory>${settings.localRepository}/${project.groupId}/words</outputDirectory>
-              <overwrite>true</overwrite>
-              <resources>
-                <resource>
-                  <directory>${maven.multiModuleProjectDirectory}/.mvn/relocations/words</directory>
-                  <filtering>true</filtering>
-                </resource>
-              </resources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 </project>

@@ -14,7 +14,7 @@
     <dependency>
       <groupId>tern</groupId>
       <artifactId>jqwik</artifactId>
-      <version>1.7</version>
+      <version>2.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
