@@ -1,8 +1,5 @@
 package tern.checker.tools;
 
-import java.nio.file.Path;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -12,9 +9,6 @@ import tern.checker.ceph.model.Manifest.Size;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.cli.command.ExitCodes;
 import tern.checker.cli.command.ToolCommand;
-import tern.checker.cli.command.Topic;
-import tern.checker.cli.command.Topic.Heading;
-import tern.checker.tools.docs.CoverageReports;
 import tern.checker.tools.docs.Document;
 import tern.checker.tools.docs.Documents;
 
@@ -29,32 +23,20 @@ import tern.checker.tools.docs.Documents;
           + "input.",
     },
     footerHeading = "%nExamples:%n",
-    footer = {"  tern readme --write", "  tern readme --reports checker/target"})
+    footer = {"  tern readme --write"})
 public final class ReadmeCommand implements ToolCommand {
   @Option(names = "--write", description = "Rewrite the stale tables (default: only list them).")
   private boolean write;
-
-  @Topic(Heading.OUTPUT)
-  @Option(
-      names = "--reports",
-      paramLabel = "DIR",
-      description = "Also write the coverage reports to DIR/reports.md (default: no reports).")
-  private @Nullable Path reports;
 
   @Spec private CommandSpec spec;
 
   @Override
   public Integer call() {
-    var report = Optional.ofNullable(reports).map(CoverageReports::prepare);
     var coverage = CoverageCommand.explore(ModelFile.upTo(Installation.models(), Size.ALL));
     boolean holds = true;
     for (var document : Documents.of(Installation.home(), coverage)) {
       holds &= reportOrWrite(document);
     }
-    report.ifPresent(file -> {
-      CoverageReports.write(file, Installation.home(), coverage);
-      spec.commandLine().getOut().println("wrote " + file);
-    });
     return holds ? ExitCodes.HOLDS : ExitCodes.VIOLATED;
   }
 

@@ -8,18 +8,16 @@ import java.util.stream.Stream;
 /// for each kind of message. There is one machine for each [Role] of a rank, for each end of a
 /// client session, for a file with caps, and for each side of a remote auth pin request.
 ///
-/// @param title the caption of the matrix, without a full stop
 /// @param phases the phases in the order of the rows, [#NONE] first
 /// @param messageKinds the kinds of message that the machine can receive, in the order of the
 ///   columns
-public record PhaseMachine(
-    String name, String title, List<String> phases, List<String> messageKinds) {
+public record PhaseMachine(String name, List<String> phases, List<String> messageKinds) {
   /// The phase in which the migration, session, file or request does not exist.
   public static final String NONE = "∅";
 
   /// Creates a machine whose phases are [#NONE] and the given ones.
-  PhaseMachine(String name, String title, Stream<String> phases, Stream<String> messageKinds) {
-    this(name, title, Stream.concat(Stream.of(NONE), phases).toList(), messageKinds.toList());
+  PhaseMachine(String name, Stream<String> phases, Stream<String> messageKinds) {
+    this(name, Stream.concat(Stream.of(NONE), phases).toList(), messageKinds.toList());
   }
 
   /// Returns all machines.

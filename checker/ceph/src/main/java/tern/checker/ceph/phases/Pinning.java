@@ -35,7 +35,6 @@ public final class Pinning {
   static final PhaseMachine GIVER =
       new PhaseMachine(
           "giver",
-          "Remote auth pin requests and releases, by the state of the inode at the receiving rank",
           Stream.of(
               CachePhases.REPLICA,
               CachePhases.OWNER,
@@ -49,7 +48,6 @@ public final class Pinning {
   static final PhaseMachine ASKER =
       new PhaseMachine(
           "asker",
-          "Replies to remote auth pin requests, by the state of the exporter's request",
           Stream.of(WAITS, REFUSED, OUTLIVES, EXPORTED_ANEW),
           Stream.of(ACK, NACK, NOT_MINE));
 

@@ -20,7 +20,6 @@ public final class ReplicaCaps {
   static final PhaseMachine FILE =
       new PhaseMachine(
           "file",
-          "Messages about caps on replicas, by the state of the file at the receiving rank",
           Stream.of(
               CachePhases.REPLICA,
               CAPPED,

@@ -55,8 +55,7 @@ public enum Role {
   }
 
   Role(Stream<String> phases) {
-    var title = "Messages received in each phase of the " + this;
-    this.machine = new PhaseMachine(toString(), title, phases, MessageKind.titles());
+    this.machine = new PhaseMachine(toString(), phases, MessageKind.titles());
   }
 
   /// Returns the state machine of this role. It lists the phases in the order in which a successful

@@ -25,11 +25,7 @@ public final class SessionPhases {
   /// awaits the client's reconnect. A closed session has the phase [PhaseMachine#NONE], because
   /// ranks do not keep closed sessions.
   static final PhaseMachine RANK =
-      new PhaseMachine(
-          "rank",
-          "Messages from a client, by the state of its session at the receiving rank",
-          sessions(),
-          calls(Call.FromClient.class));
+      new PhaseMachine("rank", sessions(), calls(Call.FromClient.class));
 
   /// The state machine of a session, as the client sees it. A phase is the session's state, plus
   /// whether the client holds a cap from the session's rank. If the incoming message names a file,
@@ -37,7 +33,6 @@ public final class SessionPhases {
   static final PhaseMachine CLIENT =
       new PhaseMachine(
           "client",
-          "Messages from a rank, by the state of the receiving client's session and cap",
           standings(),
           calls(Call.OfSession.class, Call.OfCap.class, Call.Reconnect.class));
 

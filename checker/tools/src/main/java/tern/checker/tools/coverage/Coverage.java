@@ -24,12 +24,11 @@ import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.explore.ClusterSystem;
-import tern.checker.tools.rules.CoverageRule;
 import tern.kernel.cluster.Model;
 
 /// The protocol coverage of a set of models, for both the unrepaired (`seed`) and the repaired
-/// (`sound`) protocol. For each model it records the phase transitions taken, the pairs of phase
-/// and received message ([CoverageCell]), and the protocol rules exercised ([CoverageRule]).
+/// (`sound`) protocol. For each model it records the phase transitions taken, and the pairs of
+/// phase and received message ([CoverageCell]).
 public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
   public Coverage {
     var copy = new EnumMap<Protocol, Map<String, Reached>>(Protocol.class);
@@ -94,18 +93,6 @@ public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
   /// Returns the name of the smallest model, by number of states, that takes this phase transition.
   public Optional<String> smallest(Protocol protocol, Edge edge) {
     return smallest(protocol, model -> model.edges().contains(edge));
-  }
-
-  /// Returns the name of the smallest model, by number of states, that exercises the protocol rule
-  /// `row`.
-  public Optional<String> smallest(Protocol protocol, CoverageRule rule) {
-    return smallest(protocol, model -> model.rows().containsKey(rule.id()));
-  }
-
-  /// Returns how many steps of a model exercise the protocol rule `row`.
-  public int steps(Protocol protocol, String model, CoverageRule rule) {
-    var reached = models(protocol).get(model);
-    return reached == null ? 0 : reached.rows().getOrDefault(rule.id(), 0);
   }
 
   private Optional<String> smallest(Protocol protocol, Predicate<Reached> reaches) {

@@ -105,7 +105,7 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
             .put("message", cell.messageKind());
     switch (entry) {
       case Matrix.Entry.Reached(var seed, var sound) -> putModels(object, seed, sound);
-      case Matrix.Entry.Explained(var number, _) -> {
+      case Matrix.Entry.Explained(var number) -> {
         var reason = matrix.reasons().get(number - 1);
         object.put(
             switch (reason.kind()) {
@@ -138,7 +138,7 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
   private static String models(Matrix.Entry entry) {
     return switch (entry) {
       case Matrix.Entry.Reached(var seed, var sound) -> models(seed, sound);
-      case Matrix.Entry.Explained(var number, _) -> "[" + number + "]";
+      case Matrix.Entry.Explained(var number) -> "[" + number + "]";
       case Matrix.Entry.Empty() -> "neither reached nor explained";
     };
   }

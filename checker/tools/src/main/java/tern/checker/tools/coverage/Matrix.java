@@ -45,8 +45,7 @@ public record Matrix(
     /// `unreached.json`.
     ///
     /// @param number the position of that reason in the matrix's `reasons`, counted from 1
-    /// @param possible whether the pair could occur in a larger model
-    record Explained(int number, boolean possible) implements Entry {}
+    record Explained(int number) implements Entry {}
 
     /// A pair of phase and message that no model reaches, and whose absence is not explained.
     record Empty() implements Entry {}
@@ -75,8 +74,7 @@ public record Matrix(
         problems.add(cell + " is reached by no model, and has no reason in unreached.json");
       } else {
         int number = numbers.getFirst();
-        cells.put(
-            cell, new Entry.Explained(number, unreached.reasons().get(number - 1).possible()));
+        cells.put(cell, new Entry.Explained(number));
         if (unreached.forbids(cell)) {
           problems.add(
               cell + " is listed as forbidden by a repair, but no model reaches it under seed");
@@ -105,11 +103,5 @@ public record Matrix(
       }
     }
     return numbers;
-  }
-
-  /// Returns the entry for `cell`, which says whether a model reaches the cell and, if none does,
-  /// whether the reason is known.
-  public Entry entry(CoverageCell cell) {
-    return cells.getOrDefault(cell, new Entry.Empty());
   }
 }

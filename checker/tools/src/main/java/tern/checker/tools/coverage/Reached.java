@@ -1,12 +1,12 @@
 package tern.checker.tools.coverage;
 
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.phases.CoverageCell;
 import tern.checker.ceph.phases.Edge;
 import tern.checker.ceph.phases.MessageKind;
@@ -16,7 +16,6 @@ import tern.checker.ceph.phases.ReplicaCaps;
 import tern.checker.ceph.phases.Role;
 import tern.checker.ceph.phases.SessionPhases;
 import tern.checker.engine.StateGraph;
-import tern.checker.tools.rules.RuleCounter;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Input;
@@ -30,16 +29,10 @@ import tern.kernel.cluster.Cluster;
 /// @param states the number of states in the model's graph
 /// @param cells the pairs of phase and received message that occur
 /// @param edges the phase transitions that occur
-/// @param rows the number of steps that exercise each protocol rule, by the rule's id
-public record Reached(
-    int states,
-    SortedSet<CoverageCell> cells,
-    SortedSet<Edge> edges,
-    SortedMap<String, Integer> rows) {
+public record Reached(int states, SortedSet<CoverageCell> cells, SortedSet<Edge> edges) {
   public Reached {
     cells = Collections.unmodifiableSortedSet(new TreeSet<>(cells));
     edges = Collections.unmodifiableSortedSet(new TreeSet<>(edges));
-    rows = Collections.unmodifiableSortedMap(new TreeMap<>(rows));
   }
 
   /// Returns the parts of the protocol that the steps of a state graph exercise.
@@ -48,27 +41,43 @@ public record Reached(
   public static Reached in(StateGraph<Cluster, Event> graph, Rules rules) {
     var cells = new TreeSet<CoverageCell>();
     var edges = new TreeSet<Edge>();
-    var counter = new RuleCounter(rules);
+    var seen = new HashSet<LocalStep>();
     for (int number = 0; number < graph.expanded(); number++) {
       var before = graph.state(number);
       graph.forEachStep(
           number,
           (event, successor) -> {
-            // Skip a step that the rank has already taken from the same local state.
-            if (!counter.see(before, event)) {
-              return;
-            }
             switch (event) {
               case Event.AtRank at -> {
-                addCells(cells, rules, before, at);
-                addEdges(edges, before, graph.state(successor), at);
+                // Skip a step that the rank has already taken from the same local state.
+                if (seen.add(new LocalStep(before.mds().get(at.r()).get(), at, before.input(at)))) {
+                  addCells(cells, rules, before, at);
+                  addEdges(edges, before, graph.state(successor), at);
+                }
               }
               case Event.Listening at -> addCells(cells, before, at);
               default -> {}
             }
           });
     }
-    return new Reached(graph.size(), cells, edges, counter.counts());
+    return new Reached(graph.size(), cells, edges);
+  }
+
+  /// A step of one rank. The explorer interns equal states, so their references are compared.
+  private record LocalStep(Mds before, Event event, Input input) {
+    @Override
+    @SuppressWarnings("ReferenceEquality") // interned values are compared by identity
+    public boolean equals(@Nullable Object other) {
+      return other instanceof LocalStep that
+          && before == that.before
+          && event.equals(that.event)
+          && input.equals(that.input);
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * System.identityHashCode(before) + event.hashCode();
+    }
   }
 
   private static void addCells(

@@ -21,13 +21,7 @@ public record Unreached(List<Reason> reasons) {
   ///
   /// @param kind the category of the reason
   /// @param why the explanation, in full sentences
-  public record Reason(SortedSet<CoverageCell> cells, Kind kind, String why) {
-    /// Whether the cells that this reason explains could be reached by a model larger than those in
-    /// the coverage report.
-    public boolean possible() {
-      return kind == Kind.BEYOND || kind == Kind.LARGE;
-    }
-  }
+  public record Reason(SortedSet<CoverageCell> cells, Kind kind, String why) {}
 
   /// The categories of reasons why a pair of phase and message occurs in no model.
   public enum Kind {

@@ -1,7 +1,7 @@
-/// Generates the README's diagram, the tables of the manual in `docs`, the table in
-/// `spec/coverage/COVERAGE.md`, and the coverage reports. The inputs are the sources of the spec
-/// and the kernel, the expected results in `manifest.json`, the list of defects found, and an
-/// exploration of the models. `tern readme` runs the generators.
+/// Generates the README's diagram, the tables of the manual in `docs`, and the table in
+/// `spec/coverage/COVERAGE.md`. The inputs are the sources of the spec and the kernel, the expected
+/// results in `manifest.json`, the list of defects found, and an exploration of the models. `tern
+/// readme` runs the generators.
 @Internal
 @NullMarked
 package tern.checker.tools.docs;

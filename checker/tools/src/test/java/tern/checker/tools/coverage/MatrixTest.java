@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +45,7 @@ final class MatrixTest {
   }
 
   private static Reached reached(int states, CoverageCell cell) {
-    return new Reached(states, new TreeSet<>(List.of(cell)), new TreeSet<>(), new TreeMap<>());
+    return new Reached(states, new TreeSet<>(List.of(cell)), new TreeSet<>());
   }
 
   private static boolean names(Matrix matrix, CoverageCell cell) {
@@ -56,7 +55,7 @@ final class MatrixTest {
   @Test
   void theSmallestModelIsNamed() throws IOException {
     var matrix = Matrix.of(reaching(DATA), read("PREPPING", "ExportDir", "cannot"));
-    var entry = (Entry.Reached) matrix.entry(DATA);
+    var entry = (Entry.Reached) matrix.cells().get(DATA);
     assertEquals("small", entry.model());
     assertTrue(entry.sound().isEmpty());
   }
@@ -64,7 +63,7 @@ final class MatrixTest {
   @Test
   void anEmptyCellIsAProblem() throws IOException {
     var matrix = Matrix.of(reaching(DATA), read("PREPPING", "ExportDir", "cannot"));
-    assertEquals(new Entry.Explained(1, false), matrix.entry(EARLY_DATA));
+    assertEquals(new Entry.Explained(1), matrix.cells().get(EARLY_DATA));
     assertTrue(!names(matrix, DATA) && !names(matrix, EARLY_DATA));
     assertTrue(
         names(matrix, new CoverageCell(Role.IMPORTER.machine(), "ACKING", DATA.messageKind())));
@@ -74,13 +73,13 @@ final class MatrixTest {
   void aReasonForAReachedCellIsAProblem() throws IOException {
     var matrix = Matrix.of(reaching(DATA), read("PREPPING..PREPPED", "ExportDir", "beyond"));
     assertTrue(names(matrix, DATA));
-    assertEquals(new Entry.Explained(1, true), matrix.entry(EARLY_DATA));
+    assertEquals(new Entry.Explained(1), matrix.cells().get(EARLY_DATA));
   }
 
   @Test
   void aCellOfALargeModelIsReportedAsSuch() throws IOException {
     var matrix = Matrix.of(reaching(DATA), read("PREPPING", "ExportDir", "large"));
-    assertEquals(new Entry.Explained(1, true), matrix.entry(EARLY_DATA));
+    assertEquals(new Entry.Explained(1), matrix.cells().get(EARLY_DATA));
     var report = new CoverageReport(reaching(DATA), matrix);
     assertTrue(report.text().contains("[1] in a large model: Because."), report.text());
     assertTrue(report.json().contains("\"large\":\"Because.\""), report.json());

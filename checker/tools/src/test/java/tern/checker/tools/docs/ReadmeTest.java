@@ -1,11 +1,8 @@
 package tern.checker.tools.docs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -37,25 +34,6 @@ final class ReadmeTest {
     for (var document : Documents.of(AllModels.HOME, AllModels.coverage())) {
       assertEquals(List.of(), document.stale(), "run checker/tern readme --write");
     }
-  }
-
-  /// Leaves the reports in `target/reports.md` as build output.
-  @Test
-  @Tag("exhaustive")
-  void theCoverageReportsAreGenerated() throws IOException {
-    var file = CoverageReports.prepare(Path.of("target"));
-    CoverageReports.write(file, AllModels.HOME, AllModels.coverage());
-    var text = Files.readString(file);
-    assertEquals(
-        List.of("## Message coverage", "## Recovery coverage", "## State coverage"),
-        text.lines().filter(line -> line.startsWith("## ")).toList());
-    assertFalse(text.contains("| ? |"), "a cell has neither a model nor a reason");
-  }
-
-  @Test
-  void reportsCannotGoIntoADirectoryThatIsAFile() {
-    assertThrows(
-        UserError.class, () -> CoverageReports.prepare(AllModels.HOME.resolve("README.md")));
   }
 
   @Test
