@@ -26,5 +26,12 @@
       <artifactId>checker</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- StabilityTest resolves the studies' uses of it. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>jqwik</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -73,7 +73,7 @@
 ///
 /// Types and methods marked [tern.kernel.Internal] are not part of the stable API.
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.kernel;
 

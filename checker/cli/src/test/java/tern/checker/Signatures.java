@@ -7,104 +7,100 @@ import static java.lang.reflect.Modifier.isPublic;
 import static java.lang.reflect.Modifier.isStatic;
 import static java.util.stream.Collectors.joining;
 
-import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
-import java.net.URISyntaxException;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Lists everything about a type that a program can depend on, one fact per line.
+/// Lists everything about a stable type that a program can depend on, one fact per line.
 final class Signatures {
-  /// Marks a method that a user's subtype has to implement.
-  static final String REQUIRED = "requires ";
+  /// The records that programs build or take apart, with the records that are nested in these
+  /// types. Any other record may gain components, so only its accessors are stable.
+  private static final Set<String> FIXED_RECORDS =
+      Set.of(
+          "tern.checker.engine.Effect",
+          "tern.checker.engine.Link",
+          "tern.checker.engine.Move",
+          "tern.checker.engine.Step",
+          "tern.checker.tlc.ActionCall",
+          "tern.checker.tlc.TraceStep",
+          "tern.checker.value.Bool",
+          "tern.checker.value.Int",
+          "tern.checker.value.Str",
+          "tern.harness.Register",
+          "tern.harness.Sequential",
+          "tern.kernel.Dir",
+          "tern.kernel.Effect",
+          "tern.kernel.Event",
+          "tern.kernel.Input",
+          "tern.kernel.Rank",
+          "tern.kernel.Transition",
+          "tern.kernel.session.Client",
+          "tern.runtime.Answer",
+          "tern.runtime.Host",
+          "tern.runtime.Operation",
+          "tern.runtime.Request",
+          "tern.runtime.TreeChange",
+          "tern.runtime.local.Site");
 
   private Signatures() {}
 
-  /// Returns the stable types in the directory or jar that holds `member`, sorted by name.
-  static List<Class<?>> stableTypes(Class<?> member) throws IOException, URISyntaxException {
-    var place = Path.of(member.getProtectionDomain().getCodeSource().getLocation().toURI());
-    try (var jar = Files.isDirectory(place) ? null : FileSystems.newFileSystem(place)) {
-      var root = jar == null ? place : jar.getPath("/");
-      try (var files = Files.walk(root)) {
-        return files
-            .map(it -> root.relativize(it).toString())
-            .filter(it -> it.endsWith(".class"))
-            .map(it -> it.replace(".class", "").replace('/', '.'))
-            .sorted()
-            .<Class<?>>map(it -> Class.forName(member.getModule(), it))
-            .filter(it -> isVisible(it) && !isInternal(it))
-            .toList();
-      }
-    }
+  /// Returns a type and its stable nested types, sorted by name.
+  static List<Class<?>> withNested(Class<?> type) {
+    var nested =
+        Arrays.stream(type.getDeclaredClasses())
+            .filter(it -> isPublic(it.getModifiers()) && !isInternal(it))
+            .sorted(Comparator.comparing(Class::getName))
+            .flatMap(it -> withNested(it).stream());
+    return Stream.<Class<?>>concat(Stream.of(type), nested).toList();
   }
 
   /// Returns the name of a type, followed by an indented line for each of its stable signatures.
-  static String stable(Class<?> type) {
-    return declared(type, it -> !isInternal(it)).stream()
-        .collect(joining("\n  ", type.getName() + "\n  ", "\n"));
+  static String of(Class<?> type) {
+    return lines(type).stream().collect(joining("\n  ", type.getName() + "\n  ", "\n"));
   }
 
-  /// Whether a member is marked as internal, or a type or anything that encloses it.
-  static boolean isInternal(AnnotatedElement element) {
+  private static boolean isInternal(AnnotatedElement element) {
     return element.isAnnotationPresent(tern.kernel.Internal.class)
-        || element.isAnnotationPresent(tern.checker.engine.Internal.class)
-        || (element instanceof Class<?> type
-            && isInternal(
-                Objects.<AnnotatedElement>requireNonNullElse(
-                    type.getEnclosingClass(), type.getPackage())));
+        || element.isAnnotationPresent(tern.checker.engine.Internal.class);
   }
 
-  /// Returns the signature lines of a type, including its inherited methods.
-  static Set<String> of(Class<?> type) {
-    var lines = declared(type, _ -> true);
-    Arrays.stream(type.getMethods()).map(Signatures::method).forEach(lines::add);
-    return lines;
-  }
-
-  private static Set<String> declared(Class<?> type, Predicate<AnnotatedElement> wanted) {
+  private static Set<String> lines(Class<?> type) {
     var lines = new TreeSet<String>();
-    if (!isVisible(type)) {
-      return lines;
-    }
+    boolean mayGrow = type.isRecord() && !FIXED_RECORDS.contains(type.getNestHost().getName());
     lines.add(type.isInterface() ? "interface" : type.isRecord() ? "record" : "class");
-    if (type.isRecord()) {
+    if (type.isRecord()
+        && !mayGrow
+        && Arrays.stream(type.getRecordComponents()).noneMatch(Signatures::isInternal)) {
       lines.add(
           Arrays.stream(type.getRecordComponents())
               .map(it -> name(it.getGenericType()) + " " + it.getName())
               .collect(joining(", ", "components(", ")")));
     }
     supertypes(type)
-        .filter(it -> isVisible(it) && it != Object.class)
+        .filter(it -> isVisible(it) && !isInternal(it) && it != Object.class)
         .filter(it -> it.getName().startsWith("tern.") || !(type.isRecord() || type.isEnum()))
         .forEach(it -> lines.add("extends " + name(it)));
     if (!type.isSealed() && !isFinal(type.getModifiers())) {
       lines.add("extensible");
       Arrays.stream(type.getMethods())
           .filter(it -> isAbstract(it.getModifiers()))
-          .forEach(it -> lines.add(REQUIRED + it.getName() + parameters(it)));
+          .forEach(it -> lines.add("requires " + it.getName() + parameters(it)));
     }
     visible(type.getDeclaredConstructors())
-        .filter(wanted)
+        .filter(_ -> !mayGrow)
         .forEach(it -> lines.add("new" + parameters(it)));
     visible(type.getDeclaredMethods())
-        .filter(wanted)
         .filter(it -> !List.of("equals", "hashCode", "toString").contains(it.getName()))
         .forEach(it -> lines.add(method(it)));
-    visible(type.getDeclaredFields())
-        .filter(wanted)
-        .forEach(it -> lines.add(member(it, it.getGenericType())));
+    visible(type.getDeclaredFields()).forEach(it -> lines.add(member(it, it.getGenericType())));
     return lines;
   }
 
@@ -118,9 +114,9 @@ final class Signatures {
     return isPublic(type.getModifiers()) && (outer == null || isVisible(outer));
   }
 
-  private static <M extends Member> Stream<M> visible(M[] members) {
+  private static <M extends Member & AnnotatedElement> Stream<M> visible(M[] members) {
     return Arrays.stream(members)
-        .filter(it -> !it.isSynthetic())
+        .filter(it -> !it.isSynthetic() && !isInternal(it))
         .filter(it -> isPublic(it.getModifiers()) || isProtected(it.getModifiers()));
   }
 

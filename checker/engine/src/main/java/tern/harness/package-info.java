@@ -39,7 +39,7 @@
 /// }
 /// ```
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 ///
 /// ## The classes by job
 ///

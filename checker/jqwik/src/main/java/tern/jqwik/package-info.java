@@ -1,7 +1,7 @@
 /// Generates random schedules of a protocol, and random behaviours of a TLA+ spec, as parameters of
 /// jqwik properties.
 ///
-/// Stable: programs may rely on this package.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.jqwik;
 

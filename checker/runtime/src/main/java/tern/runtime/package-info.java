@@ -40,7 +40,7 @@
 /// directory to remove or rename has a replica or a cap, is a subtree root, or is named in the
 /// model's settings.
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.runtime;
 

@@ -44,7 +44,7 @@
 /// }
 /// ```
 ///
-/// Stable: programs may rely on this package.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.spec;
 

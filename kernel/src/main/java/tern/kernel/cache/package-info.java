@@ -1,7 +1,7 @@
 /// A rank's metadata cache: the directory tree, dirfrags, the subtree map, auth pins, freezes and
 /// replicas.
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.kernel.cache;
 

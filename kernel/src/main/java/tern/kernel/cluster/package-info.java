@@ -1,7 +1,7 @@
 /// The whole system as one value: all ranks and clients, the channels between them, the monitor,
 /// and the budgets of optional actions.
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.kernel.cluster;
 

@@ -1,6 +1,6 @@
 /// The importer: the rank that receives a subtree. Each file handles one stage of the import.
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.kernel.importing;
 

@@ -2,8 +2,6 @@
 /// sentences as in the spec.
 ///
 /// TLA+: modules `Properties` and `Reachability`.
-///
-/// Stable: the signatures of this package stay compatible in later releases.
 @NullMarked
 package tern.kernel.invariant;
 

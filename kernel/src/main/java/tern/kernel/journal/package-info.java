@@ -1,6 +1,6 @@
 /// A rank's journal: its entries, and the ownership of dirfrags that their replay yields.
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.kernel.journal;
 

@@ -2,7 +2,7 @@
 ///
 /// TLA+: module `RemotePinning`.
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.kernel.pinning;
 

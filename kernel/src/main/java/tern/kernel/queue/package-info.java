@@ -1,6 +1,6 @@
 /// The export queue, its throttle, and the splitting of subtrees that are too large for one export.
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.kernel.queue;
 

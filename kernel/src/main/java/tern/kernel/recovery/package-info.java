@@ -1,7 +1,7 @@
 /// The recovery of a failed rank, and the other ranks' part in it: journal replay, resolve (which
 /// settles authority) and rejoin (which rebuilds the replica maps).
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.kernel.recovery;
 

@@ -3,7 +3,7 @@
 /// TLA+: module `Sessions`. Ceph: `SessionMap`, `Capability`, and the parts of `Server` and
 /// `Migrator` that deal with them.
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.kernel.session;
 

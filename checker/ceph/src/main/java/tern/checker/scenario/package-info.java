@@ -9,7 +9,7 @@
 ///     .thenNothingIsWrong();
 /// ```
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.checker.scenario;
 

@@ -8,7 +8,7 @@
 /// that commute, only one order is looked up ([SleepSets]). The package is independent of any
 /// protocol.
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 ///
 /// ## The classes by job
 ///

@@ -17,7 +17,7 @@
 /// so damage to the last records looks like a torn write. A process also stops if the disk is full
 /// or a sync fails. A copy of a [tern.runtime.local.FileStorage] must include its `.tern-store`.
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.runtime.local;
 

@@ -1,6 +1,6 @@
 /// Encodes records as bytes, for network messages and journals.
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.runtime.wire;
 

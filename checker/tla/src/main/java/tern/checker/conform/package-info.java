@@ -30,7 +30,7 @@
 /// left out if it leaves the class's own bound, or if the spec has the same step and a constraint
 /// cuts it off; a second TLC process computes those steps. Initial states are treated alike.
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.checker.conform;
 

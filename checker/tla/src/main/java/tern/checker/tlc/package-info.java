@@ -8,7 +8,7 @@
 /// The code that calls TLC is in [tern.checker.tlc.child] and runs only in the child, so the caller
 /// can choose the [TlcJar].
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.checker.tlc;
 

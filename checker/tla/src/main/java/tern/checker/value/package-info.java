@@ -9,7 +9,7 @@
 /// function whose domain is 1..n (including the empty function) is a [Tuple], any other function is
 /// an [Fn], and a record is an [Fn] whose domain consists of strings.
 ///
-/// Stable: the signatures of this package stay compatible in later releases.
+/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
 package tern.checker.value;
 
