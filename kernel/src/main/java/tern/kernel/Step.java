@@ -234,7 +234,7 @@ public record Step(
       return this;
     }
     return with(m -> {
-      var after = m.waiting().map(w -> w.withDirs(w.dirs().diff(met.apply(w))));
+      var after = m.waiting().map(w -> w.withDirs(w.dirs().removeAll(met.apply(w))));
       var ready = after.filter(w -> w.dirs().isEmpty()).map(Waiter::context);
       return m.withWaiting(after.filter(w -> !w.dirs().isEmpty()))
           .withContexts(m.contexts().appendAll(ready));

@@ -240,17 +240,17 @@ final class SpecNamesTest {
   void theSpecExportsTheReleasedNames() throws IOException {
     var released = TreeSet.ofAll(Files.readAllLines(Path.of("src/test/resources/spec-names.txt")));
     var exported = TreeSet.ofAll(defined(""));
-    assertEquals(TreeSet.empty(), released.diff(exported), "no longer exported");
-    assertEquals(TreeSet.empty(), exported.diff(released), "newly exported");
+    assertEquals(TreeSet.empty(), released.removeAll(exported), "no longer exported");
+    assertEquals(TreeSet.empty(), exported.removeAll(released), "newly exported");
   }
 
   @Test
   void everyTypeOfMessageOrCallKindOfContextAndKindOfEntryIsARecord() throws IOException {
     assertEquals(
-        found("type \\|-> \"(\\w+)\"", text("MdsMessages")), namesOf(Message.class).union(calls()));
+        found("type \\|-> \"(\\w+)\"", text("MdsMessages")), namesOf(Message.class).addAll(calls()));
     assertEquals(
         found("kind \\|-> \"(\\w+)\"", allText()),
-        namesOf(Context.class).union(namesOf(Entry.class)));
+        namesOf(Context.class).addAll(namesOf(Entry.class)));
   }
 
   private static TreeSet<String> calls() {

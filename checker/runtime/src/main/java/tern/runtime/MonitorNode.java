@@ -227,7 +227,7 @@ public final class MonitorNode {
     var gone =
         rules
             .clients()
-            .diff(last().gone())
+            .removeAll(last().gone())
             .iterator()
             .filter(c -> isSilentFor(c.name(), LEASE_TICKS));
     return Vector.<Event>ofAll(silent.map(Event.PublishFailed::new))
@@ -293,7 +293,7 @@ public final class MonitorNode {
     if (!hasStarted()) {
       return Option.some("the cluster has started");
     }
-    if (event instanceof Event.ClientGone(var c) && rules.clients().diff(last.gone()).contains(c)) {
+    if (event instanceof Event.ClientGone(var c) && rules.clients().removeAll(last.gone()).contains(c)) {
       publish(last.after(event, last.map(), last.lives()));
       return Option.none();
     }

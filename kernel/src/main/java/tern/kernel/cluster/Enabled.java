@@ -116,7 +116,7 @@ public final class Enabled {
   /// know to be blacklisted.
   public static Vector<Event.AtRank> blacklistings(Mds m, TreeSet<Client> blacklisted) {
     return blacklisted
-        .diff(m.sessionMap().blacklist())
+        .removeAll(m.sessionMap().blacklist())
         .toVector()
         .map(c -> new Event.ApplyBlacklist(m.rank(), c));
   }
@@ -482,7 +482,7 @@ public final class Enabled {
   }
 
   private static Vector<Event.AtMonitor> untargeted(MdsMap map, Rank r) {
-    var missing = map.state().keySet().diff(map.targetsOf(r)).remove(r);
+    var missing = map.state().keySet().removeAll(map.targetsOf(r)).remove(r);
     return missing.toVector().map(p -> new Event.PublishTarget(r, p));
   }
 

@@ -34,7 +34,7 @@ public final class Scattering {
             m -> m.exports().get(d).forAll(Export.Locking.class::isInstance))
         .when(
             "p \\in LockPeers(m, d) \\ Unanswered(m, d)",
-            m -> lockPeers(turn.rules().tree(), m, d).diff(unanswered).contains(p))
+            m -> lockPeers(turn.rules().tree(), m, d).removeAll(unanswered).contains(p))
         .act(t -> t.with(m -> withUnanswered(m, d, unanswered.add(p))));
   }
 

@@ -153,7 +153,7 @@ public final class Dispatch {
   /// needs no pin is busy, the export drops its local pins and waits. TLA+: `AcquireLocks`. Ceph:
   /// `Locker::acquire_locks`.
   private static Step acquireLocks(Step t, Dir d, Export.Locking e) {
-    var missing = Locks.pinSet(t, d).diff(e.pins());
+    var missing = Locks.pinSet(t, d).removeAll(e.pins());
     if (missing.exists(p -> !canAuthPin(t.mds(), p))) {
       return Cancel.exportTryCancel(t, d, true);
     }

@@ -45,6 +45,6 @@ record BlacklistView(
     }
     return next.blacklist.containsAll(blacklist)
         && (incarnation > 1
-            || killing.union(stale).union(next.blacklist).containsAll(next.killing));
+            || killing.addAll(stale).addAll(next.blacklist).containsAll(next.killing));
   }
 }

@@ -63,6 +63,6 @@ record FreezeView(
   /// that `r` has durably committed are exempt, since `r` can only finish them or halt.
   boolean runsNoRequestIn(FreezeView exporter, Rank r) {
     var frozen = failed.contains(r) ? exporter.undecided() : exporter.region();
-    return pinned.intersect(frozen).isEmpty();
+    return pinned.retainAll(frozen).isEmpty();
   }
 }

@@ -32,10 +32,10 @@ public final class Follow {
     var waited = resolves ? renewRecoverySet(t) : t.mds().recovery();
     var awaited = resolves ? waited.recoverySet() : waited.resolveGather();
     boolean mayFinish =
-        !awaited.intersect(gone).isEmpty()
+        !awaited.retainAll(gone).isEmpty()
             || (resolves && t.rules().repairs(Repair.FinishEmptyResolve));
-    var rejoin = waited.rejoinGather().union(waited.rejoinAckGather());
-    boolean fewerRejoin = !rejoin.intersect(gone).isEmpty();
+    var rejoin = waited.rejoinGather().addAll(waited.rejoinAckGather());
+    boolean fewerRejoin = !rejoin.retainAll(gone).isEmpty();
     var forgotten = recall(t.with(m -> m.withRecovery(waited.without(gone))));
     return (changed ? enter(forgotten, before) : forgotten)
         .then(x -> resolve(x, before, restarted))

@@ -164,9 +164,9 @@ public record Recovery(
 
   /// Returns a copy that no longer waits for the given ranks. TLA+: `ForgetRanks`.
   Recovery without(TreeSet<Rank> gone) {
-    return withRecoverySet(recoverySet.diff(gone))
-        .withResolveGather(resolveGather.diff(gone))
-        .withRejoinGather(rejoinGather.diff(gone))
-        .withRejoinAckGather(rejoinAckGather.diff(gone));
+    return withRecoverySet(recoverySet.removeAll(gone))
+        .withResolveGather(resolveGather.removeAll(gone))
+        .withRejoinGather(rejoinGather.removeAll(gone))
+        .withRejoinAckGather(rejoinAckGather.removeAll(gone));
   }
 }

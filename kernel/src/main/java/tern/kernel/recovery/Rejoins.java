@@ -68,7 +68,7 @@ public final class Rejoins {
 
   /// Returns the ranks that need a rejoin message and have not been sent one. TLA+: `Unsent`.
   private static TreeSet<Rank> unsent(Mds m) {
-    var unsent = m.recovery().recoverySet().diff(m.recovery().rejoinSent());
+    var unsent = m.recovery().recoverySet().removeAll(m.recovery().rejoinSent());
     return m.state() == State.REJOIN
         ? unsent
         : unsent.filter(q -> m.map().stateOf(q) == State.REJOIN);
@@ -296,7 +296,7 @@ public final class Rejoins {
 
   private static TreeSet<Rank> unanswered(Step t) {
     var recovery = t.mds().recovery();
-    return recovery.recoverySet().diff(recovery.rejoinAckSent());
+    return recovery.recoverySet().removeAll(recovery.rejoinAckSent());
   }
 
   /// Imports the caps from rejoin messages (`came`), and sends an acknowledgement to each rank in
@@ -357,7 +357,7 @@ public final class Rejoins {
         ? t
         : answer(
             RejoinedCaps.told(settled),
-            owed.union(rejoin.ranks()),
+            owed.addAll(rejoin.ranks()),
             rejoin,
             clientsWithSession(t.mds()));
   }
@@ -389,7 +389,7 @@ public final class Rejoins {
   /// caps, so [#answerNoted] no longer reads sets that the next recovery replaces. TLA+:
   /// `AnswerWithoutCaps`.
   private static Step answerWithoutCaps(Step t) {
-    var to = owed(t).diff(t.mds().sessionMap().rejoin().ranks());
+    var to = owed(t).removeAll(t.mds().sessionMap().rejoin().ranks());
     var settled = with(t, x -> x.withRejoinAckGather(x.rejoinAckGather().remove(t.mds().rank())));
     return answer(settled, to, Rejoin.NONE, TreeSet.empty());
   }
@@ -397,7 +397,7 @@ public final class Rejoins {
   /// Returns the ranks whose rejoin message has arrived and has not been acknowledged. TLA+:
   /// `Owed`.
   private static TreeSet<Rank> owed(Step t) {
-    return unanswered(t).diff(t.mds().recovery().rejoinGather());
+    return unanswered(t).removeAll(t.mds().recovery().rejoinGather());
   }
 
   /// Handles an authority's acknowledgement of this rank's rejoin message: updates the nonces

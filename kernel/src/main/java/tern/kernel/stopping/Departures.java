@@ -36,8 +36,8 @@ final class Departures {
   /// Keeps only the given bystanders of an export that can still be reversed.
   private static Export withBystandersIn(Export export, TreeSet<Rank> stayed) {
     return switch (export) {
-      case Export.Warning e -> e.withNotifyAckWaiting(e.notifyAckWaiting().intersect(stayed));
-      case Export.Exporting e -> e.withNotifyAckWaiting(e.notifyAckWaiting().intersect(stayed));
+      case Export.Warning e -> e.withNotifyAckWaiting(e.notifyAckWaiting().retainAll(stayed));
+      case Export.Exporting e -> e.withNotifyAckWaiting(e.notifyAckWaiting().retainAll(stayed));
       case Export.Locking _, Export.Freezable _, Export.Notified _ -> export;
     };
   }
@@ -48,7 +48,7 @@ final class Departures {
     return switch (entry) {
       case Import.Discovering _, Import.Discovered _, Import.Announcing _, Import.Aborting _ ->
           entry;
-      case Import.Named e -> e.withBystanders(e.bystanders().intersect(stayed));
+      case Import.Named e -> e.withBystanders(e.bystanders().retainAll(stayed));
     };
   }
 }

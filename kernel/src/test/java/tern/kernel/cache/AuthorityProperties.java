@@ -67,7 +67,7 @@ final class AuthorityProperties {
         Vector.ofAll(w.held())
             .filter(d -> m.dirfrag(d).isSubtreeRoot())
             .map(d -> region(w.tree(), m, d));
-    assertEquals(w.held(), regions.foldLeft(TreeSet.<Dir>empty(), TreeSet::union));
+    assertEquals(w.held(), regions.foldLeft(TreeSet.<Dir>empty(), TreeSet::addAll));
     assertEquals(w.held().size(), regions.map(TreeSet::size).sum().intValue());
   }
 

@@ -68,7 +68,7 @@ final class FreezingProperties {
   @Property
   void aSubtreeIsFrozenExactlyWhenItsLastPinIsDropped(@ForAll World w) {
     assumeMine(w);
-    var pins = w.some().intersect(region(w.tree(), w.mds(), w.d()));
+    var pins = w.some().retainAll(region(w.tree(), w.mds(), w.d()));
     Assume.that(!pins.isEmpty());
     var context = new Context.ExportFrozen(w.d(), 1);
     var freezing =

@@ -173,7 +173,7 @@ final class ActionInference {
             .clientState(before)
             .sessions()
             .keySet()
-            .diff(actor.clientState(after).sessions().keySet());
+            .removeAll(actor.clientState(after).sessions().keySet());
     if (closed.size() == 1
         && before.monitor().map().stateOf(closed.head()) == MdsMap.State.STOPPED
         && before.budget().equals(after.budget())) {

@@ -134,9 +134,9 @@ public final class RankChanges extends Changes<Mds> {
   /// have lapsed while this rank was down are omitted.
   private void describeTargets(Rank r, TreeSet<Rank> targets) {
     var old = before.map().targetsOf(r);
-    targets.diff(old).forEach(it -> say("r" + r + " may now export to r" + it));
+    targets.removeAll(old).forEach(it -> say("r" + r + " may now export to r" + it));
     if (!differs(Mds::incarnation)) {
-      old.diff(targets).forEach(it -> say("r" + r + " may no longer export to r" + it));
+      old.removeAll(targets).forEach(it -> say("r" + r + " may no longer export to r" + it));
     }
   }
 

@@ -89,7 +89,7 @@ public final class Pinning {
       return READONLY;
     }
     var has = m.remoteRequests().grantedTo(from, it.tid());
-    var others = it.wants().diff(has);
+    var others = it.wants().removeAll(has);
     return standing(rules, m, others.isEmpty() ? it.wants() : others);
   }
 

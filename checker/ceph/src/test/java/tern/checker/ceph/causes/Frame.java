@@ -124,8 +124,8 @@ final class Frame {
   }
 
   private static boolean listsChanges(RankStep step) {
-    var taken = step.has(DOUBT).diff(step.had(DOUBT));
-    var sent = step.has(SENT).diff(step.had(SENT));
+    var taken = step.has(DOUBT).removeAll(step.had(DOUBT));
+    var sent = step.has(SENT).removeAll(step.had(SENT));
     boolean takesListed =
         taken.isEmpty()
             || !(step.received() instanceof MExportDir data)

@@ -286,7 +286,7 @@ final class SubtreeMapsTest {
         .foldLeft(
             List.of(TreeSet.<Dir>empty()),
             (all, x) ->
-                allBounds(tree, x).prepend(TreeSet.of(x)).flatMap(it -> all.map(it::union)));
+                allBounds(tree, x).prepend(TreeSet.of(x)).flatMap(it -> all.map(it::addAll)));
   }
 
   private void check(String kind, Step before, Step after) {

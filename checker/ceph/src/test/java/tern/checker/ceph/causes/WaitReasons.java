@@ -253,7 +253,7 @@ record WaitReasons(Cluster cluster, Mds m) {
     var recovery = m.recovery();
     var awaited =
         m.state() == State.REJOIN
-            ? recovery.rejoinGather().union(recovery.rejoinAckGather())
+            ? recovery.rejoinGather().addAll(recovery.rejoinAckGather())
             : Waits.missing(m);
     return awaited.forAll(p -> m.map().stateOf(p) != State.STARTING);
   }

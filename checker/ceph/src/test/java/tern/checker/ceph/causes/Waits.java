@@ -94,14 +94,14 @@ final class Waits {
     var present = Boot.others(step.after().map(), step.after().rank());
     return step.event() instanceof Event.BootStart
         || missing(step.before())
-            .diff(missing(step.after()))
+            .removeAll(missing(step.after()))
             .forAll(q -> step.receives(Message.MMDSResolve.class, q) || !present.contains(q));
   }
 
   private static boolean takesAfterAllResolves(RankStep step) {
     return !step.after().state().isRecovering()
         || missing(step.after()).isEmpty()
-        || step.had(Stake.DOUBT).intersect(step.has(Stake.OWNED)).isEmpty()
+        || step.had(Stake.DOUBT).retainAll(step.has(Stake.OWNED)).isEmpty()
         || step.event() instanceof Event.BootStart;
   }
 
@@ -121,7 +121,7 @@ final class Waits {
 
   /// Returns the ranks that have acknowledged this rank's rejoin.
   private static TreeSet<Rank> heard(Mds m) {
-    return m.recovery().rejoinSent().diff(m.recovery().rejoinAckGather());
+    return m.recovery().rejoinSent().removeAll(m.recovery().rejoinAckGather());
   }
 
   private static boolean awaitsRejoinAcks(RankStep step) {
@@ -130,7 +130,7 @@ final class Waits {
       return !endsRecovery(step);
     }
     var others = Boot.others(m.map(), m.rank());
-    var newlyHeard = heard(m).diff(heard(step.before())).intersect(others);
+    var newlyHeard = heard(m).removeAll(heard(step.before())).retainAll(others);
     return newlyHeard.forAll(q -> step.receives(Message.MMDSCacheRejoinAck.class, q))
         && (!endsRecovery(step) || heard(m).containsAll(others));
   }

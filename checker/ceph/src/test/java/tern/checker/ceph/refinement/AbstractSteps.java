@@ -152,15 +152,15 @@ final class AbstractSteps {
 
   /// Returns rank `r` after one step of `Forget` towards `goal`, or unchanged if none leads there.
   static AbstractRank forget(int r, AbstractRank self, AbstractRank goal) {
-    var missing = goal.missing().diff(self.missing()).take(1);
-    var unheard = goal.unheard().diff(self.unheard()).take(1);
+    var missing = goal.missing().removeAll(self.missing()).take(1);
+    var unheard = goal.unheard().removeAll(self.unheard()).take(1);
     if (self.is("idle", "down", "resolving") && self.peer() != r) {
       return self.in(self.phase(), r);
     } else if (self.ready() > Math.max(goal.ready(), 1)) {
       return self.withLife(self.inc(), self.knows(), self.ready() - 1);
     } else if (missing.nonEmpty()) {
-      return self.awaiting(self.missing().union(missing), self.unheard());
+      return self.awaiting(self.missing().addAll(missing), self.unheard());
     }
-    return self.awaiting(self.missing(), self.unheard().union(unheard));
+    return self.awaiting(self.missing(), self.unheard().addAll(unheard));
   }
 }

@@ -168,8 +168,8 @@ final class Mapping {
     } else if (m.state() != State.REJOIN) {
       return others(m);
     }
-    var heard = recovery.rejoinSent().diff(recovery.rejoinAckGather());
-    return numbers(recovery.recoverySet().diff(heard));
+    var heard = recovery.rejoinSent().removeAll(recovery.rejoinAckGather());
+    return numbers(recovery.recoverySet().removeAll(heard));
   }
 
   private Set<Integer> others(Mds m) {

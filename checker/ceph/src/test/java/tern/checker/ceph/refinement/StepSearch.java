@@ -57,7 +57,7 @@ final class StepSearch {
   /// is sent at once, and any other never.
   private Vector<Step> useful(int r, AbstractState state) {
     var steps = Vector.ofAll(AbstractSteps.of(state, r));
-    var lacking = goal.msgs().diff(state.msgs());
+    var lacking = goal.msgs().removeAll(state.msgs());
     var wanted = steps.find(it -> isSend(it) && lacking.exists(it.to().msgs()::contains));
     return wanted.isDefined()
         ? wanted.toVector()
@@ -91,6 +91,6 @@ final class StepSearch {
       }
     }
     return path.forgetting(
-        new AbstractState(path.end.ranks(), path.end.msgs().intersect(goal.msgs())));
+        new AbstractState(path.end.ranks(), path.end.msgs().retainAll(goal.msgs())));
   }
 }

@@ -16,7 +16,7 @@ final class RepairPathsTest {
   void eachRepairChangesAStepOfAStoredPath() {
     var missing = TreeSet.of(Repair.values()).dropUntil(Repair.KeepOwnSubtrees::equals);
     for (var path : PathFile.corpus()) {
-      missing = missing.diff(effective(path, missing));
+      missing = missing.removeAll(effective(path, missing));
     }
     assertEquals(TreeSet.empty(), missing, "Add a path through each of these repairs.");
   }
@@ -26,7 +26,7 @@ final class RepairPathsTest {
     var model = path.model().kernel();
     var without =
         candidates
-            .intersect(model.repairs())
+            .retainAll(model.repairs())
             .toSortedMap(it -> it, it -> model.repairedBy(model.repairs().remove(it)));
     var found = TreeSet.<Repair>empty();
     var state = Cluster.initial(model);
