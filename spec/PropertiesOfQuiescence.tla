@@ -101,10 +101,6 @@ QuietSubtreesInv ==
                 /\ Tree.settings.thrashExports \/ mds[r].cache[d].auth
                 /\ "AUXSUBTREE" \in mds[r].cache[d].state
 
-(* Whether m may have been started again after a stop. No property uses    *)
-(* this; it is for modules that extend the spec.                           *)
-MayHaveRestarted(m) == MaxRestarts > 0 /\ m.incarnation > 1
-
 (* In a quiescent state, the replica map of a dirfrag's owner lists        *)
 (* exactly the serving ranks that hold a replica.                          *)
 (* Without it: a replica holder is not notified when the subtree migrates, *)
