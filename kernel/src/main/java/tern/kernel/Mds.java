@@ -100,74 +100,6 @@ public record Mds(
     @With @Nullable Assertion assertion,
     @With TreeMap<Rank, Vector<PendingDiscover>> discovers) {
 
-  /// Creates the state of a rank that has no pending request for replicas.
-  public Mds(
-      Rank rank,
-      int incarnation,
-      MdsMap map,
-      TreeMap<Dir, Dirfrag> cache,
-      TreeMap<Dir, TreeSet<Pin>> inodes,
-      TreeMap<Dir, Export> exports,
-      ExportQueue exportQueue,
-      TreeMap<Dir, Import> imports,
-      TreeMap<Dir, TreeSet<Dir>> ambiguousImports,
-      Recovery recovery,
-      Vector<Context> contexts,
-      boolean draining,
-      Vector<Waiter> waiting,
-      Vector<Entry> journal,
-      TreeMap<Dir, Standing> durable,
-      TreeSet<Dir> durableImports,
-      @Nullable Assertion durableError,
-      TreeMap<Dir, Vector<Late>> delayedExpires,
-      TreeSet<Flush> flushes,
-      TreeSet<Dir> clientPins,
-      TreeMap<Dir, Boolean> locked,
-      TreeSet<Dir> uncommitted,
-      int lastTid,
-      int importing,
-      SessionMap sessionMap,
-      boolean askedToStop,
-      boolean readonly,
-      TreeMap<Dir, Rank> requests,
-      RemoteRequests remoteRequests,
-      boolean halted,
-      @Nullable Assertion assertion) {
-    this(
-        rank,
-        incarnation,
-        map,
-        cache,
-        inodes,
-        exports,
-        exportQueue,
-        imports,
-        ambiguousImports,
-        recovery,
-        contexts,
-        draining,
-        waiting,
-        journal,
-        durable,
-        durableImports,
-        durableError,
-        delayedExpires,
-        flushes,
-        clientPins,
-        locked,
-        uncommitted,
-        lastTid,
-        importing,
-        sessionMap,
-        askedToStop,
-        readonly,
-        requests,
-        remoteRequests,
-        halted,
-        assertion,
-        TreeMap.empty());
-  }
-
   /// Rebuilds the state of a crashed rank from its journal alone. The rank stays halted until the
   /// event `BootStart` starts its next incarnation. The size limit of an export is set to the
   /// largest that the rules allow.
@@ -342,7 +274,8 @@ public record Mds(
         /* requests= */ TreeMap.empty(),
         RemoteRequests.NONE,
         halted,
-        /* assertion= */ null);
+        /* assertion= */ null,
+        /* discovers= */ TreeMap.empty());
   }
 
   private IllegalStateException absent(String what, Dir d) {

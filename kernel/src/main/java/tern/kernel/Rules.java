@@ -35,23 +35,6 @@ public record Rules(
     TreeSet<KillPoint> kills,
     @With TreeSet<Repair> repairs,
     @With boolean reef) {
-  /// Creates the rules of a model of Ceph Nautilus.
-  public Rules(
-      Tree tree,
-      TreeSet<Wish> exports,
-      TreeSet<Dir> caps,
-      TreeSet<Client> clients,
-      TreeMap<Dir, Integer> sizes,
-      TreeSet<Integer> limits,
-      TreeSet<Request> requests,
-      Settings settings,
-      MdsMap firstMap,
-      TreeSet<KillPoint> kills,
-      TreeSet<Repair> repairs) {
-    this(
-        tree, exports, caps, clients, sizes, limits, requests, settings, firstMap, kills, repairs,
-        false);
-  }
 
   /// An export that the balancer may ask for. TLA+: `<<from, dir, to>>` of `Tree.exports`.
   public record Wish(Rank from, Dir dir, Rank to) implements Comparable<Wish> {

@@ -40,44 +40,6 @@ public record Settings(
           /* staleFreezes= */ true,
           /* injectSessionRace= */ false,
           /* laggy= */ false,
-          /* renames= */ false);
-
-  /// Creates settings in which clients return every cap that is revoked.
-  public Settings(
-      TreeMap<Dir, Rank> exportPins,
-      boolean thrashExports,
-      boolean staleFreezes,
-      boolean injectSessionRace,
-      boolean laggy,
-      boolean renames) {
-    this(
-        exportPins,
-        thrashExports,
-        staleFreezes,
-        injectSessionRace,
-        laggy,
-        renames,
-        TreeSet.empty());
-  }
-
-  /// Creates settings in which no directory is renamed, and clients return every cap that is
-  /// revoked.
-  public Settings(
-      TreeMap<Dir, Rank> exportPins,
-      boolean thrashExports,
-      boolean staleFreezes,
-      boolean injectSessionRace,
-      boolean laggy) {
-    this(exportPins, thrashExports, staleFreezes, injectSessionRace, laggy, /* renames= */ false);
-  }
-
-  /// Creates settings in which no rank is laggy, no directory is renamed, and clients return every
-  /// cap that is revoked.
-  public Settings(
-      TreeMap<Dir, Rank> exportPins,
-      boolean thrashExports,
-      boolean staleFreezes,
-      boolean injectSessionRace) {
-    this(exportPins, thrashExports, staleFreezes, injectSessionRace, /* laggy= */ false);
-  }
+          /* renames= */ false,
+          /* unanswered= */ TreeSet.empty());
 }

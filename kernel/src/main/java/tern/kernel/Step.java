@@ -39,17 +39,6 @@ public record Step(
     @With boolean running,
     @With boolean trims) {
 
-  /// Creates a step that does not trim the cache at the end of a migration.
-  public Step(
-      Rules rules,
-      Mds mds,
-      Vector<Effect> effects,
-      @Nullable Assertion died,
-      boolean killed,
-      boolean running) {
-    this(rules, mds, effects, died, killed, running, /* trims= */ false);
-  }
-
   /// Starts a step from the given state, with no effects. TLA+: `Begin`.
   public static Step begin(Rules rules, Mds m) {
     return new Step(

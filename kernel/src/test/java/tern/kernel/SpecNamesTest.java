@@ -247,7 +247,8 @@ final class SpecNamesTest {
   @Test
   void everyTypeOfMessageOrCallKindOfContextAndKindOfEntryIsARecord() throws IOException {
     assertEquals(
-        found("type \\|-> \"(\\w+)\"", text("MdsMessages")), namesOf(Message.class).addAll(calls()));
+        found("type \\|-> \"(\\w+)\"", text("MdsMessages")),
+        namesOf(Message.class).addAll(calls()));
     assertEquals(
         found("kind \\|-> \"(\\w+)\"", allText()),
         namesOf(Context.class).addAll(namesOf(Entry.class)));

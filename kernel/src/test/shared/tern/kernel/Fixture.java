@@ -41,7 +41,36 @@ public record Fixture(Model model, Cluster cluster) {
   public static final Client C2 = new Client("c2");
 
   private static final Budget PLENTY =
-      new Budget(9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9);
+      new Budget(
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          9,
+          /* unmounts= */ 0,
+          /* blacklists= */ 0,
+          /* snapshots= */ 0,
+          /* scatters= */ 0,
+          /* lookups= */ 0,
+          /* mkdirs= */ 0,
+          /* repins= */ 0,
+          /* lapses= */ 0);
   private static final int FAR = 200;
 
   /// Returns the initial state of a built-in shape, with the given repairs enabled.

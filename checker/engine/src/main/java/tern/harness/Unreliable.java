@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.Effect;
-import tern.checker.engine.ExtendedNode;
 import tern.checker.engine.Guard;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Link;
@@ -187,14 +186,6 @@ public final class Unreliable<S, N, M, E>
   @Override
   public boolean runsUserCode() {
     return Guard.runsUserCode(protocol);
-  }
-
-  @Internal
-  @Override
-  public Object forQuestions(Object value) {
-    return value instanceof Host<?, ?> host && host.node() instanceof ExtendedNode<?> extended
-        ? new Host<>(extended.node(), host.held())
-        : value;
   }
 
   @Override

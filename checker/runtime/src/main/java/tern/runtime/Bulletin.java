@@ -32,18 +32,6 @@ public record Bulletin(
     Option<TreeChange> change,
     Option<TreeChange> proposal,
     TreeMap<Rank, Lineage> journals) {
-  /// Creates a bulletin that says nothing about the ranks' journals.
-  public Bulletin(
-      int number,
-      Option<Event> cause,
-      MdsMap map,
-      TreeMap<Rank, Integer> lives,
-      TreeSet<Client> gone,
-      int treeVersion,
-      Option<TreeChange> change,
-      Option<TreeChange> proposal) {
-    this(number, cause, map, lives, gone, treeVersion, change, proposal, TreeMap.empty());
-  }
 
   /// Returns a copy with different lineages.
   public Bulletin withJournals(TreeMap<Rank, Lineage> other) {
@@ -66,7 +54,8 @@ public record Bulletin(
         /* gone= */ TreeSet.empty(),
         /* treeVersion= */ 0,
         /* change= */ Option.none(),
-        /* proposal= */ Option.none());
+        /* proposal= */ Option.none(),
+        /* journals= */ TreeMap.empty());
   }
 
   /// Returns the next bulletin, which announces a step of the monitor and withdraws any proposal.
@@ -79,17 +68,35 @@ public record Bulletin(
         event instanceof Event.ClientGone(var c) ? gone.add(c) : gone,
         treeVersion,
         change,
-        Option.none());
+        Option.none(),
+        /* journals= */ TreeMap.empty());
   }
 
   /// Returns the next bulletin, which opens a vote on `next`, or ends the vote if that is empty.
   Bulletin proposing(Option<TreeChange> next) {
-    return new Bulletin(number + 1, Option.none(), map, lives, gone, treeVersion, change, next);
+    return new Bulletin(
+        number + 1,
+        Option.none(),
+        map,
+        lives,
+        gone,
+        treeVersion,
+        change,
+        next,
+        /* journals= */ TreeMap.empty());
   }
 
   /// Returns the next bulletin, which puts the proposed change into effect.
   Bulletin accepted() {
     return new Bulletin(
-        number + 1, Option.none(), map, lives, gone, treeVersion + 1, proposal, Option.none());
+        number + 1,
+        Option.none(),
+        map,
+        lives,
+        gone,
+        treeVersion + 1,
+        proposal,
+        Option.none(),
+        /* journals= */ TreeMap.empty());
   }
 }

@@ -20,16 +20,6 @@ public record Host(
     Clock clock,
     Requests requests,
     Consumer<String> warnings) {
-  /// Creates a host that prints warnings to standard error.
-  public Host(
-      Transport transport,
-      Journal journal,
-      Storage storage,
-      MonitorLink monitor,
-      Clock clock,
-      Requests requests) {
-    this(transport, journal, storage, monitor, clock, requests, System.err::println);
-  }
 
   /// Returns a copy with a different transport.
   public Host with(Transport other) {

@@ -36,33 +36,7 @@ public sealed interface JournalRecord {
       int maxSize,
       TreeMap<Dir, Bytes> contents,
       Lineage lineage)
-      implements JournalRecord {
-    /// Creates a checkpoint without a lineage.
-    public Checkpoint(
-        Rank rank,
-        int life,
-        int incarnation,
-        int treeVersion,
-        TreeMap<Dir, Dir> parent,
-        Vector<Entry> entries,
-        Option<Assertion> error,
-        boolean askedToStop,
-        int maxSize,
-        TreeMap<Dir, Bytes> contents) {
-      this(
-          rank,
-          life,
-          incarnation,
-          treeVersion,
-          parent,
-          entries,
-          error,
-          askedToStop,
-          maxSize,
-          contents,
-          Lineage.NONE);
-    }
-  }
+      implements JournalRecord {}
 
   /// A record that holds one of the kernel's journal entries. If the entry is an `EImportStart`,
   /// `contents` holds the data of the imported directories.

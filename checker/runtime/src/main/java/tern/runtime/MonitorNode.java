@@ -293,7 +293,8 @@ public final class MonitorNode {
     if (!hasStarted()) {
       return Option.some("the cluster has started");
     }
-    if (event instanceof Event.ClientGone(var c) && rules.clients().removeAll(last.gone()).contains(c)) {
+    if (event instanceof Event.ClientGone(var c)
+        && rules.clients().removeAll(last.gone()).contains(c)) {
       publish(last.after(event, last.map(), last.lives()));
       return Option.none();
     }

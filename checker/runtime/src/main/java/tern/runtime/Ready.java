@@ -33,18 +33,6 @@ public record Ready(
     List<Answered> answers,
     Option<String> end,
     List<String> warnings) {
-  /// Creates a batch without warnings.
-  public Ready(
-      Mds before,
-      Mds after,
-      List<Stepped> steps,
-      List<JournalRecord> records,
-      List<Parcel> parcels,
-      List<Report> reports,
-      List<Answered> answers,
-      Option<String> end) {
-    this(before, after, steps, records, parcels, reports, answers, end, List.of());
-  }
 
   /// A kernel step: the event, and the rank's state after it.
   public record Stepped(Event.AtRank event, Mds next) {}

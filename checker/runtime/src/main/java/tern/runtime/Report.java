@@ -19,14 +19,10 @@ public sealed interface Report {
   ///   does not say. The monitor ignores `wanted` in a beacon that names an old map.
   record Beacon(String member, int life, int seen, Option<State> wanted, Lineage lineage, int epoch)
       implements Report {
-    /// Creates a beacon that names no MDS map.
-    public Beacon(String member, int life, int seen, Option<State> wanted, Lineage lineage) {
-      this(member, life, seen, wanted, lineage, 0);
-    }
 
     /// Creates the beacon of a process that has no journal, such as a client.
     public Beacon(String member, int life, int seen, Option<State> wanted) {
-      this(member, life, seen, wanted, Lineage.NONE);
+      this(member, life, seen, wanted, Lineage.NONE, /* epoch= */ 0);
     }
   }
 

@@ -149,7 +149,8 @@ class LostFilesTest {
               it.error(),
               it.askedToStop(),
               it.maxSize(),
-              it.contents());
+              it.contents(),
+              Lineage.NONE);
       cluster.start(R0, journal().update(0, plain));
     }
     assertEquals(

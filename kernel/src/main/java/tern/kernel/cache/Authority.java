@@ -1,9 +1,6 @@
 package tern.kernel.cache;
 
-import io.vavr.Tuple2;
-import io.vavr.collection.List;
 import io.vavr.collection.TreeSet;
-import java.util.function.UnaryOperator;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
@@ -59,19 +56,6 @@ public final class Authority {
   /// Returns `d` and all cached dirfrags that inherit their authority through it. TLA+: `Region`.
   public static TreeSet<Dir> region(Tree tree, Mds m, Dir d) {
     return CacheWalk.inheriting(tree, m, d, _ -> true).names().add(d);
-  }
-
-  /// Returns `d` and the dirfrags that inherit its authority, like [#region], but with their cache
-  /// entries and ordered by name. `d` must be in the cache.
-  public static List<Tuple2<Dir, Dirfrag>> dirfrags(Tree tree, Mds m, Dir d) {
-    return Region.of(tree, m, d).entries();
-  }
-
-  /// Applies `change` to each of the given cache entries. Consecutive entries that are equal share
-  /// one result object.
-  public static Mds changeAll(
-      Mds m, List<Tuple2<Dir, Dirfrag>> dirfrags, UnaryOperator<Dirfrag> change) {
-    return FastPaths.changeAll(m, new Region(dirfrags), change);
   }
 
   /// Sets the authority pair of a dirfrag. TLA+: `SetDirAuth`. Ceph: `CDir::set_dir_auth`.

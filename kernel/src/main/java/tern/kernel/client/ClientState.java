@@ -43,17 +43,6 @@ public record ClientState(
     boolean unmounting,
     @With(PACKAGE) boolean blacklisted) {
 
-  /// Creates the state of a client that never unmounts and is not blacklisted.
-  public ClientState(
-      TreeMap<Rank, Standing> sessions,
-      TreeMap<Dir, TreeMap<Rank, Held>> caps,
-      TreeMap<Dir, Rank> authCap,
-      TreeMap<Rank, Integer> instances,
-      TreeSet<Dir> unheard,
-      boolean gone) {
-    this(sessions, caps, authCap, instances, unheard, gone, TreeMap.empty(), false, false);
-  }
-
   /// The state of a client's session with one rank.
   public enum Standing {
     /// The client has asked to open the session.
@@ -87,7 +76,15 @@ public record ClientState(
 
   private static ClientState gone(boolean gone) {
     return new ClientState(
-        TreeMap.empty(), TreeMap.empty(), TreeMap.empty(), TreeMap.empty(), TreeSet.empty(), gone);
+        TreeMap.empty(),
+        TreeMap.empty(),
+        TreeMap.empty(),
+        TreeMap.empty(),
+        TreeSet.empty(),
+        gone,
+        /* pushes= */ TreeMap.empty(),
+        /* unmounting= */ false,
+        /* blacklisted= */ false);
   }
 
   /// The state of a client that has disappeared.
@@ -268,15 +265,6 @@ public record ClientState(
   /// reconnect.
   ClientState withIncarnation(Rank r, int instance) {
     return withInstances(instances.put(r, instance)).withPushesOf(r, 0);
-  }
-
-  /// Returns this state unchanged, since a client does not notice when a rank crashes.
-  ///
-  /// @deprecated there is nothing to do
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // @InlineMe would add a dependency
-  public ClientState bereaved(Rank r, TreeMap<Dir, Integer> issued) {
-    return this;
   }
 
   /// Whether `peer` refers to a newer incarnation of its rank than this client knows of. A client

@@ -70,114 +70,6 @@ public record Budget(
     int repins,
     int lapses) {
 
-  /// Creates a budget whose components after `snapshots` are 0.
-  public Budget(
-      int exports,
-      int pins,
-      int locks,
-      int waiters,
-      int trims,
-      int stops,
-      int drains,
-      int epochs,
-      int failures,
-      int standbys,
-      int restarts,
-      int segments,
-      int queued,
-      int clears,
-      int resizes,
-      int empties,
-      int errors,
-      int requests,
-      int gone,
-      int resets,
-      int gathers,
-      int unmounts,
-      int blacklists,
-      int snapshots) {
-    this(
-        exports,
-        pins,
-        locks,
-        waiters,
-        trims,
-        stops,
-        drains,
-        epochs,
-        failures,
-        standbys,
-        restarts,
-        segments,
-        queued,
-        clears,
-        resizes,
-        empties,
-        errors,
-        requests,
-        gone,
-        resets,
-        gathers,
-        unmounts,
-        blacklists,
-        snapshots,
-        /* scatters= */ 0,
-        /* lookups= */ 0,
-        /* mkdirs= */ 0,
-        /* repins= */ 0,
-        /* lapses= */ 0);
-  }
-
-  /// Creates a budget that allows no unmounts, no blacklisting of clients and no snapshots.
-  public Budget(
-      int exports,
-      int pins,
-      int locks,
-      int waiters,
-      int trims,
-      int stops,
-      int drains,
-      int epochs,
-      int failures,
-      int standbys,
-      int restarts,
-      int segments,
-      int queued,
-      int clears,
-      int resizes,
-      int empties,
-      int errors,
-      int requests,
-      int gone,
-      int resets,
-      int gathers) {
-    this(
-        exports,
-        pins,
-        locks,
-        waiters,
-        trims,
-        stops,
-        drains,
-        epochs,
-        failures,
-        standbys,
-        restarts,
-        segments,
-        queued,
-        clears,
-        resizes,
-        empties,
-        errors,
-        requests,
-        gone,
-        resets,
-        gathers,
-        /* unmounts= */ 0,
-        /* blacklists= */ 0,
-        /* snapshots= */ 0);
-  }
-
   /// The kinds of optional action, one for each component of [Budget].
   public enum Kind {
     /// Exports that the balancer asks for; see [Budget#exports].
@@ -263,7 +155,15 @@ public record Budget(
           /* requests= */ 0,
           /* gone= */ 0,
           /* resets= */ 0,
-          /* gathers= */ 0);
+          /* gathers= */ 0,
+          /* unmounts= */ 0,
+          /* blacklists= */ 0,
+          /* snapshots= */ 0,
+          /* scatters= */ 0,
+          /* lookups= */ 0,
+          /* mkdirs= */ 0,
+          /* repins= */ 0,
+          /* lapses= */ 0);
 
   /// Returns the kind of budget that an event uses, or null if the event is free. TLA+: the `Spend`
   /// of an action.

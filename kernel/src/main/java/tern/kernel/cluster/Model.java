@@ -36,7 +36,8 @@ public record Model(Shape shape, Budget bounds, Rules rules) {
             shape.settings(),
             InitialState.firstMap(shape),
             kills,
-            repairs);
+            repairs,
+            /* reef= */ false);
     return new Model(shape, bounds, rules);
   }
 

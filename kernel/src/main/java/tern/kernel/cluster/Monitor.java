@@ -38,23 +38,6 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
     return new Monitor(map, asked.remove(r));
   }
 
-  /// Applies an event to the monitor, with no repair enabled, when every rank has seen the newest
-  /// map.
-  ///
-  /// @param instances the status of each rank's daemon
-  public Publication step(Event.AtMonitor event, TreeMap<Rank, Instance> instances) {
-    return step(event, instances, false);
-  }
-
-  /// Applies an event to the monitor when every rank has seen the newest map.
-  ///
-  /// @param instances the status of each rank's daemon
-  /// @param holdsStarting whether the repair `HoldStarting` is enabled
-  public Publication step(
-      Event.AtMonitor event, TreeMap<Rank, Instance> instances, boolean holdsStarting) {
-    return step(event, instances, TreeSet.empty(), holdsStarting);
-  }
-
   /// Applies an event to the monitor.
   ///
   /// A rank repeats its request for a state in every beacon, with the epoch of its map, and the

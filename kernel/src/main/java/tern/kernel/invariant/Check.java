@@ -17,20 +17,26 @@ public sealed interface Check {
   /// A test of one rank at a time.
   record OfRank(BiPredicate<Model, Mds> test) implements Check {}
 
-  /// A test of all ranks together, which reads only a view (a projection) of each rank.
+  /// A test that reads a view (a projection) of every rank, and so can compare the ranks.
+  sealed interface Joint extends Check {
+    /// Whether the test passes in this state.
+    boolean holds(Model model, Cluster cluster);
+  }
+
+  /// A test of all ranks together, which reads only a view of each rank.
   ///
   /// @param view extracts the view from a rank; the view must implement `equals`
   /// @param test decides the property from the views
   record OfRanks<V>(BiFunction<Model, Mds, V> view, BiPredicate<Model, TreeMap<Rank, V>> test)
-      implements Check {
-    boolean holds(Model model, Cluster cluster) {
+      implements Joint {
+    @Override
+    public boolean holds(Model model, Cluster cluster) {
       return test.test(model, views(model, cluster, view));
     }
   }
 
-  /// A test of all ranks together that applies only in quiescent states; see
-  /// [QuietInvariants#isQuiet(Cluster)].
-  record WhenQuiet<V>(OfRanks<V> check) implements Check {
+  /// A joint test that applies only in quiescent states; see [QuietInvariants#isQuiet(Cluster)].
+  record WhenQuiet(Joint check) implements Check {
     boolean holds(Model model, Cluster cluster) {
       return !QuietInvariants.isQuiet(cluster) || check.holds(model, cluster);
     }
@@ -43,24 +49,13 @@ public sealed interface Check {
   /// A test of one client at a time.
   record OfClient(BiPredicate<Model, ClientState> test) implements Check {}
 
-  /// A test of all ranks and clients together that applies only in quiescent states.
+  /// A test of all ranks and clients together.
   ///
   /// @param ofRank extracts from a rank the view that the test reads
   /// @param test decides the property from the views and the clients' states
-  record OfClients<V>(BiFunction<Model, Mds, V> ofRank, ClientTest<V> test) implements Check {
-    boolean holds(Model model, Cluster cluster) {
-      return !QuietInvariants.isQuiet(cluster)
-          || test.test(model, views(model, cluster, ofRank), cluster.clients());
-    }
-  }
-
-  /// A test of all ranks and clients together that applies in every state.
-  ///
-  /// @param ofRank extracts from a rank the view that the test reads
-  /// @param test decides the property from the views and the clients' states
-  record OfRanksAndClients<V>(BiFunction<Model, Mds, V> ofRank, ClientTest<V> test)
-      implements Check {
-    boolean holds(Model model, Cluster cluster) {
+  record OfClients<V>(BiFunction<Model, Mds, V> ofRank, ClientTest<V> test) implements Joint {
+    @Override
+    public boolean holds(Model model, Cluster cluster) {
       return test.test(model, views(model, cluster, ofRank), cluster.clients());
     }
   }

@@ -198,14 +198,13 @@ public final class Invariants {
                   + "that the cap has ended: with an incarnation that had been replaced, or with "
                   + "its session at a replica holder. It then asks for a new cap when it needs one.",
               "a client writes with a cap that no rank knows, or cannot write.",
-              new Check.OfClients<>(CapView::of, ClientInvariants::capsInv)),
+              new Check.WhenQuiet(new Check.OfClients<>(CapView::of, ClientInvariants::capsInv))),
           inv(
               "KnownCapInv",
               "A rank that may change a file knows the cap of every mounted client that has"
                   + " an auth cap on the file, or began with one and has not released the file.",
               "one client's cached writes are lost, or overwrite those of another client.",
-              new Check.OfRanksAndClients<>(
-                  ClientInvariants::writableCaps, ClientInvariants::knownCapInv)),
+              new Check.OfClients<>(ClientInvariants::writableCaps, ClientInvariants::knownCapInv)),
           inv(
               "CapSessionInv",
               "Every cap that a rank has issued belongs to one of its sessions.",
@@ -218,7 +217,8 @@ public final class Invariants {
                   + "import is being journaled for it, since its client cannot be evicted until "
                   + "then.",
               "the client does not renew the session, and is evicted after minutes.",
-              new Check.OfClients<>(SessionView::of, ClientInvariants::sessionsAgreeInv)),
+              new Check.WhenQuiet(
+                  new Check.OfClients<>(SessionView::of, ClientInvariants::sessionsAgreeInv))),
           inv(
               "FencingInv",
               "A rank discards a client's caps only after fencing it, which it does by "
@@ -239,15 +239,18 @@ public final class Invariants {
               "In a quiescent state, no mounted client is still opening a session with an "
                   + "active rank, unless that rank has pending journal entries.",
               "the client's requests to that rank wait forever.",
-              new Check.OfClients<>(
-                  ClientInvariants::isCaughtUp, ClientInvariants::sessionOpensInv)),
+              new Check.WhenQuiet(
+                  new Check.OfClients<>(
+                      ClientInvariants::isCaughtUp, ClientInvariants::sessionOpensInv))),
           inv(
               "UnmountInv",
               "In a quiescent state, an unmounting client has no session left with an "
                   + "active rank, unless that rank has pending journal entries or the client is "
                   + "blacklisted.",
               "an unmount never returns.",
-              new Check.OfClients<>(ClientInvariants::isCaughtUp, ClientInvariants::unmountInv)),
+              new Check.WhenQuiet(
+                  new Check.OfClients<>(
+                      ClientInvariants::isCaughtUp, ClientInvariants::unmountInv))),
           inv(
               "BlacklistInv",
               "A rank that knows a client to be blacklisted keeps its session only while "
@@ -491,6 +494,6 @@ public final class Invariants {
   /// Like [#acrossRanks], but checks only quiescent states.
   private static <V> Check whenQuiet(
       BiFunction<Model, Mds, V> view, BiPredicate<Model, TreeMap<Rank, V>> test) {
-    return new Check.WhenQuiet<>(new Check.OfRanks<>(view, test));
+    return new Check.WhenQuiet(new Check.OfRanks<>(view, test));
   }
 }

@@ -34,14 +34,12 @@ public record Property(String name, Kind kind, String sentence, String withoutIt
       case Check.OfEach(var ofRank, var ofClient) ->
           cluster.mds().valuesIterator().forAll(m -> ofRank.test(model, m))
               && cluster.clients().valuesIterator().forAll(k -> ofClient.test(model, k));
-      case Check.OfRanks<?> ranks -> ranks.holds(model, cluster);
-      case Check.WhenQuiet<?> quiet -> quiet.holds(model, cluster);
+      case Check.Joint joint -> joint.holds(model, cluster);
+      case Check.WhenQuiet quiet -> quiet.holds(model, cluster);
       case Check.OfClient(var test) when kind == Kind.REACH ->
           cluster.clients().valuesIterator().exists(k -> test.test(model, k));
       case Check.OfClient(var test) ->
           cluster.clients().valuesIterator().forAll(k -> test.test(model, k));
-      case Check.OfClients<?> clients -> clients.holds(model, cluster);
-      case Check.OfRanksAndClients<?> all -> all.holds(model, cluster);
       case Check.AtRest(var test) -> test.test(model, cluster);
       case Check.OfRankAtRest rank -> rank.holds(model, cluster);
       case Check.OfSteps<?> steps -> steps.holds(model, cluster);
@@ -54,11 +52,9 @@ public record Property(String name, Kind kind, String sentence, String withoutIt
       case Check.OfSteps<?> steps -> steps.allows(model, before, after);
       case Check.OfRank _,
           Check.OfEach _,
-          Check.OfRanks<?> _,
-          Check.WhenQuiet<?> _,
+          Check.Joint _,
+          Check.WhenQuiet _,
           Check.OfClient _,
-          Check.OfClients<?> _,
-          Check.OfRanksAndClients<?> _,
           Check.AtRest _,
           Check.OfRankAtRest _ ->
           true;

@@ -2,7 +2,6 @@ package tern.kernel.journal;
 
 import io.vavr.collection.Vector;
 import tern.kernel.Mds;
-import tern.kernel.Rules;
 
 /// Support for servers that store a real journal, divided into segments. A segment starts with a
 /// summary of all earlier entries, so that those can be deleted. The spec needs no such storage,
@@ -16,12 +15,5 @@ public final class Segments {
     return Vector.<Entry>of(
         new Entry.ESubtreeMap(m.durable(), m.durableImports()),
         new Entry.ERejoinSessions(m.sessionMap().durable().mapValues(forced -> forced ? 1 : 0)));
-  }
-
-  /// Restores a rank's durable state by replaying the entries of one segment. `empty` is the rank
-  /// without any durable state. The segment's first subtree map is taken as given, and later ones
-  /// are checked against the replay. Ceph: `ESubtreeMap::replay`.
-  public static Mds replay(Rules rules, Mds empty, Vector<Entry> entries) {
-    return empty.replaySegment(rules.tree(), entries);
   }
 }

@@ -115,7 +115,10 @@ public final class RemotePinning {
     var decided =
         fails
             ? endSlaveRequest(t, from, tid)
-            : message.wants().removeAll(has).foldLeft(t, (x, d) -> grant(x, new Grant(from, tid, d)));
+            : message
+                .wants()
+                .removeAll(has)
+                .foldLeft(t, (x, d) -> grant(x, new Grant(from, tid, d)));
     return decided.then(x ->
         x.send(
             from,

@@ -23,12 +23,8 @@ public record RemoteRequests(
     @With(PRIVATE) TreeSet<Grant> granted,
     @With(PRIVATE) TreeMap<Dir, TreeSet<Rank>> scatters) {
   /// The value with no requests. TLA+: `NoRequests`.
-  public static final RemoteRequests NONE = new RemoteRequests(TreeMap.empty(), TreeSet.empty());
-
-  /// Creates the records of a rank whose scatter locks need no answer.
-  public RemoteRequests(TreeMap<Integer, AbortedRequest> aborted, TreeSet<Grant> granted) {
-    this(aborted, granted, TreeMap.empty());
-  }
+  public static final RemoteRequests NONE =
+      new RemoteRequests(TreeMap.empty(), TreeSet.empty(), /* scatters= */ TreeMap.empty());
 
   /// Returns the ranks whose answer a scatter lock of the inode of `d` needs. TLA+: `Unanswered`.
   public TreeSet<Rank> unanswered(Dir d) {

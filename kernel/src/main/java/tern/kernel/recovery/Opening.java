@@ -47,7 +47,8 @@ public final class Opening {
     boolean denied = forgets ? answered.containsAll(all) : answered.equals(all);
     var checked = denied ? TreeSet.<Rank>empty() : answered;
     var ready =
-        (hint.isSomebody() ? TreeSet.of(hint) : all.removeAll(checked)).filter(q -> canAnswer(map, q));
+        (hint.isSomebody() ? TreeSet.of(hint) : all.removeAll(checked))
+            .filter(q -> canAnswer(map, q));
     return ready.isEmpty()
         ? note(t, d, new OpenIno(Rank.NONE, checked, hint, Rank.NONE))
         : note(t, d, new OpenIno(ready.head(), checked, Rank.NONE, Rank.NONE))

@@ -58,92 +58,12 @@ public record Recovery(
           /* rejoinGather= */ TreeSet.empty(),
           /* rejoinSent= */ TreeSet.empty(),
           /* rejoinAckGather= */ TreeSet.empty(),
-          /* rejoinAckSent= */ TreeSet.empty());
-
-  /// Creates a recovery state in which the rank is not searching for the authority of any file.
-  public Recovery(
-      TreeSet<Rank> recoverySet,
-      TreeSet<Rank> resolveGather,
-      TreeMap<Rank, TreeMap<Dir, TreeSet<Dir>>> otherAmbiguousImports,
-      boolean resolvesPending,
-      boolean rejoinsPending,
-      TreeSet<Rank> rejoinGather,
-      TreeSet<Rank> rejoinSent,
-      TreeSet<Rank> rejoinAckGather,
-      TreeSet<Rank> rejoinAckSent) {
-    this(
-        recoverySet,
-        resolveGather,
-        otherAmbiguousImports,
-        resolvesPending,
-        rejoinsPending,
-        rejoinGather,
-        rejoinSent,
-        rejoinAckGather,
-        rejoinAckSent,
-        TreeMap.empty());
-  }
-
-  /// Creates a recovery state in which the rank has not ended a phase of its own recovery, and does
-  /// not wait for the snapshot table.
-  public Recovery(
-      TreeSet<Rank> recoverySet,
-      TreeSet<Rank> resolveGather,
-      TreeMap<Rank, TreeMap<Dir, TreeSet<Dir>>> otherAmbiguousImports,
-      boolean resolvesPending,
-      boolean rejoinsPending,
-      TreeSet<Rank> rejoinGather,
-      TreeSet<Rank> rejoinSent,
-      TreeSet<Rank> rejoinAckGather,
-      TreeSet<Rank> rejoinAckSent,
-      TreeMap<Dir, OpenIno> openInos) {
-    this(
-        recoverySet,
-        resolveGather,
-        otherAmbiguousImports,
-        resolvesPending,
-        rejoinsPending,
-        rejoinGather,
-        rejoinSent,
-        rejoinAckGather,
-        rejoinAckSent,
-        openInos,
-        /* rejoinEnded= */ false,
-        SnapTable.SYNCED,
-        /* resolveDone= */ false);
-  }
-
-  /// Creates a recovery state in which no message is held back.
-  public Recovery(
-      TreeSet<Rank> recoverySet,
-      TreeSet<Rank> resolveGather,
-      TreeMap<Rank, TreeMap<Dir, TreeSet<Dir>>> otherAmbiguousImports,
-      boolean resolvesPending,
-      boolean rejoinsPending,
-      TreeSet<Rank> rejoinGather,
-      TreeSet<Rank> rejoinSent,
-      TreeSet<Rank> rejoinAckGather,
-      TreeSet<Rank> rejoinAckSent,
-      TreeMap<Dir, OpenIno> openInos,
-      boolean rejoinEnded,
-      SnapTable snapTable,
-      boolean resolveDone) {
-    this(
-        recoverySet,
-        resolveGather,
-        otherAmbiguousImports,
-        resolvesPending,
-        rejoinsPending,
-        rejoinGather,
-        rejoinSent,
-        rejoinAckGather,
-        rejoinAckSent,
-        openInos,
-        rejoinEnded,
-        snapTable,
-        resolveDone,
-        TreeMap.empty());
-  }
+          /* rejoinAckSent= */ TreeSet.empty(),
+          /* openInos= */ TreeMap.empty(),
+          /* rejoinEnded= */ false,
+          SnapTable.SYNCED,
+          /* resolveDone= */ false,
+          /* deferred= */ TreeMap.empty());
 
   /// Returns a copy that holds back one more message to rank `to`.
   public Recovery deferring(Rank to, Message message) {

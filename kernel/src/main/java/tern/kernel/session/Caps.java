@@ -73,12 +73,6 @@ public final class Caps {
                     with(y, map -> map.capsOn(d).containsKey(c) ? map : map.withNewCap(d, c))));
   }
 
-  /// Returns the imported caps as reported to the exporter, assuming that no client is blacklisted.
-  public static TreeMap<Dir, TreeMap<Client, Imported>> importedCaps(
-      Mds m, TreeMap<Dir, TreeMap<Client, Exported>> exports) {
-    return importedCaps(m, exports, clients(exports));
-  }
-
   /// Returns the imported caps as reported to the exporter. TLA+: `ImportedCaps`.
   ///
   /// @param admitted the clients for which sessions were opened

@@ -34,18 +34,6 @@ public record Session(
     TreeSet<Waiting> flushes,
     boolean closeDeferred) {
 
-  /// Creates a session without a deferred close request.
-  public Session(
-      State state,
-      int stateSeq,
-      int importing,
-      boolean connected,
-      Vector<Call> outbox,
-      int pushSeq,
-      TreeSet<Waiting> flushes) {
-    this(state, stateSeq, importing, connected, outbox, pushSeq, flushes, false);
-  }
-
   /// The state of a session. Ceph: `Session::STATE_...`.
   public enum State {
     /// The session does not exist.
@@ -116,7 +104,8 @@ public record Session(
           /* connected= */ false,
           /* outbox= */ Vector.empty(),
           /* pushSeq= */ 0,
-          /* flushes= */ TreeSet.empty());
+          /* flushes= */ TreeSet.empty(),
+          /* closeDeferred= */ false);
 
   /// Returns an open, connected session, for the initial state. TLA+: `FirstSessionMap`.
   public static Session first() {
@@ -127,7 +116,8 @@ public record Session(
         /* connected= */ true,
         /* outbox= */ Vector.empty(),
         /* pushSeq= */ 0,
-        /* flushes= */ TreeSet.empty());
+        /* flushes= */ TreeSet.empty(),
+        /* closeDeferred= */ false);
   }
 
   /// Returns a session as journal replay restores it: open, but not connected. TLA+:
@@ -140,7 +130,8 @@ public record Session(
         /* connected= */ false,
         /* outbox= */ Vector.empty(),
         /* pushSeq= */ 0,
-        /* flushes= */ TreeSet.empty());
+        /* flushes= */ TreeSet.empty(),
+        /* closeDeferred= */ false);
   }
 
   /// Whether an exporter sends this session's client a flush message: the session must be open and

@@ -41,30 +41,6 @@ public record SessionMap(
     @With TreeSet<Client> evicted,
     @With TreeSet<Client> blacklist) {
 
-  /// Creates a session map without blacklisted clients.
-  public SessionMap(
-      TreeMap<Client, Session> sessions,
-      TreeMap<Dir, TreeMap<Client, Cap>> caps,
-      int lastCapId,
-      TreeMap<Dir, Integer> importingCaps,
-      TreeMap<Client, Boolean> durable,
-      TreeSet<Client> reconnectGather,
-      TreeMap<Dir, TreeMap<Client, Integer>> reconnected,
-      Rejoin rejoin,
-      TreeSet<Client> evicted) {
-    this(
-        sessions,
-        caps,
-        lastCapId,
-        importingCaps,
-        durable,
-        reconnectGather,
-        reconnected,
-        rejoin,
-        evicted,
-        TreeSet.empty());
-  }
-
   /// Creates a session map without durable sessions or any state of recovery.
   public SessionMap(
       TreeMap<Client, Session> sessions,
@@ -80,7 +56,8 @@ public record SessionMap(
         TreeSet.empty(),
         TreeMap.empty(),
         Rejoin.NONE,
-        TreeSet.empty());
+        TreeSet.empty(),
+        /* blacklist= */ TreeSet.empty());
   }
 
   /// The session map without clients. TLA+: `NoSessions`.

@@ -26,7 +26,8 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property.Kind;
 
 /// Walks an export among more ranks than any model that can be explored. All ranks except the
-/// exporter and the importer are bystanders, and the monitor publishes one map that changes nothing.
+/// exporter and the importer are bystanders, and the monitor publishes one map that changes
+/// nothing.
 @PropertyDefaults(shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
 final class ManyRanksProperties {
   private static final int MAX_RANKS = 20;

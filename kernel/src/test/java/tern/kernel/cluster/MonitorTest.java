@@ -41,7 +41,7 @@ final class MonitorTest {
 
   /// Applies an event to the monitor while the daemon of rank 1 has the given status.
   private static Publication step(Monitor monitor, Event.AtMonitor event, Instance one) {
-    return monitor.step(event, TreeMap.of(R0, Instance.RUNS, R1, one));
+    return monitor.step(event, TreeMap.of(R0, Instance.RUNS, R1, one), TreeSet.empty(), false);
   }
 
   @Test
@@ -255,8 +255,8 @@ final class MonitorTest {
     var instances = TreeMap.of(R0, Instance.RUNS, R1, Instance.RUNS);
     assertEquals(
         published(starting.map().withState(R1, State.ACTIVE).nextEpoch()),
-        starting.step(wanted, instances));
-    assertEquals(disabled("MayGoOn(r)"), starting.step(wanted, instances, true));
+        starting.step(wanted, instances, TreeSet.empty(), false));
+    assertEquals(disabled("MayGoOn(r)"), starting.step(wanted, instances, TreeSet.empty(), true));
   }
 
   @Test

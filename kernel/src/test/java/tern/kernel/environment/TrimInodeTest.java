@@ -115,7 +115,15 @@ final class TrimInodeTest {
     assertStays(m -> m.withFlushes(TreeSet.of(new Flush(A, 1))));
     var waits = TreeSet.of(new Session.Waiting(0, A, 1));
     var session =
-        new Session(Session.State.OPEN, 1, 0, /* connected= */ true, Vector.empty(), 0, waits);
+        new Session(
+            Session.State.OPEN,
+            1,
+            0,
+            /* connected= */ true,
+            Vector.empty(),
+            0,
+            waits,
+            /* closeDeferred= */ false);
     var sessions = TreeMap.of(new Client("c1"), session);
     assertStays(
         m -> m.withSessionMap(new SessionMap(sessions, TreeMap.empty(), 0, TreeMap.empty())));

@@ -77,7 +77,10 @@ final class RemotePinningTest {
                 .at(R0)
                 .withDirfrag(ROOT, f -> f.addAuthPins(1))
                 .withRemoteRequests(
-                    new RemoteRequests(TreeMap.empty(), TreeSet.of(new Grant(R1, 1, A)))),
+                    new RemoteRequests(
+                        TreeMap.empty(),
+                        TreeSet.of(new Grant(R1, 1, A)),
+                        /* scatters= */ TreeMap.empty())),
             send(R1, answer(TreeSet.of(A), false))),
         scene.step(ASKED));
   }

@@ -167,7 +167,15 @@ final class ReconnectTest {
   /// session for it since.
   private static Fixture late(Session.State state, int importing) {
     var session =
-        new Session(state, 2, importing, /* connected= */ false, OUTBOX, 0, TreeSet.empty());
+        new Session(
+            state,
+            2,
+            importing,
+            /* connected= */ false,
+            OUTBOX,
+            0,
+            TreeSet.empty(),
+            /* closeDeferred= */ false);
     return waiting()
         .with(
             R0,

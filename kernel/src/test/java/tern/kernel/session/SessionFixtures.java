@@ -24,13 +24,28 @@ final class SessionFixtures {
 
   /// Returns a connected session in the given state, with `stateSeq` 3.
   static Session in(State state) {
-    return new Session(state, 3, 0, /* connected= */ true, Vector.empty(), 0, TreeSet.empty());
+    return new Session(
+        state,
+        3,
+        0,
+        /* connected= */ true,
+        Vector.empty(),
+        0,
+        TreeSet.empty(),
+        /* closeDeferred= */ false);
   }
 
   /// Returns an open session without a connection, with the given messages queued.
   static Session unconnected(Call... outbox) {
     return new Session(
-        State.OPEN, 2, 0, /* connected= */ false, Vector.of(outbox), 1, TreeSet.empty());
+        State.OPEN,
+        2,
+        0,
+        /* connected= */ false,
+        Vector.of(outbox),
+        1,
+        TreeSet.empty(),
+        /* closeDeferred= */ false);
   }
 
   /// Returns a session whose client has yet to acknowledge a flush.

@@ -64,7 +64,14 @@ final class SessionLoggedTest {
   void anUnconnectedClientIsNotToldThatItsSessionHasClosed() {
     var silent =
         new Session(
-            State.CLOSING, 3, 0, /* connected= */ false, Vector.empty(), 0, TreeSet.empty());
+            State.CLOSING,
+            3,
+            0,
+            /* connected= */ false,
+            Vector.empty(),
+            0,
+            TreeSet.empty(),
+            /* closeDeferred= */ false);
     var scene = logging(silent, false, 3);
     assertEquals(taken(without(scene)), scene.step(LOGGED));
   }

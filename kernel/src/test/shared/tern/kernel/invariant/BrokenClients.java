@@ -79,7 +79,10 @@ final class BrokenClients {
                     TreeMap.empty(),
                     TreeMap.empty(),
                     TreeSet.empty(),
-                    false))),
+                    false,
+                    /* pushes= */ TreeMap.empty(),
+                    /* unmounting= */ false,
+                    /* blacklisted= */ false))),
         atRank(
             "BlacklistInv",
             "a blacklisted client has a session",
@@ -168,7 +171,10 @@ final class BrokenClients {
             authCap,
             TreeMap.empty(),
             TreeSet.empty(),
-            false);
+            false,
+            /* pushes= */ TreeMap.empty(),
+            /* unmounting= */ false,
+            /* blacklisted= */ false);
     return new Broken(invariant, how, MODEL, knowing(START, knows));
   }
 
@@ -207,7 +213,15 @@ final class BrokenClients {
   /// Returns the sessions with that of the client in this state, and without a connection.
   static SessionMap inState(Session.State state, SessionMap map) {
     var session =
-        new Session(state, 2, 0, /* connected= */ false, Vector.empty(), 0, TreeSet.empty());
+        new Session(
+            state,
+            2,
+            0,
+            /* connected= */ false,
+            Vector.empty(),
+            0,
+            TreeSet.empty(),
+            /* closeDeferred= */ false);
     return new SessionMap(TreeMap.of(C1, session), map.caps(), map.lastCapId(), TreeMap.empty());
   }
 
@@ -224,7 +238,8 @@ final class BrokenClients {
                     session.connected(),
                     Vector.of(new Call.SessionOpen()),
                     session.pushSeq(),
-                    session.flushes())),
+                    session.flushes(),
+                    /* closeDeferred= */ false)),
         map.caps(),
         map.lastCapId(),
         map.importingCaps());
@@ -240,7 +255,8 @@ final class BrokenClients {
             session.connected(),
             session.outbox(),
             session.pushSeq(),
-            session.flushes());
+            session.flushes(),
+            /* closeDeferred= */ false);
     return new SessionMap(
         map.sessions().put(C1, next), map.caps(), map.lastCapId(), map.importingCaps());
   }

@@ -31,10 +31,24 @@ final class BrokenLeftovers {
     var late = new Late(rank(1), new Message.MCacheExpire(A, A, 1));
     var opening =
         new Session(
-            Session.State.OPENING, 1, 0, /* connected= */ true, Vector.empty(), 0, TreeSet.empty());
+            Session.State.OPENING,
+            1,
+            0,
+            /* connected= */ true,
+            Vector.empty(),
+            0,
+            TreeSet.empty(),
+            /* closeDeferred= */ false);
     var closing =
         new Session(
-            Session.State.CLOSING, 2, 0, /* connected= */ true, Vector.empty(), 0, TreeSet.empty());
+            Session.State.CLOSING,
+            2,
+            0,
+            /* connected= */ true,
+            Vector.empty(),
+            0,
+            TreeSet.empty(),
+            /* closeDeferred= */ false);
     var rejoin = new Rejoin(TreeSet.empty(), TreeSet.of(C1), TreeMap.empty());
     return Vector.of(
         broken(
@@ -91,7 +105,8 @@ final class BrokenLeftovers {
                         TreeSet.empty(),
                         TreeMap.empty(),
                         rejoin,
-                        TreeSet.empty()))),
+                        TreeSet.empty(),
+                        /* blacklist= */ TreeSet.empty()))),
         broken(
             "DeferredInv",
             "an expire waits for a migration that has ended",

@@ -1,7 +1,5 @@
 package tern.checker.explore;
 
-import io.vavr.collection.TreeMap;
-import io.vavr.collection.TreeSet;
 import java.util.ArrayList;
 import java.util.List;
 import tern.checker.engine.Effect;
@@ -23,14 +21,8 @@ import tern.kernel.session.Client;
 /// @param ranks the ranks, in the order of their node indices
 /// @param clients the clients, in the order of their node indices
 /// @param first the lowest index of a channel between a rank and a client
-/// @param watching whether ranks can stop, so that each client is a [Member.AtWatchingClient]
+/// @param watching whether ranks can stop, so that clients are told of stops and of sent messages
 record ClientLinks(List<Rank> ranks, List<Client> clients, int first, boolean watching) {
-  /// Returns the initial node of a client.
-  Member node(Client c, ClientState state) {
-    var node = Member.AtClient.quiet(c, state);
-    return watching ? new Member.AtWatchingClient(node, TreeSet.empty(), TreeMap.empty()) : node;
-  }
-
   List<Link> links() {
     var links = new ArrayList<Link>();
     for (int c = 0; c < clients.size(); c++) {

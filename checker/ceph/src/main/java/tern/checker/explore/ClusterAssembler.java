@@ -35,8 +35,6 @@ record ClusterAssembler(
         case Member.AtRank at -> mds = mds.put(at.mds().rank(), at.mds());
         case Member.AtMonitor at -> monitor = at.monitor();
         case Member.AtClient at -> clients = clients.put(at.client(), at.state());
-        case Member.AtWatchingClient(var at, _, _) ->
-            clients = clients.put(at.client(), at.state());
       }
     }
     var net = initial.net();

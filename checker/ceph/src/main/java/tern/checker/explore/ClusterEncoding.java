@@ -31,7 +31,6 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
   private static final String MONITOR = "monitor";
   private static final String NOTHING = "nothing";
   private static final String CLIENT = "client";
-  private static final String WATCHING_CLIENT = "watching client";
   private static final String SAID = "said";
   private static final String MAIL = "mail";
   private static final String MAP = "map";
@@ -90,12 +89,16 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
                       encodeSet(blacklisted, clientIds),
                       encodeSet(unaware, clientIds)))
               .toBytes();
-      case Member.AtClient at -> ofClient(at).toBytes();
-      case Member.AtWatchingClient(var at, var stopped, var unread) ->
+      case Member.AtClient at ->
           new Tagged(
-                  WATCHING_CLIENT,
+                  CLIENT,
                   Value.tuple(
-                      ofClient(at).value, encodeSet(stopped, rankIds), encodeMap(unread, counts)))
+                      clientIds.encode(at.client()),
+                      clientStates.encode(at.state()),
+                      encodeMap(at.called(), counts),
+                      encodeSet(at.down(), rankIds),
+                      encodeSet(at.stopped(), rankIds),
+                      encodeMap(at.unread(), counts)))
               .toBytes();
       case Member.AtMonitor(var m, var instances, var behind) ->
           new Tagged(
@@ -119,12 +122,14 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
               decodeSet(tagged.at(3), clientIds),
               decodeSet(tagged.at(4), clientIds),
               decodeSet(tagged.at(5), clientIds));
-      case CLIENT -> client(tagged);
-      case WATCHING_CLIENT ->
-          new Member.AtWatchingClient(
-              client(new Tagged(CLIENT, tagged.at(1))),
-              decodeSet(tagged.at(2), rankIds),
-              decodeMap(tagged.at(3), counts));
+      case CLIENT ->
+          new Member.AtClient(
+              clientIds.decode(tagged.at(1)),
+              clientStates.decode(tagged.at(2)),
+              decodeMap(tagged.at(3), counts),
+              decodeSet(tagged.at(4), rankIds),
+              decodeSet(tagged.at(5), rankIds),
+              decodeMap(tagged.at(6), counts));
       case MONITOR ->
           new Member.AtMonitor(
               monitors.decode(tagged.at(1)),
@@ -132,24 +137,6 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
               decodeSet(tagged.at(3), rankIds));
       default -> throw tagged.unknownTag();
     };
-  }
-
-  private Tagged ofClient(Member.AtClient at) {
-    return new Tagged(
-        CLIENT,
-        Value.tuple(
-            clientIds.encode(at.client()),
-            clientStates.encode(at.state()),
-            encodeMap(at.called(), counts),
-            encodeSet(at.down(), rankIds)));
-  }
-
-  private Member.AtClient client(Tagged tagged) {
-    return new Member.AtClient(
-        clientIds.decode(tagged.at(1)),
-        clientStates.decode(tagged.at(2)),
-        decodeMap(tagged.at(3), counts),
-        decodeSet(tagged.at(4), rankIds));
   }
 
   private static <T> Value encodeSet(TreeSet<T> set, TypeCodec<T> codec) {

@@ -58,18 +58,23 @@ public final class ClusterQuestions {
                 case Member.AtClient at -> ofClient.test(model, at.state());
                 default -> ifIgnored;
               });
-      case Check.OfRanks<?> ranks -> new Question.OfNodes<>(ranksView(ranks));
-      case Check.WhenQuiet<?>(var ranks) -> new Question.WhenQuiet<>(ranksView(ranks));
+      case Check.Joint joint -> new Question.OfNodes<>(view(joint));
+      case Check.WhenQuiet(var joint) -> new Question.WhenQuiet<>(view(joint));
       case Check.OfClient(var test) ->
           new Question.OfNode<>(member ->
               member instanceof Member.AtClient at ? test.test(model, at.state()) : ifIgnored);
-      case Check.OfClients<?> clients -> new Question.WhenQuiet<>(clientsView(clients));
-      case Check.OfRanksAndClients<?> all -> new Question.OfNodes<>(clientsView(all));
       case Check.AtRest _ -> new Question.AtRest<>();
       case Check.OfRankAtRest(var test) ->
           new Question.OfNodeAtRest<>(
               member -> !(member instanceof Member.AtRank at) || test.test(model, at.mds()));
       case Check.OfSteps<?> steps -> steps(steps);
+    };
+  }
+
+  private Question.View<Member, Boolean> view(Check.Joint check) {
+    return switch (check) {
+      case Check.OfRanks<?> ranks -> ranksView(ranks);
+      case Check.OfClients<?> clients -> clientsView(clients);
     };
   }
 
@@ -79,10 +84,6 @@ public final class ClusterQuestions {
   }
 
   private <V> Question.View<Member, Boolean> clientsView(Check.OfClients<V> check) {
-    return clientsView(new Check.OfRanksAndClients<>(check.ofRank(), check.test()));
-  }
-
-  private <V> Question.View<Member, Boolean> clientsView(Check.OfRanksAndClients<V> check) {
     return new Question.View<>(
         member ->
             member instanceof Member.AtClient at
@@ -94,7 +95,7 @@ public final class ClusterQuestions {
   private static TreeMap<Client, ClientState> clients(List<?> views) {
     TreeMap<Client, ClientState> clients = TreeMap.empty();
     for (var view : views) {
-      if (view instanceof Member.AtClient(var c, var k, _, _)) {
+      if (view instanceof Member.AtClient(var c, var k, _, _, _, _)) {
         clients = clients.put(c, k);
       }
     }

@@ -52,11 +52,6 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   /// failures, whose bound is not zero.
   private final Budget bounds;
 
-  /// Returns the system of a model, exactly as the constructor does.
-  public static ClusterSystem withinBounds(Model model) {
-    return new ClusterSystem(model);
-  }
-
   public ClusterSystem(Model model) {
     this.bounds = model.bounds();
     this.model = model;
@@ -89,12 +84,15 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return node > monitorNode();
   }
 
+  @Internal
   @Override
   public List<Member> nodes() {
     var nodes = new ArrayList<Member>();
     initial.mds().valuesIterator().forEach(m -> nodes.add(Member.AtRank.up(m, initial.clients())));
-    nodes.add(new Member.AtMonitor(initial.monitor(), initial.instances()));
-    initial.clients().forEach((c, k) -> nodes.add(clientLinks.node(c, k)));
+    nodes.add(
+        new Member.AtMonitor(
+            initial.monitor(), initial.instances(), /* behind= */ TreeSet.empty()));
+    initial.clients().forEach((c, k) -> nodes.add(Member.AtClient.quiet(c, k)));
     return nodes;
   }
 
@@ -118,6 +116,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return Budgets.amounts(initial.budget());
   }
 
+  @Internal
   @Override
   public List<Move<Member, Input, Event>> moves(int node, Member value) {
     return switch (value) {
@@ -131,8 +130,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
           Enabled.monitor(at.monitor(), at.instances(), bounds)
               .flatMap(event -> monitorMoves(at, event))
               .asJava();
-      case Member.AtClient at -> ownMoves(at, /* silent= */ TreeSet.empty()).asJava();
-      case Member.AtWatchingClient at -> watched(at, ownMoves(at.node(), at.silent())).asJava();
+      case Member.AtClient at -> ownMoves(at).asJava();
     };
   }
 
@@ -158,19 +156,10 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   }
 
   /// Returns the moves of a client that receive no message.
-  ///
-  /// @param silent the stopped ranks whose messages the client has all received
-  private Vector<Move<Member, Input, Event>> ownMoves(Member.AtClient at, TreeSet<Rank> silent) {
+  private Vector<Move<Member, Input, Event>> ownMoves(Member.AtClient at) {
     return Enabled.wishes(model.rules(), at.client(), bounds)
-        .appendAll(silent.toVector().map(r -> new Event.ClientHandleMdsMap(at.client(), r)))
+        .appendAll(at.silent().toVector().map(r -> new Event.ClientHandleMdsMap(at.client(), r)))
         .flatMap(event -> clientMoves(at, event, /* call= */ null));
-  }
-
-  /// Converts the moves of the node inside `at` to moves of `at`.
-  private static Vector<Move<Member, Input, Event>> watched(
-      Member.AtWatchingClient at, Vector<Move<Member, Input, Event>> moves) {
-    return moves.map(it ->
-        clientMove(it.event(), at.after(it.event(), (Member.AtClient) it.next()), it.effects()));
   }
 
   /// Returns what an event that receives no message needs to know about a client.
@@ -189,22 +178,22 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
         .flatMap(event -> rankMoves(at, event, new Input.Standing(at.standing())));
   }
 
+  @Internal
   @Override
   public List<Move<Member, Input, Event>> receive(
       int link, Member value, Input message, int place) {
     return switch (value) {
       case Member.AtRank at -> receiveAtRank(links.get(link).from(), at, message, place).asJava();
       case Member.AtClient at -> receiveAtClient(links.get(link).from(), at, message).asJava();
-      case Member.AtWatchingClient at ->
-          watched(at, receiveAtClient(links.get(link).from(), at.node(), message)).asJava();
       case Member.AtMonitor _ -> throw new IllegalStateException("no link to the monitor");
     };
   }
 
   private Vector<Move<Member, Input, Event>> receiveAtClient(
       int from, Member.AtClient at, Input message) {
-    return Enabled.listen(at.client(), ranks.get(from), bounds)
-        .flatMap(event -> clientMoves(at, event, ((Input.Said) message).call()));
+    var sender = ranks.get(from);
+    return Enabled.listen(at.client(), sender, bounds)
+        .flatMap(event -> clientMoves(at.read(sender), event, ((Input.Said) message).call()));
   }
 
   private Vector<Move<Member, Input, Event>> receiveAtRank(
@@ -407,18 +396,19 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return move(event, /* completesFailure= */ false, next, effects);
   }
 
+  @Internal
   @Override
   public Member told(int node, Member value, Object note) {
     return value.told((Note) note);
   }
 
   /// Returns the name of the assertion on which a rank or a client has aborted, if any.
+  @Internal
   @Override
   public Optional<String> failure(Member value) {
     return switch (value) {
       case Member.AtRank at -> Optional.ofNullable(at.mds().assertion()).map(Object::toString);
       case Member.AtClient at -> Optional.ofNullable(at.state().assertion()).map(Object::toString);
-      case Member.AtWatchingClient at -> failure(at.node());
       case Member.AtMonitor _ -> Optional.empty();
     };
   }
@@ -426,15 +416,14 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   /// Whether the node has no work in progress. For the monitor, this means that no rank is failed
   /// or recovering in its map. There is no need to check that a rank's new incarnation has booted:
   /// until then, an MDS map is in flight to that rank, so the cluster is not quiescent anyway.
+  @Internal
   @Override
   public boolean isQuiet(Member value) {
     return switch (value) {
       case Member.AtRank at ->
           (!at.mds().halted() || hasHaltedInStop(at)) && QuietInvariants.isQuiet(at.mds());
       case Member.AtMonitor at -> !at.monitor().map().isDegraded();
-      case Member.AtClient _ -> true;
-      case Member.AtWatchingClient at ->
-          !at.stopped().exists(at.node().state().sessions()::containsKey);
+      case Member.AtClient at -> !at.stopped().exists(at.state().sessions()::containsKey);
     };
   }
 
@@ -444,6 +433,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
 
   /// Whether the channel leads to a stopped rank that never reads it. Such a rank reads no messages
   /// from clients, and nothing at all if it has crashed.
+  @Internal
   @Override
   public boolean ignores(int link, Member value) {
     return value instanceof Member.AtRank at
@@ -453,6 +443,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
 
   /// Whether the node is the monitor, and its map has a failed rank. If no weakly fair step is
   /// enabled in such a state, the rank never recovers.
+  @Internal
   @Override
   public boolean isDown(Member value) {
     return value instanceof Member.AtMonitor at && hasFailed(at.monitor().map());
@@ -464,10 +455,11 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
 
   /// Whether all of the node's unfinished work, if any, waits for a failed rank. A rank may then
   /// have ambiguous imports, but no other migration.
+  @Internal
   @Override
   public boolean isSettled(Member value) {
     return switch (value) {
-      case Member.AtClient _, Member.AtWatchingClient _ -> true;
+      case Member.AtClient _ -> true;
       case Member.AtRank at -> hasOnlyAmbiguousImports(at.mds());
       case Member.AtMonitor at -> !at.monitor().map().isDegraded() || hasFailed(at.monitor().map());
     };
@@ -480,6 +472,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   /// Whether the node is a rank whose migration is waiting for a client to connect. No client is
   /// obliged to connect, so the wait may last forever. Only Ceph's debug option
   /// `mds_inject_migrator_session_race` causes such a wait.
+  @Internal
   @Override
   public boolean isHeldUp(Member value) {
     return value instanceof Member.AtRank at && RestInvariants.isInjected(at.mds());
@@ -490,6 +483,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return event.getClass().getSimpleName();
   }
 
+  @Internal
   @Override
   public Cluster state(List<Member> nodes, List<List<Input>> contents, List<Integer> budget) {
     return assembler.assemble(nodes, contents, budget);

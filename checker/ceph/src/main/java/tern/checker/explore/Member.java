@@ -3,10 +3,7 @@ package tern.checker.explore;
 import io.vavr.Tuple;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
-import tern.checker.engine.ExtendedNode;
-import tern.kernel.Event;
 import tern.kernel.Input;
-import tern.kernel.Internal;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
@@ -41,16 +38,6 @@ public sealed interface Member {
       TreeSet<Client> blacklisted,
       TreeSet<Client> unaware)
       implements Member {
-    /// Creates the node of a rank with which every mounted client knows of a session.
-    public AtRank(
-        Mds mds, MdsMap.State standing, TreeSet<Client> gone, TreeSet<Client> blacklisted) {
-      this(mds, standing, gone, blacklisted, TreeSet.empty());
-    }
-
-    /// Creates the node of a rank in a cluster without blacklisted or unaware clients.
-    public AtRank(Mds mds, MdsMap.State standing, TreeSet<Client> gone) {
-      this(mds, standing, gone, TreeSet.empty());
-    }
 
     /// Creates the node of a rank that is up in the monitor's map.
     static AtRank up(Mds mds, TreeMap<Client, ClientState> clients) {
@@ -90,10 +77,6 @@ public sealed interface Member {
   /// @param behind the running ranks that have yet to see the newest map
   record AtMonitor(Monitor monitor, TreeMap<Rank, Instance> instances, TreeSet<Rank> behind)
       implements Member {
-    /// Creates the node of a monitor whose newest map every rank has seen.
-    public AtMonitor(Monitor monitor, TreeMap<Rank, Instance> instances) {
-      this(monitor, instances, TreeSet.empty());
-    }
 
     /// Returns this node after the monitor has published the map in its state `next`. If that map
     /// gives a rank a new incarnation, that incarnation is marked as not yet booted.
@@ -137,85 +120,68 @@ public sealed interface Member {
   /// @param called for each rank, the number of its reconnect requests that the client has not yet
   ///   received; ranks with none are absent
   /// @param down the ranks that are not up in the monitor's map
+  /// @param stopped the ranks that are stopped in the monitor's map
+  /// @param unread for each rank, the number of its messages that the client has not yet received;
+  ///   ranks with none are absent. The client learns of a stop after that rank's last message. In a
+  ///   model without stops, nothing is counted.
   record AtClient(
-      Client client, ClientState state, TreeMap<Rank, Integer> called, TreeSet<Rank> down)
+      Client client,
+      ClientState state,
+      TreeMap<Rank, Integer> called,
+      TreeSet<Rank> down,
+      TreeSet<Rank> stopped,
+      TreeMap<Rank, Integer> unread)
       implements Member {
-    /// Creates the node of a client that sees all ranks up.
-    public AtClient(Client client, ClientState state, TreeMap<Rank, Integer> called) {
-      this(client, state, called, TreeSet.empty());
-    }
-
-    /// Creates the node of a client that has no pending reconnect requests, and sees all ranks up.
+    /// Creates the node of a client that has no message to receive, and sees all ranks up.
     static AtClient quiet(Client client, ClientState state) {
-      return new AtClient(client, state, TreeMap.empty(), TreeSet.empty());
+      return new AtClient(
+          client, state, TreeMap.empty(), TreeSet.empty(), TreeSet.empty(), TreeMap.empty());
     }
 
     AtClient with(ClientState next) {
-      return new AtClient(client, next, called, down);
+      return new AtClient(client, next, called, down, stopped, unread);
     }
 
-    /// Returns this client's node after the client has received a reconnect request from the rank
-    /// `r`.
-    AtClient heard(Rank r) {
-      int left = called.get(r).get() - 1;
-      return new AtClient(client, state, left == 0 ? called.remove(r) : called.put(r, left), down);
-    }
-
-    /// Returns this node after the client has disappeared.
-    AtClient gone(ClientState next) {
-      return new AtClient(client, next, TreeMap.empty(), down);
-    }
-
-    @Override
-    @SuppressWarnings("deprecation") // Note.Dies is still accepted
-    public Member told(Note note) {
-      return switch (note) {
-        case Note.Calls(var r) ->
-            new AtClient(client, state, called.put(r, called.getOrElse(r, 0) + 1), down);
-        case Note.IsUp(var r, var up) ->
-            new AtClient(client, state, called, up ? down.remove(r) : down.add(r));
-        case Note.Dies _ -> this;
-        default -> throw new IllegalStateException("a client does not accept this note: " + note);
-      };
-    }
-  }
-
-  /// The state of a client's node in a model in which ranks stop. The client learns of a stop after
-  /// that rank's last message, so this node also counts the messages on their way to it.
-  ///
-  /// @param node all that the node has in any other model
-  /// @param stopped the ranks that are stopped in the monitor's map
-  /// @param unread for each rank, the number of its messages that the client has not yet received;
-  ///   ranks with none are absent
-  @Internal
-  record AtWatchingClient(AtClient node, TreeSet<Rank> stopped, TreeMap<Rank, Integer> unread)
-      implements Member, ExtendedNode<Member> {
     /// Returns the stopped ranks whose messages the client has all received.
     TreeSet<Rank> silent() {
       return stopped.reject(unread::containsKey);
     }
 
-    /// Returns this node after an event of the client, which has led to `next`.
-    AtWatchingClient after(Event event, AtClient next) {
-      if (next.state().gone() && !node.state().gone()) {
-        return new AtWatchingClient(next, stopped, TreeMap.empty());
-      }
-      return new AtWatchingClient(
-          next, stopped, event instanceof Event.Listening at ? counted(at.r(), -1) : unread);
+    /// Returns this node after the client has received a message from the rank `r`.
+    AtClient read(Rank r) {
+      return unread.containsKey(r)
+          ? new AtClient(client, state, called, down, stopped, counted(unread, r, -1))
+          : this;
     }
 
-    private TreeMap<Rank, Integer> counted(Rank r, int more) {
-      int count = unread.getOrElse(r, 0) + more;
-      return count == 0 ? unread.remove(r) : unread.put(r, count);
+    /// Returns this node after the client has received a reconnect request from the rank `r`.
+    AtClient heard(Rank r) {
+      return new AtClient(client, state, counted(called, r, -1), down, stopped, unread);
+    }
+
+    /// Returns this node after the client has disappeared.
+    AtClient gone(ClientState next) {
+      return new AtClient(client, next, TreeMap.empty(), down, stopped, TreeMap.empty());
+    }
+
+    private static TreeMap<Rank, Integer> counted(TreeMap<Rank, Integer> counts, Rank r, int more) {
+      int count = counts.getOrElse(r, 0) + more;
+      return count == 0 ? counts.remove(r) : counts.put(r, count);
     }
 
     @Override
     public Member told(Note note) {
       return switch (note) {
-        case Note.Sends(var r) -> new AtWatchingClient(node, stopped, counted(r, 1));
+        case Note.Calls(var r) ->
+            new AtClient(client, state, counted(called, r, 1), down, stopped, unread);
+        case Note.IsUp(var r, var up) ->
+            new AtClient(client, state, called, up ? down.remove(r) : down.add(r), stopped, unread);
         case Note.IsStopped(var r, var is) ->
-            new AtWatchingClient(node, is ? stopped.add(r) : stopped.remove(r), unread);
-        default -> new AtWatchingClient((AtClient) node.told(note), stopped, unread);
+            new AtClient(
+                client, state, called, down, is ? stopped.add(r) : stopped.remove(r), unread);
+        case Note.Sends(var r) ->
+            new AtClient(client, state, called, down, stopped, counted(unread, r, 1));
+        default -> throw new IllegalStateException("a client does not accept this note: " + note);
       };
     }
   }

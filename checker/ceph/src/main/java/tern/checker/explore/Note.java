@@ -1,8 +1,5 @@
 package tern.checker.explore;
 
-import io.vavr.collection.TreeMap;
-import tern.kernel.Dir;
-import tern.kernel.Internal;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Instance;
@@ -40,16 +37,8 @@ public sealed interface Note {
   record Calls(Rank rank) implements Note {}
 
   /// Notifies a client that a rank has stopped, or is starting again.
-  @Internal
   record IsStopped(Rank rank, boolean stopped) implements Note {}
 
   /// Notifies a client that a rank has sent it a message.
-  @Internal
   record Sends(Rank rank) implements Note {}
-
-  /// Notifies a client that an incarnation that issued caps to it has failed.
-  ///
-  /// @deprecated No node sends this note, and a client ignores it. [IsUp] reports a failure.
-  @Deprecated
-  record Dies(Rank rank, TreeMap<Dir, Integer> issued) implements Note {}
 }

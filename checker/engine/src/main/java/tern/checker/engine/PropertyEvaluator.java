@@ -384,7 +384,7 @@ final class PropertyEvaluator<S, N> {
       int[] known = facts(node, cells[node]).views();
       if (known[viewQuestion.projection] == NOT_COMPUTED) { // all threads compute the same id
         known[viewQuestion.projection] =
-            projections.get(viewQuestion.projection).viewId(shown(cache.value(node, cells[node])));
+            projections.get(viewQuestion.projection).viewId(cache.value(node, cells[node]));
       }
       views[node] = known[viewQuestion.projection];
     }
@@ -403,20 +403,14 @@ final class PropertyEvaluator<S, N> {
         : factsByNode.get(node).get(valueId, () -> computeFacts(node, valueId));
   }
 
-  @SuppressWarnings("unchecked") // as `forQuestions` promises
-  private N shown(N value) {
-    return cache.system instanceof Trusted it ? (N) it.forQuestions(value) : value;
-  }
-
   private NodeFacts computeFacts(int node, int valueId) {
     var value = cache.value(node, valueId);
-    var shown = shown(value);
     var falses = new BitSet();
     var thrown = new ArrayList<Thrown>();
     for (int index = 0; index < questions.size(); index++) {
       var question = questions.get(index);
       try {
-        falses.set(index, !isTrueOfNode(question, shown));
+        falses.set(index, !isTrueOfNode(question, value));
       } catch (Throwable e) {
         if (!cache.catches(e)) {
           throw e;
@@ -427,7 +421,7 @@ final class PropertyEvaluator<S, N> {
       }
     }
     int[] views = new int[projections.size()];
-    Arrays.setAll(views, i -> deferred.get(i) ? NOT_COMPUTED : projections.get(i).viewId(shown));
+    Arrays.setAll(views, i -> deferred.get(i) ? NOT_COMPUTED : projections.get(i).viewId(value));
     return new NodeFacts(
         falseSets.value(falseSets.intern(falses)), // shares one instance among equal sets
         cache.system.isQuiet(value),

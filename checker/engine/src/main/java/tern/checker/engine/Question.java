@@ -94,14 +94,13 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
   ///
   /// @param part extracts the original node value from its wrapper
   public <W> Question<S, W> through(Function<W, N> part) {
-    Function<W, N> shown = part.andThen(ExtendedNode::plain);
     Function<View<N, Boolean>, View<W, Boolean>> seen =
-        view -> new View<>(view.of().compose(shown), view.then());
+        view -> new View<>(view.of().compose(part), view.then());
     Scope<S, W> wider =
         switch (scope) {
-          case OfNode<S, N>(var test) -> new OfNode<>(node -> test.test(shown.apply(node)));
+          case OfNode<S, N>(var test) -> new OfNode<>(node -> test.test(part.apply(node)));
           case OfNodeAtRest<S, N>(var test) ->
-              new OfNodeAtRest<>(node -> test.test(shown.apply(node)));
+              new OfNodeAtRest<>(node -> test.test(part.apply(node)));
           case OfNodes<S, N>(var view) -> new OfNodes<>(seen.apply(view));
           case WhenQuiet<S, N>(var view) -> new WhenQuiet<>(seen.apply(view));
           case OfSteps<S, N>(var start, var allows) -> new OfSteps<>(seen.apply(start), allows);

@@ -11,11 +11,6 @@ public interface Trusted {
     return false;
   }
 
-  /// Returns the form in which a [Question] receives a node's value, which has the same type.
-  default Object forQuestions(Object value) {
-    return ExtendedNode.plain(value);
-  }
-
   /// Returns a cheaper source of the fair moves, with the system's own types, or null.
   default @Nullable FairMoves<?, ?, ?> fairMoves() {
     return null;

@@ -94,8 +94,10 @@ final class SliceChecker {
         property -> !(property.check() instanceof Check.AtRest) || property.holds(model, cluster));
   }
 
+  /// Whether a property compares ranks and reads no client, since a slice has no clients.
   private static boolean comparesRanks(Property property) {
-    return property.check() instanceof Check.OfRanks || property.check() instanceof Check.WhenQuiet;
+    return property.check() instanceof Check.OfRanks
+        || property.check() instanceof Check.WhenQuiet(Check.OfRanks<?> _);
   }
 
   private void check(Predicate<Property> holds) {

@@ -122,7 +122,7 @@ public final class PropertyCheck {
         case Check.OfRanks<?> ranks -> changes(ranks.view()) && !property.holds(model, after);
         case Check.OfSteps<?> steps ->
             changes(steps.view()) && !property.allows(model, before, after);
-        case Check.WhenQuiet<?> _, Check.OfClients<?> _ -> quiet && !property.holds(model, after);
+        case Check.WhenQuiet _ -> quiet && !property.holds(model, after);
         default -> !property.holds(model, after);
       };
     }

@@ -125,7 +125,8 @@ class CodecTest {
                           new Call.FlushMsg(2),
                           new Call.CapExport(A, 1, 2, new Cap.Peer(3, 4, 5, R0, 0))),
                       2,
-                      TreeSet.of(new Session.Waiting(2, A, 1)))),
+                      TreeSet.of(new Session.Waiting(2, A, 1)),
+                      /* closeDeferred= */ false)),
               TreeMap.of(A, TreeMap.of(C1, new Cap(1, 2, 3, true))),
               4,
               TreeMap.of(A, 2)),
@@ -141,9 +142,11 @@ class CodecTest {
                       new Remote(
                           TreeMap.of(R0, TreeSet.of(A)), TreeSet.of(A), TreeSet.of(R0), true),
                       Rank.NONE)),
-              TreeSet.of(new Grant(R0, 2, A))),
+              TreeSet.of(new Grant(R0, 2, A)),
+              /* scatters= */ TreeMap.empty()),
           false,
-          Assertion.ExportFrozenRoot);
+          Assertion.ExportFrozenRoot,
+          /* discovers= */ TreeMap.empty());
 
   private static final Codec MDS = KernelTypes.codecs().of(Mds.class);
 

@@ -71,7 +71,10 @@ final class SituationTest {
             TreeMap.empty(),
             TreeMap.empty(),
             TreeSet.empty(),
-            true);
+            true,
+            /* pushes= */ TreeMap.empty(),
+            /* unmounting= */ false,
+            /* blacklisted= */ false);
     return new Cluster(
         TreeMap.of(R0, exporter(), R1, importer()),
         net,
