@@ -5,8 +5,6 @@
 # The artifacts that Tern runs from.
 parts=("$home"/{kernel,checker/{runtime,engine,tla,examples,binding,ceph,lab,cli,tools}})
 spark=$home/checker/spark/target
-# Without flock, the file by which this launcher claims the lock. Its name is the launcher's process id.
-claim=''
 
 # Builds the target $1, which is tern, page or spark, unless it is up to date. The functions below read these variables:
 # a build that succeeds writes `stamp` last, and `inputs` tells `find` what to compare with it, besides Tern's sources.
@@ -99,7 +97,6 @@ recompile() {
 }
 
 compile_alone() {
-  join_claim
   cd "$home" && exec "$jdk/bin/java" -XX:TieredStopAtLevel=1 -Duser.language=en --sun-misc-unsafe-memory-access=allow \
     -cp checker/tools/target/classes tern.checker.tools.Recompile "$stamp" "$1" "${parts[@]#"$home"/}" >"$log" 2>&1
 }
@@ -170,17 +167,7 @@ discard_tern() {
   rm -rf "$stamp" "$home/checker/target/processors"
 }
 
-# Adds this subshell to the launcher's claim, since a compiler may outlive a killed launcher.
-join_claim() {
-  if [[ -n $claim ]]; then
-    # Bash 3.2 does not tell a subshell its own id.
-    sh -c 'echo "$PPID"' >>"$claim"
-    is_running $$ || exit 2 # another build may have found the claim without that id
-  fi
-}
-
 maven() {
-  join_claim
   JAVA_HOME=$jdk exec mvn -B -q -Dstyle.color=never -Dquick -f "$home/pom.xml" "${goals[@]}" >"$log" 2>&1
 }
 
@@ -206,52 +193,13 @@ complaint() {
 }
 
 # Runs the function $1 under a lock, so that two first uses at the same time do not meet. The lock is free once the
-# launcher and its Maven have ended, even by `kill -9`. macOS has no flock; elsewhere flock is the better choice, because
-# containers that share a clone do not share process ids.
+# launcher and its Maven have ended, even by `kill -9`. Without flock, as on macOS, there is no lock.
 with_lock() {
   local folder=$home/checker/target lock=$home/checker/target/build.lock
   { mkdir -p "$folder" && [[ -w $folder ]] && : >>"$lock"; } 2>/dev/null ||
     fail "cannot write to $folder, where Tern is to be built"
-  if command -v flock >/dev/null; then
-    exec 9>"$lock"
-    run flock 9
-    "$1"
-    exec 9>&-
-  else
-    mkdir -p "$lock.d"
-    claim=$lock.d/$$
-    trap 'rm -f "$claim"' EXIT
-    await_sole_claim
-    "$1"
-    rm -f "$claim"
-    trap - EXIT
-  fi
-}
-
-# Returns once this launcher has the only claim. Each launcher creates its claim before it looks for others, so of two
-# launchers at least one sees the other, and withdraws for a random time.
-await_sole_claim() {
-  local rival told=''
-  while : >"$claim" && find_rival; do
-    rm -f "$claim"
-    [[ -n $told ]] || printf 'waiting for another build (if there is none, delete %s) ...\n' "$rival" >&2
-    told=yes
-    run sleep "0.$((RANDOM % 300 + 100))"
-  done
-  [[ -f $claim ]] || fail "cannot write to ${claim%/*}, where Tern is to be built"
-}
-
-# Whether another claim has a running launcher or Maven. Sets `rival` to that claim, and deletes abandoned claims.
-find_rival() {
-  for rival in "${claim%/*}"/*; do
-    [[ $rival != "$claim" ]] || continue
-    if is_running "${rival##*/}" || is_running "$(cat "$rival" 2>/dev/null)"; then return 0; fi
-    rm -f "$rival"
-  done
-  return 1
-}
-
-# Whether the process $1 exists, and is not a zombie.
-is_running() {
-  [[ -n $1 ]] && kill -0 "$1" 2>/dev/null && [[ $(ps -o stat= -p "$1" 2>/dev/null) != *Z* ]]
+  exec 9>"$lock"
+  if command -v flock >/dev/null; then run flock 9; fi
+  "$1"
+  exec 9>&-
 }

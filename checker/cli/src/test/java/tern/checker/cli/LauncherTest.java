@@ -44,7 +44,7 @@ final class LauncherTest {
 
   /// The programs that the scripts and the stubs may use on a system without `flock`.
   private static final String PROGRAMS =
-      "bash cat cksum cut env find grep mkdir mv ps readlink rm sh sleep sort tail touch uniq wc";
+      "bash cat cksum cut env find grep mkdir mv readlink rm sh sleep sort tail touch uniq wc";
 
   @TempDir private Path directory = Path.of("");
 
@@ -259,61 +259,6 @@ final class LauncherTest {
     path = programs.toString();
   }
 
-  private Path claims() {
-    return home().resolve("checker/target/build.lock.d");
-  }
-
-  private void assertNoClaimIsLeft() throws IOException {
-    try (var files = Files.list(claims())) {
-      assertEquals(List.of(), files.toList());
-    }
-  }
-
-  @Test
-  void withoutFlockABuildWaitsForTheMavenOfAKilledLauncher() throws Exception {
-    hideFlock();
-    var resume = directory.resolve("resume");
-    script(
-        "bin/mvn",
-        "kill -9 $PPID; while [[ -d '%s' && ! -e '%s' ]]; do sleep 0.05; done"
-            .formatted(directory, resume));
-    var killed = start("version");
-    assertTrue(killed.waitFor(20, SECONDS));
-    Files.delete(directory.resolve("bin/mvn")); // the running stub keeps its text
-    script("bin/mvn", "[[ -e '%s' ]]".formatted(resume));
-    var next = start("version");
-    assertEquals(
-        "waiting for another build (if there is none, delete %s/%s) ..."
-            .formatted(claims(), killed.pid()),
-        next.errorReader().readLine());
-    Files.createFile(resume);
-    assertEquals(0, outcome(next).status());
-    assertNoClaimIsLeft();
-  }
-
-  @Test
-  @Tag("exhaustive")
-  void withoutFlockOnlyOneOfSeveralLaunchersBuildsAfterAKilledOne() throws Exception {
-    hideFlock();
-    script("bin/mvn", "kill -9 $PPID");
-    assertEquals(137, run().status());
-    var builds = directory.resolve("builds");
-    script("bin/mvn", "echo build >>'%s'; sleep 0.2".formatted(builds));
-    for (var launcher : List.of(start("version"), start("version"), start("version"))) {
-      assertEquals(0, outcome(launcher).status());
-    }
-    assertEquals("build\n", Files.readString(builds));
-    assertNoClaimIsLeft();
-  }
-
-  @Test
-  void withoutFlockAFailedBuildReleasesTheLock() throws Exception {
-    hideFlock();
-    script("bin/mvn", "echo '[ERROR] no'; exit 1");
-    assertEquals(new Outcome(2, "", failed("[ERROR] no")), run());
-    assertNoClaimIsLeft();
-  }
-
   /// `BASH_COMPAT` restores old behaviour, but does not switch off newer features.
   @ParameterizedTest
   @ValueSource(strings = {"tern", "build.sh"})
@@ -343,12 +288,9 @@ final class LauncherTest {
             .formatted(half.getParent(), home(), half));
     assertEquals(137, run().status());
     script("bin/mvn", "mkdir -p '%s' '%s/checker/target/lib'".formatted(half.getParent(), home()));
-    var next = run();
-    // The killed launcher's Maven may not have ended yet.
-    var err = next.err().replaceFirst("^waiting for another build.*\n", "");
     assertEquals(
         new Outcome(0, "C.UTF-8\nversion\n", "building Tern (the last build is not whole) ...\n"),
-        new Outcome(next.status(), next.out(), err));
+        run());
     assertFalse(Files.exists(half));
   }
 
