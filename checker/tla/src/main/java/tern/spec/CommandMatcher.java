@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Text;
 import tern.checker.tlc.ActionCall;
@@ -27,7 +26,6 @@ final class CommandMatcher {
   private final Class<?> type;
   private final DriverMethods methods;
   private final List<Method> lifecycle;
-  private final Predicate<String> performKnows;
   private final Spec.Source source;
   private final LazyGraph graph;
 
@@ -37,18 +35,15 @@ final class CommandMatcher {
   /// Creates a matcher.
   ///
   /// @param lifecycle the driver's `init`, `observe` and `close`, which perform no action
-  /// @param performKnows whether the driver has a method `perform`, and mentions a name
   CommandMatcher(
       Class<?> type,
       DriverMethods methods,
       List<Method> lifecycle,
-      Predicate<String> performKnows,
       Spec.Source source,
       LazyGraph graph) {
     this.type = type;
     this.methods = methods;
     this.lifecycle = lifecycle;
-    this.performKnows = performKnows;
     this.source = source;
     this.graph = graph;
   }
@@ -56,7 +51,7 @@ final class CommandMatcher {
   /// Returns the call of the method that is named after the step, or else after one of its other
   /// actions, or else the call of `perform`.
   Command match(NamedStep step) {
-    var named = step.name().forMethod(this::hasMethod, performKnows);
+    var named = step.name().forMethod(this::hasMethod);
     return named.isPresent() ? ofOwnMethod(step, named.get()) : ofPerform(step);
   }
 
@@ -130,7 +125,7 @@ final class CommandMatcher {
           "has no method for the action %s: add %s, neither private nor static%s"
               .formatted(step.action(), wanted, near.orElse("")));
     }
-    return new Command(type, perform, step.name().forPerform(performKnows), null);
+    return new Command(type, perform, step.action(), null);
   }
 
   private Command bind(ActionCall call) {

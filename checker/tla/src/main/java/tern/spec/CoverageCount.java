@@ -1,12 +1,10 @@
 package tern.spec;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -37,10 +35,6 @@ final class CoverageCount {
   /// The other outcomes that the code may have taken.
   private final Set<Outcome> ambiguous = new HashSet<>();
 
-  /// The number of further edges for which a call of `perform` stands. It receives an alias of the
-  /// action, and so may take several edges to one state at once.
-  private final Map<Call, Integer> extraEdges = new HashMap<>();
-
   /// The visited states whose edges have yet to be counted.
   private final Set<Node> unexpanded = new LinkedHashSet<>();
 
@@ -63,14 +57,9 @@ final class CoverageCount {
 
   private record Call(Value from, ActionCall call) {}
 
-  /// An outcome of a command. `written` tells apart the edges for which one `perform` stands.
-  private record Outcome(Value from, Command command, @Nullable ActionCall written, Value to) {
+  private record Outcome(Value from, Command command, Value to) {
     Outcome(Edge edge, Command command) {
-      this(
-          edge.from.state,
-          command,
-          command.isGeneral() ? edge.step.name().written() : null,
-          edge.to.state);
+      this(edge.from.state, command, edge.to.state);
     }
   }
 
@@ -132,10 +121,9 @@ final class CoverageCount {
     if (edge.withinConstraints
         || offers(driver, edge.from)
             .anyMatch(it -> driver.command(it).call().equals(command.call()))) {
-      var call = new Call(edge.from.state, command.call());
-      if (calls.add(call)) {
+      if (calls.add(new Call(edge.from.state, command.call()))) {
         bytes += ENTRY_BYTES;
-        coveredEdges += 1 + extraEdges.getOrDefault(call, 0);
+        coveredEdges++;
         use.note(ChoiceParameters.doubts(command, graph.signature(command.call().name())));
         if (hadChoice) {
           bytes += ENTRY_BYTES;
@@ -178,7 +166,6 @@ final class CoverageCount {
       offered.add(edge.call().name());
     }
     offeredEdges += distinctCalls.size();
-    countExtraEdges(driver, edges);
     offeredOutcomes += distinctOutcomes.size();
     use.countOffers(driver, edges);
     driver.edges(node).stream().filter(it -> !driver.performs(it)).forEach(this::noteCalls);
@@ -186,25 +173,6 @@ final class CoverageCount {
 
   private void noteCalls(Edge edge) {
     edge.step.calls().forEach(it -> surelyCalled.add(it.name()));
-  }
-
-  private void countExtraEdges(DriverClass driver, List<Edge> edges) {
-    var written = new HashMap<Call, List<Edge>>();
-    for (var edge : edges) {
-      var command = driver.command(edge);
-      if (command.isGeneral() && edge.step.name().written() != null) {
-        var call = new Call(edge.from.state, command.call());
-        written.computeIfAbsent(call, unused -> new ArrayList<>()).add(edge);
-      }
-    }
-    written.forEach((call, all) -> {
-      if (all.stream().allMatch(it -> it.to.equals(all.getFirst().to))) {
-        int extra = (int) all.stream().map(Edge::call).distinct().count() - 1;
-        extraEdges.put(call, extra);
-        offeredEdges += extra;
-        bytes += ENTRY_BYTES;
-      }
-    });
   }
 
   private static Stream<Edge> offers(DriverClass driver, Node node) {

@@ -24,9 +24,6 @@ final class DriverUse {
   /// The actions that `perform` has received.
   private final Set<String> passedToPerform = new TreeSet<>();
 
-  /// A phrase such as `MCAdd for Add` for each alias that `perform` has received.
-  private final Set<String> aliases = new TreeSet<>();
-
   /// The names that `observe` has returned so far, and those that it has left out since.
   private final Set<String> observed = new HashSet<>();
 
@@ -60,15 +57,11 @@ final class DriverUse {
     }
   }
 
-  synchronized void countCall(Command command, ActionCall written) {
+  synchronized void countCall(Command command) {
     hasCalls = true;
     hasCompared |= command.hasInformativeResult();
     if (command.isGeneral()) {
-      var received = command.call().name();
-      passedToPerform.add(received);
-      if (!received.equals(written.name())) {
-        aliases.add(received + " for " + written.name());
-      }
+      passedToPerform.add(command.call().name());
       hasIgnoredResults |= command.method().getReturnType() != void.class;
     } else {
       performed.add(DriverMethods.methodName(command.call().name()));
@@ -133,12 +126,6 @@ final class DriverUse {
           "the result of perform is ignored: make it void, and give each action with a result a method of its own.");
     }
     var all = new ArrayList<>(warnings.stream().map(Caveat::new).toList());
-    if (!aliases.isEmpty()) {
-      all.add(
-          Caveat.of(
-              "perform receives other names than the written ones (%s): move each such action from perform to a method of its own.",
-              String.join(", ", aliases)));
-    }
     if (uncertainSteps > 0) {
       all.add(
           Caveat.of(
@@ -172,7 +159,7 @@ final class DriverUse {
             command.isGeneral()
                 ? byCall.computeIfAbsent(command.call(), unused -> new TreeSet<>())
                 : byMethod.computeIfAbsent(command.method(), unused -> new TreeSet<>());
-        served.add(command.isGeneral() ? name.qualifiedListed() : name.servedBy(command.call()));
+        served.add(name.servedBy(command.call()));
       }
       noteBypassed(driver, edge);
     }

@@ -228,7 +228,7 @@ final class Run {
   private void perform(List<SpecPath> allowed) {
     current = allowed.getFirst();
     var command = command(current);
-    use.countCall(command, Objects.requireNonNull(current.edge).call());
+    use.countCall(command);
     var matching = observeAndMatch(allowed, callDriver(command));
     continueWith(matching);
     series.countStep(

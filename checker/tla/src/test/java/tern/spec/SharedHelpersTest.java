@@ -149,7 +149,7 @@ final class SharedHelpersTest {
   }
 
   @Test
-  void performReceivesTheNamesThatItUses() {
+  void performReceivesTheActionsAndNotTheirHelpers() {
     class Current extends Items {
       void perform(ActionCall call) {
         switch (call.name()) {
@@ -159,16 +159,6 @@ final class SharedHelpersTest {
         }
       }
     }
-    class Older extends Items {
-      void perform(ActionCall call) {
-        switch (call.name()) {
-          case "TakeHead" -> items.removeFirst();
-          case "Refuse" -> {}
-          default -> throw new IllegalArgumentException(call.name());
-        }
-      }
-    }
     assertTrue(spec.cover(Current::new, 1).isComplete());
-    assertTrue(spec.cover(Older::new, 1).isComplete());
   }
 }

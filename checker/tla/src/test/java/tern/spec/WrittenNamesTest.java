@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -120,46 +119,34 @@ final class WrittenNamesTest {
   }
 
   @Test
-  void methodsAndPerformKeepTheNamesOfVersion12() {
+  void methodsMayHaveTheNamesOfWrappersAndReplacements() {
     assertEquals(5, spec.cover(AsListed::new, 1).edges());
-    assertEquals(6, spec.cover(General::new, 1).edges());
-    assertEquals(Set.of("Get", "Faults", "MCAdd(2)", "Counted", "Apply"), calls);
   }
 
   @Test
-  void oneWarningHasBothNamesOfEachStepThatPerformReceivesUnderAnAlias() {
+  void performReceivesTheWrittenCalls() {
+    var warnings = SmallSpecs.warnings(() -> assertEquals(6, spec.cover(General::new, 1).edges()));
+    assertEquals(List.of(), warnings);
     assertEquals(
-        List.of(
-            "Warning: perform receives other names than the written ones (Counted for Put, Faults for Drop, MCAdd for Add): move each such action from perform to a method of its own."),
-        aliasWarnings(() -> spec.cover(General::new, 1)));
-    try (var series = spec.series().warningAtOnce()) {
-      var behaviours = IntStream.range(0, 30).mapToObj(seed -> series.draw(seed, 1)).toList();
-      assertEquals(
-          1, aliasWarnings(() -> behaviours.forEach(it -> it.replayOn(new General()))).size());
-    }
-    assertEquals(List.of(), aliasWarnings(() -> spec.cover(AsListed::new, 1)));
-    assertEquals(
-        List.of(), aliasWarnings(() -> spec.behaviour("Get(1, 5)").replayOn(new General())));
-  }
-
-  private static List<String> aliasWarnings(Runnable test) {
-    return SmallSpecs.warnings(test).stream().filter(it -> it.contains("other names")).toList();
+        Set.of(
+            "Get(1, 5)",
+            "Drop(1)",
+            "Add(2)",
+            "Put(3)",
+            "Apply(\"Same\", \"Nat\")",
+            "Apply(\"LAMBDA k : k * 1\", {0})"),
+        calls);
   }
 
   @Test
-  void performKeepsAnActionThatItNamesEvenIfAHelperHasTheWrittenName() {
-    class Dispatching extends General {
-      @Override
-      void perform(ActionCall call) {
-        calls.add(call.name().equals("MCAdd") ? "performed" : "other");
-      }
-
+  void aMethodWithTheWrittenNameTakesTheActionFromPerform() {
+    class Mixed extends General {
       void add(int key) {
-        calls.add("helper");
+        calls.add("add " + key);
       }
     }
-    spec.behaviour("Add(2)").replayOn(new Dispatching());
-    assertEquals(Set.of("performed"), calls);
+    spec.behaviour("Add(2), Put(3)").replayOn(new Mixed());
+    assertEquals(Set.of("add 2", "Put(3)"), calls);
   }
 
   @Test

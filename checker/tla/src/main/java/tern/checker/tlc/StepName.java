@@ -11,8 +11,8 @@ import tern.checker.engine.Internal;
 import tern.tla.trace.Fields;
 
 /// The name of a spec's step, which is the [#action] that the user wrote in `Next`, and its
-/// aliases. Files and drivers of earlier releases use the aliases, so this class also decides by
-/// which name a driver knows the step.
+/// aliases. Files of earlier releases use the aliases, and a driver's method may be named after an
+/// inner operator, so this class also decides by which name a driver knows the step.
 ///
 /// | name | since | for example |
 /// |---|---|---|
@@ -22,7 +22,6 @@ import tern.tla.trace.Fields;
 ///
 /// @param calls the actions that the step satisfies, outermost first
 /// @param listedIndex the index of the [#listed] call
-/// @param direct as in [CallChain]
 /// @param main the [CallChain#mainCall]
 /// @param written the [#action] with the name of its instance; null if it is the listed call
 /// @param writtenNames for each call of a replacement, the name in the spec's text: `Add` for
@@ -31,7 +30,6 @@ import tern.tla.trace.Fields;
 public record StepName(
     List<ActionCall> calls,
     int listedIndex,
-    int direct,
     ActionCall main,
     @Nullable ActionCall written,
     Map<String, String> writtenNames) {
@@ -46,7 +44,6 @@ public record StepName(
     return new StepName(
         Stream.of(call, unqualified).distinct().toList(),
         /* listedIndex= */ 0,
-        /* direct= */ 1,
         /* main= */ call,
         /* written= */ null,
         /* writtenNames= */ Map.of());
@@ -91,14 +88,8 @@ public record StepName(
   }
 
   /// Returns the best name for which a driver has a method; empty if the step is left to `perform`.
-  ///
-  /// @param performKnows whether the driver has a method `perform`, and mentions a name
-  public Optional<ActionCall> forMethod(
-      Predicate<ActionCall> hasMethod, Predicate<String> performKnows) {
-    // Version 1.2 saw only the direct calls, and gave every other step to perform.
-    if (calls.stream().noneMatch(hasMethod)
-        || (calls.stream().limit(direct).noneMatch(hasMethod)
-            && performKnows.test(listed().name()))) {
+  public Optional<ActionCall> forMethod(Predicate<ActionCall> hasMethod) {
+    if (calls.stream().noneMatch(hasMethod)) {
       return Optional.empty();
     }
     if (hasMethod.test(listed())) {
@@ -118,15 +109,6 @@ public record StepName(
   /// Returns the [#action] if a call has its name, or else that call.
   public ActionCall withWrittenArguments(ActionCall call) {
     return call.name().equals(action().name()) ? action() : call;
-  }
-
-  /// Returns the call that `perform` receives: the listed one, unless it knows only the main one.
-  public ActionCall forPerform(Predicate<String> performKnows) {
-    boolean knowsOnlyMain =
-        !main.equals(listed())
-            && performKnows.test(main.name())
-            && !performKnows.test(listed().name());
-    return knowsOnlyMain ? main : listed();
   }
 
   /// Returns the name of the action that a method for `call` serves, with that of its instance, as

@@ -82,8 +82,7 @@ final class StepNamer {
     calls.addAll(chain.calls());
     int named = namingIndex(calls.subList(0, direct), main);
     boolean stutters = chain.written() == null && isGroup(calls, named) && to.equals(from);
-    var name =
-        new StepName(calls, named, direct, chain.mainCall(), chain.written(), chain.writtenNames());
+    var name = new StepName(calls, named, chain.mainCall(), chain.written(), chain.writtenNames());
     return new NamedStep(name, chain.choices(), to, step.withinConstraints(), stutters);
   }
 

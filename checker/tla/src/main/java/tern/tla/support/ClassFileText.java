@@ -2,7 +2,7 @@ package tern.tla.support;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-/// The bytes of one or more class files, in which names can be looked up without loading a class.
+/// The bytes of a class file, in which names can be looked up without loading a class.
 public record ClassFileText(String bytes) {
   /// The tag of a text in the constant pool of a class file (JVMS 4.4.7).
   private static final char UTF8 = 1;
