@@ -97,6 +97,7 @@ public final class Spec {
   }
 
   /// Returns a spec with a configuration as text and a library of modules, which `tlc` evaluates.
+  @Internal
   public static Spec of(TlcSpec spec, TlcJar tlc) {
     return new Spec(SpecEvaluator.of(spec, tlc));
   }

@@ -19,7 +19,6 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.Warning;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Expansion;
 import tern.checker.tlc.GraphListener;
@@ -65,9 +64,14 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   ///
   /// @param finding the details of the mismatch; null unless the outcome is a difference
   /// @param notes the notes on the protocol's side of the comparison
+  /// @param warnings the warnings about the protocol
   /// @param outline what the spec defines; nothing if TLC was stopped before it had read the spec
   record Result<S, E>(
-      Outcome outcome, @Nullable Finding<S, E> finding, List<String> notes, SpecOutline outline) {}
+      Outcome outcome,
+      @Nullable Finding<S, E> finding,
+      List<String> notes,
+      List<String> warnings,
+      SpecOutline outline) {}
 
   /// Creates a listener.
   ///
@@ -206,7 +210,11 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
     }
     if (conformance == null && verdict instanceof Verdict.Cancelled) {
       return new Result<>(
-          new Outcome.Unfinished(/* states= */ 0), /* finding= */ null, notes(List.of()), outline);
+          new Outcome.Unfinished(/* states= */ 0),
+          /* finding= */ null,
+          notes(),
+          /* warnings= */ List.of(),
+          outline);
     }
     List<String> warnings = List.of();
     if (search != null) {
@@ -216,7 +224,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
       }
     }
     var outcome = conformance().outcome(verdict, this::actionCounts);
-    return new Result<>(outcome, conformance().firstFinding(verdict), notes(warnings), outline);
+    return new Result<>(outcome, conformance().firstFinding(verdict), notes(), warnings, outline);
   }
 
   /// Looks for the differences that equal graphs can hide: fatal failures, and states that are
@@ -260,7 +268,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   }
 
   /// Returns the notes on the protocol's side of the comparison.
-  private List<String> notes(List<String> warnings) {
+  private List<String> notes() {
     var notes = new ArrayList<String>();
     if (!comparesNames) {
       notes.add(ComparisonScope.WITHOUT_NAMES);
@@ -268,7 +276,6 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
     if (!bounds.isEmpty()) {
       notes.add("the class's steps beyond its own bound were not compared");
     }
-    warnings.forEach(it -> notes.add(Warning.of(it).line()));
     translation.inferred().forEach(it -> notes.add("in the spec, the record " + it));
     return notes;
   }

@@ -61,7 +61,7 @@ public record ComparisonResult(
 
   /// Returns the warnings about the class.
   public List<String> warnings() {
-    return scope.warningsInNotes();
+    return scope.otherWarnings();
   }
 
   /// Returns the lines that describe the spec's violation; empty if none was found.

@@ -21,6 +21,8 @@ import tern.harness.Plain;
 /// @param notes one line for each entry of the configuration that was left out or that changes the
 ///   spec, for each other limit of the comparison, and for each inferred tuple or tag
 /// @param warnings the constructs of the spec that this TLC is known to evaluate wrongly
+/// @param otherWarnings the other reasons to doubt the result, each a sentence without its full
+///   stop
 public record ComparisonScope(
     String tlcVersion,
     List<String> compared,
@@ -29,7 +31,8 @@ public record ComparisonScope(
     List<String> temporal,
     List<String> checkedByTlc,
     List<String> notes,
-    List<TlcWarning> warnings) {
+    List<TlcWarning> warnings,
+    List<String> otherWarnings) {
 
   /// The note on a comparison that ignores the names of steps.
   static final String WITHOUT_NAMES =
@@ -45,6 +48,7 @@ public record ComparisonScope(
     checkedByTlc = List.copyOf(checkedByTlc);
     notes = List.copyOf(notes);
     warnings = List.copyOf(warnings);
+    otherWarnings = List.copyOf(otherWarnings);
   }
 
   /// Returns a scope of which only the compared properties are known.
@@ -57,6 +61,7 @@ public record ComparisonScope(
         List.of(),
         List.of(),
         List.of(),
+        List.of(),
         List.of());
   }
 
@@ -64,7 +69,15 @@ public record ComparisonScope(
   @Internal
   public ComparisonScope withoutVersion() {
     return new ComparisonScope(
-        UNKNOWN_VERSION, compared, javaOnly, specOnly, temporal, checkedByTlc, notes, warnings);
+        UNKNOWN_VERSION,
+        compared,
+        javaOnly,
+        specOnly,
+        temporal,
+        checkedByTlc,
+        notes,
+        warnings,
+        otherWarnings);
   }
 
   /// Returns the lines that accompany equal graphs.
@@ -89,19 +102,13 @@ public record ComparisonScope(
   /// Returns the lines that accompany any result: the notes, TLC's version, and the warnings.
   public List<String> caveats() {
     var lines = new ArrayList<String>();
-    notes.forEach(
-        note -> lines.add((Warning.textIn(note).isPresent() ? "" : "note: ") + Plain.of(note)));
+    notes.forEach(note -> lines.add("note: " + Plain.of(note)));
+    otherWarnings.forEach(warning -> lines.add(Warning.of(Plain.of(warning)).line()));
     if (!tlcVersion.equals(UNKNOWN_VERSION)) {
       lines.add("TLC " + tlcVersion);
     }
     warnings.forEach(warning -> lines.add("warning: " + warning));
     return lines;
-  }
-
-  /// Returns the notes that are warnings, without their prefix. This record's components are
-  /// stable, so such warnings cannot have one of their own.
-  List<String> warningsInNotes() {
-    return notes.stream().flatMap(it -> Warning.textIn(it).stream()).toList();
   }
 
   private static void addIfAny(List<String> lines, String heading, List<String> names) {

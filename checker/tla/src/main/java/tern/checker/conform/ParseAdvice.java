@@ -51,7 +51,7 @@ final class ParseAdvice {
             Integer.parseInt(found.group("line")),
             Integer.parseInt(found.group("column")));
     var message =
-        "this TLC cannot read the character %s: write the spec in ASCII, or name a current tla2tools.jar with --tlc or a TlcJar"
+        "this TLC cannot read the character %s: write the spec in ASCII, or name a current tla2tools.jar with --tlc or SameGraph.tlc"
             .formatted((char) Integer.parseInt(found.group("code"), 16));
     return Optional.of(new Fault(Fault.Kind.PARSE, message, List.of(spot)));
   }

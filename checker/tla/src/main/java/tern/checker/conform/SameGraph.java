@@ -6,6 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.ClassTranslation.Mapping;
+import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Text;
@@ -80,7 +81,7 @@ public final class SameGraph<S, E> {
 
   /// Runs the TLC in `jar`, a `tla2tools.jar`, instead of the bundled one.
   public SameGraph<S, E> tlc(Path jar) {
-    return withTlc(TlcJar.at(jar));
+    return new SameGraph<>(protocol, module, options, TlcJar.at(jar), mapping, required);
   }
 
   /// Compares only the states, and which of them follows which. Steps that change nothing are left
@@ -106,24 +107,16 @@ public final class SameGraph<S, E> {
   @SafeVarargs
   @SuppressWarnings("varargs") // the array is only read
   public final SameGraph<S, E> check(Property<S>... properties) {
-    return withRequired(List.of(properties));
+    var all = Stream.concat(required.stream(), Stream.of(properties)).toList();
+    return new SameGraph<>(protocol, module, options, tlc, mapping, all);
   }
 
   private SameGraph<S, E> withOptions(ComparisonOptions other) {
     return new SameGraph<>(protocol, module, other, tlc, mapping, required);
   }
 
-  private SameGraph<S, E> withTlc(TlcJar other) {
-    return new SameGraph<>(protocol, module, options, other, mapping, required);
-  }
-
   private SameGraph<S, E> withMapping(Mapping<S, E> other) {
     return new SameGraph<>(protocol, module, options, tlc, other, required);
-  }
-
-  private SameGraph<S, E> withRequired(List<Property<S>> more) {
-    var all = Stream.concat(required.stream(), more.stream()).toList();
-    return new SameGraph<>(protocol, module, options, tlc, mapping, all);
   }
 
   /// Explores the protocol and its spec, and asserts that their state graphs are equal.
@@ -150,6 +143,7 @@ public final class SameGraph<S, E> {
 
   /// Explores the protocol and its spec, and returns the result of comparing their state graphs.
   /// The result is [Outcome.Unfinished] if the states fill the heap.
+  @Internal
   public Outcome run() {
     return runAndWarn(comparison()).outcome();
   }
@@ -189,43 +183,6 @@ public final class SameGraph<S, E> {
   @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Certificate require(
       NodeSystem<S, N, M, E> protocol, Path module, Property<S>... properties) {
-    return require(protocol, module, TlcJar.bundled(), properties);
-  }
-
-  /// Asserts that the state graphs are equal, as [#require(NodeSystem, Path, Property...)] does,
-  /// but with the TLC in `tlc`.
-  @SafeVarargs
-  @SuppressWarnings("varargs") // the array is only read
-  public static <S, N, M, E> Certificate require(
-      NodeSystem<S, N, M, E> protocol, Path module, TlcJar tlc, Property<S>... properties) {
-    return of(protocol, module).withTlc(tlc).check(properties).require();
-  }
-
-  /// Explores the protocol and its spec with the bundled TLC, and returns the result of comparing
-  /// their state graphs. The result is [Outcome.Unfinished] if the states fill the heap.
-  ///
-  /// @param translation converts the protocol's states and events to those of the spec
-  /// @param properties state predicates to compare besides the protocol's own
-  public static <S, N, M, E> Outcome of(
-      NodeSystem<S, N, M, E> protocol,
-      Path module,
-      Translation<S, E> translation,
-      List<Property<S>> properties) {
-    return of(protocol, module, TlcJar.bundled(), translation, properties);
-  }
-
-  /// Compares the state graphs, as [#of(NodeSystem, Path, Translation, List)] does, but with the
-  /// TLC in `tlc`.
-  public static <S, N, M, E> Outcome of(
-      NodeSystem<S, N, M, E> protocol,
-      Path module,
-      TlcJar tlc,
-      Translation<S, E> translation,
-      List<Property<S>> properties) {
-    var comparison = of(protocol, module).withTlc(tlc).withRequired(properties);
-    // The default mapping is by name too, and also infers the layout of records from the spec.
-    return translation instanceof ByName
-        ? comparison.run()
-        : comparison.variables(translation::state).actions(translation::action).run();
+    return of(protocol, module).check(properties).require();
   }
 }

@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import tern.checker.engine.Warning;
 import tern.checker.tlc.Levels;
 import tern.checker.tlc.SpecDoubts;
 import tern.checker.tlc.SpecOutline;
@@ -44,11 +43,13 @@ record ScopeFinder(
   ///
   /// @param properties the protocol's properties
   /// @param sideNotes the notes on the protocol's side of the comparison, and on the library
+  /// @param sideWarnings the warnings about the protocol
   /// @param graphs the outcome of comparing the state graphs
   /// @param run the run of TLC that checked the properties of the configuration
   ComparisonScope scope(
       List<? extends Property<?>> properties,
       List<String> sideNotes,
+      List<String> sideWarnings,
       Outcome graphs,
       TlcJar tlc,
       TlcResult run,
@@ -73,7 +74,8 @@ record ScopeFinder(
     names.forEach(specOnly::remove);
     var notes = new ArrayList<>(configNotes());
     notes.addAll(sideNotes);
-    doubts.others().forEach(it -> notes.add(Warning.of(it.text()).line()));
+    var warnings = new ArrayList<>(sideWarnings);
+    doubts.others().forEach(it -> warnings.add(it.text()));
     if (graphs instanceof Outcome.Equal) {
       fairnessNote(properties).ifPresent(notes::add);
     }
@@ -85,7 +87,8 @@ record ScopeFinder(
         temporal,
         run.verdict() instanceof Verdict.Holds ? checks() : List.of(),
         notes,
-        doubts.knownBugs());
+        doubts.knownBugs(),
+        warnings);
   }
 
   /// Returns a note if the class's liveness rests on fairness that the spec lacks.

@@ -140,7 +140,14 @@ public final class SpecComparison<S, E> {
     runs.doubts().add(Constants.compareWithComponents(config, protocol));
     var scope =
         new ScopeFinder(protocol, module, parsed, config, compared.outline())
-            .scope(properties, notes, graphs, runs.tlc(), checking, runs.doubts());
+            .scope(
+                properties,
+                notes,
+                compared.warnings(),
+                graphs,
+                runs.tlc(),
+                checking,
+                runs.doubts());
     var finding = compared.finding();
     return new ComparisonResult(
         graphs instanceof Outcome.Equal(var it) ? new Outcome.Equal(it.with(scope)) : graphs,

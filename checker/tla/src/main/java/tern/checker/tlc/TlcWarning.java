@@ -11,7 +11,7 @@ public record TlcWarning(String module, int line, String construct, int issue) {
   /// Returns the warning as one line that says where, what, and what to do.
   @Override
   public String toString() {
-    return "%s.tla:%s: this TLC can be wrong about %s (tlaplus issue %s): use a TLC that has the fix, with --tlc or a TlcJar"
+    return "%s.tla:%s: this TLC can be wrong about %s (tlaplus issue %s): use a TLC that has the fix, with --tlc or SameGraph.tlc"
         .formatted(module, line, construct, issue);
   }
 }

@@ -1,6 +1,7 @@
 package tern.checker.tlc;
 
 import java.util.List;
+import tern.checker.engine.Internal;
 import tern.checker.value.Value;
 
 /// A step of a behaviour: an action and the state that it leads to. The state is a record of all
@@ -8,7 +9,8 @@ import tern.checker.value.Value;
 ///
 /// @param chains each way in which `action` takes this step, with the actions that it calls. Empty
 ///   if `action` calls no action, or unless [GraphListener#nestsActions] has requested them
-public record TraceStep(ActionCall action, Value state, List<CallChain> chains) {
+public record TraceStep(ActionCall action, Value state, @Internal List<CallChain> chains) {
+  @Internal
   public TraceStep {
     chains = List.copyOf(chains);
   }
@@ -18,6 +20,7 @@ public record TraceStep(ActionCall action, Value state, List<CallChain> chains) 
   }
 
   /// Returns this step without its chains, under the name that describes it best.
+  @Internal
   public TraceStep innermost() {
     return chains.isEmpty() ? this : new TraceStep(chains.getFirst().mainCall(), state);
   }

@@ -25,10 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Step;
-import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
-import tern.checker.value.Value;
 import tern.harness.Property;
 import tern.harness.StateMachine;
 import tern.tla.UserError;
@@ -109,7 +107,7 @@ final class SpecComparisonTest {
     Files.delete(directory.resolve("Count.cfg"));
     Property<State> right = always("Small", state -> state.x() < 3);
     var weak = count(3, List.of(always("Small", unused -> true)));
-    var outcome = SameGraph.of(weak, module, new ByName<>(), List.of(right));
+    var outcome = SameGraph.of(weak, module).check(right).run();
     assertEquals(
         List.of(
             "   1  Inc",
@@ -190,7 +188,7 @@ final class SpecComparisonTest {
     System.setErr(new PrintStream(printed, true, UTF_8));
     Certificate certificate;
     try {
-      certificate = SameGraph.require(count(1), module, TlcJar.at(TlcJar.bundled().path()));
+      certificate = SameGraph.of(count(1), module).tlc(TlcJar.bundled().path()).require();
     } finally {
       System.setErr(err);
     }
@@ -317,24 +315,10 @@ final class SpecComparisonTest {
   void aTranslationMustKeepStatesApart() throws IOException {
     var module = spec("Inc == x' = 1 - x\nSpec == x = 0 /\\ [][Inc]_x", "");
     Files.writeString(module, Files.readString(module).replace("\n", "\r\n"), UTF_16);
-    var parity =
-        new Translation<State, Record>() {
-          @Override
-          public Value state(State state) {
-            return Value.record(Map.of("x", Value.of(state.x() % 2)));
-          }
-
-          @Override
-          public ActionCall action(Record event) {
-            return new ActionCall("Inc", List.of());
-          }
-        };
+    var parity = SameGraph.of(count(3), module).variables(it -> Map.of("x", it.x() % 2));
     assertEquals(
         "two states differ (x: 0 vs 2), but both are translated to [x |-> 0]: each state needs a value of its own",
-        assertThrows(
-                IllegalArgumentException.class,
-                () -> SameGraph.of(count(3), module, parity, List.of()))
-            .getMessage());
+        assertThrows(IllegalArgumentException.class, parity::require).getMessage());
   }
 
   @Test
@@ -395,9 +379,9 @@ final class SpecComparisonTest {
     var module = spec("INSTANCE TLC\n" + UP_TO_THREE.replace("+ 1", "+ RandomElement({1})"), "");
     assertEquals(
         List.of(
-            "Warning: the class can fail fatally (Overflow), and the spec merely has no step there",
-            "Warning: Count.tla:5: TLC tries only some results of RandomElement, so the spec may have steps that were not checked: use \\E"),
-        SameGraph.require(failing, module).scope().notes());
+            "the class can fail fatally (Overflow), and the spec merely has no step there",
+            "Count.tla:5: TLC tries only some results of RandomElement, so the spec may have steps that were not checked: use \\E"),
+        SameGraph.require(failing, module).scope().otherWarnings());
   }
 
   @Test

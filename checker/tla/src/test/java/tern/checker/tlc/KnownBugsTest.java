@@ -45,7 +45,7 @@ final class KnownBugsTest {
     TlcJar copy = TlcJar.at(Files.copy(Specs.TLC.path(), directory.resolve("tla2tools.jar")));
     assertNotEquals(Specs.TLC, copy);
     assertEquals(
-        "[Own.tla:9: this TLC can be wrong about a function that is updated with EXCEPT and then used as a sequence (tlaplus issue 1145): use a TLC that has the fix, with --tlc or a TlcJar]",
+        "[Own.tla:9: this TLC can be wrong about a function that is updated with EXCEPT and then used as a sequence (tlaplus issue 1145): use a TLC that has the fix, with --tlc or SameGraph.tlc]",
         BugProbes.warnings(copy, List.of(new KnownBugSite(KnownBug.LAZY_SEQUENCE, "Own", 9)))
             .toString());
   }

@@ -134,20 +134,20 @@ final class LibraryTest {
   void aComparisonUsesOverridesUnlessTheyNeedANewerTlcAndSaysSo() throws IOException {
     Path module = module("spec", "Own", "EXTENDS Packed\n" + STILL.replace("0", "Twice(4)"));
     Path jar = jar("IntValue");
-    assertEquals(List.of("the library was " + jar), notes(new Still(8), module, jar));
+    assertEquals(List.of("note: the library was " + jar), caveats(new Still(8), module, jar));
     assertEquals(
         List.of(
-            "the library was " + jar,
-            "the library's Java overrides need a newer TLC, so its TLA+ definitions were used",
+            "note: the library was " + jar,
+            "note: the library's Java overrides need a newer TLC, so its TLA+ definitions were used",
             "Warning: Own.tla:4: TLC has not loaded the library's Java override of Twice, and its"
                 + " TLA+ definition may give another result: use a current TLC, with the override's"
                 + " jar first in the library"),
-        notes(new Still(0), module, jar("NewValue")));
+        caveats(new Still(0), module, jar("NewValue")));
   }
 
-  private static List<String> notes(Still still, Path module, Path jar) {
+  private static List<String> caveats(Still still, Path module, Path jar) {
     var certificate = SameGraph.of(still, module).library(jar).withoutNames().require();
-    return certificate.scope().notes().stream().filter(it -> it.contains("library")).toList();
+    return certificate.scope().caveats().stream().filter(it -> it.contains("library")).toList();
   }
 
   @Test

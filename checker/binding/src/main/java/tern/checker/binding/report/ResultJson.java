@@ -2,6 +2,7 @@ package tern.checker.binding.report;
 
 import java.util.List;
 import tern.checker.conform.ComparisonScope;
+import tern.checker.engine.Warning;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The JSON fields that the results of all kinds of protocol share.
@@ -23,7 +24,9 @@ public final class ResultJson {
       scope.temporal().forEach(covered.putArray("temporal")::add);
       covered.put("fairnessCompared", false);
       scope.checkedByTlc().forEach(covered.putArray("checkedByTlc")::add);
-      scope.notes().forEach(covered.putArray("notes")::add);
+      var notes = covered.putArray("notes");
+      scope.notes().forEach(notes::add);
+      scope.otherWarnings().forEach(it -> notes.add(Warning.of(it).line()));
     }
     json.put("tlcVersion", scope.tlcVersion());
     var warnings = json.putArray("tlcWarnings");

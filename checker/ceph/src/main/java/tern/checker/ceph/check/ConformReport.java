@@ -27,7 +27,6 @@ import tern.checker.conform.ComparisonScope;
 import tern.checker.conform.MismatchStory;
 import tern.checker.conform.Outcome;
 import tern.checker.engine.Text;
-import tern.checker.engine.Warning;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Paper;
 import tern.harness.Plain;
@@ -91,10 +90,17 @@ public final class ConformReport implements CommandResult {
     var checkedByTlc = names(found.spec().tlcOnly().properties(), PropertyReport::holds);
     boolean skipsDeadlock =
         found.spec().outcome() instanceof Outcome.Equal && work.config().deadlocks();
-    var notes = new ArrayList<String>(skipsDeadlock ? List.of(DEADLOCK) : List.of());
-    job.remarks().forEach(it -> notes.add(Warning.of(it).line()));
+    List<String> notes = skipsDeadlock ? List.of(DEADLOCK) : List.of();
     return new ComparisonScope(
-        tlc.version(), compared, javaOnly, specOnly, temporal, checkedByTlc, notes, job.warnings());
+        tlc.version(),
+        compared,
+        javaOnly,
+        specOnly,
+        temporal,
+        checkedByTlc,
+        notes,
+        job.warnings(),
+        List.copyOf(job.remarks()));
   }
 
   private static List<String> names(List<PropertyReport> all, Predicate<PropertyReport> wanted) {

@@ -281,7 +281,7 @@ class CaseReportTest {
             AuditInv is true in the spec and false in the kernel.
 
         Warnings
-          Own.tla:9: this TLC can be wrong about EXCEPT (tlaplus issue 1145): use a TLC that has the fix, with --tlc or a TlcJar
+          Own.tla:9: this TLC can be wrong about EXCEPT (tlaplus issue 1145): use a TLC that has the fix, with --tlc or SameGraph.tlc
 
         The TLA+ spec and the Java code agree in every state and step (1 of 2 cases).
         The TLA+ spec and the Java code differ, in a step or in a property (1 of 2 cases).

@@ -153,7 +153,7 @@ final class Sany {
     List<String> libraries = new ArrayList<>(resolver.standIns());
     if (libraries.remove(ProofLibraries.TLC_EXT)) {
       advice.add(
-          "If the name comes from TLCExt, name a current tla2tools.jar with --tlc or a TlcJar: this TLC lacks that module.");
+          "If the name comes from TLCExt, name a current tla2tools.jar with --tlc or SameGraph.tlc: this TLC lacks that module.");
     }
     if (!libraries.isEmpty()) {
       advice.add(
