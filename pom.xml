@@ -112,6 +112,12 @@
         <artifactId>jackson-databind</artifactId>
         <version>3.2.4</version>
       </dependency>
+      <!-- Reads the byte order mark of a user's text file, which the JDK does not; it has no dependencies. -->
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>2.22.0</version>
+      </dependency>
       <!-- Logs compressed with xz, which the JDK cannot read; by the format's authors, with no dependencies. -->
       <dependency>
         <groupId>org.tukaani</groupId>

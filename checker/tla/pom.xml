@@ -37,6 +37,11 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <!-- Finds the encoding of a user's text file. -->
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
     <!-- TLC and SANY. -->
     <dependency>
       <groupId>de.hhu.stups</groupId>

@@ -155,7 +155,7 @@ export function listen() {
   addEventListener('paste', event => {
     const text = event.clipboardData?.getData('text') ?? '';
     if (inField(event) || !text.trim()) return;
-    openTrace('The pasted text', text);
+    openTrace('The pasted text', decoded(new TextEncoder().encode(text)));
   });
 }
 

@@ -157,11 +157,11 @@ final class SameWordsTest {
   }
 
   @Test
-  void byteOrderMarksFencesAndArraysDoNotChangeATrace() throws Exception {
+  void lineEndsFencesAndArraysDoNotChangeATrace() throws Exception {
     var text = Files.readString(RELEASED.resolve("cancel.ndjson"));
     for (var saved :
         List.of(
-            "\uFEFF" + text.replace("\n", "\r\n"),
+            text.replace("\n", "\r\n"),
             "```json\n" + text + "```\n",
             "[" + text.replace("\n", ",\n") + "]")) {
       assertEquals(ask("read", "a", text, ""), ask("read", "a", saved, ""));

@@ -92,15 +92,11 @@ final class ChildProcess implements AutoCloseable {
     command.add(TlcJar.withoutStatistics(directory));
     command.add("-cp");
     command.add(
-        Stream.concat(Stream.of(jar.path(), ownClasses()), spec.jars().stream())
+        Stream.concat(jar.childClassPath().stream(), spec.jars().stream())
             .map(Path::toString)
             .collect(Collectors.joining(File.pathSeparator)));
     command.add(ChildMain.class.getName());
     return command;
-  }
-
-  private static Path ownClasses() {
-    return TlcJar.path(ChildMain.class.getProtectionDomain().getCodeSource().getLocation());
   }
 
   TlcJar jar() {

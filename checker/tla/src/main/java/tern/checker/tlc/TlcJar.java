@@ -9,8 +9,10 @@ import java.net.URLClassLoader;
 import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import org.apache.commons.io.input.BOMInputStream;
 import tern.tla.UserError;
 import tern.tla.support.TextFiles;
 
@@ -87,7 +89,17 @@ public record TlcJar(Path path) {
     }
   }
 
-  static Path path(URL file) {
+  /// Returns the class path of the process that runs this TLC, without a spec's own jars. That
+  /// process reads modules with [TextFiles], and so needs Commons IO.
+  public List<Path> childClassPath() {
+    return List.of(path, origin(TlcJar.class), origin(BOMInputStream.class));
+  }
+
+  private static Path origin(Class<?> type) {
+    return path(type.getProtectionDomain().getCodeSource().getLocation());
+  }
+
+  private static Path path(URL file) {
     try {
       URI uri = file.toURI();
       return Path.of(uri);

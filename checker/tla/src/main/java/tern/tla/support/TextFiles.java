@@ -1,14 +1,13 @@
 package tern.tla.support;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.PushbackInputStream;
 import java.io.Reader;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -17,17 +16,18 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
+import org.apache.commons.io.input.ReaderInputStream;
 import tern.tla.UserError;
 
 /// Reads text files in UTF-8, or in UTF-16 if they begin with its byte order mark, as files from
 /// PowerShell do. A failure is a [UserError] that names the file and the reason.
+// A user's project, or Spark, may bring a Commons IO that has these constructors but no builders.
+@SuppressWarnings("deprecation")
 public final class TextFiles {
-  private static final char BYTE_ORDER_MARK = '\uFEFF';
-  private static final byte[] UTF_8_MARK = String.valueOf(BYTE_ORDER_MARK).getBytes(UTF_8);
-
   private TextFiles() {}
 
   /// Returns the contents of a file, without a leading byte order mark.
@@ -80,33 +80,41 @@ public final class TextFiles {
 
   /// Returns a reader that decodes the stream of `file` as [#decode(byte[])] does.
   public static Reader reader(String file, InputStream in) {
-    var start = readAtMost(file, in, UTF_8_MARK.length);
-    var charset = charset(start);
-    int mark = markLength(start);
-    var rest = new PushbackInputStream(in, UTF_8_MARK.length);
     try {
-      rest.unread(start, mark, start.length - mark);
+      var text = unmarked(in);
+      return new InputStreamReader(text, Encoding.of(text).charset());
     } catch (IOException e) {
       throw unreadable(file, e);
     }
-    return new InputStreamReader(rest, charset);
   }
 
-  /// Decodes bytes in the encoding that their byte order mark indicates, or else in UTF-8. Drops
-  /// the mark and replaces malformed input.
+  /// Returns a stream's text in UTF-8, without its byte order mark. A stream that is in UTF-8
+  /// already is not decoded, and so keeps any malformed bytes.
+  public static InputStream inUtf8(InputStream in) throws IOException {
+    var text = unmarked(in);
+    var charset = Encoding.of(text).charset();
+    return charset.equals(UTF_8)
+        ? text
+        : new ReaderInputStream(new InputStreamReader(text, charset), UTF_8);
+  }
+
+  /// Returns the encoding that the byte order mark indicates, or UTF-8 if there is no mark.
+  public static Charset charset(byte[] bytes) {
+    return Encoding.of(bytes).charset();
+  }
+
+  /// Decodes bytes in their [#charset]. Drops the mark and replaces malformed input.
   public static String decode(byte[] bytes) {
-    return unmarked(new String(bytes, charset(bytes)));
-  }
-
-  private static String unmarked(String text) {
-    return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
+    var encoding = Encoding.of(bytes);
+    return new String(bytes, encoding.start(), bytes.length - encoding.start(), encoding.charset());
   }
 
   /// Decodes the contents of `file` as [#decode(byte[])] does, but refuses malformed input.
   public static String decode(String file, byte[] bytes) {
-    var text = ByteBuffer.wrap(bytes);
+    var encoding = Encoding.of(bytes);
+    var text = ByteBuffer.wrap(bytes).position(encoding.start());
     try {
-      return unmarked(charset(bytes).newDecoder().decode(text).toString());
+      return requireText(file, encoding.charset().newDecoder().decode(text).toString());
     } catch (CharacterCodingException e) {
       int bad = text.position();
       if (IntStream.range(0, bytes.length).anyMatch(i -> bytes[i] == 0)) {
@@ -120,22 +128,38 @@ public final class TextFiles {
     }
   }
 
-  /// Returns the encoding that the byte order mark indicates, or UTF-8 if there is no mark.
-  private static Charset charset(byte[] bytes) {
-    int mark = bytes.length < 2 ? 0 : ((bytes[0] & 0xff) << 8) | (bytes[1] & 0xff);
-    return switch (mark) {
-      case 0xfffe -> UTF_16LE;
-      case 0xfeff -> UTF_16BE;
-      default -> UTF_8;
-    };
+  /// Refuses wide characters that were read as narrow ones, which would confuse any parser.
+  private static String requireText(String file, String text) {
+    if (text.length() > 1 && (text.charAt(0) == 0) != (text.charAt(1) == 0)) {
+      throw new UserError(
+          file + ":1: a null character suggests another encoding: save the file as UTF-8");
+    }
+    return text;
   }
 
-  /// Returns the length of the byte order mark in the first three bytes of a file; 0 for none.
-  private static int markLength(byte[] start) {
-    if (Arrays.equals(start, UTF_8_MARK)) {
-      return UTF_8_MARK.length;
+  private static BOMInputStream unmarked(InputStream in) throws IOException {
+    return new BOMInputStream(
+        in, ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE);
+  }
+
+  /// The encoding of a file.
+  ///
+  /// @param start the index of the first byte after the byte order mark
+  private record Encoding(Charset charset, int start) {
+    static Encoding of(BOMInputStream in) throws IOException {
+      var mark = in.getBOM();
+      return mark == null
+          ? new Encoding(UTF_8, 0)
+          : new Encoding(Charset.forName(mark.getCharsetName()), mark.length());
     }
-    return charset(start).equals(UTF_8) ? 0 : Character.BYTES;
+
+    static Encoding of(byte[] bytes) {
+      try {
+        return of(unmarked(new ByteArrayInputStream(bytes)));
+      } catch (IOException impossible) {
+        throw new UncheckedIOException(impossible);
+      }
+    }
   }
 
   /// Returns the contents of a file, or an empty string if it cannot be read. Decodes the file as

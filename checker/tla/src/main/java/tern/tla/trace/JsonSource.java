@@ -45,7 +45,7 @@ final class JsonSource {
   }
 
   private static String clean(String text) {
-    return withoutWrapping(text.startsWith("\uFEFF") ? text.substring(1) : text).stripTrailing();
+    return withoutWrapping(text).stripTrailing();
   }
 
   /// Removes colour codes and code fences, but no line break.

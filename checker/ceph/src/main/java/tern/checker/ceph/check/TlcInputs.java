@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,14 +32,9 @@ final class TlcInputs {
   }
 
   /// Returns an object that computes the cache keys for runs of the TLC in `jar`. The keys cover
-  /// TLC's whole class path: that jar, and the classes of Tern's `tla` module.
+  /// TLC's whole class path.
   static TlcInputs of(TlcJar jar) {
-    var own = TlcSpec.class.getProtectionDomain().getCodeSource().getLocation();
-    try {
-      return new TlcInputs(List.of(jar.path(), Path.of(own.toURI())));
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException("not a file: " + own, e);
-    }
+    return new TlcInputs(jar.childClassPath());
   }
 
   /// Returns the cache key of these runs of TLC, or empty if one of their files cannot be read.

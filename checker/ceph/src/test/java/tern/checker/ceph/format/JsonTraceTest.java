@@ -55,7 +55,6 @@ final class JsonTraceTest {
 
   @Test
   void wrappingAddedByToolsIsIgnored() {
-    assertSame("\uFEFF" + PLAIN);
     assertSame("```json\n" + PLAIN + "```\n");
     assertSame("[" + HEAD + ",\n" + EXPORT + ",\n" + WAITER + "]");
     assertSame(PLAIN.replace("{", "\u001b[1;39m{\u001b[0m"));

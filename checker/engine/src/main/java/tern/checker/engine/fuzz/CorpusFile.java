@@ -1,6 +1,5 @@
 package tern.checker.engine.fuzz;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -39,11 +38,11 @@ record CorpusFile(
   static CorpusFile read(Path file) {
     var lines = text(file).lines().toList();
     var head = lines.isEmpty() ? "" : lines.getFirst().strip();
-    if (!head.equals(HEAD)) {
+    if (!head.endsWith(HEAD)) { // an editor may have put its mark before the header
       var why =
           NEWER.matcher(head).matches()
               ? "a newer release of Tern wrote it; upgrade to use it"
-              : "it is empty or damaged; no other file depends on it";
+              : "it is empty, damaged or not in UTF-8; no other file depends on it";
       return new CorpusFile(
           List.of(), List.of(), Optional.of("Skipped " + file + ": " + why + "."));
     }
@@ -75,10 +74,8 @@ record CorpusFile(
 
   private static String text(Path file) {
     try {
-      var bytes = Files.readAllBytes(file);
-      boolean isUtf16 =
-          bytes.length > 0 && (bytes[0] & 0xFE) == 0xFE; // a byte order mark of UTF-16
-      return new String(bytes, isUtf16 ? UTF_16 : UTF_8).replace("\uFEFF", "");
+      // Files.readString would refuse the whole file for one damaged byte.
+      return new String(Files.readAllBytes(file), UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + file, e);
     }

@@ -174,8 +174,12 @@ class CorpusTest {
     assertFalse(result.holds());
     assertEquals(
         List.of(
-            "Skipped " + empty + ": it is empty or damaged; no other file depends on it.",
-            "Skipped " + zeros + ": it is empty or damaged; no other file depends on it.",
+            "Skipped "
+                + empty
+                + ": it is empty, damaged or not in UTF-8; no other file depends on it.",
+            "Skipped "
+                + zeros
+                + ": it is empty, damaged or not in UTF-8; no other file depends on it.",
             "Skipped " + torn + " from line 3 on: that line is damaged.",
             "Skipped " + newer + ": a newer release of Tern wrote it; upgrade to use it."),
         result.notes());
@@ -203,17 +207,26 @@ class CorpusTest {
   }
 
   @Test
-  void anyNameOfAStepSurvivesInAFileOfAnyEncoding() throws IOException {
+  void anyNameOfAStepSurvivesInAFile() throws IOException {
     var fuzz =
         Fuzz.of(Talker::new).check(always("Quiet", it -> it.said < 7)).seed(1).corpus(directory);
     var first = fuzz.events(20).run();
     for (var file : files()) {
-      Files.writeString(file, Files.readString(file) + "\n", UTF_16);
+      Files.writeString(file, Files.readString(file) + "\n");
     }
     var second = fuzz.events(1).run();
     assertFalse(second.holds());
     assertEquals(first.violations(), second.violations());
     assertEquals(List.of(), second.notes());
+  }
+
+  @Test
+  void aFileInAnotherEncodingIsSkippedWithTheReason() throws IOException {
+    var file = Files.writeString(directory.resolve("a"), CorpusFile.HEAD + "\n1 ! Step\n", UTF_16);
+    assertEquals(
+        "Skipped %s: it is empty, damaged or not in UTF-8; no other file depends on it."
+            .formatted(file),
+        CorpusFile.read(file).problem().orElseThrow());
   }
 
   @Test

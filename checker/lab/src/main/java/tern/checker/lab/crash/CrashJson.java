@@ -22,10 +22,9 @@ final class CrashJson {
 
   /// A report at the start of a line, or an empty list.
   private static final Pattern REPORTS =
-      Pattern.compile(
-          "(?m)^[\ufeff\\h]*+(\\[\\s*+]\\s*+$|(\\[\\s*+)?\\{(?s:.)*\"(" + FIELD + ")\"\\s*+:)");
+      Pattern.compile("(?m)^\\h*+(\\[\\s*+]\\s*+$|(\\[\\s*+)?\\{(?s:.)*\"(" + FIELD + ")\"\\s*+:)");
 
-  private static final Pattern ONLY_JSON = Pattern.compile("[\ufeff\\s\\[]*+\\{");
+  private static final Pattern ONLY_JSON = Pattern.compile("[\\s\\[]*+\\{");
   private static final Pattern OBJECT = Pattern.compile("\\{\\s*+\"");
 
   /// A crash report in the text, which ends before the index `end`.

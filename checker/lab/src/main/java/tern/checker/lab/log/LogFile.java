@@ -1,6 +1,5 @@
 package tern.checker.lab.log;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedInputStream;
@@ -19,6 +18,7 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.tukaani.xz.XZInputStream;
 import tern.tla.UserError;
+import tern.tla.support.TextFiles;
 
 /// A file, or standard input, in UTF-8 or UTF-16, that may be compressed with gzip or xz. It is
 /// opened at the first read.
@@ -28,7 +28,6 @@ public final class LogFile implements AutoCloseable {
 
   private static final String GZIP_MAGIC = "1f8b.*";
   private static final String XZ_MAGIC = "fd377a58";
-  private static final String UTF_16_MAGIC = "(fffe|feff).*";
   private static final int MAGIC_LENGTH = 4;
 
   final Path path;
@@ -81,11 +80,8 @@ public final class LogFile implements AutoCloseable {
       } else if (magic.matches(XZ_MAGIC)) {
         in = new XZInputStream(raw);
         xz = true;
-      } else if (magic.matches(UTF_16_MAGIC)) {
-        try (raw) {
-          in = new ByteArrayInputStream(new String(raw.readAllBytes(), UTF_16).getBytes(UTF_8));
-        }
       }
+      in = TextFiles.inUtf8(in);
     }
     return in;
   }

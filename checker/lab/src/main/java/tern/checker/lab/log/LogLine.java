@@ -20,11 +20,11 @@ public final class LogLine {
   /// The end of the number before each line of a dump of recent events, such as `-12> `.
   private static final Pattern DUMP_PREFIX = Pattern.compile("\\d(>|&gt;) $");
 
-  /// The prefix of a line without Ceph's header. All parts are optional: a byte order mark, a
-  /// mail's quotation marks, the journal's time and source, and a container's word `debug`.
+  /// The prefix of a line without Ceph's header. All parts are optional: a mail's quotation marks,
+  /// the journal's time and source, and a container's word `debug`.
   private static final Pattern PREFIX =
       Pattern.compile(
-          "(?:\u00ef\u00bb\u00bf)?(?:> ?)*+"
+          "(?:> ?)*+"
               + "(?:(?:(?<month>[A-Z][a-z]{2}) +(?<day>\\d\\d?) (?<time>[\\d:.]{8,})"
               + "|(?<isoTime>\\d{4}-\\S{15,})) (?:std\\w+ [FP]|\\S+ \\S+:) )?(?:debug )?");
 

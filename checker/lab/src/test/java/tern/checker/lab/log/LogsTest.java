@@ -1,5 +1,7 @@
 package tern.checker.lab.log;
 
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -59,6 +61,22 @@ final class LogsTest {
     }
     for (var spaces : List.of("\u00a0 ", " \u00a0")) {
       assertEquals(expected, report(write("my mds.log", lines, it -> it.replace("  ", spaces))));
+    }
+  }
+
+  @Test
+  void aByteOrderMarkGivesTheEncodingEvenInACompressedLog() throws IOException {
+    var lines = lines(STUCK).stream().map(it -> it.replaceFirst("^\\S+ \\S+ +\\d+ ", "")).toList();
+    var file = write("log", lines, line -> line);
+    var expected = entries(file).stream().map(LogEntry::text).toList();
+    for (var charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
+      var bytes = ("\ufeff" + String.join("\r\n", lines)).getBytes(charset);
+      assertEquals(
+          expected, entries(Files.write(file, bytes)).stream().map(LogEntry::text).toList());
+      try (var out = new GZIPOutputStream(Files.newOutputStream(file))) {
+        out.write(bytes);
+      }
+      assertEquals(expected, entries(file).stream().map(LogEntry::text).toList());
     }
   }
 

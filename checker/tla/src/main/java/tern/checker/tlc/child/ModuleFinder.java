@@ -1,5 +1,7 @@
 package tern.checker.tlc.child;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,9 +64,8 @@ final class ModuleFinder extends SimpleFilenameToStream {
     } else if (file.isFile() && file.canRead()) {
       byte[] bytes = Files.readAllBytes(file.toPath());
       String decoded = TextFiles.decode(bytes);
-      // Both byte order marks of UTF-16 begin with a byte that UTF-8 lacks.
-      boolean utf16 = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xfe;
-      text = Proofs.without(decoded).or(() -> utf16 ? Optional.of(decoded) : Optional.empty());
+      boolean isUtf8 = TextFiles.charset(bytes).equals(UTF_8);
+      text = Proofs.without(decoded).or(() -> isUtf8 ? Optional.empty() : Optional.of(decoded));
     }
     if (text.isEmpty()) {
       return file;
