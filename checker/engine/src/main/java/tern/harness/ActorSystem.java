@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import tern.checker.engine.Effect;
+import tern.checker.engine.Internal;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
@@ -44,11 +45,13 @@ public interface ActorSystem<M>
     return built().actors();
   }
 
+  @Internal
   @Override
   default List<ActorState> nodes() {
     return starts().getFirst();
   }
 
+  @Internal
   @Override
   default List<List<ActorState>> starts() {
     return built().starts();
@@ -74,17 +77,20 @@ public interface ActorSystem<M>
     return declared().budgets().names().get(budget);
   }
 
+  @Internal
   @Override
   default List<Move<ActorState, Envelope<M>, ActorEvent>> moves(int node, ActorState value) {
     return built().moves(node, value);
   }
 
+  @Internal
   @Override
   default List<Move<ActorState, Envelope<M>, ActorEvent>> receive(
       int link, ActorState value, Envelope<M> message, int place) {
     return built().receive(value, message);
   }
 
+  @Internal
   @Override
   default ActorState told(int node, ActorState value, Object note) {
     if (note instanceof DeferredFailure failure) {
@@ -110,6 +116,7 @@ public interface ActorSystem<M>
     return event.action();
   }
 
+  @Internal
   @Override
   default World<M> state(
       List<ActorState> nodes, List<List<Envelope<M>>> links, List<Integer> purse) {

@@ -97,6 +97,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   }
 
   /// Returns a node's name as the commands print it: `r0`, `monitor` or `c1`.
+  @Internal
   @Override
   public String name(int node) {
     if (isClient(node)) {
@@ -105,12 +106,14 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return node == monitorNode() ? "monitor" : "r" + ranks.get(node);
   }
 
+  @Internal
   @Override
   public List<Link> links() {
     return links;
   }
 
   /// Returns the initial budget: for each kind of optional event, how often it may occur.
+  @Internal
   @Override
   public List<Integer> purse() {
     return Budgets.amounts(initial.budget());
@@ -478,6 +481,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return value instanceof Member.AtRank at && RestInvariants.isInjected(at.mds());
   }
 
+  @Internal
   @Override
   public String action(Event event) {
     return event.getClass().getSimpleName();

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tern.checker.engine.Warning;
 import tern.harness.Fuzz;
 import tern.harness.JqwikSummary;
 
@@ -80,7 +79,12 @@ final class FuzzWarningsTest {
   }
 
   private static List<String> textsIn(String output) {
-    return texts(output.lines().flatMap(line -> Warning.textIn(line).stream()).toList());
+    return texts(
+        output
+            .lines()
+            .filter(it -> it.startsWith("Warning: "))
+            .map(it -> it.replaceFirst("Warning: ", ""))
+            .toList());
   }
 
   private static String printedBySchedules(Fuzz<?, ?> fuzz, int steps) {

@@ -1,7 +1,6 @@
 package tern.checker.engine;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// A reason to doubt a result, which does not change the verdict.
@@ -12,10 +11,6 @@ import java.util.stream.Collectors;
 /// @param isOfAbsence whether it says that no walk did something, which further walks may refute
 @Internal
 public record Warning(String text, boolean outlastsViolation, boolean isOfAbsence) {
-  /// The mark of a warning among the notes of a result. It is part of the stable API, whose records
-  /// keep notes and warnings in one list of strings.
-  private static final String PREFIX = "Warning: ";
-
   /// Returns a reason why a check may have missed a violation.
   public static Warning of(String text) {
     return new Warning(text, /* outlastsViolation= */ false, /* isOfAbsence= */ false);
@@ -36,7 +31,7 @@ public record Warning(String text, boolean outlastsViolation, boolean isOfAbsenc
 
   /// Returns the warning as it stands among other lines of text.
   public String line() {
-    return PREFIX + text;
+    return "Warning: " + text;
   }
 
   /// Returns the [#line] with a full stop.
@@ -47,12 +42,5 @@ public record Warning(String text, boolean outlastsViolation, boolean isOfAbsenc
   /// Returns the [#sentence] of each text, with a line break.
   public static String sentences(List<String> texts) {
     return all(texts).stream().map(it -> it.sentence() + "\n").collect(Collectors.joining());
-  }
-
-  /// Returns the rest of a line that begins as a warning does.
-  public static Optional<String> textIn(String line) {
-    return line.startsWith(PREFIX)
-        ? Optional.of(line.substring(PREFIX.length()))
-        : Optional.empty();
   }
 }
