@@ -111,8 +111,7 @@ public record Mds(
     return empty.replaySegment(rules.tree(), entries);
   }
 
-  /// Returns this rank's state after replaying the entries of a journal segment. This is the
-  /// implementation of [tern.kernel.journal.Segments#replay].
+  /// Returns this rank's state after replaying the entries of a journal segment.
   @Internal
   public Mds replaySegment(Tree tree, Vector<Entry> entries) {
     var start =

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +56,7 @@ final class MatrixTest {
   @Test
   void theSmallestModelIsNamed() throws IOException {
     var matrix = Matrix.of(reaching(DATA), read("PREPPING", "ExportDir", "cannot"));
-    var entry = (Entry.Reached) matrix.cells().get(DATA);
+    var entry = (Entry.Reached) Objects.requireNonNull(matrix.cells().get(DATA));
     assertEquals("small", entry.model());
     assertTrue(entry.sound().isEmpty());
   }

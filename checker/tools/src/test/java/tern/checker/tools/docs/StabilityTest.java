@@ -153,7 +153,7 @@ final class StabilityTest {
               && counts.test(lines.get((int) unit.getLineMap().getLineNumber(start) - 1))) {
             add(new TreePath(getCurrentPath(), tree), file.getFileName());
           }
-          return super.scan(tree, unused);
+          return super.scan(tree, null);
         }
       }.scan(new TreePath(unit), null);
     }
