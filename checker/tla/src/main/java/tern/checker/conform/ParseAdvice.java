@@ -29,9 +29,13 @@ final class ParseAdvice {
 
   private ParseAdvice() {}
 
-  /// Returns an exception that also says what to do, or else `failure` itself.
+  /// Returns an exception that also says what to do, or else `failure` itself. Throws a `UserError`
+  /// if the module is in an encoding that Tern does not read.
   static TlcException addTo(TlcException failure, Path module, ConfigFile config, TlcJar tlc) {
     var fault = new ValueModules(config).translate(failure.fault());
+    if (fault.kind() == Fault.Kind.PARSE) {
+      var unused = TextFiles.requireText(module.toString(), TextFiles.decode(bytes(module)));
+    }
     var advised =
         forUnicode(fault)
             .or(() -> forMissingModule(fault))

@@ -128,8 +128,9 @@ public final class TextFiles {
     }
   }
 
-  /// Refuses wide characters that were read as narrow ones, which would confuse any parser.
-  private static String requireText(String file, String text) {
+  /// Returns the text of `file`, or its beginning. Refuses wide characters that were read as narrow
+  /// ones, which would confuse any parser.
+  public static String requireText(String file, String text) {
     if (text.length() > 1 && (text.charAt(0) == 0) != (text.charAt(1) == 0)) {
       throw new UserError(
           file + ":1: a null character suggests another encoding: save the file as UTF-8");

@@ -56,7 +56,7 @@ record ParsedModule(String text, @Nullable TreeNode tree, @Nullable String error
     String text;
     try {
       FilesInUse.reading(file);
-      text = TextFiles.decode(Files.readAllBytes(file));
+      text = TextFiles.requireText(file.toString(), TextFiles.decode(Files.readAllBytes(file)));
     } catch (IOException e) {
       throw TextFiles.unreadable(file.toString(), e);
     }

@@ -29,7 +29,7 @@ final class ModelText {
         throw new UserError(file + " is too large for a model: the limit is 1 MiB");
       }
       FilesInUse.reading(file);
-      return TextFiles.decode(bytes);
+      return TextFiles.requireText(file.toString(), TextFiles.decode(bytes));
     } catch (NoSuchFileException e) {
       throw new UserError("no such file: " + file, e);
     } catch (IOException e) {

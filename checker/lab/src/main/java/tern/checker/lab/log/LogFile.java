@@ -71,7 +71,8 @@ public final class LogFile implements AutoCloseable {
               });
       in = raw;
       raw.mark(MAGIC_LENGTH);
-      var magic = HexFormat.of().formatHex(raw.readNBytes(MAGIC_LENGTH));
+      var head = raw.readNBytes(MAGIC_LENGTH);
+      var magic = HexFormat.of().formatHex(head);
       raw.reset();
       if (magic.matches(UNREADABLE_MAGIC)) {
         throw new UserError(name + " is not text, gzip or xz; unpack it first");
@@ -80,6 +81,8 @@ public final class LogFile implements AutoCloseable {
       } else if (magic.matches(XZ_MAGIC)) {
         in = new XZInputStream(raw);
         xz = true;
+      } else {
+        var _ = TextFiles.requireText(name, TextFiles.decode(head));
       }
       in = TextFiles.inUtf8(in);
     }
