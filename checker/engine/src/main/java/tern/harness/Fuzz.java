@@ -165,8 +165,8 @@ public final class Fuzz<S, E> {
     return this;
   }
 
-  /// Sets the time limit of the run (default: none). The check of many initial states may go on
-  /// after it, until that check alone has taken as long.
+  /// Sets the time limit of the run (default: none). The initial states are checked before any
+  /// walk, for at most half of this time.
   public Fuzz<S, E> time(Duration time) {
     this.time = time;
     return this;

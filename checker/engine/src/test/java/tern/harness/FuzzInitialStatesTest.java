@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -20,8 +19,8 @@ import tern.checker.engine.Step;
 
 /// Tests how a fuzzing run is divided between walks and the check of all initial states.
 class FuzzInitialStatesTest {
-  static final int LAYOUTS = 10_000;
-  private static final String UNCHECKED = "before all initial states were checked";
+  private static final int LAYOUTS = 10_000;
+  private static final String UNCHECKED = " of 10,000 initial states were not checked";
 
   record State(int layout, int moves) {}
 
@@ -47,31 +46,37 @@ class FuzzInitialStatesTest {
   private final Fuzz<State, String> fuzz = Fuzz.of(new Layouts()).seed(1);
 
   @Test
-  void walksBeginAfterAPortionOfTheChecks() {
+  void allAreCheckedBeforeAnyWalk() {
     var begun = ConcurrentHashMap.<Integer>newKeySet();
-    var afterRounds = new ArrayList<Integer>();
+    var beforeMoves = ConcurrentHashMap.<Integer>newKeySet();
     var result =
-        fuzz.always("Noted", it -> begun.add(it.layout) || it.moves >= 0)
-            .progress(events -> afterRounds.add(begun.size()))
+        fuzz.always(
+                "Noted",
+                it -> {
+                  begun.add(it.layout);
+                  if (it.moves > 0) {
+                    beforeMoves.add(begun.size());
+                  }
+                  return true;
+                })
             .events(1_000)
             .run();
-    assertTrue(result.holds());
-    assertTrue(afterRounds.get(1) < LAYOUTS / 2, "after the first round: " + afterRounds);
-    assertEquals(LAYOUTS, begun.size());
+    assertEquals(List.of(), result.warnings());
+    assertEquals(Set.of(LAYOUTS), beforeMoves);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, LAYOUTS - 1, LAYOUTS / 2})
-  void theRestIsCheckedAfterTheLastRound(int faulty) {
+  void fewEventsLeaveNoneUnchecked(int faulty) {
     var result = fuzz.always("Usual", it -> it.layout != faulty).events(10).run();
     assertEquals(Set.of("Usual"), result.violations().keySet());
     assertFalse(result.toString().contains(UNCHECKED), result.toString());
   }
 
   @Test
-  void aRunThatEndsAtAViolationWarnsOfTheRest() {
-    var result = fuzz.always("Few", it -> it.moves < 3).untilFirst().run();
-    assertTrue(result.toString().contains("the run ended " + UNCHECKED), result.toString());
+  void aRunThatEndsAtAViolationSaysHowManyAreLeft() {
+    var result = fuzz.always("Usual", it -> it.layout != 0).untilFirst().run();
+    assertEquals(List.of("9,999" + UNCHECKED), result.warnings());
   }
 
   /// A step may cost so much that the time limit allows only one round.
@@ -96,20 +101,6 @@ class FuzzInitialStatesTest {
             .run();
     assertEquals(Set.of("Usual"), result.violations().keySet());
     assertEquals(0, result.events());
-  }
-
-  @Test
-  void aSlowReportDoesNotHideTheViolationOfALaterState() {
-    var limit = Duration.ofSeconds(3);
-    var isFirst = new AtomicBoolean(true);
-    var result =
-        fuzz.always("Early", it -> it.layout != 1)
-            .always("Late", it -> it.layout != 100)
-            .time(limit)
-            .progress(
-                events -> LockSupport.parkNanos(isFirst.getAndSet(false) ? limit.toNanos() : 0))
-            .run();
-    assertEquals(Set.of("Early", "Late"), result.violations().keySet());
   }
 
   @Test
@@ -143,7 +134,7 @@ class FuzzInitialStatesTest {
     assertEquals(List.of(0L, 10L), calls);
   }
 
-  /// Checking all initial states would take twenty seconds.
+  /// Checking all initial states would take twenty seconds, and half of the limit suffices for 250.
   @Test
   void aCostlyInvariantLeavesTimeForWalks() {
     var result =
@@ -157,6 +148,7 @@ class FuzzInitialStatesTest {
             .time(Duration.ofSeconds(1))
             .run();
     assertEquals(Set.of("Few"), result.violations().keySet());
-    assertTrue(result.toString().contains("the time ran out " + UNCHECKED), result.toString());
+    var left = result.warnings().getFirst().replace(UNCHECKED, "").replace(",", "");
+    assertTrue(Integer.parseInt(left) >= LAYOUTS - 251, left);
   }
 }

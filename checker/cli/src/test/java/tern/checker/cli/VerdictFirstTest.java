@@ -160,10 +160,10 @@ final class VerdictFirstTest {
   }
 
   @Test
-  void walksBeginBeforeAllInitialStatesAreChecked() {
-    var result = json(1, "fuzz TMP/Ring.tla --threads 1 --random-seed 1 --until first");
+  void costlyInitialStatesLeaveHalfOfTheTimeToWalks() {
+    var result = json(1, "fuzz TMP/Ring.tla --threads 1 --random-seed 1 --until first --time 10s");
     assertEquals("Few", result.at("/violations/0/property").asString());
-    assertHas("before all initial states were checked", result.toString());
+    assertHas("initial states were not checked", result.path("warnings").toString());
   }
 
   @ParameterizedTest

@@ -14,7 +14,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.HangException;
@@ -52,12 +51,8 @@ public final class Campaign {
   /// The violations that have been passed to the callback of [#run], until it returns.
   private final List<RawViolation> pending = Collections.synchronizedList(new ArrayList<>());
 
-  /// The violations that wait for the end of [#checkAfterFailure].
-  private volatile List<RawViolation> heldBack = List.of();
-
-  /// Memory that is released when the heap is full. The first part is for reporting violations, and
-  /// a second is for the remaining initial states.
-  private final List<byte[]> reserves = new ArrayList<>(List.of(new byte[RESERVE_BYTES]));
+  /// Memory that is released when the heap is full, so that violations can still be reported.
+  private final List<byte[]> reserve = new ArrayList<>(List.of(new byte[RESERVE_BYTES]));
 
   private boolean ranOutOfMemory;
 
@@ -106,26 +101,19 @@ public final class Campaign {
   ///   Before any walk, it receives the violations that the stored corpus reproduces.
   public void run(Predicate<List<RawViolation>> onViolations) {
     try {
-      try {
-        fuzz(onViolations);
-      } catch (InvalidProtocolException e) {
-        checkAfterFailure(onViolations);
-        throw e;
-      }
+      fuzz(onViolations);
       subject.requireUnchanged();
     } catch (OutOfMemoryError e) {
-      reserves.removeLast();
+      reserve.clear();
       fuzzers.forEach(Fuzzer::clear);
       replay.clear();
       subject.tidy();
-      tryToCheckAfterFailure(onViolations);
-      reserves.clear();
       ranOutOfMemory = true;
-      reportUnfinished(onViolations);
+      var unused = reportViolations(onViolations);
       throw e;
     } catch (HangException e) {
       hangs = true;
-      reportUnfinished(onViolations);
+      var unused = reportViolations(onViolations);
       throw e;
     } finally {
       if (!hangs) {
@@ -143,53 +131,39 @@ public final class Campaign {
     watchdog.run(() -> endWalk(/* taken= */ List.of())); // checks the initial state
     var isTimeUp = settings.clock();
     long begin = System.nanoTime();
-    var starts = watchdog.call(() -> new InitialStates(subject, settings.time(), this::endWalk));
-    initialStates = starts;
-    boolean isStopped = check(starts, starts.nextPortion(), onViolations);
-    if (!starts.areChecked()) {
-      reserves.add(new byte[RESERVE_BYTES]);
-    }
+    boolean isStopped = checkInitialStates(onViolations);
     if (directory != null) {
       load(directory);
       replayMore(FIRST_REPLAY_STEPS, isTimeUp);
     }
-    isStopped = isStopped || reportViolations(onViolations);
-    boolean done = isStopped || hasNoSteps;
+    boolean done = isStopped || reportViolations(onViolations) || hasNoSteps;
     for (int roundSteps = FIRST_ROUND_STEPS;
         !done;
         roundSteps = Math.min(2 * roundSteps, Fuzzer.ROUND_STEPS)) {
       subject.tidy();
-      try {
-        if (remote == null) {
-          runLocalRound(roundSteps, isTimeUp);
-        } else {
-          remote.run(fuzzers.getFirst(), begin);
-        }
-      } catch (HangException e) {
-        tryToCheckAfterFailure(onViolations); // the call hangs in a fork of the subject
-        throw e;
+      if (remote == null) {
+        runLocalRound(roundSteps, isTimeUp);
+      } else {
+        remote.run(fuzzers.getFirst(), begin);
       }
       shareNovelStates();
       boolean reachedEventLimit = events() >= settings.events();
       if (!reachedEventLimit) {
         replayMore(remote == null ? Fuzzer.ROUND_STEPS : remote.batchSteps(), isTimeUp);
       }
-      isStopped =
-          reportViolations(onViolations) || check(starts, starts.nextPortion(), onViolations);
-      done = isStopped || reachedEventLimit || isTimeUp.getAsBoolean();
-    }
-    if (!isStopped) {
-      checkRest(starts, onViolations);
+      done = reportViolations(onViolations) || reachedEventLimit || isTimeUp.getAsBoolean();
     }
     if (!replay.isDone()) {
       notes.addAll(replay.notes());
     }
   }
 
-  /// Checks initial states until `isOver`, and reports each new violation at once. Returns whether
-  /// `onViolations` has stopped the run.
-  private boolean check(
-      InitialStates starts, BooleanSupplier isOver, Predicate<List<RawViolation>> onViolations) {
+  /// Checks the initial states for at most half of the time limit, and reports each new violation
+  /// at once. Returns whether `onViolations` has stopped the run.
+  private boolean checkInitialStates(Predicate<List<RawViolation>> onViolations) {
+    var isOver = CampaignSettings.clock(settings.time().dividedBy(2));
+    var starts = watchdog.call(() -> new InitialStates(subject, this::endWalk));
+    initialStates = starts;
     while (!starts.areChecked() && watchdog.call(() -> starts.checkUntil(isOver))) {
       if (reportViolations(onViolations)) {
         return true;
@@ -198,41 +172,9 @@ public final class Campaign {
     return false;
   }
 
-  private void checkRest(InitialStates starts, Predicate<List<RawViolation>> onViolations) {
-    if (!starts.areChecked()) {
-      watchdog.setElapsed(starts.spent()); // or a slow check would count as a hang
-      var unused = check(starts, starts::haveTakenTheLimit, onViolations);
-    }
-  }
-
-  /// Checks the remaining initial states, whose violations a failure elsewhere must not hide. Other
-  /// violations stay [#unfinished], since their replay might repeat the failure.
-  private void checkAfterFailure(Predicate<List<RawViolation>> onViolations) {
-    var starts = initialStates;
-    if (starts == null || starts.failedWalk().isPresent()) {
-      return;
-    }
-    heldBack = unfinished();
-    pending.clear();
-    fuzzers.forEach(it -> it.violations.clear());
-    checkRest(starts, onViolations);
-  }
-
-  /// Like [#checkAfterFailure], after a failure that may have left the protocol unable to run.
-  private void tryToCheckAfterFailure(Predicate<List<RawViolation>> onViolations) {
-    try {
-      checkAfterFailure(onViolations);
-    } catch (RuntimeException | OutOfMemoryError e) {
-      hangs |= e instanceof HangException; // the caller reports the first failure
-    }
-  }
-
   /// Returns a warning if the run has left initial states unchecked.
   public Optional<Warning> warning() {
-    return Optional.ofNullable(initialStates)
-        .filter(it -> !it.areChecked())
-        .map(it -> it.haveTakenTheLimit() ? "the time ran out" : "the run ended")
-        .map(end -> Warning.lasting(end + " before all initial states were checked"));
+    return Optional.ofNullable(initialStates).flatMap(InitialStates::warning);
   }
 
   /// Whether the subject, in its initial state, has no step of any kind.
@@ -367,12 +309,6 @@ public final class Campaign {
     }
   }
 
-  private void reportUnfinished(Predicate<List<RawViolation>> onViolations) {
-    pending.addAll(heldBack);
-    heldBack = List.of();
-    var unused = reportViolations(onViolations);
-  }
-
   /// Passes the violations that have been collected to `onViolations`, and returns its answer.
   private boolean reportViolations(Predicate<List<RawViolation>> onViolations) {
     for (var fuzzer : fuzzers) {
@@ -421,8 +357,7 @@ public final class Campaign {
   /// Returns the violations that the callback of [#run] has not received yet, or is still handling.
   /// Thread-safe.
   public List<RawViolation> unfinished() {
-    var all = new ArrayList<>(heldBack);
-    all.addAll(pending);
+    var all = new ArrayList<>(pending);
     fuzzers.forEach(it -> all.addAll(it.violations));
     return all;
   }

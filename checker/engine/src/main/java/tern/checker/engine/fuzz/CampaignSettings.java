@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.usercode.OptionalWork;
 
 /// The settings of a fuzzing campaign. Equal settings give the same random walks. `time` does not
 /// affect the walks; it can only end the run early.
@@ -53,7 +52,12 @@ public record CampaignSettings(
 
   /// Starts a timer, and returns a test for whether the time limit has passed.
   public BooleanSupplier clock() {
-    long begin = OptionalWork.nanoTime();
-    return () -> Duration.ofNanos(OptionalWork.nanoTime() - begin).compareTo(time) >= 0;
+    return clock(time);
+  }
+
+  /// Starts a timer, and returns a test for whether `limit` has passed.
+  static BooleanSupplier clock(Duration limit) {
+    long begin = System.nanoTime();
+    return () -> Duration.ofNanos(System.nanoTime() - begin).compareTo(limit) >= 0;
   }
 }

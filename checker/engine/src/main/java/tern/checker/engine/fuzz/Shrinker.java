@@ -2,8 +2,10 @@ package tern.checker.engine.fuzz;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -18,8 +20,8 @@ import tern.checker.engine.Subject.Choice;
 import tern.checker.engine.usercode.Watchdog;
 
 /// Shortens a schedule that ends in a violation. It drops steps, reorders steps so that more can be
-/// dropped, and then searches breadth first. Its limits count steps, so its result is reproducible,
-/// unless a [Watchdog]'s time limit ends it early.
+/// dropped, and then searches breadth first. It tries no schedule twice. Its [limits][WorkLimit]
+/// count steps, so its result is reproducible, unless a [Watchdog]'s time limit ends it early.
 public final class Shrinker {
   /// The default limit on the number of states that one search may visit.
   public static final int DEFAULT_STATES = 12_000;
@@ -44,10 +46,16 @@ public final class Shrinker {
 
   private final Subject subject;
   private final String property;
-  private final Predicate<List<String>> hasSameCause;
+  private Predicate<List<String>> hasSameCause;
   private List<String> best;
   private BooleanSupplier isStopped = () -> false;
-  private WorkLimit limit;
+  private final WorkLimit limit;
+
+  /// The result of [#violating] for each schedule that has been tried.
+  private final Map<List<String>, Optional<List<String>>> tried = new HashMap<>();
+
+  /// The result of [#replacements] for each schedule whose last step was to be replaced.
+  private final Map<List<String>, List<String>> listed = new HashMap<>();
 
   /// A random change of a schedule.
   private enum Mutation {
@@ -78,7 +86,7 @@ public final class Shrinker {
     this.property = property;
     this.best = schedule;
     this.hasSameCause = hasSameCause;
-    this.limit = new WorkLimit(subject, WorkLimit.NONE);
+    this.limit = new WorkLimit(subject);
   }
 
   /// Makes each phase also end as soon as a condition is true.
@@ -87,10 +95,15 @@ public final class Shrinker {
     return this;
   }
 
-  /// Makes each phase also end once it has listed `maxWork` steps in new states.
-  Shrinker within(long maxWork) {
-    limit = new WorkLimit(subject, maxWork);
+  /// Makes each phase also end once it has listed `maxListed` steps in new states.
+  Shrinker within(long maxListed) {
+    limit.setMaxListed(maxListed);
     return this;
+  }
+
+  /// Replaces the test for the same cause.
+  void keepCause(Predicate<List<String>> test) {
+    hasSameCause = test;
   }
 
   private boolean isOver() {
@@ -140,33 +153,56 @@ public final class Shrinker {
         subject,
         schedule,
         () -> {
-          limit.charge();
+          limit.chargeReplay();
           return done.getAsBoolean();
         });
   }
 
   /// Removes runs of steps, halving the run length each time, until no single step can be removed.
   public void drop() {
-    limit.beginPhase();
+    if (isForced()) {
+      return;
+    }
+    limit.beginPhase(best.size());
     Cut.minimise(
         () -> best.size(),
         cut -> {
           if (!isOver()) {
-            violating(cut.apply(best), best.size() - 1).ifPresent(this::adopt);
+            violating(cut.apply(best)).filter(it -> it.size() < best.size()).ifPresent(this::adopt);
           }
         });
   }
 
-  /// Replays a candidate schedule, and returns the steps taken if they reach the violation within
-  /// `maxSteps` steps; otherwise returns empty. If the schedule ends without the violation, the
-  /// replay continues with weakly fair steps, because some properties are checked only when no such
-  /// step is enabled.
-  private Optional<List<String>> violating(List<String> schedule, int maxSteps) {
+  /// Whether the best schedule has no alternative, since each state before its violation has only
+  /// the one step.
+  private boolean isForced() {
+    Watchdog.at(best);
+    subject.reset();
+    for (var name : best) {
+      if (isViolated() || subject.steps() != 1 || !subject.choice(0).name().equals(name)) {
+        return false;
+      }
+      Watchdog.at(best);
+      subject.take(0);
+    }
+    return true;
+  }
+
+  /// Returns the steps that a candidate schedule takes to the violation, unless it misses the
+  /// violation or needs more steps than the best schedule.
+  private Optional<List<String>> violating(List<String> schedule) {
+    return tried.computeIfAbsent(schedule, this::replay).filter(it -> it.size() <= best.size());
+  }
+
+  /// Replays a candidate schedule, and returns the steps taken if they reach the violation. If the
+  /// schedule ends without it, the replay continues with weakly fair steps, because some properties
+  /// are checked only when no such step is enabled.
+  private Optional<List<String>> replay(List<String> schedule) {
     var taken = followAndCharge(schedule, this::isViolated);
     if (property.startsWith(Subject.CLOSE)) { // such a violation shows only at the end of a walk
       subject.end();
     }
-    while (taken.size() < maxSteps && !isViolated()) {
+    while (taken.size() < best.size() && !isViolated()) {
       int step = firstFairStep();
       if (step == Subject.NO_STEP) {
         break;
@@ -174,9 +210,9 @@ public final class Shrinker {
       taken.add(subject.choice(step).name());
       Watchdog.at(taken);
       subject.take(step);
-      limit.charge();
+      limit.chargeReplay();
     }
-    return isViolated() && taken.size() <= maxSteps ? Optional.of(taken) : Optional.empty();
+    return isViolated() ? Optional.of(taken) : Optional.empty();
   }
 
   private int firstFairStep() {
@@ -225,14 +261,19 @@ public final class Shrinker {
   /// Mutates the schedule at random, keeping variants that still violate the property, until many
   /// mutations in a row have found no shorter one.
   public void reorder() {
-    limit.beginPhase();
+    if (isForced()) {
+      return;
+    }
+    limit.beginPhase(best.size());
     var random = new SplittableRandom(0);
     var current = best;
     int wasted = 0; // the effort since the last improvement, in mutations
     while (wasted < MAX_MUTATIONS && best.size() > 1 && !isOver()) {
-      current = violating(mutate(current, random), best.size()).orElse(current);
+      var mutant = mutate(current, random);
+      boolean isNew = !tried.containsKey(mutant);
+      current = violating(mutant).orElse(current);
       // A long calm phase costs as much as many replays.
-      wasted += subject.eventsOfLastStep() / best.size();
+      wasted += isNew ? subject.eventsOfLastStep() / best.size() : 0;
       if (current.size() < best.size()) {
         wasted = adopt(current) ? 0 : wasted + MUTATIONS_PER_REFUSAL;
         current = best;
@@ -256,26 +297,27 @@ public final class Shrinker {
           repeat >= 0 && random.nextBoolean()
               ? index + repeat
               : random.nextInt(index, mutated.size());
-      replacement(mutated, later, random).ifPresent(other -> mutated.set(later, other));
+      var others =
+          listed.computeIfAbsent(List.copyOf(mutated.subList(0, later + 1)), this::replacements);
+      if (!others.isEmpty()) {
+        mutated.set(later, others.get(random.nextInt(others.size())));
+      }
     }
     return mutated;
   }
 
-  /// Draws another step that is enabled in place of the one at `index`. It is a step of the same
-  /// node, unless the one at `index` is no longer enabled.
-  private Optional<String> replacement(List<String> schedule, int index, SplittableRandom random) {
-    followAndCharge(schedule.subList(0, index), /* done= */ () -> false);
+  /// Returns the other steps that are enabled in place of a schedule's last one. They are steps of
+  /// the same node, unless the last one is no longer enabled.
+  private List<String> replacements(List<String> schedule) {
+    followAndCharge(schedule.subList(0, schedule.size() - 1), /* done= */ () -> false);
     if (limit.isBelowCostOfState()) {
-      return Optional.empty();
+      return List.of();
     }
-    int old = subject.find(schedule.get(index));
-    int[] others =
-        IntStream.range(0, subject.steps())
-            .filter(it -> old == Subject.NO_STEP || (it != old && nodeOf(it) == nodeOf(old)))
-            .toArray();
-    return others.length == 0
-        ? Optional.empty()
-        : Optional.of(subject.choice(others[random.nextInt(others.length)]).name());
+    int old = subject.find(schedule.getLast());
+    return IntStream.range(0, subject.steps())
+        .filter(it -> old == Subject.NO_STEP || (it != old && nodeOf(it) == nodeOf(old)))
+        .mapToObj(it -> subject.choice(it).name())
+        .toList();
   }
 
   private int nodeOf(int step) {
@@ -303,7 +345,7 @@ public final class Shrinker {
   /// @param allowed selects the steps that the schedule may use
   /// @param budget the budget that the schedule may use, or null for no restriction
   private boolean search(Predicate<Choice> allowed, @Nullable List<Integer> budget, int maxStates) {
-    limit.beginPhase();
+    limit.beginPhase(best.size());
     subject.reset();
     var seen = new HashSet<>(Set.of(snapshot()));
     var queue =
@@ -330,7 +372,7 @@ public final class Shrinker {
         var prefix = new SchedulePrefix(from.prefix, choice.name());
         Watchdog.at(prefix);
         subject.take(step);
-        limit.charge();
+        limit.chargeState();
         if (isViolated()) {
           if (adopt(prefix.schedule())) {
             return refused == 0;

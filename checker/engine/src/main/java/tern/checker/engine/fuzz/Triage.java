@@ -104,16 +104,16 @@ public final class Triage {
     spent.merge(name, (long) SHRINKING_COST, Long::sum);
     // First shorten the schedule without regard to the violation's cause. Otherwise, steps might be
     // kept only because they avoid a known cause, and a duplicate would look like a new violation.
-    var dropping =
+    var shrinker =
         new Shrinker(subject, name, violation.schedule(), unused -> true).within(maxWork);
-    dropping.drop();
-    var needed = dropping.schedule();
+    shrinker.drop();
+    var needed = shrinker.schedule();
     if (!avoidsKnownCauses.test(needed)
         || (knownCauses.contains(Causes.UNKNOWN)
             && knownCauses.contains(causes.of(name, needed)))) {
       return Optional.empty();
     }
-    var shrinker = new Shrinker(subject, name, needed, avoidsKnownCauses).within(maxWork);
+    shrinker.keepCause(avoidsKnownCauses);
     boolean shortest = shrinker.shrink(maxStates);
     var cause = causes.of(name, shrinker.schedule());
     return knownCauses.contains(cause)

@@ -36,7 +36,7 @@ public final class Watchdog {
   /// The task of the current thread, if it is watched.
   private static final ThreadLocal<@Nullable Task> CURRENT = new ThreadLocal<>();
 
-  private long begin = OptionalWork.nanoTime();
+  private final long begin = OptionalWork.nanoTime();
   private final Duration limit;
 
   /// The milliseconds that a call may take. A slow call that returns makes the watchdog wait
@@ -89,12 +89,6 @@ public final class Watchdog {
   /// Starts the clock.
   public Watchdog(Duration limit) {
     this.limit = limit;
-  }
-
-  /// Sets the clock between two jobs, so that only `elapsed` counts against the limit.
-  public void setElapsed(Duration elapsed) {
-    begin = OptionalWork.nanoTime() - elapsed.toNanos();
-    overdue = false;
   }
 
   /// Returns the milliseconds after which a call of a user's code counts as hanging.
