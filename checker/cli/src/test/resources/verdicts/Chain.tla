@@ -32,6 +32,6 @@ Hangs ==
         a24 == a23 + a23 - a23
     IN a24 < 2
 \* Only the TLC that has evaluated Init has this register.
-Throws == x < TLCGet(0)
+Local == x < TLCGet(0)
 Late == x < 20
 ====

@@ -14,6 +14,7 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
+import tern.harness.LimitAdvice.Caller;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness
 /// properties.
@@ -30,9 +31,14 @@ import tern.checker.engine.Question;
 /// @param <S> a state
 /// @param <E> an event
 public final class Check<S, E> {
+  /// The limits of a search unless they are set. A protocol may have infinitely many states.
+  @Internal
+  public static final Limits DEFAULT_LIMITS =
+      new Limits(10_000_000, Duration.ofMinutes(10), Runtime.getRuntime().maxMemory());
+
   final CheckPlan<S, E> plan;
 
-  private Check(CheckPlan<S, E> plan) {
+  Check(CheckPlan<S, E> plan) {
     this.plan = plan;
   }
 
@@ -60,9 +66,7 @@ public final class Check<S, E> {
   @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Check<S, E> of(
       NodeSystem<S, N, M, E> protocol, List<Question<S, N>> questions, Property<S>... properties) {
-    var plan = new CheckPlan<S, E>(protocol, List.copyOf(questions));
-    return new Check<>(plan.withPurityWarnings(PurityCheck.require(protocol)))
-        .check(PropertyLists.all(protocol, List.of(properties)));
+    return Trial.of(protocol).check(questions).check(List.of(properties));
   }
 
   /// Adds properties to check.
@@ -151,7 +155,7 @@ public final class Check<S, E> {
 
   /// Explores only one state out of each set of equivalent states. The protocol declares which are
   /// equivalent, through [Symmetric] or [Actors#addSymmetric]. Counterexamples consist of the
-  /// protocol's real steps, but the result's graph has the representatives.
+  /// protocol's real steps, but states are counted up to symmetry.
   ///
   /// The run throws an [InvalidProtocolException] if it finds that the symmetry does not hold. It
   /// does not check liveness properties, but warns of them and lists them as
@@ -174,7 +178,7 @@ public final class Check<S, E> {
   /// call outlasts the time limit, a search that keeps all messages gets up to five more seconds.
   ///
   /// The search reaches the same states of actors and history variables as without the reduction.
-  /// The result's graph lacks the stale messages. A counterexample has them, but may not be
+  /// States are counted without the stale messages. A counterexample has them, but may not be
   /// shortest. Deadlock and liveness are not checked: the run warns of such properties, and lists
   /// them as [undecided][Result#undecided]. If no other property is left, [#requireHolds] fails.
   ///
@@ -184,7 +188,7 @@ public final class Check<S, E> {
   ///
   /// The run throws an [InvalidProtocolException] in these cases:
   ///
-  /// - the protocol is no `ActorSystem`, or the check has a [Question] or a function for symmetry;
+  /// - the protocol is no `ActorSystem`, or the check has a function for symmetry;
   /// - a property or a bound reads the network, or the budget `losses` or `duplicates`;
   /// - a [property of steps][#everyStep] does not allow a step that changes no actor.
   public Check<S, E> dropStaleMessages() {
@@ -233,24 +237,62 @@ public final class Check<S, E> {
     return this;
   }
 
-  /// Sets the width and colour of diagrams (default: 100 columns, no colour).
+  /// Sets the conditions under which the search stops before its limits.
   @Internal
-  public Check<S, E> on(Paper paper) {
-    plan.paper = paper;
+  public Check<S, E> stopping(EarlyStop conditions) {
+    plan.earlyStop = conditions;
     return this;
   }
 
+  /// Leaves out the properties that fail a test.
+  @Internal
+  public Check<S, E> only(Predicate<Property<S>> isAsked) {
+    plan.isAsked = isAsked;
+    return this;
+  }
+
+  /// Gives no verdict on the questions that pass a test. The graph still has their counts.
+  @Internal
+  public Check<S, E> onlyCounting(Predicate<Question<S, ?>> isCounted) {
+    plan.hasVerdict = isCounted.negate();
+    return this;
+  }
+
+  /// Replaces the search, for example by one that saves checkpoints or runs on other machines.
+  @Internal
+  public Check<S, E> searchedBy(SearchSpace.Search<S, E> search) {
+    plan.search = search;
+    return this;
+  }
+
+  /// Returns the system and the questions that a run searches.
+  @Internal
+  public SearchSpace<S, ?, E> space() {
+    return plan.space();
+  }
+
   /// Explores the protocol and returns the violations. An exception or error from a step or a
-  /// property is a violation too. If a limit is reached after a violation was found, the result's
-  /// graph is incomplete, and the result lists the properties that are
-  /// [undecided][Result#undecided].
+  /// property is a violation too. If a limit is reached after a violation was found, the result
+  /// lists the properties that are [undecided][Result#undecided].
   ///
   /// @throws UnboundedException if a limit is reached before any violation is found
   /// @throws InvalidProtocolException if the protocol breaks the rules of [NodeSystem], or a
   ///   property changes a state
   /// @throws tern.checker.engine.ExplorationException if [NodeSystem#state] throws
   public Result<S, E> run() {
-    return plan.runUntil(plan.earlyStop);
+    return runUntil(plan.earlyStop);
+  }
+
+  /// Like [#run()], but reports to a listener meanwhile, and also returns the result of a search
+  /// that has reached a limit without a violation, or that a [Fallible] protocol has ended.
+  @Internal
+  public Result<S, E> run(CheckListener<S, E> listener) {
+    return new CheckRun<>(plan, listener).until(plan.earlyStop);
+  }
+
+  private Result<S, E> runUntil(EarlyStop stop) {
+    var result = new CheckRun<>(plan, /* listener= */ null).until(stop);
+    return result.requireEnded(result.advice(Caller.TEST, List.of()), Caller.TEST);
   }
 
   /// Explores the protocol, and returns the result if every property holds. Intended for tests.
@@ -261,8 +303,7 @@ public final class Check<S, E> {
   ///   are its cause.
   public Result<S, E> requireHolds() {
     int states = Math.min(plan.earlyStop.afterViolation(), EarlyStop.SMALL_SEARCH);
-    boolean whenAllViolated = PropertyLists.liveness(plan.properties).isEmpty();
-    return plan.runUntil(new EarlyStop(plan.earlyStop.depth(), states, whenAllViolated))
-        .requireHolds();
+    boolean whenAllViolated = PropertyLists.liveness(plan.asked()).isEmpty();
+    return runUntil(new EarlyStop(plan.earlyStop.depth(), states, whenAllViolated)).requireHolds();
   }
 }

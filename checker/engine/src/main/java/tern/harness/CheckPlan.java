@@ -1,10 +1,8 @@
 package tern.harness;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -13,31 +11,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.EarlyStop;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
-import tern.checker.engine.Internal;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.Question;
-import tern.checker.engine.StateGraph;
-import tern.checker.engine.usercode.Watchdog;
 import tern.harness.IgnoredDeclarations.Assumption;
-import tern.harness.LimitAdvice.Caller;
 
-/// The settings that a [Check] has collected, and the parts of its run. Commands and the browser
-/// page call these parts separately, since they search by themselves.
-///
-/// @param <S> a state
-/// @param <E> an event
-@Internal
-public final class CheckPlan<S, E> {
-  private static final int DEFAULT_MAX_STATES = 10_000_000;
-  private static final Duration DEFAULT_MAX_TIME = Duration.ofMinutes(10);
+/// The settings that a [Check] has collected, and the search space that follows from them.
+final class CheckPlan<S, E> {
+  /// The protocol without reductions, and the questions that are not properties.
+  private final SearchSpace<S, ?, E> protocol;
 
-  private final Protocol<S, ?, E> protocol;
   final List<Predicate<S>> bounds = new ArrayList<>();
   List<Property<S>> properties = List.of();
 
@@ -52,25 +38,20 @@ public final class CheckPlan<S, E> {
 
   boolean dropsStale;
   int threads = Runtime.getRuntime().availableProcessors();
-  Limits limits =
-      new Limits(DEFAULT_MAX_STATES, DEFAULT_MAX_TIME, Runtime.getRuntime().maxMemory());
+  Limits limits = Check.DEFAULT_LIMITS;
   EarlyStop earlyStop = EarlyStop.NEVER;
-  Paper paper = Paper.PLAIN;
+
+  // The settings that only commands change; see the methods of Check.
+  Predicate<Property<S>> isAsked = unused -> true;
+  Predicate<Question<S, ?>> hasVerdict = unused -> true;
+  SearchSpace.Search<S, E> search = SearchSpace::explore;
 
   /// The source of warnings about changes to the protocol since its trial run.
-  private Supplier<List<String>> purityWarnings = List::of;
+  final Supplier<List<String>> purityWarnings;
 
-  /// A protocol with the questions to evaluate on it. This record hides the type of nodes, so that
-  /// a check needs no type parameter for it.
-  private record Protocol<S, N, E>(NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions) {}
-
-  <N> CheckPlan(NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions) {
-    this.protocol = new Protocol<>(system, questions);
-  }
-
-  /// Returns the plan of a check. A change of either also changes the other.
-  public static <S, E> CheckPlan<S, E> of(Check<S, E> check) {
-    return check.plan;
+  <N> CheckPlan(Trial<S, N, E> trial, List<Question<S, N>> questions) {
+    this.protocol = new SearchSpace<>(trial.protocol(), List.copyOf(questions));
+    this.purityWarnings = trial.warnings();
   }
 
   void add(List<Property<S>> more) {
@@ -80,13 +61,25 @@ public final class CheckPlan<S, E> {
     properties = all;
   }
 
-  public CheckPlan<S, E> within(Limits limits) {
-    this.limits = limits;
-    return this;
+  /// Returns the protocol under the chosen bounds and reductions. Its questions begin with those of
+  /// the [#decidable] properties.
+  SearchSpace<S, ?, E> space() {
+    return symmetric || dropsStale ? withProperties(reduced(), List.of()) : bounded(protocol);
   }
 
-  /// Returns the protocol under the chosen reductions.
-  public NodeSystem<S, ?, ?, E> reduced() {
+  private <N> SearchSpace<S, N, E> bounded(SearchSpace<S, N, E> whole) {
+    return withProperties(Guard.within(whole.system(), bounds), whole.questions());
+  }
+
+  private <N> SearchSpace<S, N, E> withProperties(
+      NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions) {
+    var searched = dropsStale ? staleReduction().searched(decidable()) : decidable();
+    var all = new ArrayList<>(PropertyLists.<S, N>questions(searched));
+    all.addAll(questions);
+    return new SearchSpace<>(system, all);
+  }
+
+  private NodeSystem<S, ?, ?, E> reduced() {
     if (!dropsStale) {
       return reduction().searched(bounds);
     }
@@ -97,18 +90,17 @@ public final class CheckPlan<S, E> {
     return stale.searched(Guard.within(protocol.system(), bounds));
   }
 
-  /// Returns the questions through which a search evaluates the [#decidable] properties.
-  public <N> List<Question<S, N>> reducedQuestions() {
-    return PropertyLists.questions(
-        dropsStale ? staleReduction().searched(decidable()) : decidable());
+  /// Returns the properties that the caller has not left out.
+  List<Property<S>> asked() {
+    return properties.stream().filter(isAsked).toList();
   }
 
-  /// Returns the properties that a search can decide under the chosen reductions.
-  public List<Property<S>> decidable() {
+  /// Returns those of the [#asked] properties that a search can decide under the chosen reductions.
+  List<Property<S>> decidable() {
     if (dropsStale) {
-      return properties.stream().filter(StaleReduction::decides).toList();
+      return asked().stream().filter(StaleReduction::decides).toList();
     }
-    return symmetric ? PropertyLists.withoutLiveness(properties) : properties;
+    return symmetric ? PropertyLists.withoutLiveness(asked()) : asked();
   }
 
   private StaleReduction<S, E> staleReduction() {
@@ -125,54 +117,13 @@ public final class CheckPlan<S, E> {
     return reduction;
   }
 
-  private SymmetryReduction<S, E> reduction() {
+  SymmetryReduction<S, E> reduction() {
     if (!protocol.questions().isEmpty()) {
       throw new InvalidProtocolException(
           "symmetry reduction cannot check a Question", "use a Property");
     }
     return new SymmetryReduction<>(
         protocol.system(), representative, PropertyLists.withoutLiveness(properties), allBounds());
-  }
-
-  Result<S, E> runUntil(EarlyStop stop) {
-    var watchdog = new Watchdog(limits.time());
-    var result = buildResult(explore(protocol, stop), watchdog);
-    return requireEnded(
-        result, LimitAdviser.advise(this, result, Caller.TEST, List.of()), Caller.TEST);
-  }
-
-  /// Returns the graph of the search, even if a limit has stopped it.
-  StateGraph<S, E> explore() {
-    return explore(protocol, earlyStop);
-  }
-
-  private <N> StateGraph<S, E> explore(Protocol<S, N, E> searched, EarlyStop stop) {
-    var bounded = Guard.within(searched.system(), bounds);
-    new Watchdog(limits.time()).run(() -> PurityCheck.requireStartWithinBound(bounded));
-    return symmetric || dropsStale
-        ? search(reduced(), List.of(), stop)
-        : search(bounded, searched.questions(), stop);
-  }
-
-  /// Searches a system, and evaluates the properties followed by `questions`.
-  private <N> StateGraph<S, E> search(
-      NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, EarlyStop stop) {
-    var all = new ArrayList<>(this.<N>reducedQuestions());
-    all.addAll(questions);
-    return new Explorer(threads)
-        .catching()
-        .stopping(stop)
-        .explore(system, all, limits, ExploreProgress.NONE);
-  }
-
-  /// Returns `result`, or throws an [UnboundedException] if its search has reached a limit without
-  /// finding a violation.
-  public Result<S, E> requireEnded(
-      Result<S, E> result, Optional<LimitAdvice> advice, Caller caller) {
-    if (!result.graph().complete() && result.violations().isEmpty()) {
-      throw new UnboundedException(result.graph(), limits, advice, caller);
-    }
-    return result;
   }
 
   NodeSystem<S, ?, ?, E> system() {
@@ -200,62 +151,12 @@ public final class CheckPlan<S, E> {
         && !(dropsStale && protocol.system() instanceof Symmetric);
   }
 
-  /// Returns a check of only the liveness properties, with the protocol's own assumptions.
-  public CheckPlan<S, E> onlyLiveness() {
-    var plan = new CheckPlan<S, E>(protocol.system(), /* questions= */ List.of());
-    plan.add(PropertyLists.liveness(properties));
-    return plan.withPurityWarnings(purityWarnings);
-  }
-
-  /// Returns the source of warnings about changes to the protocol since this check was created.
-  public Supplier<List<String>> purityWarnings() {
-    return purityWarnings;
-  }
-
-  /// Replaces the source of [warnings][#purityWarnings], for example with that of an earlier check.
-  public CheckPlan<S, E> withPurityWarnings(Supplier<List<String>> warnings) {
-    this.purityWarnings = warnings;
-    return this;
-  }
-
-  /// Removes the liveness properties.
-  public CheckPlan<S, E> withoutLiveness() {
-    properties = PropertyLists.withoutLiveness(properties);
-    return this;
-  }
-
-  /// Builds the result from a graph that the caller has already explored. The graph's list of
-  /// questions must begin with the [#reducedQuestions] of this check.
-  public Result<S, E> evaluate(StateGraph<S, E> graph) {
-    return buildResult(graph, new Watchdog(limits.time()));
-  }
-
-  private Result<S, E> buildResult(StateGraph<S, E> graph, Watchdog watchdog) {
-    var system = protocol.system();
-    var fair = new FairSteps<>(system, fairness == null ? FairSteps.declaredBy(system) : fairness);
-    var builder = new ResultBuilder<>(system, symmetric ? reduction() : null, graph, paper);
-    return builder.build(
-        decidable(),
-        omitted(),
-        fair,
-        watchdog,
-        new ResultBuilder.OtherWarnings(
-            () -> IgnoredDeclarations.warnings(system, properties, missingAssumptions()),
-            purityWarnings));
-  }
-
-  private ResultBuilder.Omitted omitted() {
-    var others = new ArrayList<>(properties);
-    others.removeAll(decidable());
-    return new ResultBuilder.Omitted(
-        PropertyLists.names(others),
-        dropsStale
-            ? "deadlock and liveness are not checked when stale messages are dropped"
-            : "liveness is not checked under symmetry reduction");
+  FairSteps<E> fairSteps() {
+    return new FairSteps<>(system(), fairness == null ? FairSteps.declaredBy(system()) : fairness);
   }
 
   /// Returns the kinds of assumption of which this check was given none.
-  private Set<Assumption> missingAssumptions() {
+  Set<Assumption> missingAssumptions() {
     var missing = EnumSet.noneOf(Assumption.class);
     if (fairness == null) {
       missing.add(Assumption.FAIRNESS);

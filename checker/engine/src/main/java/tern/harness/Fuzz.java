@@ -3,7 +3,6 @@ package tern.harness;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
@@ -15,18 +14,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Internal;
-import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Walker;
 import tern.checker.engine.Warning;
-import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
+import tern.checker.engine.fuzz.CampaignStatistics;
 import tern.checker.engine.fuzz.CorpusDirectory;
+import tern.checker.engine.fuzz.RemoteBatch;
+import tern.checker.engine.fuzz.Triage;
 import tern.checker.engine.fuzz.WalkSummary;
 import tern.checker.engine.usercode.OptionalWork;
-import tern.checker.engine.usercode.Watchdog;
 import tern.harness.Property.Kind;
 
 /// Fuzzes a protocol: takes its steps in random orders, checks invariants after each step, and
@@ -40,26 +39,17 @@ import tern.harness.Property.Kind;
 /// @param <S> a state
 /// @param <E> an event
 public final class Fuzz<S, E> {
-  private static final long DEFAULT_EVENTS = 100_000;
   static final String BOUND_NOTE =
       "Walks end at the protocol's bound: no state beyond it was searched.";
 
   final SystemUnderTest<S, E> system;
   private List<Property<S>> properties;
-  private @Nullable Duration time;
-  private @Nullable Long events;
-  private @Nullable Path corpus;
-  private long seed = CampaignSettings.drawSeed();
-  private int threads = 1;
-  private int steps = CampaignSettings.DEFAULT_STEPS;
-  private Strategy strategy = Strategy.GUIDED;
-  private boolean untilFirst;
-  private LongConsumer progress = unused -> {};
+  final FuzzPlan plan = new FuzzPlan();
 
   /// The replayer of the [#subject] if that is slow. Another would compute its states again.
   private @Nullable Replayer<S, E> slowReplayer;
 
-  private Fuzz(SystemUnderTest<S, E> system, List<Property<S>> properties) {
+  Fuzz(SystemUnderTest<S, E> system, List<Property<S>> properties) {
     this.system = system;
     this.properties = properties;
   }
@@ -70,8 +60,7 @@ public final class Fuzz<S, E> {
   /// @throws IllegalArgumentException if the protocol has no initial state, or if a short trial run
   ///   shows that it is not pure or compares its values by identity
   public static <S, N, M, E> Fuzz<S, E> of(NodeSystem<S, N, M, E> protocol) {
-    return new Fuzz<>(
-        new SystemUnderTest.OfProtocol<>(protocol), PropertyLists.all(protocol, List.of()));
+    return Trial.of(protocol).fuzz();
   }
 
   /// Creates a fuzzer for a mutable system whose states cannot be copied. `start` must return a
@@ -90,6 +79,12 @@ public final class Fuzz<S, E> {
         new SystemUnderTest.OfSimulator<>(
             start, new CalmPhase<>(), new SimulationContext(new DelayPolicy())),
         List.of());
+  }
+
+  /// Creates a fuzzer for a deterministic subject that checks its own properties.
+  @Internal
+  public static Fuzz<Object, Object> ofSubject(Subject subject) {
+    return new Fuzz<>(new SystemUnderTest.OfSubject<>(subject), List.of());
   }
 
   /// Adds an [invariant][Property#always].
@@ -168,57 +163,110 @@ public final class Fuzz<S, E> {
   /// Sets the time limit of the run (default: none). The initial states are checked before any
   /// walk, for at most half of this time.
   public Fuzz<S, E> time(Duration time) {
-    this.time = time;
+    plan.time = time;
     return this;
   }
 
   /// Sets the total number of steps to take (default: 100,000, or unlimited if a time limit is
   /// set).
   public Fuzz<S, E> events(long events) {
-    this.events = events;
+    plan.events = events;
     return this;
   }
 
   /// Sets the random seed (default: a random one, which the result reports).
   public Fuzz<S, E> seed(long seed) {
-    this.seed = seed;
+    plan.seed = seed;
     return this;
   }
 
   /// Sets the number of threads (default: 1).
   public Fuzz<S, E> threads(int threads) {
-    this.threads = threads;
+    plan.threads = threads;
     return this;
   }
 
   /// Sets the maximum number of steps in one walk (default: 400).
   public Fuzz<S, E> steps(int steps) {
-    this.steps = steps;
+    plan.steps = steps;
     return this;
   }
 
   /// Sets the strategy for choosing walks (default: [Strategy#GUIDED]).
   public Fuzz<S, E> strategy(Strategy strategy) {
-    this.strategy = strategy;
+    plan.strategy = strategy;
     return this;
   }
 
   /// Sets the directory in which the fuzzer saves its progress for later runs: the violations that
   /// it found, and the states that added coverage. A run replays the saved violations first.
   public Fuzz<S, E> corpus(Path directory) {
-    this.corpus = directory;
+    plan.corpus = () -> new CorpusDirectory(directory);
+    return this;
+  }
+
+  /// Like [#corpus(Path)], for a corpus that is open.
+  @Internal
+  public Fuzz<S, E> savingTo(CorpusDirectory directory) {
+    plan.corpus = () -> directory;
     return this;
   }
 
   /// Makes the run stop at the first violation.
   public Fuzz<S, E> untilFirst() {
-    this.untilFirst = true;
+    plan.untilFirst = true;
     return this;
   }
 
   /// Sets a listener that periodically receives the number of steps taken so far.
   public Fuzz<S, E> progress(LongConsumer progress) {
-    this.progress = progress;
+    plan.progress = progress;
+    return this;
+  }
+
+  /// Sets the random seed, the limits, the threads and the strategy.
+  @Internal
+  public Fuzz<S, E> with(CampaignSettings settings) {
+    return seed(settings.seed())
+        .events(settings.events())
+        .time(settings.time())
+        .threads(settings.threads())
+        .steps(settings.steps())
+        .strategy(settings.strategy());
+  }
+
+  /// Sets how the violations of the run's subject are shrunk, and told apart by their causes.
+  @Internal
+  public Fuzz<S, E> triagedBy(Function<Subject, Triage> triage) {
+    plan.triage = triage;
+    return this;
+  }
+
+  /// Makes the run shrink and report only the violations whose names pass a test.
+  @Internal
+  public Fuzz<S, E> reporting(Predicate<String> isReported) {
+    plan.isReported = isReported;
+    return this;
+  }
+
+  /// Makes the run also stop after a round whose counts pass a test.
+  @Internal
+  public Fuzz<S, E> until(Predicate<CampaignStatistics> isOver) {
+    plan.isOver = isOver;
+    return this;
+  }
+
+  /// Adds the warnings that a source gives once the run has ended.
+  @Internal
+  public Fuzz<S, E> warnedBy(Supplier<List<Warning>> source) {
+    plan.otherWarnings = source;
+    return this;
+  }
+
+  /// Leaves the walks to other JVMs, each of which uses a [#subject] of its own.
+  @Internal
+  public Fuzz<S, E> on(RemoteBatch.Workers workers) {
+    plan.workers = workers;
     return this;
   }
 
@@ -229,40 +277,18 @@ public final class Fuzz<S, E> {
   /// @throws RuntimeException if nothing was found, and a call of the protocol or of a property
   ///   loops or blocks beyond the time limit
   public FuzzResult<S, E> run() {
-    var plan = campaignSettings();
-    var subject = new Watchdog(plan.time()).call(this::subject);
-    var campaign = new Campaign(subject, plan, corpus == null ? null : new CorpusDirectory(corpus));
-    var unreached = new ArrayList<>(ofKind(Kind.SOMETIMES).map(Property::name).toList());
-    // The search shows each violation to reachesGoal, which removes the goals that are reached.
-    var settings =
-        new FuzzSearch.Settings<S, E>(
-            seed, this::plainReplayer, name -> reachesGoal(name, unreached), untilFirst, progress);
-    var found = FuzzSearch.run(subject, campaign, settings);
-    var notes = new ArrayList<>(found.notes());
-    if (system.isBounded()) {
-      notes.add(BOUND_NOTE);
-    }
-    var warnings = new ArrayList<>(found.warnings());
-    warnings.addAll(warnings(campaign, !found.violations().isEmpty()));
-    var neverHappened = neverHappened(campaign);
-    if (found.violations().isEmpty()) {
-      DeclaredActions.line(neverHappened).ifPresent(notes::add);
-      campaign.walkCount().line("Fuzz.steps").ifPresent(notes::add);
-    }
-    return new FuzzResult<>(
-        seed,
-        campaign.events(),
-        found.violations(),
-        unreached,
-        unchecked(),
-        notes,
-        warnings.stream().map(Warning::text).toList());
+    return run(new FuzzListener<>() {}).result();
   }
 
-  /// Returns the declared actions that a campaign on the [#subject] has not taken.
+  /// Like [#run()], but reports to a listener meanwhile, and returns all that was found.
   @Internal
-  public List<String> neverHappened(Campaign campaign) {
-    return system.takeActions(campaign.summary().actions()).missing();
+  public FuzzOutcome<S, E> run(FuzzListener<S, E> listener) {
+    return new FuzzSearch<>(this, listener).run();
+  }
+
+  /// Returns the names of the `sometimes` properties.
+  List<String> goals() {
+    return ofKind(Kind.SOMETIMES).map(Property::name).toList();
   }
 
   /// Returns the names of the liveness properties, which walks cannot decide.
@@ -270,32 +296,11 @@ public final class Fuzz<S, E> {
     return PropertyLists.names(PropertyLists.liveness(properties));
   }
 
-  private CampaignSettings campaignSettings() {
-    return new CampaignSettings(
-        seed,
-        Objects.requireNonNullElse(events, time == null ? DEFAULT_EVENTS : Long.MAX_VALUE),
-        Objects.requireNonNullElse(time, Limits.NONE.time()),
-        threads,
-        steps,
-        strategy);
-  }
-
-  /// Returns the reasons to doubt the result of a campaign on the [#subject].
-  @Internal
-  public List<Warning> warnings(Campaign campaign, boolean hasViolation) {
-    if (campaign.isBroken()) { // the protocol must not run again
-      return system.lastingWarnings();
-    }
-    var warnings = new ArrayList<>(campaign.watch(() -> warnings(campaign.summary())));
-    warnings.addAll(Warning.all(system.takeFailures().missing()));
-    return warnings.stream().filter(it -> !hasViolation || it.outlastsViolation()).toList();
-  }
-
-  /// Returns the reasons to doubt the result of some walks. This is the one list of warnings for
-  /// [#run], for a [Sampler] and for the command line.
+  /// Returns the reasons to doubt the result of some walks. This is the one list of warnings for a
+  /// run and for a [Sampler].
   List<Warning> warnings(WalkSummary walks) {
     var warnings = new ArrayList<Warning>();
-    if (slowReplayer == null || !walks.longest().isEmpty()) {
+    if (!isPrepared() && (slowReplayer == null || !walks.longest().isEmpty())) {
       OptionalWork.attemptRepeat(
               () -> DeterminismCheck.warning(plainReplayer().subject, walks.longest()))
           .ifPresent(it -> it.ifPresent(warnings::add));
@@ -310,9 +315,15 @@ public final class Fuzz<S, E> {
     return warnings;
   }
 
+  private boolean isPrepared() {
+    return system instanceof SystemUnderTest.OfSubject;
+  }
+
   List<String> declarationWarnings() {
     var warnings = new ArrayList<>(system.declarationWarnings(properties));
-    if (PropertyLists.withoutLiveness(properties).isEmpty() && calmProperties().isEmpty()) {
+    if (PropertyLists.withoutLiveness(properties).isEmpty()
+        && calmProperties().isEmpty()
+        && !isPrepared()) {
       warnings.add("the fuzzer has no property to check, so it finds only exceptions and failures");
     }
     return warnings;
@@ -327,23 +338,14 @@ public final class Fuzz<S, E> {
   }
 
   /// Returns the adapter through which a campaign runs the protocol. The fuzzer only detects
-  /// violations, so the adapter checks the negation of each `sometimes` property: see
-  /// [#reachesGoal].
+  /// violations, so the adapter checks the negation of each `sometimes` property, under a name that
+  /// ends in [CurrentViolations#GOAL].
   @Internal
   public Subject subject() {
     var replayer = replayer(goal -> goal.test().negate());
     boolean isSlow = replayer.subject instanceof Walker<?, ?, ?, ?> walker && walker.isSlow();
     slowReplayer = isSlow ? replayer : null;
     return replayer.subject;
-  }
-
-  /// Whether a violation of the [#subject] shows that a `sometimes` property is true. If so,
-  /// removes the property's name from `unreached`.
-  @Internal
-  public boolean reachesGoal(String violation, Collection<String> unreached) {
-    unreached.removeIf(it -> violation.equals(it + CurrentViolations.GOAL));
-    return ofKind(Kind.SOMETIMES)
-        .anyMatch(it -> violation.equals(it.name() + CurrentViolations.GOAL));
   }
 
   private Stream<Property<S>> ofKind(Kind kind) {
@@ -388,8 +390,8 @@ public final class Fuzz<S, E> {
 
   /// Returns a sampler whose simulations obey a policy that other samplers may share.
   Sampler<S, E> sampler(DelayPolicy delayPolicy) {
-    var copy = new Fuzz<>(system.separate(delayPolicy), properties).strategy(strategy);
-    return new Sampler<>(copy, strategy);
+    var copy = new Fuzz<>(system.separate(delayPolicy), properties).strategy(plan.strategy);
+    return new Sampler<>(copy, plan.strategy);
   }
 
   /// Returns a replayer that ticks each `sometimes` property in `goals` when it is true.
@@ -406,7 +408,7 @@ public final class Fuzz<S, E> {
   }
 
   /// Returns a replayer for which a `sometimes` property is violated only if it throws.
-  private Replayer<S, E> plainReplayer() {
+  Replayer<S, E> plainReplayer() {
     return replayer(goal -> goal.test().or(unused -> true)); // ignores the test's result
   }
 

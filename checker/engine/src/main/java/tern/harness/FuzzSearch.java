@@ -2,143 +2,251 @@ package tern.harness;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.LongConsumer;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.CurrentViolations;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
 import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Campaign;
-import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.RawViolation;
-import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.engine.fuzz.ShrunkViolation;
 import tern.checker.engine.fuzz.Triage;
 import tern.checker.engine.usercode.HangException;
+import tern.checker.engine.usercode.Watchdog;
 
-/// The search of one [Fuzz#run]: it runs a campaign, and shrinks and confirms each violation that
-/// the campaign finds.
+/// One run of a [Fuzz]: it runs a campaign, and shrinks and confirms each violation that the
+/// campaign finds. A hang, a full heap or an error of a [Fallible] protocol ends the run, and is
+/// thrown unless there is a violation to report.
 final class FuzzSearch<S, E> {
   // The reasons why a violation is reported as it was seen, without a replay.
   private static final String NO_MEMORY = "No memory was left to replay these steps.";
   private static final String HANG =
       "These steps were not replayed, as a call of the protocol has not returned.";
 
+  private final Fuzz<S, E> fuzz;
+  private final FuzzPlan plan;
+  private final FuzzListener<S, E> listener;
   private final Campaign campaign;
   private final Triage triage;
-  private final Settings<S, E> settings;
-  private final SortedMap<String, Schedule<S, E>> confirmed = new TreeMap<>();
-  private final List<String> notes = new ArrayList<>();
-  private final List<Warning> warnings = new ArrayList<>();
+  private final BooleanSupplier isTimeUp;
 
-  /// The last number that the progress listener has received; negative before its first call.
+  /// The findings that the listener has received. [#unreported] reads them from any thread.
+  private final List<FuzzFinding<S, E>> findings = new CopyOnWriteArrayList<>();
+
+  private final Set<String> seen = new TreeSet<>();
+  private final List<String> notes = new ArrayList<>();
+
+  /// The warnings about a failure that has ended the run.
+  private final List<Warning> failures = new ArrayList<>();
+
+  /// The error of a [Fallible] protocol that has ended the run, or null.
+  private @Nullable InvalidProtocolException error;
+
+  /// The last number that [FuzzPlan#progress] has received; negative before its first call.
   private long reportedEvents = -1;
 
-  /// The settings of a search, apart from those of its campaign.
-  ///
-  /// @param seed the campaign's random seed, for an error message
-  /// @param replayers creates a replayer that reports no `sometimes` property
-  /// @param isGoal tells whether a violation's name only shows that a `sometimes` property is true
-  /// @param untilFirst whether the search stops at the first violation
-  /// @param progress receives the number of steps taken so far
-  record Settings<S, E>(
-      long seed,
-      Supplier<Replayer<S, E>> replayers,
-      Predicate<String> isGoal,
-      boolean untilFirst,
-      LongConsumer progress) {}
-
-  /// The result of a search.
-  ///
-  /// @param notes a sentence for each event that has limited the search
-  record Findings<S, E>(
-      SortedMap<String, Schedule<S, E>> violations, List<String> notes, List<Warning> warnings) {}
-
-  private FuzzSearch(Subject subject, Campaign campaign, Settings<S, E> settings) {
-    this.campaign = campaign;
-    this.triage = new Triage(subject, Causes.NONE, Shrinker.DEFAULT_STATES);
-    this.settings = settings;
+  FuzzSearch(Fuzz<S, E> fuzz, FuzzListener<S, E> listener) {
+    this.fuzz = fuzz;
+    this.plan = fuzz.plan;
+    this.listener = listener;
+    var settings = plan.campaignSettings();
+    var subject = new Watchdog(settings.time()).call(this::createSubject);
+    this.campaign = new Campaign(subject, settings, plan.corpus.get(), plan.workers);
+    this.triage = plan.triage.apply(subject);
+    this.isTimeUp = settings.clock();
   }
 
-  /// Runs a campaign on `subject`. If memory runs out or a call hangs, the search throws, unless it
-  /// has found a violation.
-  static <S, E> Findings<S, E> run(Subject subject, Campaign campaign, Settings<S, E> settings) {
-    return new FuzzSearch<>(subject, campaign, settings).search();
-  }
-
-  private Findings<S, E> search() {
+  private Subject createSubject() {
     try {
-      runCampaign();
-    } catch (OutOfMemoryError e) {
-      return afterOutOfMemory(e);
-    } catch (HangException e) {
-      return afterHang(e);
+      return fuzz.subject();
+    } catch (InvalidProtocolException e) { // the only initial state has an error
+      tolerate(e);
+      return fuzz.subject();
     }
-    return findings(NO_MEMORY); // a violation is left unconfirmed only if the campaign is broken
   }
 
-  private void runCampaign() {
-    campaign.run(hits -> {
-      hits.forEach(this::examine);
-      if (campaign.events() != reportedEvents) {
-        reportedEvents = campaign.events();
-        settings.progress().accept(reportedEvents);
-      }
-      return isDone();
-    });
+  private void tolerate(InvalidProtocolException e) {
+    if (!fuzz.system.tolerateErrors()) {
+      throw e;
+    }
+    error = e;
   }
 
-  private Findings<S, E> afterOutOfMemory(OutOfMemoryError e) {
+  FuzzOutcome<S, E> run() {
+    listener.begin(this::unreported);
+    if (error == null) {
+      search();
+    } else {
+      afterError(error, Optional.of(List.of()));
+    }
+    var unrepeated = campaign.unrepeated().stream().filter(it -> !isFound(it.name())).toList();
+    boolean holds = findings.isEmpty() && unrepeated.isEmpty();
+    var warnings = warnings(holds);
+    var statistics = campaign.statistics();
+    var neverHappened = fuzz.system.takeActions(statistics.actions()).missing();
+    return new FuzzOutcome<>(
+        plan.seed,
+        statistics,
+        List.copyOf(findings),
+        unrepeated,
+        seen,
+        fuzz.goals().stream().filter(it -> !seen.contains(it + CurrentViolations.GOAL)).toList(),
+        fuzz.unchecked(),
+        holds ? neverHappened : List.of(),
+        fuzz.system.isBounded(),
+        notes,
+        warnings,
+        campaign::longest);
+  }
+
+  private void search() {
+    try {
+      campaign.run(this::afterRound);
+      passOnNotes();
+    } catch (OutOfMemoryError e) {
+      afterOutOfMemory(e);
+    } catch (HangException e) {
+      afterHang(e);
+    } catch (InvalidProtocolException e) {
+      tolerate(e);
+      afterError(e, campaign.failedWalk());
+    }
+  }
+
+  /// Handles the violations of a round, and returns whether the run is over.
+  private boolean afterRound(List<RawViolation> violations) {
+    passOnNotes();
+    examine(violations);
+    var statistics = campaign.statistics();
+    if (statistics.events() != reportedEvents) {
+      reportedEvents = statistics.events();
+      plan.progress.accept(reportedEvents);
+    }
+    listener.afterRound(violations, statistics);
+    return isDone() || plan.isOver.test(statistics);
+  }
+
+  private void passOnNotes() {
+    campaign.notes().stream().skip(notes.size()).toList().forEach(this::note);
+  }
+
+  private void note(String sentence) {
+    notes.add(sentence);
+    listener.note(sentence);
+  }
+
+  private void afterOutOfMemory(OutOfMemoryError e) {
     if (triage.found().isEmpty()) {
       // The error must keep its type and cannot change its message, so the stack trace that a user
       // sees gets the seed through a suppressed error. No code reads that error.
-      var when =
-          Text.format("after %,d events, random seed %d", campaign.events(), settings.seed());
+      var when = Text.format("after %,d events, random seed %d", campaign.events(), plan.seed);
       e.addSuppressed(new Error(when));
       throw e;
     }
-    notes.add("The run ended early: " + e);
-    return findings(NO_MEMORY);
+    reportAsSeen(NO_MEMORY);
+    note("The run ended early: " + e);
   }
 
-  private Findings<S, E> afterHang(HangException e) {
+  private void afterHang(HangException e) {
     if (triage.found().isEmpty()) {
       throw e;
     }
-    warnings.add(Warning.lasting(String.valueOf(e.getMessage())));
-    return findings(HANG);
+    reportAsSeen(HANG);
+    failures.add(Warning.lasting(String.valueOf(e.getMessage())));
+  }
+
+  /// Reports the violations beside an error, and the walk that has led to it.
+  private void afterError(InvalidProtocolException e, Optional<List<String>> walk) {
+    examine(campaign.unfinished());
+    walk.ifPresent(steps -> {
+      examine(campaign.violationsAround(steps));
+      listener.failed(steps);
+    });
+    if (findings.isEmpty() && campaign.unrepeated().isEmpty()) {
+      throw e;
+    }
+    var message = Plain.of(String.valueOf(e.getMessage()));
+    failures.add(Warning.lasting("the run has ended with an error: " + message));
+  }
+
+  /// Shrinks, confirms and reports the new violations among these.
+  private void examine(List<RawViolation> violations) {
+    violations.forEach(it -> seen.add(it.name()));
+    if (!campaign.isBroken()) {
+      violations.stream()
+          .filter(this::isUnreported)
+          .limit(plan.untilFirst ? 1 : Long.MAX_VALUE)
+          .forEach(listener::met);
+    }
+    for (var raw : violations) {
+      // Once the time is up, no further cause of a violated property is sought.
+      if (!isDone() && isWanted(raw) && !(isFound(raw.name()) && isTimeUp.getAsBoolean())) {
+        examine(raw);
+      }
+    }
+  }
+
+  private void examine(RawViolation raw) {
+    if (!campaign.isBroken() && !isFound(raw.name())) {
+      listener.shrinking(raw);
+    }
+    var shrunk = campaign.examine(raw, triage).orElse(null);
+    if (shrunk != null && !campaign.isBroken()) {
+      var seenAs = List.of(shrunk.raw());
+      report(shrunk, campaign.watch(() -> fuzz.plainReplayer().confirm(shrunk.schedule(), seenAs)));
+    }
+  }
+
+  /// Reports the violations that a broken campaign has left unconfirmed.
+  private void reportAsSeen(String why) {
+    for (var it : triage.found().stream().skip(findings.size()).toList()) {
+      report(it, Replayer.asSeen(it.schedule(), List.of(it.raw()), why));
+    }
+  }
+
+  private void report(ShrunkViolation shrunk, Schedule<S, E> schedule) {
+    var finding = new FuzzFinding<>(shrunk, schedule);
+    listener.found(finding);
+    findings.add(finding);
   }
 
   private boolean isDone() {
-    return settings.untilFirst() && !triage.found().isEmpty();
+    return plan.untilFirst && !triage.found().isEmpty();
   }
 
-  /// Shrinks and confirms a violation, unless it is known or only a reached goal.
-  private void examine(RawViolation hit) {
-    if (settings.isGoal().test(hit.name()) || isDone()) {
-      return;
-    }
-    var found = campaign.examine(hit, triage);
-    if (found.isPresent() && !campaign.isBroken()) {
-      var steps = found.get().schedule();
-      confirmed.put(
-          found.get().name(),
-          campaign.watch(() -> settings.replayers().get().confirm(steps, List.of(hit))));
-    }
+  private boolean isWanted(RawViolation raw) {
+    return !raw.name().endsWith(CurrentViolations.GOAL) && plan.isReported.test(raw.name());
   }
 
-  /// Returns the confirmed violations, and the others as they were seen.
-  private Findings<S, E> findings(String whyNotReplayed) {
-    var violations = new TreeMap<>(confirmed);
-    for (var found : triage.found()) {
-      violations.putIfAbsent(
-          found.name(), Replayer.asSeen(found.schedule(), List.of(found.raw()), whyNotReplayed));
+  private boolean isFound(String name) {
+    return findings.stream().anyMatch(it -> it.shrunk().raw().name().equals(name));
+  }
+
+  private boolean isUnreported(RawViolation raw) {
+    return isWanted(raw) && !isFound(raw.name());
+  }
+
+  private List<RawViolation> unreported() {
+    return campaign.unfinished().stream().filter(this::isUnreported).toList();
+  }
+
+  private List<Warning> warnings(boolean holds) {
+    var warnings = new ArrayList<>(campaign.warning().stream().toList());
+    warnings.addAll(failures);
+    if (campaign.isBroken() || error != null) { // the protocol must not run again
+      warnings.addAll(fuzz.system.lastingWarnings());
+    } else {
+      warnings.addAll(campaign.watch(() -> fuzz.warnings(campaign.summary())));
+      warnings.addAll(Warning.all(fuzz.system.takeFailures().missing()));
+      warnings.removeIf(it -> !holds && !it.outlastsViolation());
     }
-    return new Findings<>(
-        violations,
-        Stream.concat(campaign.notes().stream(), notes.stream()).toList(),
-        Stream.concat(campaign.warning().stream(), warnings.stream()).toList());
+    warnings.addAll(plan.otherWarnings.get());
+    return warnings;
   }
 }

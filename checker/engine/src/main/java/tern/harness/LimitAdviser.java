@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import tern.checker.engine.Internal;
+import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
@@ -25,8 +25,7 @@ import tern.harness.LimitAdvice.Caller;
 /// A stopped search cannot tell whether a protocol is finite, so the adviser does not guess. It
 /// reads a fixed number of states, and calls handlers and properties only in those that the search
 /// has expanded. Each measurement is [OptionalWork].
-@Internal
-public final class LimitAdviser<S> {
+final class LimitAdviser<S> {
   private static final int MAX_PARTS = 4;
   private static final int MAX_GROWN = 3;
 
@@ -35,7 +34,6 @@ public final class LimitAdviser<S> {
 
   private final CheckPlan<S, ?> check;
   private final StateGraph<S, ?> graph;
-  private final Caller caller;
 
   /// The figures of the values in a sample; see [LimitAdvice].
   private record Values(
@@ -46,27 +44,25 @@ public final class LimitAdviser<S> {
   /// A sample of expanded states, with their mean number of ignored messages.
   private record Ignored<S>(List<S> states, double mean) {}
 
-  private LimitAdviser(CheckPlan<S, ?> check, StateGraph<S, ?> graph, Caller caller) {
+  LimitAdviser(CheckPlan<S, ?> check, StateGraph<S, ?> graph) {
     this.check = check;
     this.graph = graph;
-    this.caller = caller;
   }
 
-  /// Returns the advice for a search that has reached a limit on states, time or memory without
-  /// finding a violation; empty for any other.
-  ///
-  /// @param reductionsLeftOut the entries `SYMMETRY` and `VIEW` of a spec's configuration
-  public static <S, E> Optional<LimitAdvice> advise(
-      CheckPlan<S, E> check, Result<S, E> result, Caller caller, List<String> reductionsLeftOut) {
-    var graph = result.graph();
-    var stop = graph.stopped().filter(List.of(Stop.STATES, Stop.TIME, Stop.MEMORY)::contains);
-    if (stop.isEmpty() || graph.complete() || graph.isExcerpt() || !result.violations().isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(new LimitAdviser<>(check, graph, caller).advise(reductionsLeftOut));
+  Limits limits() {
+    return check.limits;
   }
 
-  private LimitAdvice advise(List<String> reductionsLeftOut) {
+  /// Implements [Result#advice] for a search without a violation.
+  Optional<LimitAdvice> advise(Caller caller, List<String> reductionsLeftOut) {
+    return graph
+        .stopped()
+        .filter(List.of(Stop.STATES, Stop.TIME, Stop.MEMORY)::contains)
+        .filter(unused -> !graph.isExcerpt())
+        .map(unused -> measure(caller, reductionsLeftOut));
+  }
+
+  private LimitAdvice measure(Caller caller, List<String> reductionsLeftOut) {
     var levels = LevelSizes.of(graph);
     var values = OptionalWork.attempt(() -> measureValues(levels)).orElse(Values.NONE);
     var reductions = new ArrayList<String>();
@@ -83,10 +79,10 @@ public final class LimitAdviser<S> {
         .filter(it -> it.mean >= MANY_IGNORED)
         .flatMap(it -> OptionalWork.attempt(() -> check.canDropStale(it.states)))
         .filter(isAccepted -> isAccepted)
-        .flatMap(unused -> dropStale())
+        .flatMap(unused -> dropStale(caller))
         .ifPresent(reductions::add);
     if (check.canAddSymmetry()) {
-      OptionalWork.attempt(this::symmetry).flatMap(it -> it).ifPresent(reductions::add);
+      OptionalWork.attempt(() -> symmetry(caller)).flatMap(it -> it).ifPresent(reductions::add);
     }
     return new LimitAdvice(
         graph.depth(),
@@ -114,7 +110,7 @@ public final class LimitAdviser<S> {
     return new Ignored<>(states, IgnoredMessages.meanIn(within.toList()));
   }
 
-  private String worded(String inTest, String inCommand) {
+  private static String worded(Caller caller, String inTest, String inCommand) {
     return caller == Caller.TEST ? inTest : inCommand;
   }
 
@@ -133,17 +129,18 @@ public final class LimitAdviser<S> {
                 .formatted(advice, Plain.of(Text.listed(skipped, "and"))));
   }
 
-  private Optional<String> dropStale() {
-    var option = worded("Call dropStaleMessages()", "Add --drop-stale");
+  private Optional<String> dropStale(Caller caller) {
+    var option = worded(caller, "Call dropStaleMessages()", "Add --drop-stale");
     return reduction(option + ", since many messages are ignored", StaleReduction::decides);
   }
 
-  private Optional<String> symmetry() {
-    return symmetryAdvice().flatMap(advice -> reduction(advice, it -> !it.kind().isLiveness()));
+  private Optional<String> symmetry(Caller caller) {
+    return symmetryAdvice(caller)
+        .flatMap(advice -> reduction(advice, it -> !it.kind().isLiveness()));
   }
 
-  private Optional<String> symmetryAdvice() {
-    var option = worded("Call symmetry()", "Add --symmetry");
+  private Optional<String> symmetryAdvice(Caller caller) {
+    var option = worded(caller, "Call symmetry()", "Add --symmetry");
     if (check.system() instanceof Symmetric) {
       return Optional.of(option + ", which the protocol declares");
     }
@@ -166,7 +163,7 @@ public final class LimitAdviser<S> {
         isDeclared
             ? "%s, since the members of %s are interchangeable".formatted(option, alike)
             : "If the members of %s are interchangeable, add them with addSymmetric, and %s"
-                .formatted(alike, worded("call symmetry()", "add --symmetry")));
+                .formatted(alike, worded(caller, "call symmetry()", "add --symmetry")));
   }
 
   private static boolean startAlike(ActorSystem<?> actors, List<Address> members) {

@@ -231,11 +231,14 @@ final class Replayer<S, E> {
   ///
   /// @param why a sentence that says why the schedule has no states
   static <S, E> Schedule<S, E> asSeen(List<String> steps, List<RawViolation> seen, String why) {
-    return new Schedule<>(
-        steps,
-        Run.notReplayed(steps),
-        seen.stream().map(RawViolation::name).toList(),
-        seen.stream().map(it -> exceptionLine(it.exception())).collect(joining()) + why + "\n");
+    var schedule =
+        new Schedule<S, E>(
+            steps,
+            Run.notReplayed(steps),
+            seen.stream().map(RawViolation::name).toList(),
+            seen.stream().map(it -> exceptionLine(it.exception())).collect(joining()) + why + "\n");
+    schedule.isConfirmed = false;
+    return schedule;
   }
 
   /// Takes steps as one whole walk, and returns whether all were enabled.

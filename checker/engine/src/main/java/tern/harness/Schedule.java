@@ -33,6 +33,9 @@ public final class Schedule<S, E> {
 
   private boolean hasDiagramAsCause;
 
+  /// False if the violations are only those that a walk has seen, and no replay has shown them.
+  boolean isConfirmed = true;
+
   /// Whether an error has shown the diagram.
   private volatile boolean hasFailed;
 

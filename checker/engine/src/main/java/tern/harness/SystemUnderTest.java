@@ -7,10 +7,14 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import tern.checker.engine.Bounded;
+import tern.checker.engine.Fallible;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Subject;
 import tern.checker.engine.Warning;
+import tern.checker.engine.fuzz.Shrinker;
 
-/// The system that a [Fuzz] runs: a protocol, a [Simulation], or code in a [Simulator].
+/// The system that a [Fuzz] runs: a protocol, a [Simulation], code in a [Simulator], or a subject
+/// that Tern has prepared.
 sealed interface SystemUnderTest<S, E> {
   /// Returns a replayer that checks the properties `checked`.
   ///
@@ -60,16 +64,35 @@ sealed interface SystemUnderTest<S, E> {
     return false;
   }
 
+  /// Makes a [Fallible] protocol tolerate errors. Returns false for any other system.
+  default boolean tolerateErrors() {
+    return false;
+  }
+
+  /// A deterministic subject of Tern's own, which checks its own properties. Its schedules have no
+  /// states or events.
+  record OfSubject<S, E>(Subject subject) implements SystemUnderTest<S, E> {
+    @Override
+    public Replayer<S, E> replayer(List<Property<S>> checked, List<Property<S>> shown) {
+      return new Replayer<>(
+          subject, steps -> Replayer.Run.notReplayed(Shrinker.follow(subject, steps, () -> false)));
+    }
+
+    @Override
+    public List<Warning> endRun() {
+      return List.of();
+    }
+  }
+
   /// A [NodeSystem], whose states are immutable.
   final class OfProtocol<S, E> implements SystemUnderTest<S, E> {
     private final NodeSystem<S, ?, ?, E> protocol;
     private final Supplier<List<String>> purityWarnings;
     private volatile boolean lacksResults;
 
-    /// Gives the protocol its [trial run][PurityCheck].
-    OfProtocol(NodeSystem<S, ?, ?, E> protocol) {
-      this.protocol = protocol;
-      this.purityWarnings = PurityCheck.require(protocol);
+    OfProtocol(Trial<S, ?, E> trial) {
+      this.protocol = trial.protocol();
+      this.purityWarnings = trial.warnings();
       this.lacksResults = VacuousPasses.recordsHistory(protocol);
     }
 
@@ -113,6 +136,14 @@ sealed interface SystemUnderTest<S, E> {
     @Override
     public boolean lacksResults() {
       return lacksResults;
+    }
+
+    @Override
+    public boolean tolerateErrors() {
+      if (protocol instanceof Fallible it) {
+        it.tolerateErrors();
+      }
+      return protocol instanceof Fallible;
     }
   }
 

@@ -65,7 +65,7 @@ public final class TraceFiles {
       return "";
     }
     try {
-      var graph = OptionalWork.call(trace);
+      var graph = OptionalWork.page(trace);
       var text = "{\"ternPage\":%s,\"graph\":%s}\n".formatted(PageTrace.VERSION, graph);
       var stem = name.replaceAll("\\W+", "-") + suffix(text);
       var file = write(stem + ".json", text);

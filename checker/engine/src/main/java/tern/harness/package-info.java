@@ -53,14 +53,16 @@
 /// - **Running actors as nodes:** `ActorNodes`, `ActorState`, `Roster`, `ActorDirectory`,
 ///   `ActorBudgets`, `HandlerContext`, `HandlerChoices`, `DeferredFailure`, `HistoryVariables`,
 ///   `WorldVariables`.
-/// - **Model checking:** [Check], [Result], [Violation], [Stage], [StageResult], `CheckPlan`,
-///   `ResultBuilder`, `LivenessResults`, `FairSteps`.
+/// - **Model checking:** [Check], [Result], [Violation], [Stage], [StageResult], `Trial`,
+///   `CheckPlan`, `SearchSpace`, `CheckRun`, `CheckListener`, `ResultBuilder`, `Counterexamples`,
+///   `Decisions`, `ResultText`, `LivenessResults`, `FairSteps`.
 /// - **Reducing a search:** `SymmetryReduction`, `SymmetrySample`, `ActorSymmetry`,
 ///   `HandlerSymmetry`, `AddressRenaming`, `ColourRefinement`, `SymmetryTerm`, `StaleReduction`.
 /// - **Advice after a limit:** [UnboundedException], `LimitAdviser`, `LimitAdvice`, `LevelSizes`,
 ///   `StateSample`, `StateFields`, `IgnoredMessages`.
-/// - **Fuzzing:** [Fuzz], [FuzzResult], [Schedule], [Sampler], `FuzzSearch`, `SystemUnderTest`,
-///   `Replayer`, `JqwikSummary`, `StableText`, `CoverageSummary`.
+/// - **Fuzzing:** [Fuzz], [FuzzResult], [Schedule], [Sampler], `FuzzPlan`, `FuzzSearch`,
+///   `FuzzListener`, `FuzzFinding`, `FuzzOutcome`, `SystemUnderTest`, `Replayer`, `JqwikSummary`,
+///   `StableText`, `CoverageSummary`.
 /// - **Fuzzing mutable code:** [Simulation], `MutableSubject`, `NamedStepsSubject`,
 ///   `SimulatorSubject`, `SimulationContext`, `CurrentStep`, `Timelines`.
 /// - **The simulator:** [Simulator], [SimulatedNode], [SimulatedNetwork], [SimulatedStep],

@@ -153,7 +153,7 @@ class CheckTest {
         List.of(
             "Violated: Dark",
             violation.what(),
-            result.summary(),
+            new ResultText<>(result).summary(),
             "To step through the trace in a browser: tern page FILE"),
         String.valueOf(error.getMessage())
             .replaceFirst("(?<=tern page ).*Lamp-.*", "FILE")

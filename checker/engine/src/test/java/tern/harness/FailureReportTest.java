@@ -63,8 +63,8 @@ class FailureReportTest {
     assertEquals(
         result.violations().stream().map(Violation::what).toList(),
         lines.stream().filter(it -> it.startsWith("✗")).toList());
-    assertTrue(String.valueOf(error.getMessage()).contains(result.summary()));
-    assertEquals(1 + 4 + 3 + result.summary().lines().count(), lines.size());
+    assertTrue(String.valueOf(error.getMessage()).contains(new ResultText<>(result).summary()));
+    assertEquals(1 + 4 + 3 + new ResultText<>(result).summary().lines().count(), lines.size());
     assertEquals("the third poll", error.getSuppressed()[0].getMessage());
     requireOwnFiles(error, List.of("Sane throws", "Early", "Stuck"));
 

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import tern.checker.engine.EarlyStop;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
 import tern.testing.TestSeed;
@@ -45,8 +44,8 @@ class HiddenStateTest {
   @Test
   void aMachineThatChangesItsOwnFieldGetsAWarning() {
     assertWarns("Remembering has changed a field", new Remembering());
-    var liveness = Check.of(new Remembering()).plan.onlyLiveness();
-    assertEquals(1, liveness.runUntil(EarlyStop.NEVER).warnings().size());
+    var liveness = Check.of(new Remembering()).only(it -> it.kind().isLiveness());
+    assertEquals(1, liveness.run().warnings().size());
     var fuzzed =
         Fuzz.of(new Remembering()).seed(TestSeed.VALUE).events(100).threads(1).run().warnings();
     assertTrue(fuzzed.toString().contains("Remembering has changed a field"), fuzzed::toString);

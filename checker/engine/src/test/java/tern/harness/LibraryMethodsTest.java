@@ -88,10 +88,10 @@ final class LibraryMethodsTest {
   }
 
   @Test
-  void aCheckDrawsOnTheGivenPaper() {
+  void aViolationDrawsOnTheGivenPaper() {
     for (boolean colour : List.of(false, true)) {
-      var result = Check.of(new Peers(1)).on(new Paper(80, colour)).run();
-      assertEquals(colour, result.toString().contains("\033["), result.toString());
+      var text = Check.of(new Peers(1)).run().violations().getFirst().text(new Paper(80, colour));
+      assertEquals(colour, text.contains("\033["), text);
     }
   }
 

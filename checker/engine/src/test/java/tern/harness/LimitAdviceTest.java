@@ -55,9 +55,8 @@ class LimitAdviceTest {
   }
 
   private static <S, E> LimitAdvice advice(Check<S, E> check, int states) {
-    var plan = CheckPlan.of(check.maxStates(states));
-    var result = plan.evaluate(plan.explore());
-    return LimitAdviser.advise(plan, result, Caller.TEST, List.of()).orElseThrow();
+    var result = check.maxStates(states).run((found, waiting, transitions, depth) -> {});
+    return result.advice(Caller.TEST, List.of()).orElseThrow();
   }
 
   /// Returns the sentences of the reductions that name a method.
@@ -307,12 +306,12 @@ class LimitAdviceTest {
           actors.add("s", Scripted.sender(numbers(2)));
           actors.add("r", receiver);
         };
-    var plan = CheckPlan.of(Check.of(system).threads(1).maxStates(99));
+    var check = Check.of(system).threads(1).maxStates(99);
     SEEN.clear(); // of the trial run
-    var result = plan.evaluate(plan.explore());
+    var result = check.run((found, waiting, transitions, depth) -> {});
     int searched = Collections.max(SEEN);
     SEEN.clear();
-    assertTrue(LimitAdviser.advise(plan, result, Caller.TEST, List.of()).isPresent());
+    assertTrue(result.advice(Caller.TEST, List.of()).isPresent());
     assertTrue(Collections.max(SEEN) <= searched);
   }
 

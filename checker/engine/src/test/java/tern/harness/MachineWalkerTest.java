@@ -122,7 +122,12 @@ class MachineWalkerTest {
       hits.forEach(hit -> seen.add(hit.name() + " " + hit.schedule()));
       return false;
     });
-    seen.add(campaign.walks() + " " + campaign.corpus() + " " + campaign.longest());
+    seen.add(
+        campaign.statistics().walks()
+            + " "
+            + campaign.statistics().corpus()
+            + " "
+            + campaign.longest());
     return seen;
   }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -183,17 +184,60 @@ class OptionalWorkTest {
         }));
   }
 
+  /// No state takes long, but all of them take longer than the patience.
   @Test
-  void theWaitForOptionalWorkCountsAgainstNoTimeLimit() {
-    long real = System.nanoTime();
-    long counted = OptionalWork.nanoTime();
-    var hang = inOptionalWork(Failure.HANGS);
+  void thePageOfASlowTraceIsSaved() {
+    var check =
+        Check.of(new Counter(() -> {}))
+            .always(
+                "Costly",
+                n -> {
+                  boolean isPage = Thread.currentThread().getName().equals("tern-optional");
+                  LockSupport.parkNanos(isPage ? 150_000_000 : 0);
+                  return true;
+                })
+            .always("Small", n -> n < 5);
+    var message =
+        String.valueOf(assertThrows(AssertionError.class, check::requireHolds).getMessage());
+    assertTrue(message.contains("in a browser: tern page"), message);
+  }
+
+  /// The lasso is known only once the search has ended.
+  @Test
+  void aListenerHasEveryViolationBeforeTheOptionalWork() {
+    var reports = new CopyOnWriteArrayList<String>();
+    var counter =
+        new StateMachine<Integer, String>() {
+          @Override
+          public Integer initial() {
+            return 0;
+          }
+
+          @Override
+          public List<Step<Integer, String>> steps(Integer n) {
+            return new Counter(() -> {}).steps(n);
+          }
+
+          @SuppressWarnings({"UnusedMethod", "EffectivelyPrivate"}) // called by reflection
+          public List<Predicate<Integer>> bounds() {
+            reports.add("optional work");
+            return List.of();
+          }
+        };
     var unused =
-        OptionalWork.attempt(() -> {
-          hang.run();
-          return true;
-        });
-    long uncounted = -(OptionalWork.nanoTime() - counted) + (System.nanoTime() - real);
-    assertTrue(uncounted >= Duration.ofMillis(400).toNanos(), uncounted + " ns");
+        Check.of(counter)
+            .eventually("Large", n -> n > 9)
+            .always("Small", n -> n < 3)
+            .run(
+                new CheckListener<>() {
+                  @Override
+                  public void at(int states, int waiting, long transitions, int depth) {}
+
+                  @Override
+                  public void found(Violation<Integer, String> violation) {
+                    reports.add(violation.property());
+                  }
+                });
+    assertEquals(List.of("Small", "Large", "optional work"), reports);
   }
 }

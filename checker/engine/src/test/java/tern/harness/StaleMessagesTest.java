@@ -21,11 +21,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StaleReport;
-import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
 
 /// The results of [Check#dropStaleMessages] on small systems, each made for one rule.
@@ -267,7 +264,7 @@ class StaleMessagesTest {
   private static List<String> progress(ActorSystem<String> system) {
     var reports = new ArrayList<String>();
     var listener =
-        new ExploreProgress() {
+        new CheckListener<World<String>, ActorEvent>() {
           @Override
           public void at(int states, int waiting, long transitions, int depth) {}
 
@@ -277,15 +274,11 @@ class StaleMessagesTest {
           }
 
           @Override
-          public void found(String violation, StateGraph<?, ?> graph) {
-            reports.add(violation);
+          public void found(Violation<World<String>, ActorEvent> violation) {
+            reports.add(violation.property());
           }
         };
-    var check = reduced(system);
-    var unused =
-        new Explorer(2)
-            .catching()
-            .explore(check.plan.reduced(), check.plan.reducedQuestions(), Limits.NONE, listener);
+    var unused = reduced(system).threads(2).run(listener);
     return reports;
   }
 
@@ -727,10 +720,8 @@ class StaleMessagesTest {
                   }
                   return true;
                 });
-    var plan = CheckPlan.of(check.threads(1).maxTime(time));
-    var result = plan.evaluate(plan.explore());
-    var advice =
-        LimitAdviser.advise(plan, result, LimitAdvice.Caller.TEST, List.of()).orElseThrow();
+    var result = check.threads(1).maxTime(time).run((found, waiting, transitions, depth) -> {});
+    var advice = result.advice(LimitAdvice.Caller.TEST, List.of()).orElseThrow();
     assertEquals(1, result.graph().depth());
     assertEquals(1, advice.depth());
     assertTrue(advice.levels().size() <= 2, advice::toString);

@@ -106,9 +106,9 @@ class StaleOracleTest {
   /// Requires that a search which reaches its limit on states claims no level with a violation.
   private static void compareDepthAtLimit(
       RandomTerms system, Result<World<Note>, ActorEvent> plain, int states) {
-    var check = CheckPlan.of(reduced(system, 1).maxStates(states));
-    var graph = check.explore();
-    var result = check.evaluate(graph);
+    var result =
+        reduced(system, 1).maxStates(states).run((found, waiting, transitions, depth) -> {});
+    var graph = result.graph();
     result.violations().stream()
         .filter(it -> !isGoal(system, it))
         .forEach(it -> requireReal(system, it));

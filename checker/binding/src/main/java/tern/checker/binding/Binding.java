@@ -10,13 +10,12 @@ import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
-import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Warning;
 import tern.checker.engine.diff.Change;
 import tern.checker.tlc.TlcJar;
+import tern.harness.Check;
 import tern.harness.Fault;
-import tern.harness.Paper;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHeader;
 import tern.tla.trace.TraceReplay;
@@ -53,24 +52,17 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
   /// Returns the protocol as the engine runs it, without any reduction.
   NodeSystem<S, N, ?, E> system();
 
-  /// Returns the properties that the explorer evaluates on states and steps.
-  List<Question<S, N>> questions();
-
   /// Returns the search limits that apply when the user gives none.
   Limits limits();
 
   /// Parses a predicate on states; throws a [tern.tla.UserError] if it is malformed.
   Predicate<S> situation(String text);
 
-  /// Returns the verdicts on the properties, given a graph that was explored with [#questions].
-  ///
-  /// @param seconds the duration of the exploration
-  CommandResult evaluate(StateGraph<S, E> graph, Limits limits, double seconds);
+  /// Returns a new check of the protocol's properties, with any reductions.
+  Check<S, E> check();
 
-  /// Begins the check of a search that is about to start.
-  default RunningCheck<S, E> beginCheck(Limits limits) {
-    return (graph, seconds) -> evaluate(graph, limits, seconds);
-  }
+  /// Begins the part of a command that accompanies a [#check], and reports its result.
+  RunningCheck<S, E> beginCheck(Limits limits);
 
   /// Returns the constants of a class that `--set` can change, each as `NAME=VALUE`.
   default List<String> constants() {
@@ -87,14 +79,10 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
     return List.of();
   }
 
-  /// Whether [#evaluate] checks liveness, given a graph with every state.
+  /// Whether the [#check] decides liveness, given a graph with every state.
   default boolean evaluatesLiveness() {
     return true;
   }
-
-  /// Returns the text with which [#evaluate] will report a violation that a running search has
-  /// found, or empty if it will not report it under this name.
-  Optional<ViolationText> violationText(String violation, StateGraph<S, E> graph, Paper paper);
 
   /// Checks the liveness properties; throws a [tern.tla.UserError] if a limit is reached.
   CommandResult liveness(Limits limits);
@@ -195,11 +183,6 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
     return protocol().isEmpty() ? json : json.put("protocol", protocol());
   }
 
-  /// Returns the system whose graph [#evaluate] expects: [#system], or a reduction of it.
-  default NodeSystem<S, N, ?, E> searched() {
-    return system();
-  }
-
   /// Returns the JSON fields that describe an exploration, such as its counts of states and
   /// transitions, without the verdicts on properties.
   default ObjectNode describe(StateGraph<S, E> graph) {
@@ -215,6 +198,6 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
   }
 
   /// Returns a line about the part of a user's TLA+ invariant that is false in a state. Empty for
-  /// any other property, or if TLC cannot tell.
+  /// any other property, or if TLC cannot tell. This is optional work, so it comes after the trace.
   Optional<String> failingPart(String invariant, S state);
 }

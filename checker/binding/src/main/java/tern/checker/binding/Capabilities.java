@@ -11,7 +11,6 @@ import java.util.function.Predicate;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.engine.Encoding;
 import tern.checker.engine.Limits;
-import tern.checker.engine.NodeSystem;
 import tern.harness.Paper;
 import tern.tla.trace.ValuePath;
 
@@ -23,7 +22,7 @@ public interface Capabilities<S, N, E> {
     return Optional.empty();
   }
 
-  default Optional<Checkpointing<S, N, ?, E>> checkpointing() {
+  default Optional<Checkpointing<N, ?, E>> checkpointing() {
     return Optional.empty();
   }
 
@@ -43,8 +42,7 @@ public interface Capabilities<S, N, E> {
   /// The parts that a checkpoint needs.
   ///
   /// @param constants the settings under which the saved states are valid
-  record Checkpointing<S, N, M, E>(
-      NodeSystem<S, N, M, E> system, Encoding<N, M, E> encoding, Map<String, ?> constants) {}
+  record Checkpointing<N, M, E>(Encoding<N, M, E> encoding, Map<String, ?> constants) {}
 
   /// Finds the steps, faults and fairness assumptions that matter. A parameter `unfair` names the
   /// kinds of step that get no weak fairness.

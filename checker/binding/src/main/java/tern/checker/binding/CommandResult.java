@@ -2,7 +2,6 @@ package tern.checker.binding;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import tern.harness.Paper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -13,14 +12,17 @@ public interface CommandResult {
   boolean holds();
 
   /// Returns the result as text that ends in a line break.
-  ///
-  /// @param printed the [violations][Binding#violationText] that the user has seen during the
-  ///   search, and that the result leaves out
-  String text(Paper paper, Detail detail, Set<ViolationText.Key> printed);
+  String text(Paper paper, Detail detail);
+
+  /// Returns the [#text(Paper, Detail)] without the violations that a search has reported as it
+  /// found them.
+  default String summary(Paper paper, Detail detail) {
+    return text(paper, detail);
+  }
 
   /// Returns the text for the terminal if the counterexample goes to a file.
   default String verdict(Paper paper) {
-    return text(paper, Detail.BRIEF, Set.of());
+    return text(paper, Detail.BRIEF);
   }
 
   /// Returns the lines that name the violations again, for the end of a search that has stopped.

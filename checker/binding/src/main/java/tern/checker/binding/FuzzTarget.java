@@ -4,21 +4,19 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
-import tern.checker.engine.Warning;
-import tern.checker.engine.fuzz.Campaign;
+import tern.checker.engine.fuzz.CampaignStatistics;
 import tern.checker.engine.fuzz.ShrunkViolation;
-import tern.checker.engine.fuzz.Triage;
+import tern.harness.Fuzz;
+import tern.harness.FuzzFinding;
+import tern.harness.FuzzOutcome;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// A protocol that is prepared for one run of the fuzzer.
+/// A protocol that is prepared for one run of the fuzzer, with the means to show what it finds.
 public interface FuzzTarget {
-  Subject subject();
-
-  /// Returns a new [Triage], which shrinks the violations of [#subject] and finds their causes.
-  Triage triage();
+  /// Returns the fuzzer, to which a command adds its options. Each call returns the same one.
+  Fuzz<Object, Object> fuzz();
 
   /// Returns the keys that identify the directory of the fuzzer's saved inputs (its corpus). Each
   /// key is a different encoding of this run's settings, from which a directory name is derived.
@@ -29,21 +27,22 @@ public interface FuzzTarget {
   /// Returns the prefix for the names of output files.
   String fileName();
 
-  /// Explains a schedule (a list of step names) that violates the property `name`.
+  /// Returns the trace of a confirmed finding. It needs no optional work, and so has no failing
+  /// part.
+  TraceView trace(FuzzFinding<Object, Object> finding);
+
+  /// Explains a schedule (a list of step names) that violates the property `name`, with any failing
+  /// part.
   ///
   /// @param cause the repair that removes the violation; empty if none is known
   TraceView view(String name, String cause, List<String> schedule);
 
-  /// Returns the [failing part][Binding#failingPart] of a property at the end of a schedule.
-  Optional<String> failingPart(String name, List<String> schedule);
-
-  /// Lets the [#subject] go on where a spec cannot be evaluated, so that the traces around such an
-  /// error can be drawn. Returns false if the protocol is no spec.
-  default boolean tolerateErrors() {
-    return false;
+  /// Returns the [failing part][Binding#failingPart] of a confirmed finding.
+  default Optional<String> failingPart(FuzzFinding<Object, Object> finding) {
+    return Optional.empty();
   }
 
-  /// Returns the trace of a schedule whose last state has an error that is now tolerated.
+  /// Returns the trace of a schedule whose last state has a tolerated error.
   default Optional<TraceView> errorTrace(List<String> schedule) {
     return Optional.empty();
   }
@@ -58,33 +57,16 @@ public interface FuzzTarget {
   /// Returns the coverage summary that ends the fuzzer's report.
   ///
   /// @param early whether the run stopped at its first violation
-  Coverage coverage(Campaign campaign, boolean early);
+  Coverage coverage(FuzzOutcome<?, ?> outcome, boolean early);
 
   /// Returns the declarations that a passing campaign has not used, unless its coverage has them.
-  default Coverage unused(Campaign campaign) {
+  default Coverage unused(FuzzOutcome<?, ?> outcome) {
     return new Coverage(List.of(), JsonNodeFactory.instance.objectNode());
   }
 
-  /// Returns the reasons to doubt the result of a campaign.
-  default List<Warning> warnings(Campaign campaign, boolean hasViolation) {
-    return hasViolation ? List.of() : campaign.summary().warning().stream().toList();
-  }
-
   /// Returns a short description of the coverage so far, for the progress line.
-  default String progress(Campaign campaign) {
-    return Text.format("%,d novel states", campaign.corpus());
-  }
-
-  /// Whether the fuzzer is known to have taken every transition of the protocol.
-  default boolean isExhausted() {
-    return false;
-  }
-
-  /// Returns whether the property `name` is a reachability goal, and if so records that the goal
-  /// was reached. The fuzzer reports a reached goal in the same way as a violation, so callers use
-  /// this method to tell the two apart.
-  default boolean reachesGoal(String name) {
-    return false;
+  default String progress(CampaignStatistics statistics) {
+    return Text.format("%,d novel states", statistics.corpus());
   }
 
   /// Returns the comparator that sorts the violations in the fuzzer's report. By default, the

@@ -85,7 +85,8 @@ public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states, boolean a
     return new Explorer(Runtime.getRuntime().availableProcessors());
   }
 
-  private static ExploreProgress progressLine(String name, StatusLine progress) {
+  /// Returns a listener that shows the counts of a search in a terminal's line.
+  public static ExploreProgress progressLine(String name, StatusLine progress) {
     return (states, queued, transitions, depth) ->
         progress.show(
             () -> Text.format("%s: %,d states, %,d queued, depth %d", name, states, queued, depth));

@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.joining;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import tern.checker.binding.report.CaseVerdict;
@@ -13,41 +12,35 @@ import tern.checker.binding.report.PropertyCase;
 import tern.checker.binding.report.PropertyCase.Outcome;
 import tern.checker.binding.report.ResultJson;
 import tern.checker.engine.Text;
-import tern.harness.CheckPlan;
 import tern.harness.LimitAdvice;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
 import tern.harness.Result;
+import tern.harness.ResultText;
 import tern.harness.Violation;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The verdicts of a check on any protocol that has [properties][Property], as text, JSON and JUnit
 /// cases.
 ///
-/// @param declared all properties of the protocol
-/// @param checked those that `check` has evaluated
 /// @param view explains a violation
 /// @param advice present if a limit has stopped a search that found no violation
 public record PropertyVerdicts<S, E>(
     Binding<S, ?, E> binding,
-    List<Property<S>> declared,
-    List<Property<S>> checked,
-    CheckPlan<S, E> check,
     Result<S, E> result,
     Function<Violation<S, E>, TraceView> view,
     Optional<LimitAdvice> advice)
     implements CommandResult {
   @Override
   public boolean holds() {
-    return check.requireEnded(result, qualifiedAdvice(), LimitAdvice.Caller.COMMAND).holds();
+    return result.requireEnded(qualifiedAdvice(), LimitAdvice.Caller.COMMAND).holds();
   }
 
   /// Returns the advice, with the properties that TLC may get wrong under the reductions of a spec.
   private Optional<LimitAdvice> qualifiedAdvice() {
-    var temporal =
-        declared.stream().filter(it -> it.kind().isLiveness()).map(Property::name).toList();
+    var temporal = declared().filter(it -> it.kind().isLiveness()).map(Property::name).toList();
     if (temporal.isEmpty() || binding.leftOut().isEmpty()) {
       return advice;
     }
@@ -59,7 +52,7 @@ public record PropertyVerdicts<S, E>(
   /// Returns these verdicts with a sentence that qualifies any advised reduction.
   public PropertyVerdicts<S, E> withCaveat(String sentence) {
     var qualified = advice.map(it -> it.withCaveat(sentence));
-    return new PropertyVerdicts<>(binding, declared, checked, check, result, view, qualified);
+    return new PropertyVerdicts<>(binding, result, view, qualified);
   }
 
   public CaseVerdict verdict() {
@@ -69,39 +62,32 @@ public record PropertyVerdicts<S, E>(
     return result.graph().complete() ? CaseVerdict.HOLDS : CaseVerdict.UNFINISHED;
   }
 
+  private List<Property<S>> checked() {
+    return result.decisions().checked();
+  }
+
+  private Stream<Property<S>> declared() {
+    return Stream.concat(checked().stream(), result.decisions().unchecked().stream());
+  }
+
   /// Returns the names of the properties that the command has left out.
   private List<String> unchecked() {
-    var names = checked.stream().map(Property::name).toList();
-    return declared.stream().map(Property::name).filter(it -> !names.contains(it)).toList();
-  }
-
-  /// Returns the part of the text that shows the violation of `property`, if there is one.
-  public Optional<ViolationText> violationText(String property, Paper paper) {
-    return result.violations().stream()
-        .filter(it -> it.property().equals(property))
-        .findFirst()
-        .map(it -> new ViolationText(key(it), textOf(it, paper)));
-  }
-
-  public static ViolationText.Key key(Violation<?, ?> violation) {
-    return new ViolationText.Key(violation.property(), violation.path().length());
-  }
-
-  private String textOf(Violation<S, E> violation, Paper paper) {
-    return (hasTrace(violation)
-            ? view.apply(violation).diagram(paper, Detail.BRIEF)
-            : violation.text())
-        + "\n";
+    return result.decisions().unchecked().stream().map(Property::name).toList();
   }
 
   @Override
-  public String text(Paper paper, Detail detail, Set<ViolationText.Key> printed) {
-    return violations(paper, printed) + summary() + resultsAfterSummary(List.of());
+  public String text(Paper paper, Detail detail) {
+    return violations(paper) + summary(paper, detail);
+  }
+
+  @Override
+  public String summary(Paper paper, Detail detail) {
+    return totals() + resultsAfterSummary(List.of());
   }
 
   @Override
   public String verdict(Paper paper) {
-    return summary() + resultsUnlessStopped(List.of());
+    return totals() + resultsUnlessStopped(List.of());
   }
 
   @Override
@@ -117,9 +103,10 @@ public record PropertyVerdicts<S, E>(
         .toList();
   }
 
-  /// Returns the [#results(List)] if there are several, so that a later trace hides none.
+  /// Returns the [#results(List)] if there are several, so that a later trace hides none, or if the
+  /// only violation has a failing part.
   public String resultsAfterSummary(List<String> further) {
-    return result.violations().size() + further.size() > 1 ? resultsUnlessStopped(further) : "";
+    return resultLines(further).count() > 1 ? resultsUnlessStopped(further) : "";
   }
 
   /// Returns the [#results(List)], unless a command must first say why the search has stopped.
@@ -129,22 +116,25 @@ public record PropertyVerdicts<S, E>(
 
   /// Returns a list of each violation with its failing part, and then of each further result.
   public String results(List<String> further) {
+    return resultLines(further).map(it -> "  " + it + "\n").collect(joining());
+  }
+
+  private Stream<String> resultLines(List<String> further) {
     var lines = result.violations().stream().flatMap(it -> verdictLines(binding, it).stream());
-    return Stream.concat(lines, further.stream()).map(it -> "  " + it + "\n").collect(joining());
+    return Stream.concat(lines, further.stream());
   }
 
-  /// Returns the diagrams of the violations, apart from those that have been printed.
-  public String violations(Paper paper, Set<ViolationText.Key> printed) {
-    var violations = result.violations().stream().filter(it -> !printed.contains(key(it)));
-    return violations.map(it -> textOf(it, paper)).collect(joining());
+  /// Returns the diagrams of the violations.
+  public String violations(Paper paper) {
+    return result.violations().stream().map(it -> it.text(paper) + "\n").collect(joining());
   }
 
-  /// Returns the text that follows the diagrams.
-  public String summary() {
+  /// Returns the warnings, the line with the counts and the verdict, and the figures of any advice.
+  public String totals() {
     var others = Plain.of(String.join(", ", unchecked()));
-    boolean passes = result.holds() && !checked.isEmpty();
+    boolean passes = result.holds() && !checked().isEmpty();
     return (passes ? NetworkText.of(binding.system()) : "")
-        + result.summaryNaming(checked.stream().map(Property::name).toList(), unchecked())
+        + new ResultText<>(result).summaryWithNames()
         + (passes ? constantsClause() : "")
         + (others.isEmpty() ? "" : "; not checked: " + others)
         + (binding.leftOut().isEmpty() ? "" : "; left out: " + String.join(", ", binding.leftOut()))
@@ -165,7 +155,7 @@ public record PropertyVerdicts<S, E>(
 
   /// Whether a violation has a trace. A reachability property that fails has none.
   private boolean hasTrace(Violation<S, E> violation) {
-    return declared.stream()
+    return declared()
         .noneMatch(it -> it.kind() == Kind.SOMETIMES && it.name().equals(violation.property()));
   }
 
@@ -183,7 +173,7 @@ public record PropertyVerdicts<S, E>(
   /// such as a node's fatal failure.
   public List<PropertyCase> cases() {
     var cases = new LinkedHashMap<String, PropertyCase>();
-    for (var it : checked) {
+    for (var it : checked()) {
       // An invariant that fails an assertion gets the case of its violation, which has another
       // name.
       if (result.failsAssertion(it.name())) {
@@ -209,7 +199,7 @@ public record PropertyVerdicts<S, E>(
     var json = binding.describe(result.graph());
     var violated = result.violations().stream().map(Violation::property).toList();
     var verdicts = json.putArray("properties");
-    for (var it : checked) {
+    for (var it : checked()) {
       var verdict = verdicts.addObject().put("name", it.name()).put("kind", it.kind().toString());
       boolean decided = isDecided(it);
       boolean fails = violated.contains(it.name()) || result.failsAssertion(it.name());

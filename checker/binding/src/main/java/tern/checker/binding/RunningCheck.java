@@ -1,27 +1,25 @@
 package tern.checker.binding;
 
 import java.util.List;
-import java.util.Optional;
-import tern.checker.engine.StateGraph;
 import tern.harness.Paper;
+import tern.harness.Result;
+import tern.harness.Violation;
 
-/// The check of a protocol while its states are explored. A part of it may run beside the search.
+/// The part of a command that accompanies a [Check]. It may check more beside the search.
 public interface RunningCheck<S, E> extends AutoCloseable {
-  /// Returns the verdicts on the properties, once the search has ended.
+  /// Returns the report on the search's result.
   ///
   /// @param seconds the duration of the search
-  CommandResult finish(StateGraph<S, E> graph, double seconds);
+  CommandResult finish(Result<S, E> result, double seconds);
 
-  /// Returns the result of a search that has ended with an error in the state with this number, if
-  /// the error has a trace. Unless something is violated, [CommandResult#holds] throws the error.
-  default Optional<CommandResult> afterError(
-      StateGraph<S, E> graph, int state, RuntimeException error) {
-    return Optional.empty();
+  /// Returns the text with which a violation is printed as soon as it is known.
+  default String text(Violation<S, E> violation, Paper paper) {
+    return violation.text(paper) + "\n";
   }
 
-  /// Returns the texts of the violations that have been found beside the search since the last
+  /// Returns the violations that have been found beside the search, or by [#finish], since the last
   /// call.
-  default List<ViolationText> newViolations(Paper paper) {
+  default List<Violation<S, E>> newViolations() {
     return List.of();
   }
 

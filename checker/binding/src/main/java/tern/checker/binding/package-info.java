@@ -1,5 +1,5 @@
 /// The interface between the commands and a protocol. [tern.checker.binding.Binding] has one
-/// implementation for Ceph's models and one for a user's class.
+/// implementation for Ceph's models, one for a user's class and one for a user's spec.
 @Internal
 @NullMarked
 package tern.checker.binding;

@@ -16,7 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
@@ -24,13 +23,12 @@ import tern.checker.binding.CommandResult;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.Installation;
 import tern.checker.binding.PageStart;
+import tern.checker.binding.RunningCheck;
 import tern.checker.binding.TraceView;
-import tern.checker.binding.ViolationText;
 import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.check.Case;
 import tern.checker.ceph.check.ConformReport;
-import tern.checker.ceph.check.ExploreReport;
 import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.correction.StoredTrace;
 import tern.checker.ceph.describe.KernelMachine;
@@ -58,7 +56,6 @@ import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
-import tern.checker.engine.StateGraph;
 import tern.checker.engine.diff.Change;
 import tern.checker.explore.ClusterEncoding;
 import tern.checker.explore.ClusterQuestions;
@@ -67,8 +64,8 @@ import tern.checker.explore.Member;
 import tern.checker.tlc.TlcJar;
 import tern.checker.value.Int;
 import tern.checker.value.Value;
+import tern.harness.Check;
 import tern.harness.Fault;
-import tern.harness.Paper;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
@@ -121,12 +118,15 @@ public record CephBinding(
     return head.words();
   }
 
+  /// A goal that the model does not reach is no violation, and a failed assertion is reported under
+  /// its own name.
   @Override
-  public List<Question<Cluster, Member>> questions() {
+  public Check<Cluster, Event> check() {
     // The file may name one of the kernel's goals as an invariant.
     var builtIn =
         ClusterQuestions.all(model).stream().filter(it -> !own.names().contains(it.name()));
-    return Stream.concat(builtIn, own.questions().stream()).toList();
+    return Check.of(system(), Stream.concat(builtIn, own.questions().stream()).toList())
+        .onlyCounting(it -> it.kind() == Question.Kind.REACH || it.name().equals(NO_ASSERTION));
   }
 
   @Override
@@ -151,32 +151,13 @@ public record CephBinding(
   }
 
   @Override
-  public CommandResult evaluate(StateGraph<Cluster, Event> graph, Limits limits, double seconds) {
-    requireEvaluable(graph);
-    own.watchIn(IntStream.range(0, graph.resumed()).mapToObj(graph::state));
-    var start = established().withVacuities(own.vacuities());
-    return new ExploreReport(this, graph, start, own.names(), seconds);
-  }
-
-  /// Throws a [UserError] if a search has found a state in which TLC cannot evaluate an invariant.
-  private void requireEvaluable(StateGraph<Cluster, Event> graph) {
-    for (int i = 0; i < graph.questions().size(); i++) {
-      if (own.names().contains(graph.questions().get(i).name())) {
-        graph.witness(i).map(this::behaviour).ifPresent(own::requireEvaluable);
-      }
-    }
+  public RunningCheck<Cluster, Event> beginCheck(Limits limits) {
+    return new CephCheck(this);
   }
 
   @Override
   public boolean evaluatesLiveness() {
     return false;
-  }
-
-  @Override
-  public Optional<ViolationText> violationText(
-      String violation, StateGraph<Cluster, Event> graph, Paper paper) {
-    requireEvaluable(graph);
-    return ExploreReport.violationText(violation, graph);
   }
 
   /// Returns the starting point for the verdict of a run on this model: nothing is checked yet.
@@ -435,8 +416,8 @@ public record CephBinding(
   }
 
   @Override
-  public Optional<Checkpointing<Cluster, Member, ?, Event>> checkpointing() {
-    return Optional.of(new Checkpointing<>(system(), new ClusterEncoding(), config.constants()));
+  public Optional<Checkpointing<Member, ?, Event>> checkpointing() {
+    return Optional.of(new Checkpointing<>(new ClusterEncoding(), config.constants()));
   }
 
   @Override

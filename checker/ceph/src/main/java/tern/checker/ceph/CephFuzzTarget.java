@@ -28,16 +28,20 @@ import tern.checker.engine.Question;
 import tern.checker.engine.Shell;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
-import tern.checker.engine.fuzz.Campaign;
+import tern.checker.engine.fuzz.CampaignStatistics;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.Triage;
 import tern.checker.explore.Member;
 import tern.checker.value.Str;
 import tern.harness.Fault;
+import tern.harness.Fuzz;
+import tern.harness.FuzzFinding;
+import tern.harness.FuzzOutcome;
 import tern.harness.OneLine;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.kernel.cluster.Cluster;
+import tern.kernel.invariant.Property;
 import tern.tla.UserError;
 import tern.tla.trace.ValuePath;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -53,6 +57,7 @@ final class CephFuzzTarget implements FuzzTarget {
   private final @Nullable FuzzCoverage coverageOfModel;
 
   private final Target target;
+  private final Fuzz<Object, Object> fuzz;
 
   /// Creates the target of a campaign.
   ///
@@ -85,18 +90,18 @@ final class CephFuzzTarget implements FuzzTarget {
         faults.isEmpty()
             ? new ClusterTarget(ceph.model(), questions, census)
             : new FaultyTarget(ceph.model(), questions, faults, times);
+    this.fuzz = Fuzz.ofSubject(target.subject()).triagedBy(this::triage).until(this::isExhausted);
   }
 
   @Override
-  public Subject subject() {
-    return target.subject();
+  public Fuzz<Object, Object> fuzz() {
+    return fuzz;
   }
 
-  @Override
-  public Triage triage() {
+  private Triage triage(Subject subject) {
     var causes =
         situation.isEmpty() ? target.causes(Findings.of(Installation.spec()).all()) : Causes.NONE;
-    return new Triage(subject(), causes, target.searchLimit());
+    return new Triage(subject, causes, target.searchLimit());
   }
 
   @Override
@@ -110,13 +115,23 @@ final class CephFuzzTarget implements FuzzTarget {
   }
 
   @Override
+  public TraceView trace(FuzzFinding<Object, Object> finding) {
+    var it = finding.shrunk();
+    return view(it.name(), it.cause(), it.schedule(), ceph.own().withoutFailingParts());
+  }
+
+  @Override
   public TraceView view(String name, String cause, List<String> schedule) {
+    return view(name, cause, schedule, ceph.own().properties());
+  }
+
+  private TraceView view(String name, String cause, List<String> schedule, List<Property> own) {
     var behaviour = target.behaviour(schedule);
     ceph.own().requireEvaluable(behaviour);
     var fallbackHeadline =
         "After %s: %s".formatted(Text.count(schedule.size(), "step"), OneLine.of(name));
     if (target instanceof FaultyTarget faulty && FaultyTarget.fault(schedule).isPresent()) {
-      return explainWithFaults(faulty, schedule, behaviour, fallbackHeadline);
+      return explainWithFaults(faulty, schedule, behaviour, own, fallbackHeadline);
     }
     // The cause, if one is known, is the repair for the violation `name` and for no other.
     TraceConclusions.Repairs repairs =
@@ -124,21 +139,21 @@ final class CephFuzzTarget implements FuzzTarget {
             !cause.isEmpty() && violated.equals(name) ? Optional.of(cause) : Optional.empty();
     var violates = KernelViolation.named(name).map(KernelViolation::name).orElse(null);
     var withViolationInHeader = ceph.with(ceph.config(), ceph.head().set(), violates);
-    var conclusion =
-        TraceConclusions.of(
-            ceph.model(), ceph.own().properties(), behaviour, repairs, fallbackHeadline);
+    var conclusion = TraceConclusions.of(ceph.model(), own, behaviour, repairs, fallbackHeadline);
     return withViolationInHeader.explainer().explain(behaviour, conclusion);
   }
 
   /// Explains a schedule with network faults. The kernel cannot replay it, so the explanation names
   /// the violations but not their cause.
   private CephTrace explainWithFaults(
-      FaultyTarget faulty, List<String> schedule, ValuePath behaviour, String fallbackHeadline) {
+      FaultyTarget faulty,
+      List<String> schedule,
+      ValuePath behaviour,
+      List<Property> own,
+      String fallbackHeadline) {
     var violated =
         TraceConclusions.at(
-            behaviour.last(),
-            faulty.violations(schedule, ceph.own().properties()),
-            TraceConclusions.Repairs.NONE);
+            behaviour.last(), faulty.violations(schedule, own), TraceConclusions.Repairs.NONE);
     var conclusion =
         violated.bad() ? violated : new TraceConclusion(/* bad= */ false, fallbackHeadline);
     var explained = ceph.explainer().explain(behaviour, conclusion).explained();
@@ -157,7 +172,8 @@ final class CephFuzzTarget implements FuzzTarget {
   }
 
   @Override
-  public Coverage coverage(Campaign campaign, boolean early) {
+  public Coverage coverage(FuzzOutcome<?, ?> outcome, boolean early) {
+    var campaign = outcome.statistics();
     var json = JsonNodeFactory.instance.objectNode();
     if (coverageOfModel == null) {
       var advice =
@@ -190,7 +206,8 @@ final class CephFuzzTarget implements FuzzTarget {
     return Plain.of(Installation.COMMAND + " " + words);
   }
 
-  private static void writeCoverage(FuzzCoverage coverage, Campaign campaign, ObjectNode json) {
+  private static void writeCoverage(
+      FuzzCoverage coverage, CampaignStatistics campaign, ObjectNode json) {
     json.put("states", coverage.census().states()).put("distinct", coverage.searched().distinct());
     json.put("steps", coverage.census().steps())
         .put("transitions", coverage.searched().transitions());
@@ -201,22 +218,23 @@ final class CephFuzzTarget implements FuzzTarget {
   }
 
   @Override
-  public String progress(Campaign campaign) {
+  public String progress(CampaignStatistics campaign) {
     return coverageOfModel == null || campaign.isRemote()
         ? FuzzTarget.super.progress(campaign)
         : coverageOfModel.text(campaign);
   }
 
   @Override
-  public Optional<String> failingPart(String name, List<String> schedule) {
-    return ceph.own().names().contains(name)
-        ? ceph.failingPart(name, KernelMachine.path(target.behaviour(schedule)).last())
+  public Optional<String> failingPart(FuzzFinding<Object, Object> finding) {
+    var it = finding.shrunk();
+    return ceph.own().names().contains(it.name())
+        ? ceph.failingPart(it.name(), KernelMachine.path(target.behaviour(it.schedule())).last())
         : Optional.empty();
   }
 
-  @Override
-  public boolean isExhausted() {
-    return coverageOfModel != null && coverageOfModel.isAll();
+  /// Whether the fuzzer is known to have taken every transition of the model.
+  private boolean isExhausted(CampaignStatistics campaign) {
+    return !campaign.isRemote() && coverageOfModel != null && coverageOfModel.isAll();
   }
 
   @Override

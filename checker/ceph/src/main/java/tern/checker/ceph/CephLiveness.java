@@ -1,12 +1,10 @@
 package tern.checker.ceph;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
-import tern.checker.binding.ViolationText;
 import tern.checker.ceph.liveness.LivenessReport;
 import tern.checker.engine.Warning;
 import tern.harness.Paper;
@@ -21,7 +19,7 @@ record CephLiveness(CephBinding binding, LivenessReport report) implements Comma
   }
 
   @Override
-  public String text(Paper paper, Detail detail, Set<ViolationText.Key> printed) {
+  public String text(Paper paper, Detail detail) {
     return CommandResult.text(Stream.concat(report.lines().stream(), warning().stream()).toList())
         + counterexample().map(it -> "\n" + it.diagram(paper, detail)).orElse("");
   }

@@ -66,7 +66,7 @@ final class ExplainedFailureTest {
   @Test
   void theResultsComeLastWithTheFailingPart() throws IOException {
     var out = tern(1, "NEXT Pay INVARIANT TypeOK", "explore TMP/Bank.tla").out();
-    assertHas("\n✗ TypeOK does not hold after 2 steps\n  " + PART + "\n", out);
+    assertHas("\n✗ TypeOK does not hold after 2 steps\n\n", out);
     var violation = ": 1 violated\n  ✗ TypeOK does not hold after 2 steps\n    " + PART;
     assertTrue(out.endsWith(violation + "\n  Warning: a deadlock after 3 steps\n"), out);
     var stopped = tern(1, "NEXT Pay INVARIANT TypeOK", "explore TMP/Bank.tla --until first").out();

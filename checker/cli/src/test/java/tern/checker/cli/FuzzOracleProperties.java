@@ -20,7 +20,7 @@ import net.jqwik.api.FromData;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple.Tuple1;
-import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.binding.userclass.SpecBinding;
 import tern.checker.cli.oracle.Machine;
 import tern.checker.cli.oracle.MachineSpec;
 import tern.checker.cli.oracle.Seeds;
@@ -118,8 +118,8 @@ class FuzzOracleProperties {
 
   private static Set<String> actionsInsideTlc(Path module, long seed) {
     try (var spec = SpecEvaluator.of(module, null, List.of(), TlcJar.bundled())) {
-      var binding = ClassBinding.ofSpec("Root", spec, new TreeMap<>(), List.of());
-      var subject = (Walker<?, ?, ?, ?>) binding.fuzz("", List.of(), 0).subject();
+      var binding = new SpecBinding("Root", spec, new TreeMap<>(), List.of());
+      var subject = (Walker<?, ?, ?, ?>) binding.fuzz("", List.of(), 0).fuzz().subject();
       var series = Objects.requireNonNull(subject.ownWalks()).walks(seed, 10);
       var actions = new HashSet<String>();
       for (int left = EVENTS; left > 0; ) {

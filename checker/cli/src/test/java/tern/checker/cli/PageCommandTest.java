@@ -238,7 +238,10 @@ final class PageCommandTest {
     var result = Check.of(COUNTER).always("Low", n -> n < 2).run();
     var message =
         String.valueOf(assertThrows(AssertionError.class, result::requireHolds).getMessage());
-    assertTrue(message.contains(result.summary() + "\nThe trace was not saved"), message);
+    assertTrue(
+        message.contains(
+            result.toString().lines().toList().getLast() + "\nThe trace was not saved"),
+        message);
   }
 
   @Test

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.binding.userclass.SpecBinding;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.tlc.TlcJar;
 import tern.harness.page.ServedGraph;
@@ -202,8 +202,7 @@ final class SpecAsProtocolTest {
                 .formatted(spec));
     assertPrints(1, "2  Restart.*Small", "fuzz", "--replay", steps.toString());
     try (var tlc = SpecEvaluator.of(Path.of(spec), null, List.of(), TlcJar.bundled())) {
-      var page =
-          new ServedGraph<>(ClassBinding.ofSpec(spec, tlc, new TreeMap<>(), List.of()).system());
+      var page = new ServedGraph<>(new SpecBinding(spec, tlc, new TreeMap<>(), List.of()).system());
       assertEquals(List.of("Restart", "Restart"), page.exactTitles(List.of("Add(1)", "Restart")));
     }
   }

@@ -11,8 +11,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,20 +133,36 @@ final class VerdictFirstTest {
     }
   }
 
-  /// The explanation of `Hangs` outlasts the time limit, and `Late` is only met after it.
+  /// The search for the failing part of `Hangs` does not end.
   @ParameterizedTest
-  @ValueSource(strings = {"explore TMP/Chain.tla --time 5s", "fuzz TMP/Chain.tla --events 200"})
-  void aFailingPartThatHangsOrThrowsLosesOnlyItsLine(String command) throws Exception {
-    var text = withOption("-Dtern.patience=5000", 1, command + " --threads 1");
-    List.of("✗ Hangs", "✗ Throws", "✗ Late").forEach(it -> assertHas(it, text));
-    assertEquals(
-        List.of("Chain.tla:36  x < 20  is false where x = 20"),
-        Pattern.compile("Chain.tla:.*")
-            .matcher(text)
-            .results()
-            .map(MatchResult::group)
-            .distinct()
-            .toList());
+  @ValueSource(strings = {"explore TMP/Chain.tla", "fuzz TMP/Chain.tla --events 200"})
+  void aFailingPartThatHangsLosesOnlyTheLaterParts(String command) throws Exception {
+    var text = withOption("-Dtern.patience=2000", 1, command + " --threads 1");
+    List.of("✗ Hangs", "✗ Local", "✗ Late", "3 viol").forEach(it -> assertHas(it, text));
+    assertFalse(text.contains("Chain.tla:"), text);
+  }
+
+  /// An interrupt therefore loses no violation, however long a failing part takes.
+  @ParameterizedTest
+  @ValueSource(strings = {"explore TMP/Chain.tla", "fuzz TMP/Chain.tla --events 200"})
+  void everyTraceIsPrintedBeforeAnyFailingPartIsSought(String command) throws Exception {
+    var words = List.of(command.replace("TMP", SPECS.toString()).split(" "));
+    var options =
+        List.of("-Dtern.patience=600000", "-XX:TieredStopAtLevel=1", "-Dstdout.encoding=UTF-8");
+    var process = TernProcess.start(directory, options, words);
+    try {
+      assertTrue(process.inputReader(UTF_8).lines().anyMatch(it -> it.startsWith("✗ Late")));
+      process.toHandle().destroy();
+      assertEquals(2, process.waitFor());
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  @Test
+  void theTlcOfTheSearchFindsTheFailingPart() {
+    var result = json(1, "explore TMP/Chain.tla --config TMP/Local.cfg");
+    assertHas("Chain.tla:35  x < TLCGet(0)  is false", parts(result).getOrDefault("Local", ""));
   }
 
   @Test

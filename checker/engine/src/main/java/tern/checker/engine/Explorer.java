@@ -1,7 +1,6 @@
 package tern.checker.engine;
 
 import java.util.List;
-import tern.checker.engine.usercode.OptionalWork;
 import tern.checker.engine.usercode.Watchdog;
 
 /// Explores the reachable states of a [NodeSystem] breadth first. It stores every state exactly,
@@ -88,7 +87,7 @@ public final class Explorer {
   /// storage turns out to have merged states that the protocol can tell apart.
   private <S, N, M, E> StateGraph<S, E> runCompactly(
       NodeSystem<S, N, M, E> system, SearchTask<S, N, M, E> task) {
-    long begin = OptionalWork.nanoTime();
+    long begin = System.nanoTime();
     var limits = task.limits();
     var cache = new Watchdog(limits.time()).call(() -> compactCache(system, task));
     boolean drops = task.dropping() != null;
@@ -102,9 +101,7 @@ public final class Explorer {
     }
     var left =
         new Limits(
-            limits.states(),
-            limits.time().minusNanos(OptionalWork.nanoTime() - begin),
-            limits.heap());
+            limits.states(), limits.time().minusNanos(System.nanoTime() - begin), limits.heap());
     var mergeCheck = checkMerges(cache, task.questions(), graph, left);
     graph.setMergeCheck(mergeCheck);
     if (mergeCheck.witness().isEmpty()) {

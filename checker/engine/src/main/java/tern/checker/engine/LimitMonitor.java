@@ -3,7 +3,6 @@ package tern.checker.engine;
 import java.util.Optional;
 import tern.checker.engine.store.HeapMonitor;
 import tern.checker.engine.store.VectorTree;
-import tern.checker.engine.usercode.OptionalWork;
 
 /// Detects when an exploration reaches one of its [Limits].
 final class LimitMonitor {
@@ -16,7 +15,7 @@ final class LimitMonitor {
   private final VectorTree tree;
   private final HeapMonitor heap;
   private final int maxStates;
-  private final long begin = OptionalWork.nanoTime();
+  private final long begin = System.nanoTime();
   private long nextHeapCheck = begin;
 
   LimitMonitor(Limits limits, VectorTree tree) {
@@ -33,7 +32,7 @@ final class LimitMonitor {
   /// Returns the time or memory limit if it has been reached. The heap is checked at most once per
   /// interval.
   Optional<Stop> check() {
-    long now = OptionalWork.nanoTime();
+    long now = System.nanoTime();
     if (now - begin >= limits.time().toNanos()) {
       return Optional.of(Stop.TIME);
     }

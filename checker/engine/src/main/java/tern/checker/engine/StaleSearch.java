@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.usercode.HangException;
-import tern.checker.engine.usercode.OptionalWork;
 import tern.checker.engine.usercode.Watchdog;
 
 /// Explores actors without their stale messages, in rounds.
@@ -59,7 +58,7 @@ final class StaleSearch<S, N, M, E> {
   private final SearchTask<S, N, M, E> task;
   private final EarlyStop earlyStop;
   private final int threads;
-  private final long begin = OptionalWork.nanoTime();
+  private final long begin = System.nanoTime();
   private final PropertyEvaluator<S, N> evaluator;
   private final IdleMessages<N, M, E> idle;
   private final ViewGraph views;
@@ -289,8 +288,7 @@ final class StaleSearch<S, N, M, E> {
   private Limits limitsLeft(int states) {
     var limits = task.limits();
     boolean isUnlimited = limits.time().compareTo(Watchdog.NO_LIMIT) >= 0;
-    var time =
-        isUnlimited ? limits.time() : limits.time().minusNanos(OptionalWork.nanoTime() - begin);
+    var time = isUnlimited ? limits.time() : limits.time().minusNanos(System.nanoTime() - begin);
     return new Limits(states, time, limits.heap());
   }
 

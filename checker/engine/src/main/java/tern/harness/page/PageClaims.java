@@ -1,8 +1,9 @@
 package tern.harness.page;
 
+import java.time.Duration;
 import java.util.List;
+import tern.checker.engine.StateGraph;
 import tern.harness.Check;
-import tern.harness.CheckPlan;
 import tern.harness.PageJson.Claim;
 import tern.harness.PageJson.Lasso;
 import tern.harness.PageTrail;
@@ -15,17 +16,18 @@ record PageClaims<S, N, M, E>(TitledGraph<S, N, M, E> graph) {
     return graph.states().allProperties().stream().anyMatch(it -> it.kind().isLiveness());
   }
 
-  /// Returns the check of the liveness properties.
-  CheckPlan<S, E> livenessCheck() {
-    return CheckPlan.of(Check.of(graph.protocol())).onlyLiveness();
-  }
-
   List<Claim> undecided() {
     return graph.states().allProperties().stream().map(Claim::undecided).toList();
   }
 
-  /// Returns the properties with the verdicts of the [#livenessCheck].
-  List<Claim> decidedBy(Result<S, E> result) {
+  /// Returns the properties with the verdicts on liveness, given all states of the protocol.
+  List<Claim> decidedIn(StateGraph<S, E> explored, Duration time) {
+    var result =
+        Check.of(graph.protocol())
+            .only(it -> it.kind().isLiveness())
+            .maxTime(time)
+            .searchedBy((space, explorer, limits, progress) -> explored)
+            .run();
     return graph.states().allProperties().stream().map(it -> claim(it, result)).toList();
   }
 

@@ -19,6 +19,7 @@ import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
+import tern.harness.Check;
 import tern.harness.PageJson;
 import tern.harness.PageJson.Claim;
 
@@ -184,6 +185,6 @@ public final class PageGraph<S, N, M, E> {
       return claims.undecided();
     }
     var explored = wholeGraph == null ? explore(graph.root()) : wholeGraph;
-    return claims.decidedBy(claims.livenessCheck().evaluate(explored));
+    return claims.decidedIn(explored, Check.DEFAULT_LIMITS.time());
   }
 }

@@ -108,9 +108,7 @@ public final class ServedGraph<S, N, M, E> {
     }
     boolean isWhole = explored.complete() && goal.isEmpty() && start.equals(graph.root());
     var verdicts =
-        isWhole && claims.hasLiveness()
-            ? claims.decidedBy(claims.livenessCheck().within(limits).evaluate(explored))
-            : null;
+        isWhole && claims.hasLiveness() ? claims.decidedIn(explored, limits.time()) : null;
     Watchdog.at(titles);
     var found = search.path().map(it -> graph.titlesFrom(start, PageTrail.of(ahead, it)));
     return new Found(

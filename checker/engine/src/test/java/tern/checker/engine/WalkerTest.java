@@ -68,7 +68,7 @@ class WalkerTest {
             null);
     var history = new ArrayList<Object>();
     campaign.run(hits -> {
-      history.add(List.of(hits, campaign.walks(), campaign.corpus(), campaign.longest()));
+      history.add(List.of(hits, campaign.statistics(), campaign.longest()));
       if (forgets) {
         walker.forget();
       }

@@ -19,7 +19,7 @@ record FuzzJobs(SparkConnection session, Target target) implements RemoteBatch.W
     private Subject subject(Binding<?, ?, ?> binding) {
       var last = LAST.get();
       if (last == null || !last.getKey().shipped.id().equals(shipped.id())) {
-        last = Map.entry(this, binding.fuzz(situation, faults, times).subject());
+        last = Map.entry(this, binding.fuzz(situation, faults, times).fuzz().subject());
         LAST.set(last);
       }
       return last.getValue();

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.apache.spark.api.java.JavaSparkContext;
 import tern.checker.binding.Binding;
-import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.binding.userclass.UserBinding;
 import tern.checker.binding.userclass.UserCodeErrors;
 import tern.tla.UserError;
 
@@ -39,7 +39,7 @@ record ShippedBinding(UUID id, Recipe recipe) implements Serializable {
     var binding = get();
     try {
       return UserCodeErrors.guard(
-          () -> binding instanceof ClassBinding ? binding.name() : "", () -> work.apply(binding));
+          () -> binding instanceof UserBinding ? binding.name() : "", () -> work.apply(binding));
     } catch (UserError e) { // the driver may be unable to deserialise its cause
       throw new UserError(
           e.getCause() instanceof NoClassDefFoundError missing

@@ -14,6 +14,7 @@ import tern.checker.engine.Encoding;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.SharedCounts;
 import tern.checker.engine.SharedCounts.Witness;
+import tern.harness.SearchSpace;
 
 /// One process's view of a search: the finished levels that it has read, and a system that has the
 /// ids of their values.
@@ -22,19 +23,23 @@ final class StoredSearch<S, E> {
   final WorkDirectory directory;
   private final List<Level> levels = new CopyOnWriteArrayList<>();
 
-  @SuppressWarnings("unchecked") // each encoding is for the values of its binding
-  <N> StoredSearch(Binding<S, N, E> binding, WorkDirectory directory) {
+  StoredSearch(Binding<S, ?, E> binding, WorkDirectory directory) {
     Encoding<?, ?, ?> encoding =
         binding
             .checkpointing()
             .<Encoding<?, ?, ?>>map(it -> it.encoding())
             .orElseGet(() -> new SerialEncoding(binding.system().getClass().getClassLoader()));
-    this.system =
-        new DistributedSystem<>(
-            (NodeSystem<S, N, Object, E>) binding.searched(),
-            binding.questions(),
-            (Encoding<N, Object, E>) encoding);
+    this.system = distributed(binding.check().space(), encoding);
     this.directory = directory;
+  }
+
+  @SuppressWarnings("unchecked") // each encoding is for the values of its binding
+  private static <S, N, E> DistributedSystem<S, N, ?, E> distributed(
+      SearchSpace<S, N, E> space, Encoding<?, ?, ?> encoding) {
+    return new DistributedSystem<>(
+        (NodeSystem<S, N, Object, E>) space.system(),
+        space.questions(),
+        (Encoding<N, Object, E>) encoding);
   }
 
   /// Returns the levels from 0 on.

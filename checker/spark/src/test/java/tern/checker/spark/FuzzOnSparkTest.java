@@ -140,9 +140,10 @@ final class FuzzOnSparkTest {
     var plan =
         new CampaignSettings(
             1, 10_000, Limits.NONE.time(), 2, CampaignSettings.DEFAULT_STEPS, Strategy.GUIDED);
-    var campaign = new Campaign(binding.fuzz("", List.of(), 1).subject(), plan, null, watched);
+    var campaign =
+        new Campaign(binding.fuzz("", List.of(), 1).fuzz().subject(), plan, null, watched);
     campaign.run(_ -> false);
     assertEquals(List.of(false, false, true, true), starts);
-    assertEquals(merged.size(), campaign.corpus());
+    assertEquals(merged.size(), campaign.statistics().corpus());
   }
 }

@@ -12,4 +12,8 @@ public interface ConformProgress {
   /// @param done the number of states compared so far
   /// @param all the total number of states to compare
   boolean at(int done, int all);
+
+  /// Reports that TLC has found a violation in the spec. The comparison of the graphs, and the
+  /// search for a failing part, are still to come.
+  default void specViolates(Mismatch.Violation violation) {}
 }

@@ -15,7 +15,6 @@ import tern.checker.conform.ClassTranslation.Mapping;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
-import tern.checker.tlc.FailingParts;
 import tern.checker.tlc.GraphListener;
 import tern.checker.tlc.SpecDoubts;
 import tern.checker.tlc.TlcException;
@@ -114,10 +113,12 @@ public final class SpecComparison<S, E> {
               new ClassExplorer<>(
                   protocol, mapping, unconstrained, properties, required, left, progress);
       var explorer = explorers.get();
-      var runs = new Runs(tlc, input, new SpecDoubts(tlc), new FailingParts(tlc, input.spec(used)));
+      var runs = new Runs(tlc, input, new SpecDoubts(tlc));
       var checking = runs.run(used, explorer, left.get().time());
       var comparing = checking;
-      if (violation(checking.verdict()) != null) {
+      var violation = violation(checking.verdict());
+      if (violation != null) {
+        progress.specViolates(violation);
         // TLC stops at a violation, so compare the graphs in a run that checks nothing.
         var unchecked = used.without(ConfigFile.CHECKS).without(ConfigFile.CHECK_DEADLOCK);
         explorer = explorers.get();
@@ -155,24 +156,27 @@ public final class SpecComparison<S, E> {
         finding == null ? List.of() : MismatchHints.of(finding.mismatch(), finding.unmatched()),
         compared.outline().actions(),
         violation(checking.verdict()),
-        failingPart(checking, runs).orElse(null),
+        failingPart(checking, runs.tlc()).orElse(null),
         scope,
         finding == null ? null : finding.approach());
   }
 
-  private Optional<String> failingPart(TlcResult checking, Runs runs) {
+  /// Returns the failing part of a violated invariant. The runs of TLC have ended, so this opens
+  /// one.
+  private Optional<String> failingPart(TlcResult checking, TlcJar tlc) {
     if (!(checking.verdict() instanceof Verdict.InvariantViolated(var name, var behaviour))
         || behaviour.steps().isEmpty()) {
       return Optional.empty();
     }
-    var loading = Duration.ofSeconds((long) Math.ceil(checking.seconds()));
-    try (var parts = runs.parts()) {
-      return parts.find(name, behaviour.steps().getLast().state(), loading);
+    try (var spec = new SpecEvaluator(module, config, library, tlc)) {
+      return spec.failingPart(name, behaviour.steps().getLast().state());
+    } catch (TlcException ignored) {
+      return Optional.empty(); // the spec has changed since TLC has checked it
     }
   }
 
   /// The runs of TLC on one spec, with the doubts that they have raised.
-  private record Runs(TlcJar tlc, TlcInput input, SpecDoubts doubts, FailingParts parts) {
+  private record Runs(TlcJar tlc, TlcInput input, SpecDoubts doubts) {
     /// Runs TLC with the configuration `entries`, and cancels it after `time`.
     TlcResult run(ConfigFile entries, GraphListener listener, Duration time) {
       var timer = new CompletableFuture<Boolean>();

@@ -4,11 +4,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
+import tern.checker.tlc.FailingParts;
 import tern.checker.tlc.NamedStep;
 import tern.checker.tlc.Progress;
 import tern.checker.tlc.SpecDoubts;
@@ -34,6 +36,7 @@ public final class SpecEvaluator implements AutoCloseable {
   private final ConfigFile config;
   private final List<Path> library;
   private final TlcJar tlc;
+  private final FailingParts failingParts = new FailingParts(this::service);
   private @Nullable Running running;
 
   /// The doubts of all runs of TLC so far; null before the first.
@@ -177,6 +180,20 @@ public final class SpecEvaluator implements AutoCloseable {
   /// Returns the sentences of those [#doubts] that concern the constants, without starting TLC.
   public List<String> constantDoubts() {
     return Constants.doubts(config, module, library);
+  }
+
+  /// Returns the [failing part][FailingParts#find] of an invariant.
+  public Optional<String> failingPart(String invariant, Value state) {
+    var line = failingParts.find(invariant, state);
+    closeIfEnded();
+    return line;
+  }
+
+  /// Lets the next question start TLC again, if it has ended.
+  private synchronized void closeIfEnded() {
+    if (running != null && !running.service().isRunning()) {
+      close();
+    }
   }
 
   /// Returns the running TLC.

@@ -7,7 +7,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import tern.checker.engine.Internal;
 import tern.checker.value.ByteReader;
 
 /// The pending result of a request to a [SpecService]. The reply is decoded on the thread that
@@ -22,8 +21,7 @@ public final class Answer<T> {
   }
 
   /// Waits for a limited time, and returns whether the result has arrived without a fault.
-  @Internal
-  public boolean succeedsWithin(Duration time) {
+  boolean succeedsWithin(Duration time) {
     try {
       var unused = bytes.get(time.toNanos(), TimeUnit.NANOSECONDS);
       return true;
@@ -33,6 +31,11 @@ public final class Answer<T> {
     } catch (ExecutionException | TimeoutException e) {
       return false;
     }
+  }
+
+  /// Whether the result or an error has arrived.
+  boolean isDone() {
+    return bytes.isDone();
   }
 
   /// Waits for the result and returns it.

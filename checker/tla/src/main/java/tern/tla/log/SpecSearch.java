@@ -147,6 +147,6 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
 
   @Override
   protected Optional<String> failingPart(String property, Value state) {
-    return spec.service().failingPart(property, state);
+    return spec.failingPart(property, state);
   }
 }

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,6 +75,7 @@ final class FailingPartTest {
         "---- MODULE Inner ----\nVARIABLE x\nLed == x.leader = \"b\"\n====");
     var spec = Specs.own(directory, BEHAVIOUR + definitions, "CONSTANT Replaced <- Entry");
     try (var service = SpecService.open(Specs.TLC, spec, 1)) {
+      var parts = new FailingParts(() -> service);
       var names =
           List.of(
               "Named",
@@ -127,28 +127,19 @@ final class FailingPartTest {
           Own.tla:37  (LET I == INSTANCE Inner WITH x <- [leader |-> "c"] IN I!Led) \\/ x.leader = "b"  is false where x.leader = "a"
           """,
           names.stream()
-              .map(it -> service.failingPart(it, ValueReader.parse(state)).orElse("none") + "\n")
+              .map(it -> parts.find(it, ValueReader.parse(state)).orElse("none") + "\n")
               .collect(joining()));
     }
   }
 
   @Test
   @Tag("exhaustive")
-  void aSpecThatHasChangedSinceItWasLoadedGivesNoPart() throws IOException {
+  void thePartIsThatOfTheSpecThatTheSearchHasLoaded() throws IOException {
     var spec = Specs.own(directory, BEHAVIOUR + "Small == x < 3", "");
     try (var service = SpecService.open(Specs.TLC, spec, 1)) {
+      var parts = new FailingParts(() -> service);
       Files.writeString(spec.module(), Files.readString(spec.module()).replace("x < 3", "x > 9"));
-      assertEquals(Optional.empty(), service.failingPart("Small", ValueReader.parse("[x |-> 3]")));
-    }
-  }
-
-  /// The search has checked them, which may have taken most of its time.
-  @Test
-  @Tag("exhaustive")
-  void theSecondTlcSkipsTheAssumptions() throws IOException {
-    var spec = Specs.own(directory, BEHAVIOUR + "ASSUME FALSE\nSmall == x < 3", "");
-    try (var parts = new FailingParts(Specs.TLC, spec)) {
-      var line = parts.find("Small", ValueReader.parse("[x |-> 3]"), Duration.ofSeconds(10));
+      var line = parts.find("Small", ValueReader.parse("[x |-> 3]"));
       assertTrue(line.orElseThrow().contains("x < 3  is false"), line::toString);
     }
   }
@@ -169,13 +160,14 @@ final class FailingPartTest {
     var spec = Specs.own(directory, String.join("\n", definitions), "");
     var source = Files.readAllLines(spec.module());
     try (var service = SpecService.open(Specs.TLC, spec, 1)) {
+      var parts = new FailingParts(() -> service);
       for (int i = 0; i < cases.size(); i++) {
         var state = ValueReader.parse(cases.get(i).state());
         assertEquals(
             List.of(Value.of(true), Value.of(false)),
             service.values(List.of("True" + i, "False" + i), state));
-        assertEquals(Optional.empty(), service.failingPart("True" + i, state));
-        var text = service.failingPart("False" + i, state).orElseThrow();
+        assertEquals(Optional.empty(), parts.find("True" + i, state));
+        var text = parts.find("False" + i, state).orElseThrow();
         var part = LINE.matcher(text);
         assertTrue(part.matches(), text);
         var line = source.get(Integer.parseInt(part.group("line")) - 1);

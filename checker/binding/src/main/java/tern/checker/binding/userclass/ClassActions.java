@@ -17,8 +17,10 @@ final class ClassActions {
   /// Returns the names of the actions that can be found without exploring any further states. These
   /// are the actions of the events enabled in the initial state. If such an event belongs to an
   /// enum or a sealed interface, all other members of that type count too.
-  static Set<String> withoutSearch(ClassBinding binding) {
-    var names = new LinkedHashSet<>(binding.machine().map(SpecMachine::actions).orElse(Set.of()));
+  static Set<String> withoutSearch(UserBinding binding) {
+    var names =
+        new LinkedHashSet<>(
+            binding instanceof SpecBinding it ? it.machine().actions() : Set.<String>of());
     for (var step : new Walk<>(binding.system()).steps()) {
       names.add(ClassSteps.call(step.event()).action());
       names.addAll(alternatives(step.event().getClass()));
@@ -27,7 +29,7 @@ final class ClassActions {
   }
 
   /// Returns the names from [#withoutSearch], plus every action that occurs in `graph`.
-  static Set<String> afterSearch(ClassBinding binding, StateGraph<Object, Object> graph) {
+  static Set<String> afterSearch(UserBinding binding, StateGraph<Object, Object> graph) {
     var names = new TreeSet<>(graph.actionCounts().keySet());
     names.addAll(withoutSearch(binding));
     return names;

@@ -4,14 +4,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.TraceView;
-import tern.checker.binding.ViolationText;
 import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.JUnitXml;
@@ -19,11 +17,11 @@ import tern.checker.binding.report.PropertyCase;
 import tern.checker.binding.report.PropertyCase.Outcome;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.Limits;
-import tern.checker.engine.StateGraph;
 import tern.checker.tlc.TlcJar;
 import tern.harness.OneLine;
 import tern.harness.Paper;
 import tern.harness.Plain;
+import tern.harness.Result;
 import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -55,21 +53,21 @@ public final class ClassCheck implements CommandResult {
 
   /// Runs the search and checks the class's properties, as `--kernel-only` asks.
   ///
-  /// @param search explores the class within `limits`
+  /// @param search runs the binding's check
   public static ClassCheck runWithoutTlc(
-      ClassBinding binding, Limits limits, Supplier<StateGraph<Object, Object>> search) {
-    return runWithoutComparison(binding, limits, search, "--kernel-only was given");
+      ClassBinding binding, Supplier<Result<Object, Object>> search) {
+    return runWithoutComparison(binding, search, "--kernel-only was given");
   }
 
   /// Runs the search, checks the class's properties, and compares the class with its TLA+ spec if
   /// it has one.
   ///
-  /// @param search explores the class within `limits`
+  /// @param search runs the binding's check within `limits`
   /// @param module the TLA+ file, or null to search the default locations
   public static ClassCheck run(
       ClassBinding binding,
       Limits limits,
-      Supplier<StateGraph<Object, Object>> search,
+      Supplier<Result<Object, Object>> search,
       TlcJar tlc,
       @Nullable Path module,
       ComparisonOptions options) {
@@ -81,7 +79,7 @@ public final class ClassCheck implements CommandResult {
             || binding.declaredModule().isPresent()
             || SpecFile.find(binding).isPresent();
     if (!hasSpec) {
-      return runWithoutComparison(binding, limits, search, SpecFile.missing(binding));
+      return runWithoutComparison(binding, search, SpecFile.missing(binding));
     }
     if (!binding.reductionOptions().isEmpty()) {
       throw new UserError(
@@ -90,32 +88,27 @@ public final class ClassCheck implements CommandResult {
     }
     // A missing file is reported here, before the search.
     var conformance = new ClassConformance(binding, module, options);
-    var graph = search.get();
     var explored =
         binding
-            .evaluate(graph, limits, /* seconds= */ 0)
+            .verdicts(search.get())
             .withCaveat(
                 "A reduction needs --kernel-only, which skips the comparison with the spec.");
-    var comparison = compare(graph, explored, () -> conformance.run(tlc, deadline.left()));
+    var comparison = compare(explored, () -> conformance.run(tlc, deadline.left()));
     return new ClassCheck(binding, explored, comparison, begin);
   }
 
   private static ClassCheck runWithoutComparison(
-      ClassBinding binding,
-      Limits limits,
-      Supplier<StateGraph<Object, Object>> search,
-      String reason) {
+      ClassBinding binding, Supplier<Result<Object, Object>> search, String reason) {
     long begin = System.nanoTime();
-    var explored = binding.evaluate(search.get(), limits, /* seconds= */ 0);
+    var explored = binding.verdicts(search.get());
     return new ClassCheck(binding, explored, new Skipped(reason), begin);
   }
 
   /// Runs the comparison if the class has been explored completely. An error in the comparison does
   /// not hide a violation that the search has found.
   private static Comparison compare(
-      StateGraph<?, ?> graph,
-      PropertyVerdicts<Object, Object> explored,
-      Supplier<ClassConformance.Compared> run) {
+      PropertyVerdicts<Object, Object> explored, Supplier<ClassConformance.Compared> run) {
+    var graph = explored.result().graph();
     if (!graph.complete()) {
       return new Skipped("the exploration is incomplete");
     }
@@ -150,13 +143,18 @@ public final class ClassCheck implements CommandResult {
   }
 
   @Override
-  public String text(Paper paper, Detail detail, Set<ViolationText.Key> printed) {
-    return explored.text(paper, detail, printed) + comparisonText(detail);
+  public String text(Paper paper, Detail detail) {
+    return explored.violations(paper) + summary(paper, detail);
+  }
+
+  @Override
+  public String summary(Paper paper, Detail detail) {
+    return explored.summary(paper, detail) + comparisonText(detail);
   }
 
   private String comparisonText(Detail detail) {
     return switch (comparison) {
-      case Done(var result) -> result.text(Paper.PLAIN, detail, Set.of());
+      case Done(var result) -> result.text(Paper.PLAIN, detail);
       case Skipped(var reason) -> "Not compared with a TLA+ spec: " + reason + "\n";
     };
   }

@@ -4,15 +4,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
-import tern.checker.binding.ViolationText;
 import tern.checker.binding.report.ResultJson;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.conform.ComparisonResult;
+import tern.checker.conform.ConformProgress;
 import tern.checker.conform.Mismatch;
 import tern.checker.conform.Outcome;
 import tern.checker.conform.SpecComparison;
@@ -21,11 +20,14 @@ import tern.checker.engine.Text;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
+import tern.checker.tlc.TraceStep;
 import tern.checker.value.ValueJson;
 import tern.harness.Paper;
+import tern.harness.Plain;
 import tern.harness.SpecMapping;
 import tern.harness.TraceEnd;
 import tern.tla.UserError;
+import tern.tla.support.FoundSoFar;
 import tern.tla.support.StatusLine;
 import tern.tla.support.TextFiles;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -71,15 +73,26 @@ final class ClassConformance {
 
   private ComparisonResult compare(TlcJar tlc, Limits limits) {
     try (var progress = new StatusLine()) {
-      return comparison.run(
-          tlc,
-          limits,
-          (done, _) -> {
-            progress.show(() -> Text.format("%s: compared %,d states", binding.name(), done));
-            return true;
-          });
+      return comparison.run(tlc, limits, new Progress(binding.name(), module.name(), progress));
     } catch (TlcException e) {
       throw new UserError(module.path() + ": " + e.getMessage(), e);
+    }
+  }
+
+  /// Shows the progress of a comparison, and names a violation in the spec if it is interrupted.
+  private record Progress(String name, String module, StatusLine line) implements ConformProgress {
+    @Override
+    public boolean at(int done, int all) {
+      line.show(() -> Text.format("%s: compared %,d states", name, done));
+      return true;
+    }
+
+    @Override
+    public void specViolates(Mismatch.Violation violation) {
+      var names = violation.properties();
+      var what = names.isEmpty() ? "has a deadlock" : "violates " + String.join(", ", names);
+      var steps = violation.behaviour().steps().stream().map(TraceStep::action).toList();
+      new FoundSoFar().add(Plain.of("✗ %s %s: %s".formatted(module, what, steps)) + "\n");
     }
   }
 
@@ -108,7 +121,7 @@ final class ClassConformance {
     }
 
     @Override
-    public String text(Paper paper, Detail detail, Set<ViolationText.Key> printed) {
+    public String text(Paper paper, Detail detail) {
       return (detail == Detail.FULL ? fullText() : result.brief(sides())) + "\n";
     }
 

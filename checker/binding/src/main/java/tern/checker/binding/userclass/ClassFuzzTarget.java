@@ -2,35 +2,25 @@ package tern.checker.binding.userclass;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.ResultJson;
-import tern.checker.conform.LeftOutParts;
-import tern.checker.engine.Bounded;
-import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
-import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
-import tern.checker.engine.Warning;
-import tern.checker.engine.fuzz.Campaign;
-import tern.checker.engine.fuzz.Causes;
-import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.ShrunkViolation;
-import tern.checker.engine.fuzz.Triage;
 import tern.harness.DeclaredActions;
 import tern.harness.Fault;
 import tern.harness.Fuzz;
+import tern.harness.FuzzFinding;
+import tern.harness.FuzzOutcome;
 import tern.harness.Property;
-import tern.harness.Property.Kind;
+import tern.harness.Schedule;
 import tern.harness.TraceEnd;
 import tern.harness.Unreliable;
 import tern.tla.UserError;
@@ -38,16 +28,13 @@ import tern.tla.support.OutputFile;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// A user's class, prepared for the fuzzer.
-final class ClassFuzzTarget implements FuzzTarget {
+/// A user's protocol, prepared for the fuzzer.
+sealed class ClassFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
   /// The class as the user wrote it.
-  private final ClassBinding binding;
+  private final UserBinding binding;
 
   /// The class on a network with the requested faults, which is the system that is fuzzed.
-  private final ClassBinding withFaults;
-
-  /// The names of the `sometimes` properties that no walk has reached yet.
-  private final Set<String> unreached;
+  final UserBinding withFaults;
 
   /// Whether the user searches for a predicate, instead of only checking the properties.
   private final boolean searchesPredicate;
@@ -58,27 +45,22 @@ final class ClassFuzzTarget implements FuzzTarget {
   private final Fuzz<Object, Object> fuzz;
   private final ClassTestSource testSource;
 
-  /// Null until [#subject()] is first called.
-  private @Nullable Subject subject;
-
   /// Prepares a class.
   ///
   /// @param situation the predicate to search for; empty for none
   /// @param maxFaults the maximum number of network faults in one walk
-  ClassFuzzTarget(ClassBinding binding, String situation, List<Fault> faults, int maxFaults) {
-    NodeSystem<Object, ?, ?, ?> system =
-        faults.isEmpty()
-            ? binding.system()
-            : Unreliable.of(binding.system(), maxFaults, faults.toArray(Fault[]::new));
+  ClassFuzzTarget(UserBinding binding, String situation, List<Fault> faults, int maxFaults) {
     this.binding = binding;
-    this.withFaults = binding.runningAs(system);
+    this.withFaults =
+        faults.isEmpty()
+            ? binding
+            : binding.runningAs(
+                Unreliable.of(binding.system(), maxFaults, faults.toArray(Fault[]::new)));
     this.searchesPredicate = !situation.isEmpty();
     this.beyondFaults =
         faults.isEmpty() ? Optional.empty() : Optional.of(beyond(faults, maxFaults));
     this.testSource = new ClassTestSource(binding, faults, maxFaults);
-    this.unreached =
-        new LinkedHashSet<>(binding.propertiesOf(Kind.SOMETIMES).map(Property::name).toList());
-    this.fuzz = Fuzz.of(withFaults.system());
+    this.fuzz = withFaults.trial().fuzz().warnedBy(binding::doubts);
     if (searchesPredicate) {
       // The fuzzer checks only invariants, so reaching the predicate must violate one.
       fuzz.check(Property.always(situation, binding.situation(situation).negate()));
@@ -91,17 +73,8 @@ final class ClassFuzzTarget implements FuzzTarget {
   }
 
   @Override
-  public Subject subject() {
-    if (subject == null) {
-      subject = fuzz.subject(); // runs the user's code, so it waits for the time limit to begin
-    }
-    return subject;
-  }
-
-  @Override
-  public Triage triage() {
-    var triage = new Triage(subject(), Causes.NONE, Shrinker.DEFAULT_STATES);
-    return binding.machine().map(it -> triage.within(it.shrinkingWork())).orElse(triage);
+  public Fuzz<Object, Object> fuzz() {
+    return fuzz;
   }
 
   @Override
@@ -115,45 +88,38 @@ final class ClassFuzzTarget implements FuzzTarget {
   }
 
   @Override
-  public TraceView view(String name, String cause, List<String> steps) {
-    return traceOf(steps, state -> new ClassViews(withFaults).failingParts(state).toList());
+  public TraceView trace(FuzzFinding<Object, Object> finding) {
+    // The predicate is no property, so the trace to it must not end in its violation.
+    var schedule = searchesPredicate ? follow(finding.schedule().steps()) : finding.schedule();
+    return traceOf(schedule, _ -> Stream.empty());
   }
 
-  private ClassTrace traceOf(List<String> steps) {
-    return traceOf(steps, _ -> List.of());
+  @Override
+  public TraceView view(String name, String cause, List<String> steps) {
+    return traceOf(follow(steps), withFaults::failingParts);
+  }
+
+  ClassTrace traceOf(List<String> steps) {
+    return traceOf(follow(steps), _ -> Stream.empty());
+  }
+
+  private Schedule<Object, Object> follow(List<String> steps) {
+    return (searchesPredicate ? withFaults.trial().fuzz() : fuzz).follow(steps);
   }
 
   /// Returns the trace of a schedule, with the lines that `explanation` gives for its last state.
-  private ClassTrace traceOf(List<String> steps, Function<Object, List<String>> explanation) {
-    var schedule = (searchesPredicate ? Fuzz.of(withFaults.system()) : fuzz).follow(steps);
+  private ClassTrace traceOf(
+      Schedule<Object, Object> schedule, Function<Object, Stream<String>> explanation) {
     var states = schedule.states();
     var taken =
         IntStream.range(1, states.size())
             .mapToObj(i -> new Step<>(schedule.events().get(i - 1), states.get(i)));
     var path = new Path<>(states.getFirst(), taken.toList());
     var conclusion = new ArrayList<>(schedule.ending().lines().toList());
-    var parts = explanation.apply(path.last());
+    var parts = explanation.apply(path.last()).toList();
     conclusion.addAll(conclusion.size() - 1, parts); // before the call that replays the steps
     return new ClassTrace(
         withFaults, path, new TraceEnd.Finite(), /* violates= */ !schedule.holds(), conclusion);
-  }
-
-  @Override
-  public Optional<String> failingPart(String name, List<String> schedule) {
-    return withFaults.isSpec()
-        ? withFaults.failingPart(name, traceOf(schedule).path().last())
-        : Optional.empty();
-  }
-
-  @Override
-  public boolean tolerateErrors() {
-    withFaults.machine().ifPresent(it -> it.errors().tolerate());
-    return withFaults.isSpec();
-  }
-
-  @Override
-  public Optional<TraceView> errorTrace(List<String> schedule) {
-    return new ClassViews(withFaults).ofError(traceOf(schedule).path());
   }
 
   @Override
@@ -162,23 +128,25 @@ final class ClassFuzzTarget implements FuzzTarget {
   }
 
   @Override
-  public Coverage coverage(Campaign campaign, boolean early) {
-    var gaps =
-        new Gaps(
-            describeBound(),
-            beyondFaults,
-            binding.machine().map(it -> new LeftOutParts(it.spec()).ofWalks()).orElse(List.of()),
-            List.copyOf(unreached),
-            binding.livenessProperties().map(Property::name).toList());
+  public Coverage coverage(FuzzOutcome<?, ?> outcome, boolean early) {
+    var bound = Optional.of(bound()).filter(_ -> outcome.isBounded());
+    var gaps = new Gaps(bound, beyondFaults, leftOut(), outcome.unreached(), outcome.unchecked());
     return new Coverage(gaps.lines(), gaps.json());
   }
 
-  /// Returns a description of the bound at which walks end, if the protocol has one.
-  private Optional<String> describeBound() {
-    if (Bounded.of(binding.system()).isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(binding.isSpec() ? "the spec's constraints" : "the class's bound");
+  /// Returns the words for the bound at which walks end.
+  String bound() {
+    return "the class's bound";
+  }
+
+  /// Returns the parts of the protocol's source that walks miss.
+  List<String> leftOut() {
+    return List.of();
+  }
+
+  /// Returns the formulas that the protocol's source defines, but does not use.
+  List<String> unusedFormulas() {
+    return List.of();
   }
 
   /// The parts of a protocol that fuzzing has not covered.
@@ -220,26 +188,14 @@ final class ClassFuzzTarget implements FuzzTarget {
   }
 
   @Override
-  public List<Warning> warnings(Campaign campaign, boolean hasViolation) {
-    return Stream.concat(fuzz.warnings(campaign, hasViolation).stream(), binding.doubts().stream())
-        .toList();
-  }
-
-  @Override
-  public Coverage unused(Campaign campaign) {
-    var formulas =
-        binding.machine().map(it -> new LeftOutParts(it.spec()).unusedFormulas()).orElse(List.of());
-    var actions = fuzz.neverHappened(campaign);
+  public Coverage unused(FuzzOutcome<?, ?> outcome) {
+    var formulas = unusedFormulas();
+    var actions = outcome.neverHappened();
     var json = JsonNodeFactory.instance.objectNode();
     ResultJson.addIfAny(json, "unused", formulas);
     ResultJson.addIfAny(json, "neverHappened", actions);
     var lines = Stream.of(DeclaredActions.lineOfUnused(formulas), DeclaredActions.line(actions));
     return new Coverage(lines.flatMap(Optional::stream).toList(), json);
-  }
-
-  @Override
-  public boolean reachesGoal(String name) {
-    return fuzz.reachesGoal(name, unreached); // also removes a reached name from the set
   }
 
   @Override
@@ -251,9 +207,6 @@ final class ClassFuzzTarget implements FuzzTarget {
   public void requireTests(java.nio.file.Path directory) {
     if (searchesPredicate) {
       throw new UserError("a test checks the properties of the class, not a predicate");
-    }
-    if (binding.isSpec()) {
-      throw new UserError("a test needs a Java class, not a TLA+ spec");
     }
     testSource.require(directory);
   }

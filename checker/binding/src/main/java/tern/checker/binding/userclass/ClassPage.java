@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ClassPage {
   private ClassPage() {}
 
-  static ObjectNode data(ClassBinding binding, PageStart start) {
+  static ObjectNode data(UserBinding binding, PageStart start) {
     var graph = new PageGraph<>(binding.system());
     var goal = start.goal();
     try {
@@ -38,8 +38,8 @@ public final class ClassPage {
   }
 
   /// Returns the protocol's name on the page: the name as given, without its package.
-  static String heading(ClassBinding binding) {
-    return binding.isSpec() ? binding.simpleName() : shortName(binding.name());
+  static String heading(UserBinding binding) {
+    return binding instanceof SpecBinding ? binding.simpleName() : shortName(binding.name());
   }
 
   /// Returns the name of a class or file without its package, directory and extension.
@@ -48,13 +48,13 @@ public final class ClassPage {
   }
 
   /// Returns the values from `--set` in the page's format, which has a line for each `NAME=VALUE`.
-  public static String settings(ClassBinding binding) {
+  public static String settings(UserBinding binding) {
     return binding.set().entrySet().stream().map(Object::toString).collect(joining("\n"));
   }
 
   /// Says that the protocol does not fit the page, and names the values that `option` can change.
   public static String tooLargeMessage(
-      ClassBinding binding, TooLargeForPageException cause, String option) {
+      UserBinding binding, TooLargeForPageException cause, String option) {
     var values = binding.constants();
     var advice =
         values.isEmpty()
@@ -66,8 +66,8 @@ public final class ClassPage {
   }
 
   /// Returns the error for a protocol that does not fit the page, with ways to make it smaller.
-  private static UserError tooLarge(ClassBinding binding, TooLargeForPageException cause) {
-    var command = binding.isSpec() ? "explore" : "check";
+  private static UserError tooLarge(UserBinding binding, TooLargeForPageException cause) {
+    var command = binding instanceof SpecBinding ? "explore" : "check";
     return new UserError(
         "%s, start later with --steps, show only a counterexample with tern %s %s --format html, or compute each step on demand with tern serve %3$s"
             .formatted(tooLargeMessage(binding, cause, "--set"), command, binding.arguments()),
@@ -75,7 +75,7 @@ public final class ClassPage {
   }
 
   /// Returns the address that opens the protocol in free play, or with a task if there is a goal.
-  static String address(ClassBinding binding, PageStart start) {
+  static String address(UserBinding binding, PageStart start) {
     return "#lesson=free"
         + parameter("model", List.of(binding.name()))
         + parameter("set", settings(binding).lines().toList())

@@ -25,8 +25,8 @@ public final class ClassPredicate implements PageGoal<Object>, Predicate<Object>
   private final List<Property<Object>> named;
 
   /// Parses a predicate; throws a [UserError] if it is malformed.
-  public ClassPredicate(ClassBinding binding, String text) {
-    var machine = binding.machine().orElse(null);
+  public ClassPredicate(UserBinding binding, String text) {
+    var machine = binding instanceof SpecBinding it ? it.machine() : null;
     this.spec = machine;
     var variables = new HashSet<>(ClassSchemas.ofVariables(binding.initial()).keySet());
     if (machine != null) {

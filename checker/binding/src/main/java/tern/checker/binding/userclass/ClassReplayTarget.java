@@ -96,20 +96,20 @@ final class ClassReplayTarget implements ReplayTarget {
 
   /// Returns a target that starts in `begin` if that is an initial state of the protocol, and
   /// otherwise in the first initial state.
-  static ClassReplayTarget startingIn(ClassBinding binding, Value begin) {
+  static ClassReplayTarget startingIn(UserBinding binding, Value begin) {
     var translation = StateTranslation.startingIn(binding, begin);
     return new ClassReplayTarget(binding, begin, translation, ClassSteps.NAMES, Origin.CLASS);
   }
 
   /// Returns a target on which `trace` can be replayed.
-  static ClassReplayTarget of(ClassBinding binding, Trace trace) {
+  static ClassReplayTarget of(UserBinding binding, Trace trace) {
     var begin = trace.steps().getFirst().state();
     var translation = StateTranslation.of(binding, trace);
     return new ClassReplayTarget(binding, begin, translation, ClassSteps.NAMES, Origin.of(trace));
   }
 
   private ClassReplayTarget(
-      ClassBinding binding,
+      UserBinding binding,
       @Nullable Value begin,
       StateTranslation translation,
       ByName<Object, Object> eventNames,
@@ -118,7 +118,7 @@ final class ClassReplayTarget implements ReplayTarget {
     this.origin = origin;
     this.eventNames = eventNames;
     this.translation = translation;
-    this.spec = binding.machine().orElse(null);
+    this.spec = binding instanceof SpecBinding it ? it.machine() : null;
     var values = starts.stream().map(this::initialValue).toList();
     this.initial =
         values.stream()
@@ -297,7 +297,7 @@ final class ClassReplayTarget implements ReplayTarget {
   }
 
   /// Converts a behaviour of the class's [TranslatedGraph] to a path of its Java states and events.
-  static Path<Object, Object> javaPathOf(ClassBinding binding, ValuePath behaviour) {
+  static Path<Object, Object> javaPathOf(UserBinding binding, ValuePath behaviour) {
     StateTranslation translation = (state, _) -> ClassSteps.stateInDiff(state);
     var target =
         new ClassReplayTarget(

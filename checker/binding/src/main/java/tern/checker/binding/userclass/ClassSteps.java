@@ -89,7 +89,7 @@ final class ClassSteps {
 
   /// Returns the function from a state to the spec's variables.
   @SuppressWarnings("unchecked") // a protocol maps its own state type
-  static Function<Object, Object> specVariables(ClassBinding binding) {
+  static Function<Object, Object> specVariables(UserBinding binding) {
     return binding.system() instanceof SpecMapping<?, ?> mapping
         ? ((SpecMapping<Object, ?>) mapping)::specVariables
         : state -> state;

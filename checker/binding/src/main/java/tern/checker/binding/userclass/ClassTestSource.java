@@ -20,7 +20,7 @@ import tern.tla.support.OutputFile;
 ///
 /// @param faults the kinds of network faults that the steps may contain
 /// @param maxFaults the maximum number of network faults
-record ClassTestSource(ClassBinding binding, List<Fault> faults, int maxFaults) {
+record ClassTestSource(UserBinding binding, List<Fault> faults, int maxFaults) {
   /// Throws a [UserError] if no test in `directory` can create the protocol.
   void require(Path directory) {
     var _ = JavaSources.requirePackage(directory);

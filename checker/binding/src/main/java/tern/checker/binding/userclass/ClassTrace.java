@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 ///
 /// @param conclusion the lines printed under the trace's sequence diagram
 record ClassTrace(
-    ClassBinding binding,
+    UserBinding binding,
     Path<Object, Object> path,
     TraceEnd end,
     boolean violates,
@@ -30,7 +30,7 @@ record ClassTrace(
 
   /// Returns a trace that ends in a violation.
   static ClassTrace violating(
-      ClassBinding binding, Path<Object, Object> path, TraceEnd end, List<String> conclusion) {
+      UserBinding binding, Path<Object, Object> path, TraceEnd end, List<String> conclusion) {
     return new ClassTrace(binding, path, end, /* violates= */ true, conclusion);
   }
 

@@ -34,7 +34,7 @@ import tern.tla.trace.ValueSchema;
 ///
 /// The formats require the names of actions and parameters to be TLA+ identifiers. Any other call
 /// is stored as the action `_`, with the parameters `action` and `params`.
-record ClassTraceFile(ClassBinding binding) {
+record ClassTraceFile(UserBinding binding) {
   private static final Pattern IDENTIFIER = Pattern.compile("\\w{1,100}");
   private static final String ESCAPED = "_";
   private static final String ACTION = "action";
@@ -182,10 +182,8 @@ record ClassTraceFile(ClassBinding binding) {
             .toList();
     if (!expected.contains(given)) {
       boolean hasAlias =
-          binding
-              .machine()
-              .filter(it -> !it.spec().config().names(Set.of("ALIAS")).isEmpty())
-              .isPresent();
+          binding instanceof SpecBinding it
+              && !it.machine().spec().config().names(Set.of("ALIAS")).isEmpty();
       throw new TraceFormatException(
           file,
           line,
@@ -193,7 +191,7 @@ record ClassTraceFile(ClassBinding binding) {
               .formatted(
                   binding.name(),
                   String.join(", ", given),
-                  binding.isSpec() ? "spec" : "class",
+                  binding instanceof SpecBinding ? "spec" : "class",
                   String.join(", ", expected.getFirst()),
                   hasAlias
                       ? "; if TLC has printed it through the ALIAS, record it again without one"

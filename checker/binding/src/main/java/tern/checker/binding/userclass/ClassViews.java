@@ -2,7 +2,6 @@ package tern.checker.binding.userclass;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.binding.PropertyVerdicts;
@@ -12,10 +11,8 @@ import tern.checker.binding.report.DotGraph.Mark;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.Text;
 import tern.checker.engine.diff.Change;
 import tern.checker.value.Diff;
-import tern.checker.value.SpecState;
 import tern.checker.value.Value;
 import tern.harness.Plain;
 import tern.harness.TraceEnd;
@@ -24,7 +21,7 @@ import tern.tla.trace.Trace;
 import tern.tla.trace.TraceReplay;
 
 /// Builds the views of the traces and the state graph of a user's class.
-record ClassViews(ClassBinding binding) {
+record ClassViews(UserBinding binding) {
   /// Returns the view of a replayed trace, which ends with the divergence or with any violations.
   TraceView ofReplay(Trace trace, TraceReplay.Outcome outcome) {
     var target = ClassReplayTarget.of(binding, trace);
@@ -37,7 +34,8 @@ record ClassViews(ClassBinding binding) {
             : TraceEnd.forever(target.pathAfter(behaviour.stem(), violating).length());
     var conclusion =
         Stream.concat(
-                violations().of(path).map(it -> "✗ " + Plain.of(it)), failingParts(path.last()))
+                violations().of(path).map(it -> "✗ " + Plain.of(it)),
+                binding.failingParts(path.last()))
             .toList();
     if (outcome instanceof TraceReplay.Divergence divergence) {
       var ending = TraceConclusion.of(trace, divergence);
@@ -77,37 +75,6 @@ record ClassViews(ClassBinding binding) {
     var end = infinite ? TraceEnd.forever(violation.cycle().size()) : new TraceEnd.Finite();
     return ClassTrace.violating(
         binding, path, end, PropertyVerdicts.verdictLines(binding, violation));
-  }
-
-  /// Returns a line with the failing part of each invariant of a spec that a state violates. If
-  /// there are several, each begins with its invariant's name.
-  Stream<String> failingParts(Object state) {
-    var names =
-        binding
-            .machine()
-            .map(it -> it.predicates().violatedIn((SpecState) state))
-            .orElse(List.of());
-    return names.stream()
-        .flatMap(name ->
-            binding.failingPart(name, state).stream()
-                .map(part -> "  " + Plain.of(names.size() == 1 ? part : name + ": " + part)));
-  }
-
-  /// Returns the view of a path to a state in which a [tolerated][SpecErrors] error has occurred.
-  Optional<TraceView> ofError(Path<Object, Object> path) {
-    var machine = binding.machine().orElseThrow();
-    var last = (SpecState) path.last();
-    if (machine.predicates().isWithinConstraints(last)) {
-      var _ = machine.steps(last);
-    }
-    var _ = machine.predicates().violatedIn(last);
-    var headline = "✗ TLC cannot evaluate the spec after " + Text.count(path.length(), "step");
-    return machine
-        .errors()
-        .in(last)
-        .map(it ->
-            ClassTrace.violating(
-                binding, path, new TraceEnd.Finite(), List.of(headline, "  " + Plain.of(it))));
   }
 
   /// Returns a state graph in DOT format, with initial states in bold and states that violate an

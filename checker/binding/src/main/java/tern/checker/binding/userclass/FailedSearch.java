@@ -3,14 +3,12 @@ package tern.checker.binding.userclass;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.TraceView;
-import tern.checker.binding.ViolationText;
 import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
@@ -18,6 +16,7 @@ import tern.checker.engine.Text;
 import tern.checker.value.SpecState;
 import tern.harness.Paper;
 import tern.harness.Plain;
+import tern.harness.TraceEnd;
 import tern.harness.Violation;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -32,7 +31,8 @@ record FailedSearch(
   /// Returns the violations that the graph may lack: those of the states up to the failed one, and
   /// of its successors by the actions that TLC can evaluate.
   static List<Violation<Object, Object>> violationsBeside(
-      SpecMachine machine, StateGraph<Object, Object> graph, int failed) {
+      SpecBinding binding, StateGraph<Object, Object> graph, int failed) {
+    var machine = binding.machine();
     var before =
         IntStream.rangeClosed(Math.min(graph.expanded(), failed), failed)
             .filter(it -> !violatedIn(machine, graph.state(it)).isEmpty())
@@ -48,7 +48,7 @@ record FailedSearch(
     Stream.concat(before, after)
         .forEach(it ->
             violatedIn(machine, it.last())
-                .forEach(name -> first.putIfAbsent(name, violation(name, it))));
+                .forEach(name -> first.putIfAbsent(name, violation(binding, name, it))));
     return List.copyOf(first.values());
   }
 
@@ -56,9 +56,11 @@ record FailedSearch(
     return machine.predicates().violatedIn((SpecState) state);
   }
 
-  private static Violation<Object, Object> violation(String name, Path<Object, Object> path) {
+  private static Violation<Object, Object> violation(
+      SpecBinding binding, String name, Path<Object, Object> path) {
     var line = "✗ " + Plain.of(name) + " does not hold after " + Text.count(path.length(), "step");
-    return new Violation<>(name, line, path, List.of(), line + "\n");
+    var view = ClassTrace.violating(binding, path, new TraceEnd.Finite(), List.of(line));
+    return new Violation<>(name, line, path, List.of(), it -> view.diagram(it, Detail.BRIEF));
   }
 
   private boolean hasViolation() {
@@ -67,25 +69,24 @@ record FailedSearch(
 
   @Override
   public boolean holds() {
-    if (!hasViolation()) {
-      throw error;
-    }
-    return false;
+    return verdicts.holds();
   }
 
   @Override
-  public String text(Paper paper, Detail detail, Set<ViolationText.Key> printed) {
-    return verdicts.violations(paper, printed)
-        + trace.diagram(paper, detail)
-        + (hasViolation() ? "\n" : "")
-        + verdict(paper);
+  public String text(Paper paper, Detail detail) {
+    return verdicts.violations(paper) + summary(paper, detail);
+  }
+
+  @Override
+  public String summary(Paper paper, Detail detail) {
+    return trace.diagram(paper, detail) + (hasViolation() ? "\n" : "") + verdict(paper);
   }
 
   @Override
   public String verdict(Paper paper) {
     var ending =
         "The search has ended with an error: " + Plain.of(String.valueOf(error.getMessage()));
-    return hasViolation() ? verdicts.summary() + verdicts.results(List.of(ending)) : "";
+    return hasViolation() ? verdicts.totals() + verdicts.results(List.of(ending)) : "";
   }
 
   @Override

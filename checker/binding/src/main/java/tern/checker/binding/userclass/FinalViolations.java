@@ -7,7 +7,7 @@ import tern.harness.Property.Kind;
 import tern.harness.Walk;
 
 /// Describes the violations at the end of a path of a user's class, with a sentence for each.
-record FinalViolations(ClassBinding binding) {
+record FinalViolations(UserBinding binding) {
   /// Returns the violations of a path's last state and last step, and any deadlock after them.
   Stream<String> of(Path<Object, Object> path) {
     return Stream.of(inState(path.last()), inLastStep(path), inNextSteps(path)).flatMap(it -> it);

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.TraceView;
@@ -74,7 +75,7 @@ public final class ForeignTrace {
       from = step.next();
     }
     var recording = new Recording(name, path.initial(), stepsFrom);
-    var binding = ClassBinding.ofGenerated(name, recording);
+    var binding = new ClassBinding(name, ClassPath.DEFAULT, new TreeMap<>(), recording);
     return new ClassTrace(binding, path, end, /* violates= */ !verdict.isEmpty(), verdict);
   }
 

@@ -30,7 +30,7 @@ public final class ServedProtocol {
   /// The most calls that may hang. Java cannot end their threads.
   private static final int MAX_HANGS = 8;
 
-  private final ClassBinding binding;
+  private final UserBinding binding;
   private final PageStart start;
   private final Duration time;
   private final Semaphore stepping = new Semaphore(1, /* fair= */ true);
@@ -45,7 +45,7 @@ public final class ServedProtocol {
   /// Prepares to serve a protocol.
   ///
   /// @param time the limit for the work of one request
-  public ServedProtocol(ClassBinding binding, PageStart start, Duration time) {
+  public ServedProtocol(UserBinding binding, PageStart start, Duration time) {
     this.binding = binding;
     this.start = start;
     this.time = time;
@@ -133,14 +133,16 @@ public final class ServedProtocol {
         binding::name,
         () -> {
           try {
-            binding.machine().ifPresent(it -> it.spec().service()); // TLC's start is not timed
+            if (binding instanceof SpecBinding it) {
+              var _ = it.machine().spec().service(); // TLC's start is not timed
+            }
             return new Watchdog(time).call(work);
           } catch (HangException e) {
-            binding
-                .machine()
-                .ifPresentOrElse(
-                    it -> it.spec().close(),
-                    () -> hangs.put(request, binding.name() + ": " + e.getMessage()));
+            if (binding instanceof SpecBinding it) {
+              it.machine().spec().close();
+            } else {
+              hangs.put(request, binding.name() + ": " + e.getMessage());
+            }
             throw e;
           } catch (StepNotEnabledException e) {
             throw new UserError("cannot take the steps: " + e.getMessage(), e);

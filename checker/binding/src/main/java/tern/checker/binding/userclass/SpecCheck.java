@@ -2,32 +2,30 @@ package tern.checker.binding.userclass;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.RunningCheck;
 import tern.checker.binding.TraceView;
-import tern.checker.binding.ViolationText;
 import tern.checker.binding.report.ResultJson;
-import tern.checker.conform.LeftOutParts;
 import tern.checker.conform.TemporalCheck;
 import tern.checker.conform.TemporalCheck.Answer;
 import tern.checker.conform.TemporalCheck.Obstacle;
 import tern.checker.engine.Limits;
-import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
 import tern.checker.engine.Warning;
 import tern.checker.tlc.wire.Doubt;
+import tern.harness.Decisions;
 import tern.harness.DeclaredActions;
+import tern.harness.LimitAdvice;
 import tern.harness.Paper;
 import tern.harness.Property;
+import tern.harness.Result;
 import tern.harness.Violation;
 import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
@@ -35,43 +33,43 @@ import tools.jackson.databind.node.ObjectNode;
 /// Implements `tern explore` for a TLA+ spec. The search checks the invariants and looks for a
 /// deadlock, while TLC checks each `PROPERTY`.
 final class SpecCheck implements RunningCheck<Object, Object> {
-  private final ClassBinding binding;
+  private final SpecBinding binding;
   private final SpecMachine machine;
-  private final Limits limits;
   private final TemporalCheck temporal;
   private final Map<String, SpecCounterexample> counterexamples = new HashMap<>();
-  private final Set<String> announced = new HashSet<>();
 
-  SpecCheck(ClassBinding binding, SpecMachine machine, Limits limits) {
+  /// The violations for the next call of [#newViolations].
+  private final List<Violation<Object, Object>> unreported = new ArrayList<>();
+
+  SpecCheck(SpecBinding binding, Limits limits) {
     this.binding = binding;
-    this.machine = machine;
-    this.limits = limits;
+    this.machine = binding.machine();
     this.temporal = new TemporalCheck(machine.spec(), limits.time());
   }
 
   @Override
-  public List<ViolationText> newViolations(Paper paper) {
-    var texts = new ArrayList<ViolationText>();
-    temporal
-        .answers()
-        .forEach((name, answer) -> {
-          if (answer instanceof Answer.Violated violated && announced.add(name)) {
-            var found = counterexample(name, violated);
-            var text = found.view().diagram(paper, Detail.BRIEF) + "\n";
-            texts.add(new ViolationText(PropertyVerdicts.key(found.violation()), text));
-          }
-        });
-    return texts;
+  public List<Violation<Object, Object>> newViolations() {
+    temporal.answers().forEach(this::note);
+    var violations = List.copyOf(unreported);
+    unreported.clear();
+    return violations;
   }
 
-  private SpecCounterexample counterexample(String name, Answer.Violated violated) {
-    return counterexamples.computeIfAbsent(
-        name, _ -> SpecCounterexample.of(binding, name, violated.behaviour()));
+  /// Notes TLC's counterexample, if its answer has a new one.
+  private void note(String property, Answer answer) {
+    if (answer instanceof Answer.Violated it && !counterexamples.containsKey(property)) {
+      var found = SpecCounterexample.of(binding, property, it.behaviour());
+      counterexamples.put(property, found);
+      unreported.add(found.violation());
+    }
   }
 
   @Override
-  public CommandResult finish(StateGraph<Object, Object> graph, double seconds) {
-    var searched = binding.decide(graph, limits);
+  public CommandResult finish(Result<Object, Object> searched, double seconds) {
+    if (searched.failure().isPresent()) {
+      return afterError(searched, searched.failure().get());
+    }
+    var graph = searched.graph();
     if (graph.stopped().equals(Optional.of(Stop.VIOLATION))) {
       temporal.close();
     }
@@ -84,28 +82,36 @@ final class SpecCheck implements RunningCheck<Object, Object> {
             .map(it ->
                 binding.explainPath(
                     graph.path(it), deadlockLine(graph.path(it).length()), List.of()));
-    var merged = merge(searched, answers, deadlock.isPresent(), /* beside= */ List.of());
-    List<String> unused =
-        merged.result().holds() ? new LeftOutParts(machine.spec()).unusedFormulas() : List.of();
-    return new Verdicts(binding.withAdvice(merged), answers, deadlock, unused);
+    var result = merge(searched, answers, deadlock.isPresent(), /* beside= */ List.of());
+    var leftOut = binding.leftOutParts();
+    List<String> unused = result.holds() ? leftOut.unusedFormulas() : List.of();
+    var advice = result.advice(LimitAdvice.Caller.COMMAND, leftOut.reductions());
+    var verdicts = new PropertyVerdicts<>(binding, result, this::view, advice);
+    return new Verdicts(verdicts, answers, deadlock, unused);
   }
 
-  @Override
-  public Optional<CommandResult> afterError(
-      StateGraph<Object, Object> graph, int state, RuntimeException error) {
+  private CommandResult afterError(Result<Object, Object> searched, Result.Failure failure) {
     temporal.close();
-    machine.errors().tolerate();
     var answers = new LinkedHashMap<String, Answer>();
     var undecided = new Answer.Undecided("the search has ended with an error", Obstacle.LIMIT);
     for (var name : machine.spec().properties()) {
       answers.put(
           name, temporal.answers().get(name) instanceof Answer.Violated it ? it : undecided);
     }
-    var beside = FailedSearch.violationsBeside(machine, graph, state);
-    var verdicts = merge(binding.decide(graph, limits), answers, /* deadlocks= */ false, beside);
-    return new ClassViews(binding)
-        .ofError(graph.path(state))
-        .map(it -> new FailedSearch(verdicts, it, error));
+    var graph = searched.graph();
+    var beside = FailedSearch.violationsBeside(binding, graph, failure.state());
+    var result = merge(searched, answers, /* deadlocks= */ false, beside);
+    return new FailedSearch(
+        new PropertyVerdicts<>(binding, result, this::view, /* advice= */ Optional.empty()),
+        binding.viewOfError(graph.path(failure.state())).orElseThrow(failure::error),
+        failure.error());
+  }
+
+  private TraceView view(Violation<Object, Object> violation) {
+    var ofTlc = counterexamples.get(violation.property());
+    return ofTlc != null && ofTlc.violation().equals(violation)
+        ? ofTlc.view()
+        : binding.views().ofViolation(violation);
   }
 
   private static void requireNoError(String property, Answer answer) {
@@ -131,32 +137,30 @@ final class SpecCheck implements RunningCheck<Object, Object> {
   /// Adds TLC's answers and the warnings to the verdicts of the search.
   ///
   /// @param beside further violations, of which the search may have found some too
-  private PropertyVerdicts<Object, Object> merge(
-      PropertyVerdicts<Object, Object> searched,
+  private Result<Object, Object> merge(
+      Result<Object, Object> result,
       Map<String, Answer> answers,
       boolean deadlocks,
       List<Violation<Object, Object>> beside) {
-    var result = searched.result();
-    var declared = new ArrayList<>(searched.declared());
-    var checked = new ArrayList<>(searched.checked());
+    var checked = new ArrayList<>(result.decisions().checked());
+    var unchecked = new ArrayList<>(result.decisions().unchecked());
     var violations = new ArrayList<>(result.violations());
     var undecided = new ArrayList<>(result.undecided());
-    beside.stream().filter(it -> undecided.remove(it.property())).forEach(violations::add);
+    var further = beside.stream().filter(it -> undecided.remove(it.property())).toList();
+    violations.addAll(further);
+    unreported.addAll(further);
     var warnings = new ArrayList<>(result.warnings());
-    var views = new HashMap<Violation<Object, Object>, TraceView>();
     answers.forEach((name, answer) -> {
       var property = Property.<Object>eventually(name, _ -> true); // only its name is used
-      declared.add(property);
       if (answer instanceof Answer.Undecided(var reason, _)) {
         warnings.add("PROPERTY %s is not decided: %s".formatted(name, reason));
+        unchecked.add(property);
       } else {
         checked.add(property);
       }
-      if (answer instanceof Answer.Violated violated) {
-        var found = counterexample(name, violated);
-        violations.add(found.violation());
-        views.put(found.violation(), found.view());
-      }
+      note(name, answer);
+      Optional.ofNullable(counterexamples.get(name))
+          .ifPresent(it -> violations.add(it.violation()));
     });
     if (violations.isEmpty()) {
       answers.forEach(SpecCheck::requireNoError);
@@ -172,15 +176,8 @@ final class SpecCheck implements RunningCheck<Object, Object> {
       warnings.add(
           "TLC would fail with this deadlock; say CHECK_DEADLOCK TRUE or FALSE in the .cfg file");
     }
-    var merged = result.with(checked.size(), violations, undecided, warnings);
-    return new PropertyVerdicts<>(
-        binding,
-        declared,
-        checked,
-        searched.check(),
-        merged,
-        it -> views.containsKey(it) ? views.get(it) : searched.view().apply(it),
-        /* advice= */ Optional.empty());
+    return result.with(
+        new Decisions<>(checked, unchecked, checked.size(), violations, undecided), warnings);
   }
 
   @Override
@@ -205,17 +202,21 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     }
 
     @Override
-    public String text(Paper paper, Detail detail, Set<ViolationText.Key> printed) {
-      return verdicts.violations(paper, printed)
-          + deadlock.map(it -> it.diagram(paper, detail)).orElse("")
+    public String text(Paper paper, Detail detail) {
+      return verdicts.violations(paper) + summary(paper, detail);
+    }
+
+    @Override
+    public String summary(Paper paper, Detail detail) {
+      return deadlock.map(it -> it.diagram(paper, detail)).orElse("")
           + DeclaredActions.lineOfUnused(unused).map(it -> it + "\n").orElse("")
-          + verdicts.summary()
+          + verdicts.totals()
           + verdicts.resultsAfterSummary(deadlockResult());
     }
 
     @Override
     public String verdict(Paper paper) {
-      return verdicts.summary() + verdicts.resultsUnlessStopped(deadlockResult());
+      return verdicts.totals() + verdicts.resultsUnlessStopped(deadlockResult());
     }
 
     @Override

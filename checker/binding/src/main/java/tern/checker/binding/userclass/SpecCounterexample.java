@@ -2,6 +2,7 @@ package tern.checker.binding.userclass;
 
 import java.util.ArrayList;
 import java.util.List;
+import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
@@ -16,8 +17,8 @@ import tern.harness.Violation;
 
 /// TLC's counterexample to a `PROPERTY` of a spec, with the steps named as in the search.
 record SpecCounterexample(Violation<Object, Object> violation, TraceView view) {
-  static SpecCounterexample of(ClassBinding binding, String property, Behaviour behaviour) {
-    var machine = binding.machine().orElseThrow();
+  static SpecCounterexample of(SpecBinding binding, String property, Behaviour behaviour) {
+    var machine = binding.machine();
     var tlcSteps = new ArrayList<>(behaviour.steps());
     var loop = behaviour.loop();
     if (loop != null && !loop.action().equals(ActionCall.STUTTER)) {
@@ -40,16 +41,18 @@ record SpecCounterexample(Violation<Object, Object> violation, TraceView view) {
     int stem = loop == null ? steps.size() : loop.backTo();
     var end = loop == null ? new TraceEnd.Finite() : TraceEnd.forever(steps.size() - stem);
     var verdict = "✗ " + Plain.of(property + " does not hold " + place(end, stem));
+    var view =
+        withinConstraints
+            ? ClassTrace.violating(binding, whole, end, List.of(verdict))
+            : ForeignTrace.recorded(binding.simpleName(), whole, end, List.of(verdict));
     return new SpecCounterexample(
         new Violation<>(
             property,
             verdict,
             new Path<>(whole.initial(), steps.subList(0, stem)),
             steps.subList(stem, steps.size()),
-            verdict + "\n"),
-        withinConstraints
-            ? ClassTrace.violating(binding, whole, end, List.of(verdict))
-            : ForeignTrace.recorded(binding.simpleName(), whole, end, List.of(verdict)));
+            paper -> view.diagram(paper, Detail.BRIEF)),
+        view);
   }
 
   private static String place(TraceEnd end, int stem) {

@@ -28,7 +28,7 @@ final class SpecNameCheck {
   ///
   /// @param specActions the names that the spec's steps can have
   static void rejectIfNamesDiffer(
-      Mismatch mismatch, Set<String> specActions, ClassBinding binding, SpecFile module) {
+      Mismatch mismatch, Set<String> specActions, UserBinding binding, SpecFile module) {
     if (mismatch instanceof Mismatch.Beginning(var spec, var java, _) && !spec.isEmpty()) {
       var specVariables = variables(spec.getFirst());
       var classVariables = variables(java);
@@ -61,7 +61,7 @@ final class SpecNameCheck {
 
   /// Throws a [UserError] if the class is small enough to explore, and never takes `action`.
   private static void requireEvent(
-      String action, ClassBinding binding, SpecFile module, String advice) {
+      String action, UserBinding binding, SpecFile module, String advice) {
     var limits = new Limits(MAX_STATES, binding.limits().time(), binding.limits().heap());
     var graph = GoalSearch.explore(binding.name(), binding.system(), List.of(), limits);
     var actions = ClassActions.afterSearch(binding, graph);

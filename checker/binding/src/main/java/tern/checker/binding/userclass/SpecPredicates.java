@@ -4,7 +4,6 @@ import static tern.checker.binding.userclass.SpecRequests.ask;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import tern.checker.conform.SpecEvaluator;
@@ -86,13 +85,6 @@ final class SpecPredicates {
   /// Returns the invariants that are false in a state.
   List<String> violatedIn(SpecState state) {
     return falseIn(state).stream().filter(spec.invariants()::contains).distinct().toList();
-  }
-
-  /// Returns the part of an invariant that is false in a state; empty for any other name.
-  Optional<String> failingPart(String name, SpecState state) {
-    return spec.invariants().contains(name)
-        ? spec.service().failingPart(name, state.variables())
-        : Optional.empty();
   }
 
   /// Stores and returns the predicates that are false, given the values of all.

@@ -21,7 +21,7 @@ interface StateTranslation {
   /// [ClassSteps#state], whichever has given `initial`.
   ///
   /// @param initial the trace's initial state; null if the trace has no states
-  static StateTranslation startingIn(ClassBinding binding, @Nullable Value initial) {
+  static StateTranslation startingIn(UserBinding binding, @Nullable Value initial) {
     boolean whole =
         initial == null
             || (SpecNameCheck.variables(initial).equals(Set.of(ClassSteps.WHOLE))
@@ -32,12 +32,15 @@ interface StateTranslation {
 
   /// Returns the translation of any trace. A trace without Tern's header comes from the spec, so it
   /// has the spec's variables, tuples and tags.
-  static StateTranslation of(ClassBinding binding, Trace trace) {
+  static StateTranslation of(UserBinding binding, Trace trace) {
     var steps = trace.steps();
     var initial = steps.getFirst().state();
     boolean hasVariables =
         binding.initial() instanceof Record || binding.system() instanceof SpecMapping;
-    if (initial == null || !ClassSteps.isOfSpec(trace) || !hasVariables || binding.isSpec()) {
+    if (initial == null
+        || !ClassSteps.isOfSpec(trace)
+        || !hasVariables
+        || binding instanceof SpecBinding) {
       return startingIn(binding, initial);
     }
     var variables = ClassSteps.specVariables(binding);

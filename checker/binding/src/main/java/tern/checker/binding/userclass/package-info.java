@@ -2,7 +2,7 @@
 ///
 /// [tern.checker.binding.userclass.ClassPath] loads the class, `ProtocolFactory` creates an
 /// instance from the values of `--set`, and [tern.checker.binding.userclass.ClassBinding] presents
-/// it to the commands.
+/// it to the commands. [tern.checker.binding.userclass.SpecBinding] does so for a TLA+ spec.
 @Internal
 @NullMarked
 package tern.checker.binding.userclass;

@@ -253,8 +253,9 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
       var expected = work.expected();
       if (expected == null
           || expected.violations().stream().noneMatch(it -> it.property().equals(violation))) {
-        var text = ExploreReport.violationText(violation, (StateGraph<Cluster, Event>) graph);
-        foundSoFar.add(text.map(it -> work + ": " + it.text()).orElse(""));
+        PropertyResults.violations((StateGraph<Cluster, Event>) graph).stream()
+            .filter(it -> it.property().equals(violation))
+            .forEach(it -> foundSoFar.add(work + ": " + it.text()));
       }
     }
   }

@@ -6,13 +6,11 @@ import static tern.checker.ceph.verdict.Established.NO_ASSERTION;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
-import tern.checker.binding.ViolationText;
 import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.ResultJson;
@@ -144,7 +142,7 @@ public final class ConformReport implements CommandResult {
   /// equal, and otherwise with an explanation of the first difference. The results of the
   /// properties that the file names follow.
   @Override
-  public String text(Paper paper, Detail detail, Set<ViolationText.Key> printed) {
+  public String text(Paper paper, Detail detail) {
     var lines = new ArrayList<>(comparisonLines(detail));
     for (var property : named) {
       if (property.holds() && property.decided()) {

@@ -1,5 +1,7 @@
 package tern.checker.ceph.check;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,12 +13,16 @@ import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.describe.TraceDescription;
 import tern.checker.ceph.format.Diagram;
+import tern.checker.engine.Path;
+import tern.checker.engine.Step;
 import tern.checker.engine.Text;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TraceStep;
 import tern.harness.Paper;
+import tern.harness.Plain;
 import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
 import tern.tla.trace.ValuePath;
 
 /// A violated property or a failed assertion, with its counterexample.
@@ -32,6 +38,12 @@ public record Counterexample(String property, List<ActionCall> trace, @Nullable 
   /// Creates a counterexample that the kernel has found.
   public Counterexample(String property, List<ActionCall> trace) {
     this(property, trace, /* inSpec= */ null);
+  }
+
+  /// Converts a path of the kernel.
+  public static Counterexample of(String property, Path<Cluster, Event> path) {
+    var events = path.steps().stream().map(Step::event);
+    return new Counterexample(property, events.map(Actions::encode).toList());
   }
 
   /// Converts TLC's counterexample. Its trace includes the action that closes a loop.
@@ -91,5 +103,10 @@ public record Counterexample(String property, List<ActionCall> trace, @Nullable 
       lines.add("%4s  %s".formatted(lines.size(), Actions.text(call)));
     }
     return lines;
+  }
+
+  /// Returns the [#lines] as a paragraph.
+  public String text() {
+    return lines().stream().map(Plain::of).collect(joining("\n", "", "\n\n"));
   }
 }

@@ -1,17 +1,15 @@
 package tern.checker.ceph.check;
 
-import static java.util.stream.Collectors.joining;
 import static tern.checker.binding.report.Units.number;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
-import tern.checker.binding.ViolationText;
 import tern.checker.binding.report.MemoryReport;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.TextTable;
@@ -19,10 +17,13 @@ import tern.checker.binding.report.Units;
 import tern.checker.ceph.verdict.Established;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.ceph.verdict.Summary;
+import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
 import tern.harness.Paper;
 import tern.harness.Plain;
+import tern.harness.Result;
+import tern.harness.Violation;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tools.jackson.databind.node.ObjectNode;
@@ -35,7 +36,11 @@ public final class ExploreReport implements CommandResult {
   private final StateGraph.Extent extent;
   private final double seconds;
   private final List<PropertyReport> properties;
+  private final Result<Cluster, Event> result;
+
+  /// The violations, shortest trace first.
   private final List<Counterexample> violations;
+
   private final Established established;
 
   /// Evaluates an exploration.
@@ -44,47 +49,37 @@ public final class ExploreReport implements CommandResult {
   /// @param ownNames the invariants of the model's file that the search has evaluated
   public ExploreReport(
       Binding<Cluster, ?, Event> binding,
-      StateGraph<Cluster, Event> graph,
+      Result<Cluster, Event> result,
       Established start,
       List<String> ownNames,
       double seconds) {
     this.binding = binding;
     this.ownNames = ownNames;
-    this.graph = graph;
+    this.result = result;
+    this.graph = result.graph();
     this.extent = graph.extent();
     this.seconds = seconds;
     this.properties = PropertyResults.properties(graph);
-    this.violations = PropertyResults.violations(graph);
+    this.violations =
+        result.violations().stream()
+            .map(it -> Counterexample.of(it.property(), it.path()))
+            .sorted(
+                Comparator.comparingInt(Counterexample::steps)
+                    .thenComparing(Counterexample::property))
+            .toList();
     this.established = start.sampledOwn(ownNames, Established.BEFORE_LIMIT).searched(properties);
-  }
-
-  /// Returns the text of one violation, unless the report has no violation of that name.
-  public static Optional<ViolationText> violationText(
-      String property, StateGraph<Cluster, Event> graph) {
-    return PropertyResults.violations(graph).stream()
-        .filter(it -> it.property().equals(property))
-        .findFirst()
-        .map(it -> new ViolationText(key(it), text(it)));
-  }
-
-  private static ViolationText.Key key(Counterexample violation) {
-    return new ViolationText.Key(violation.property(), violation.steps());
-  }
-
-  private static String text(Counterexample violation) {
-    return violation.lines().stream().map(Plain::of).collect(joining("\n", "", "\n\n"));
   }
 
   @Override
   public boolean holds() {
-    return violations.isEmpty();
+    return result.violations().isEmpty();
   }
 
   @Override
   public Optional<TraceView> counterexample() {
     return CounterexamplePage.inOrder(violations, ownNames)
         .findFirst()
-        .map(it -> PropertyResults.paths(graph).get(it.property()))
+        .flatMap(it -> pathTo(it.property()))
         .map(path -> binding.explainPath(path, /* headline= */ "", /* notes= */ List.of()));
   }
 
@@ -99,7 +94,16 @@ public final class ExploreReport implements CommandResult {
   }
 
   @Override
-  public String text(Paper paper, Detail detail, Set<ViolationText.Key> printed) {
+  public String text(Paper paper, Detail detail) {
+    return text(paper, detail, violations);
+  }
+
+  @Override
+  public String summary(Paper paper, Detail detail) {
+    return text(paper, detail, /* listed= */ List.of());
+  }
+
+  private String text(Paper paper, Detail detail, List<Counterexample> listed) {
     var lines = new ArrayList<String>();
     lines.add(
         Text.format(
@@ -110,11 +114,9 @@ public final class ExploreReport implements CommandResult {
             graph.transitions(),
             graph.depth(),
             completeness()));
-    for (var violation : violations) {
-      if (!printed.contains(key(violation))) {
-        lines.add("");
-        lines.addAll(violation.lines());
-      }
+    for (var violation : listed) {
+      lines.add("");
+      lines.addAll(violation.lines());
     }
     lines.addAll(detail == Detail.FULL ? statistics() : verdicts());
     lines.addAll(Summary.of(List.of(established), paper.width()));
@@ -149,9 +151,15 @@ public final class ExploreReport implements CommandResult {
     return lines;
   }
 
+  private Optional<Path<Cluster, Event>> pathTo(String name) {
+    return result.violations().stream()
+        .filter(it -> it.property().equals(name))
+        .findFirst()
+        .map(Violation::path);
+  }
+
   private Optional<String> failingPart(String name) {
-    return Optional.ofNullable(PropertyResults.paths(graph).get(name))
-        .flatMap(path -> binding.failingPart(name, path.last()));
+    return pathTo(name).flatMap(path -> binding.failingPart(name, path.last()));
   }
 
   private List<String> statistics() {

@@ -8,11 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import tern.checker.binding.report.PropertyReport;
-import tern.checker.ceph.describe.Actions;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.Step;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 
@@ -38,7 +36,7 @@ final class PropertyResults {
   }
 
   /// Returns a shortest path to each violation, by the name of its property or assertion.
-  static Map<String, Path<Cluster, Event>> paths(StateGraph<Cluster, Event> graph) {
+  private static Map<String, Path<Cluster, Event>> paths(StateGraph<Cluster, Event> graph) {
     var paths = new TreeMap<String, Path<Cluster, Event>>();
     graph.failures().forEach((name, state) -> paths.put(name, graph.path(state)));
     var verdicts = graph.verdicts();
@@ -58,10 +56,7 @@ final class PropertyResults {
   /// Returns the violations, shortest trace first.
   static List<Counterexample> violations(StateGraph<Cluster, Event> graph) {
     return paths(graph).entrySet().stream()
-        .map(it ->
-            new Counterexample(
-                it.getKey(),
-                it.getValue().steps().stream().map(Step::event).map(Actions::encode).toList()))
+        .map(it -> Counterexample.of(it.getKey(), it.getValue()))
         .sorted(Comparator.comparingInt(Counterexample::steps))
         .toList();
   }

@@ -5,7 +5,7 @@ import java.util.Map;
 import tern.checker.ceph.codec.EventCodec;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.engine.Census;
-import tern.checker.engine.fuzz.Campaign;
+import tern.checker.engine.fuzz.CampaignStatistics;
 
 /// The coverage of a fuzzing campaign, measured against an exhaustive search of the same model.
 ///
@@ -30,13 +30,13 @@ public record FuzzCoverage(Census census, Manifest.Expected searched, List<Strin
   }
 
   /// Returns the actions that no walk has taken.
-  public List<String> never(Campaign campaign) {
-    return actions.stream().filter(action -> !campaign.hasTaken(action)).toList();
+  public List<String> never(CampaignStatistics campaign) {
+    return actions.stream().filter(action -> !campaign.actions().contains(action)).toList();
   }
 
   /// Returns the coverage as text, such as `41 % of the model's states, 63 % of its steps`,
   /// followed by the actions never taken.
-  public String text(Campaign campaign) {
+  public String text(CampaignStatistics campaign) {
     var never = never(campaign);
     var missed =
         never.size() == 1

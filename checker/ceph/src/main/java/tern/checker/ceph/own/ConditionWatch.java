@@ -1,14 +1,11 @@
 package tern.checker.ceph.own;
 
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import tern.checker.engine.usercode.OptionalWork;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.wire.Condition;
 import tern.checker.value.Bool;
@@ -19,10 +16,6 @@ import tern.checker.value.Value;
 /// TLC's answer for a masked state, with the conditions, applies to every state that looks the
 /// same. Once every condition has arisen, TLC is no longer asked for them.
 final class ConditionWatch {
-  /// The time within which an answer needs no [OptionalWork], whose thread would cost as much as a
-  /// usual evaluation.
-  private static final Duration QUICK = Duration.ofMillis(50);
-
   private static final Comparator<Condition> BY_PLACE =
       Comparator.<Condition, String>comparing(it -> it.spot().module())
           .thenComparingInt(it -> it.spot().line())
@@ -49,26 +42,18 @@ final class ConditionWatch {
   /// Has TLC evaluate the invariant in a masked state, together with its conditions. Empty if the
   /// watch is closed, or the evaluation fails.
   ///
-  /// This is [OptionalWork], since a condition may lie behind a guard of the invariant. If TLC
-  /// hangs or exits, it is closed, and so is the watch.
+  /// This is optional work, since a condition may lie behind a guard of the invariant. If TLC hangs
+  /// or exits, it is closed, and so is the watch.
   Optional<SpecService.Probed> probe(SpecService tlc, Value state) {
     if (!isOpen) {
       return Optional.empty();
     }
-    try {
-      var asked = tlc.valueInPartial(invariant, state, modules);
-      var answer = asked.succeedsWithin(QUICK) ? asked.await() : OptionalWork.call(asked::await);
-      if (answer.value().equals(Bool.TRUE)) {
-        add(answer.conditions());
-      }
-      return Optional.of(answer);
-    } catch (ExecutionException e) {
-      if (e.getCause() == null || !tlc.isRunning()) {
-        add(Map.of());
-        tlc.close();
-      }
-      return Optional.empty();
+    var answer = tlc.awaitOptional(tlc.valueInPartial(invariant, state, modules));
+    if (answer.isEmpty() && !tlc.isRunning()) {
+      add(Map.of());
     }
+    answer.filter(it -> it.value().equals(Bool.TRUE)).ifPresent(it -> add(it.conditions()));
+    return answer;
   }
 
   private synchronized void add(Map<Condition, Boolean> conditions) {

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import tern.checker.ceph.model.SpecProperties.Named;
+import tern.checker.tlc.FailingParts;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.wire.Fault;
@@ -33,6 +34,7 @@ final class InvariantQuery {
   private final Named named;
   private final ConditionWatch conditions;
   private final Supplier<SpecService> tlc;
+  private final FailingParts failingParts;
   private final Consumer<String> notes;
   private final int window;
   private final AtomicBoolean hasWarned = new AtomicBoolean();
@@ -48,6 +50,7 @@ final class InvariantQuery {
     this.named = named;
     this.conditions = conditions;
     this.tlc = tlc;
+    this.failingParts = new FailingParts(tlc);
     this.notes = notes;
     this.window = window;
   }
@@ -115,7 +118,7 @@ final class InvariantQuery {
   }
 
   Optional<String> failingPart(Value state) {
-    return tlc.get().failingPart(named.name(), state);
+    return failingParts.find(named.name(), state);
   }
 
   private static String shortened(String message) {

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -105,12 +106,17 @@ public final class OwnInvariants {
 
   /// Returns the invariants in the form of the kernel's own, each described by its formula.
   public List<Property> properties() {
-    return all.stream().map(it -> property(it, it)).toList();
+    return all.stream().map(it -> property(it, new Test(it, it))).toList();
+  }
+
+  /// Like [#properties], for a trace that is drawn while the search is still running.
+  public List<Property> withoutFailingParts() {
+    return all.stream().map(it -> property(it, (_, state) -> it.test(state))).toList();
   }
 
   /// Like [#properties], but each throws an [UnevaluableException] where TLC cannot evaluate it.
   public List<Property> strictProperties() {
-    return all.stream().map(it -> property(it, it::holds)).toList();
+    return all.stream().map(it -> property(it, new Test(it, it::holds))).toList();
   }
 
   /// Returns the part of the named invariant that is false in a state.
@@ -130,9 +136,9 @@ public final class OwnInvariants {
     }
   }
 
-  private static Property property(OwnInvariant invariant, Predicate<Cluster> test) {
+  private static Property property(OwnInvariant invariant, BiPredicate<Model, Cluster> test) {
     var named = invariant.named();
-    var ofWholeState = new Check.AtRest(new Test(invariant, test));
+    var ofWholeState = new Check.AtRest(test);
     return new Property(
         named.name(), Property.Kind.INV, named.excerpt(), /* withoutIt= */ "", ofWholeState);
   }

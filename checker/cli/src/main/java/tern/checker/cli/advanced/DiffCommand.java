@@ -11,7 +11,7 @@ import tern.checker.binding.Binding;
 import tern.checker.binding.Installation;
 import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.DiffReport;
-import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.binding.userclass.UserBinding;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.model.Manifest.Protocol;
@@ -166,7 +166,7 @@ public final class DiffCommand extends BindingCommand {
   /// Creates one of the two protocol variants to compare, by instantiating the user's record class.
   /// The first command-line argument names that class. `changes` gives values for the record's
   /// components, as a comma-separated list of `NAME=VALUE`.
-  private ClassBinding variant(String changes) {
+  private UserBinding variant(String changes) {
     var components = set.over(Map.of());
     Stream.of(changes.split(",", -1)).forEach(change -> TraceHeader.addChange(components, change));
     return load(words.getFirst(), components);

@@ -9,6 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tern.checker.binding.Binding;
 import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.binding.userclass.UserBinding;
 import tern.checker.binding.userclass.UserCodeErrors;
 import tern.checker.ceph.format.TraceFormat;
 import tern.checker.cli.command.AppliesTo.ProtocolKind;
@@ -70,8 +71,13 @@ public abstract class BindingCommand extends Subcommand {
     return models.choose(name, head);
   }
 
+  /// Loads a user's protocol.
+  public UserBinding load(String name, SortedMap<String, String> components) {
+    return loadClass(name, components);
+  }
+
   /// Loads a protocol that the user has written as a Java class.
-  public ClassBinding load(String name, SortedMap<String, String> components) {
+  protected ClassBinding loadClass(String name, SortedMap<String, String> components) {
     refuseCephOptions(name + " is a class");
     refuseIf(OptionFilters.notFor(ProtocolKind.JAVA_CLASS), "%s does not apply to a Java class");
     blameFailuresOn(name);

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.binding.userclass.SpecBinding;
+import tern.checker.binding.userclass.UserBinding;
 import tern.checker.cli.command.AppliesTo.ProtocolKind;
 import tern.checker.cli.command.Topic.Heading;
 import tern.checker.conform.SpecEvaluator;
@@ -70,7 +71,7 @@ public abstract class ProtocolCommand extends BindingCommand {
   }
 
   @Override
-  public ClassBinding load(String name, SortedMap<String, String> components) {
+  public UserBinding load(String name, SortedMap<String, String> components) {
     if (isSpec(name)) {
       return loadSpec(name, components);
     }
@@ -78,7 +79,7 @@ public abstract class ProtocolCommand extends BindingCommand {
     return super.load(name, components);
   }
 
-  private ClassBinding loadSpec(String name, SortedMap<String, String> constants) {
+  private SpecBinding loadSpec(String name, SortedMap<String, String> constants) {
     refuseCephOptions(name + " is a TLA+ spec");
     blameFailuresOn(name);
     refuseIf(OptionFilters.notFor(ProtocolKind.TLA_SPEC), "%s does not apply to a TLA+ spec");
@@ -91,7 +92,7 @@ public abstract class ProtocolCommand extends BindingCommand {
           .forEach(it -> err().println(Plain.of(Warning.of(it).line())));
       err().flush();
     }
-    return ClassBinding.ofSpec(name, evaluator, constants, givenSpecOptions());
+    return new SpecBinding(name, evaluator, constants, givenSpecOptions());
   }
 
   /// Whether the warnings about a spec's constants are printed when it is loaded. A command needs

@@ -1,9 +1,9 @@
 package tern.checker.cli.command;
 
-import java.util.Set;
+import java.util.function.BiFunction;
 import tern.checker.binding.CommandResult;
+import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
-import tern.checker.binding.ViolationText;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
 import tern.harness.Paper;
@@ -12,20 +12,23 @@ import tern.harness.Paper;
 public record ResultPrinter(BindingCommand command, FormatOptions formats) {
   /// Prints a result, and returns whether no property is violated.
   public boolean print(CommandResult result) {
-    return printRest(result, Set.of());
+    return print(result, result::text);
   }
 
-  /// Prints a result without the violations that have been `printed`, and returns whether no
-  /// property is violated.
-  public boolean printRest(CommandResult result, Set<ViolationText.Key> printed) {
+  /// Like [#print], after a search that has printed its violations if the output is text.
+  public boolean printRest(CommandResult result) {
+    return print(result, formats.printsDiagram() ? result::summary : result::text);
+  }
+
+  private boolean print(CommandResult result, BiFunction<Paper, Detail, String> text) {
     if (command.json) {
       command.print(result.json().toString());
     } else if (formats.printsDiagram()) {
-      printText(result, printed);
+      printText(result, text);
     } else {
       result
           .counterexample()
-          .ifPresentOrElse(trace -> printTrace(trace, result), () -> printText(result, printed));
+          .ifPresentOrElse(trace -> printTrace(trace, result), () -> printText(result, text));
     }
     command.out().flush();
     return result.holds();
@@ -39,8 +42,8 @@ public record ResultPrinter(BindingCommand command, FormatOptions formats) {
     }
   }
 
-  private void printText(CommandResult result, Set<ViolationText.Key> printed) {
-    command.out().print(result.text(formats.paper(), command.detail(), printed));
+  private void printText(CommandResult result, BiFunction<Paper, Detail, String> text) {
+    command.out().print(text.apply(formats.paper(), command.detail()));
     var pageCommand = result.pageCommand();
     if (pageCommand.isPresent()) {
       PageHint.print(pageCommand.get(), command.out());

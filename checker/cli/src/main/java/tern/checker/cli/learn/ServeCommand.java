@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tern.checker.binding.Binding;
-import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.ServedProtocol;
+import tern.checker.binding.userclass.UserBinding;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
 import tern.checker.cli.html.PageFile;
@@ -82,7 +82,7 @@ public final class ServeCommand extends AbstractPageCommand {
     binding.requireViewable(opened.trace());
     binding.requireFitsPage(opened.trace());
     var view = binding.explainReplay(opened.trace(), opened.replay(this::note));
-    return binding instanceof ClassBinding
+    return binding instanceof UserBinding
         ? onDemand(port, binding, List.of(view.page()))
         : PageServer.start(port, PageFile.of(view));
   }
@@ -91,7 +91,7 @@ public final class ServeCommand extends AbstractPageCommand {
   ///
   /// @param traces the page data of the trace to open, if there is one
   private PageServer onDemand(int port, Binding<?, ?, ?> binding, List<ObjectNode> traces) {
-    if (!(binding instanceof ClassBinding own)) {
+    if (!(binding instanceof UserBinding own)) {
       throw new UserError("--model: the trace of a failed test needs a class or a spec");
     }
     var protocol = new ServedProtocol(own, start(), REQUEST_TIME);

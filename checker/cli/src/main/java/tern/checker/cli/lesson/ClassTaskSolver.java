@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.ClassPage;
 import tern.checker.binding.userclass.ClassPredicate;
 import tern.checker.binding.userclass.Spelling;
+import tern.checker.binding.userclass.UserBinding;
 import tern.checker.cli.lesson.UncheckedTask.Entry;
 import tern.harness.page.PageGraph;
 import tern.harness.page.StepNotEnabledException;
@@ -19,7 +19,7 @@ import tern.tla.UserError;
 /// @param place the `FILE:LINE` of the first of these tasks
 /// @param warnings receives each warning, which begins with its `FILE:LINE`
 record ClassTaskSolver(
-    ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, String place, Consumer<String> warnings)
+    UserBinding binding, PageGraph<Object, ?, ?, ?> graph, String place, Consumer<String> warnings)
     implements TaskSolver {
   @Override
   public Task.Setup setup() {

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
-import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.ClassPage;
+import tern.checker.binding.userclass.UserBinding;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.codec.ConstantLines;
 import tern.checker.ceph.codec.ModelCodec;
@@ -123,7 +123,7 @@ public final class Course {
       var repairs = inherited instanceof CephBinding it ? repairsSetting(it) : "";
       return CephTaskSolver.of(ceph, set.keySet(), repairs, task);
     }
-    return classSolver((ClassBinding) binding, task.place());
+    return classSolver((UserBinding) binding, task.place());
   }
 
   /// Returns the repairs of a model, as a task's setting `repairs` would list them.
@@ -148,7 +148,7 @@ public final class Course {
     }
   }
 
-  private ClassTaskSolver classSolver(ClassBinding binding, String place) {
+  private ClassTaskSolver classSolver(UserBinding binding, String place) {
     return classes.computeIfAbsent(
         new ClassKey(binding.name(), ClassPage.settings(binding)),
         _ -> new ClassTaskSolver(binding, new PageGraph<>(binding.system()), place, warnings::add));
@@ -202,7 +202,7 @@ public final class Course {
   public ObjectNode data() {
     var graphs = new LinkedHashMap<ClassTaskSolver, String>();
     classes.values().forEach(it -> graphs.put(it, it.json()));
-    if (defaultProtocol instanceof ClassBinding binding) {
+    if (defaultProtocol instanceof UserBinding binding) {
       var freePlay = classSolver(binding, /* place= */ "");
       try {
         freePlay.graph().addStart(List.of());

@@ -35,14 +35,11 @@ import tern.checker.cli.command.TimeOption;
 import tern.checker.cli.command.TlcOption;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Guard;
-import tern.checker.engine.StateGraph;
 import tern.harness.Paper;
+import tern.harness.Result;
 import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
-import tern.tla.support.StatusLine;
 
 /// The command `tern check`, which model-checks a TLA+ spec and its Java version, and compares
 /// them. It hands models of Ceph to [CaseCheckRun], and a user's class to [ClassCheck].
@@ -202,7 +199,7 @@ public final class CheckCommand extends BindingCommand {
       ignore("--tlc", "--kernel-only skips TLC");
     }
     if (models.size() == 1 && isClass(models.getFirst())) {
-      var binding = load(models.getFirst(), set.over(Map.of()));
+      var binding = loadClass(models.getFirst(), set.over(Map.of()));
       return checkClass(dropStale.applyTo(symmetry.applyTo(binding)));
     }
     return checkModels();
@@ -259,26 +256,14 @@ public final class CheckCommand extends BindingCommand {
       ignoreIf(OptionFilters.declaredIn(SpecOption.class), "--kernel-only skips TLC");
     }
     var limits = time.limits(binding.limits());
-    var explorer = new Explorer(CORES).catching().stopping(stop.earlyStop());
-    var progress = new StatusLine();
-    var printer =
-        new ViolationPrinter<>(
-            this,
-            binding,
-            formats,
-            progress,
-            new UntilHint(stop.untilFirst()),
-            /* otherViolations= */ _ -> List.of());
-    Supplier<StateGraph<Object, Object>> search =
-        () -> {
-          try (progress) {
-            var system = Guard.of(binding.searched());
-            return explorer.explore(system, binding.questions(), limits, printer);
-          }
-        };
+    var hint = new UntilHint(stop.untilFirst());
+    var printer = new ViolationPrinter<>(this, binding, binding.beginCheck(limits), formats, hint);
+    var earlyStop = stop.earlyStop();
+    Supplier<Result<Object, Object>> search =
+        () -> printer.run(binding.check().within(limits).threads(CORES).stopping(earlyStop));
     var check =
         kernelOnly
-            ? ClassCheck.runWithoutTlc(binding, limits, search)
+            ? ClassCheck.runWithoutTlc(binding, search)
             : ClassCheck.run(binding, limits, search, tlc.jar(), module.file, module.options());
     if (junitXml != null) {
       OutputFile.write(junitXml, check.junitXml());

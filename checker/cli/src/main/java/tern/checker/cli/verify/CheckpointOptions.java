@@ -4,14 +4,12 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.binding.Binding;
-import tern.checker.binding.Capabilities;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.CephBinding;
 import tern.checker.cli.command.AppliesTo;
@@ -25,10 +23,12 @@ import tern.checker.engine.Checkpoints;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
-import tern.checker.engine.Question;
+import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Shell;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
+import tern.harness.Check;
+import tern.harness.SearchSpace;
 import tern.tla.UserError;
 import tern.tla.support.Cleanup;
 import tern.tla.support.FilesInUse;
@@ -37,7 +37,7 @@ import tern.tla.support.OutputFile;
 /// The options of `tern explore` that save an exploration to a checkpoint file and resume it.
 ///
 /// The command uses them in this order: [#check], [#resume] if there is a file to resume from,
-/// [#begin], and then [#explore] if [#isSaving].
+/// [#begin], and then [#applyTo].
 final class CheckpointOptions {
   @Topic(Heading.SAVED_STATE)
   @AppliesTo(ProtocolKind.CEPH_MODEL)
@@ -149,22 +149,31 @@ final class CheckpointOptions {
     });
   }
 
-  boolean isSaving() {
-    return file != null;
+  /// Makes a check save its exploration periodically, if there is a file to save to.
+  <S, E> Check<S, E> applyTo(
+      Check<S, E> check, Binding<S, ?, E> binding, Consumer<String> warnings) {
+    var target = file;
+    if (target == null) {
+      return check;
+    }
+    var every = interval == null ? Duration.ofMinutes(5) : interval;
+    var encoding = binding.checkpointing().orElseThrow().encoding();
+    var saver = new Checkpoints<>(target, encoding, every, warnings);
+    checkpoints = saver;
+    return check.searchedBy(
+        (space, explorer, limits, progress) -> explore(space, explorer, limits, progress, saver));
   }
 
-  /// Explores a protocol, and saves the exploration periodically.
-  <S, N, M, E> StateGraph<S, E> explore(
+  @SuppressWarnings("unchecked") // the binding's encoding is for the values of its system
+  private static <S, N, M, E> StateGraph<S, E> explore(
+      SearchSpace<S, N, E> space,
       Explorer explorer,
-      Capabilities.Checkpointing<S, N, M, E> parts,
-      List<Question<S, N>> questions,
       Limits limits,
       ExploreProgress progress,
-      Consumer<String> warnings) {
-    var every = interval == null ? Duration.ofMinutes(5) : interval;
-    var saver = new Checkpoints<>(Objects.requireNonNull(file), parts.encoding(), every, warnings);
-    checkpoints = saver;
-    return explorer.explore(parts.system(), questions, limits, progress, saver);
+      Checkpoints<?, M, E> saver) {
+    var system = (NodeSystem<S, N, M, E>) space.system();
+    return explorer.explore(
+        system, space.questions(), limits, progress, (Checkpoints<N, M, E>) saver);
   }
 
   /// Ends an exploration that was cut short. Deletes the checkpoint file if nothing was saved, and

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import tern.checker.binding.FuzzTarget;
-import tern.checker.binding.TraceView;
 import tern.checker.cli.html.BuiltPage;
 import tern.checker.cli.html.PageFile;
 import tern.checker.engine.fuzz.ShrunkViolation;
@@ -28,7 +27,7 @@ final class DerivedFiles {
   private final Deque<Page> queuedPages = new ArrayDeque<>();
   private boolean writesPages = true;
 
-  private record Page(Path file, TraceView trace) {}
+  private record Page(Path file, ShrunkViolation found) {}
 
   /// Prepares to write to `output`, if present, and tells `notes` if no tests can be written there.
   DerivedFiles(FuzzTarget target, Optional<ViolationFiles> output, Consumer<String> notes) {
@@ -55,9 +54,9 @@ final class DerivedFiles {
     }
   }
 
-  /// Queues the page for `traceFile` until the next call of [#writeQueuedPages].
-  void queuePage(Path traceFile, TraceView trace) {
-    queuedPages.add(new Page(ViolationFiles.page(traceFile), trace));
+  /// Queues the page for `traceFile` until the run has ended.
+  void queuePage(Path traceFile, ShrunkViolation found) {
+    queuedPages.add(new Page(ViolationFiles.page(traceFile), found));
   }
 
   /// Writes the queued pages. The first trace of Ceph's model builds the page's code if necessary.
@@ -67,13 +66,14 @@ final class DerivedFiles {
       var page = queuedPages.remove();
       attempt(
           page.file(),
-          () -> OutputFile.write(page.file(), PageFile.of(dataOf(page.trace()), built)));
+          () -> OutputFile.write(page.file(), PageFile.of(dataOf(page.found()), built)));
     }
   }
 
-  private static ObjectNode dataOf(TraceView trace) {
+  private ObjectNode dataOf(ShrunkViolation found) {
     try {
-      return OptionalWork.call(trace::page);
+      return OptionalWork.page(
+          () -> target.view(found.name(), found.cause(), found.schedule()).page());
     } catch (ExecutionException e) {
       var reason = e.getCause() instanceof UserError it ? it.getMessage() : e.getMessage();
       throw new UserError(OneLine.of(String.valueOf(reason)), e);

@@ -32,7 +32,7 @@ final class DropStaleOption {
       return binding;
     }
     var reduced = binding.droppingStaleMessages();
-    if (reduced.questions().isEmpty()
+    if (reduced.check().space().questions().isEmpty()
         && binding.system() instanceof Promises<?> promises
         && !promises.properties().isEmpty()) {
       var names = promises.properties().stream().map(Property::name).toList();

@@ -13,6 +13,7 @@ import tern.checker.binding.Detail;
 import tern.checker.binding.Installation;
 import tern.checker.binding.RunningCheck;
 import tern.checker.binding.report.Units;
+import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.cli.command.FormatOptions;
 import tern.checker.cli.command.KnownModels;
 import tern.checker.cli.command.ModelOptions;
@@ -23,18 +24,13 @@ import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Guard;
-import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
-import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
 import tern.harness.Plain;
+import tern.harness.Result;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
-import tern.tla.support.StatusLine;
 
 /// The command `tern explore`, which checks the safety properties of a model in Java, without TLC.
 @Command(
@@ -130,7 +126,9 @@ public final class ExploreCommand extends ProtocolCommand {
     }
     var resumeFile = checkpointOptions.check(name);
     if (isClass(name)) {
-      return explore(dropStale.applyTo(symmetry.applyTo(load(name, models.set.over(Map.of())))));
+      var binding = load(name, models.set.over(Map.of()));
+      return explore(
+          binding instanceof ClassBinding it ? dropStale.applyTo(symmetry.applyTo(it)) : binding);
     }
     if (resumeFile.isEmpty()) {
       return explore(bind(models, name));
@@ -177,23 +175,15 @@ public final class ExploreCommand extends ProtocolCommand {
   private <S, N, E> boolean search(
       Binding<S, N, E> binding, RunningCheck<S, E> check, Limits limits) {
     long begin = System.nanoTime();
-    var progress = new StatusLine();
-    var hint = new UntilHint(limitOptions.untilFirst());
     var printer =
-        new ViolationPrinter<>(this, binding, formats, progress, hint, check::newViolations);
-    StateGraph<S, E> graph;
-    try {
-      graph =
-          onSpark
-              ? spark.explore(binding, limits, this::note)
-              : exploreLocally(binding, limits, progress, printer);
-    } catch (InvalidProtocolException e) {
-      return printer.finishAfter(e, check);
-    }
-    var result = check.finish(graph, (System.nanoTime() - begin) / 1e9);
+        new ViolationPrinter<>(
+            this, binding, check, formats, new UntilHint(limitOptions.untilFirst()));
+    var searched = runCheck(binding, limits, printer);
+    var graph = searched.graph();
+    var result = check.finish(searched, (System.nanoTime() - begin) / 1e9);
     boolean holds = printer.finish(result);
     var stop = graph.stopped();
-    if (!json) {
+    if (!json && searched.failure().isEmpty()) {
       if (stop.isPresent()) {
         printStop(binding, stop.get(), limits, holds);
         (formats.printsDiagram() ? out() : err()).append(result.results()).flush();
@@ -239,22 +229,17 @@ public final class ExploreCommand extends ProtocolCommand {
     diagram.map(PageHint::diagram).ifPresent(this::print);
   }
 
-  private <S, N, E> StateGraph<S, E> exploreLocally(
-      Binding<S, N, E> binding, Limits limits, StatusLine progress, ExploreProgress listener) {
-    try (progress) {
-      var explorer = new Explorer(threads).catching().stopping(limitOptions.earlyStop());
-      return checkpointOptions.isSaving()
-          ? checkpointOptions.explore(
-              explorer,
-              binding.checkpointing().orElseThrow(),
-              binding.questions(),
-              limits,
-              listener,
-              warning -> {
-                progress.clear();
-                note(warning);
-              })
-          : explorer.explore(Guard.of(binding.searched()), binding.questions(), limits, listener);
+  private <S, N, E> Result<S, E> runCheck(
+      Binding<S, N, E> binding, Limits limits, ViolationPrinter<S, E> printer) {
+    var check = binding.check().within(limits).threads(threads).stopping(limitOptions.earlyStop());
+    if (onSpark) {
+      return printer.run(
+          check
+              .only(it -> !it.kind().isLiveness())
+              .searchedBy((_, _, _, _) -> spark.explore(binding, limits, this::note)));
+    }
+    try {
+      return printer.run(checkpointOptions.applyTo(check, binding, printer::note));
     } catch (OutOfMemoryError e) {
       throw new UserError("out of memory. " + continuationHint(binding, Stop.MEMORY, limits), e);
     }

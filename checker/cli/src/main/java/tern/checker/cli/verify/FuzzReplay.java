@@ -10,6 +10,7 @@ import tern.checker.ceph.fuzz.FaultyTarget;
 import tern.checker.cli.command.FormatOptions;
 import tern.checker.cli.command.StepsFile;
 import tern.checker.cli.command.Subcommand;
+import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.Shrinker;
@@ -22,6 +23,7 @@ final class FuzzReplay {
   private final StepsFile saved;
   private final List<Fault> faults;
   private final FuzzTarget target;
+  private final Subject subject;
   private final Subcommand command;
 
   /// The remark that the protocol has gained repairs since the file was written.
@@ -35,6 +37,7 @@ final class FuzzReplay {
     this.saved = saved;
     this.faults = task.faults();
     this.target = task.newTarget();
+    this.subject = target.fuzz().subject();
     this.command = command;
     this.newerRepairs =
         task.binding() instanceof CephBinding ceph
@@ -44,23 +47,22 @@ final class FuzzReplay {
 
   /// Whether every step can be taken.
   boolean isPossible() {
-    return Shrinker.followStored(target.subject(), saved.steps()).size() == saved.steps().size();
+    return Shrinker.followStored(subject, saved.steps()).size() == saved.steps().size();
   }
 
   /// Returns whether the steps reach a violation. If the last state has none, the diagram ends in
   /// the first state that has.
   boolean run() {
     var schedule = saved.steps();
-    var subject = target.subject();
     subject.reset();
     Optional<Violation> first = Optional.empty();
     for (int i = 0; i < schedule.size(); i++) {
       if (first.isEmpty()) {
-        first = violation(subject, schedule.subList(0, i));
+        first = violation(schedule.subList(0, i));
       }
-      take(subject, i);
+      take(i);
     }
-    var last = violation(subject, schedule);
+    var last = violation(schedule);
     var shown = last.isPresent() ? last : first;
     if (shown.isPresent()) {
       draw(shown.get().property(), shown.get().schedule());
@@ -71,7 +73,7 @@ final class FuzzReplay {
   }
 
   /// Takes the saved step with this index, or throws a [UserError] that says why it is impossible.
-  private void take(Subject subject, int index) {
+  private void take(int index) {
     try {
       subject.take(subject.require(saved.steps(), index));
     } catch (IllegalArgumentException e) {
@@ -95,9 +97,9 @@ final class FuzzReplay {
   }
 
   /// Returns a violation in the subject's current state, which the steps `taken` have led to.
-  private Optional<Violation> violation(Subject subject, List<String> taken) {
+  private Optional<Violation> violation(List<String> taken) {
     return subject.violated().stream()
-        .filter(property -> !target.reachesGoal(property))
+        .filter(property -> !property.endsWith(CurrentViolations.GOAL))
         .findFirst()
         .map(property -> new Violation(property, taken));
   }

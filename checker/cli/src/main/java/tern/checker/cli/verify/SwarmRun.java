@@ -3,6 +3,7 @@ package tern.checker.cli.verify;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import tern.checker.ceph.CephBinding;
@@ -13,8 +14,11 @@ import tern.checker.ceph.fuzz.WideSearch;
 import tern.checker.ceph.verdict.Established;
 import tern.checker.cli.command.ModelOptions;
 import tern.checker.engine.Text;
-import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
+import tern.checker.engine.fuzz.CampaignStatistics;
+import tern.checker.engine.fuzz.RawViolation;
+import tern.harness.Fuzz;
+import tern.harness.FuzzListener;
 import tern.kernel.cluster.Cluster;
 import tern.tla.trace.TraceHeader;
 
@@ -132,10 +136,33 @@ final class SwarmRun {
             settings.threads(),
             settings.steps(),
             settings.strategy());
-    var campaign = new Campaign(target.subject(), deepSettings, /* directory= */ null);
-    var occurrences = new HashMap<String, Integer>();
-    long before = deep.events;
-    campaign.run(violations -> {
+    var fuzz =
+        Fuzz.ofSubject(target.subject())
+            .with(deepSettings)
+            .reporting(_ -> false)
+            .until(_ -> isOver());
+    var outcome = fuzz.run(new DeepModel(ceph, target, deepLimit));
+    deep.walks += outcome.statistics().walks().walks();
+    deep.models++;
+  }
+
+  /// Follows the run on one deep model. The swarm tells violations apart across models, so it
+  /// examines them itself.
+  private final class DeepModel implements FuzzListener<Object, Object> {
+    private final CephBinding ceph;
+    private final ClusterTarget target;
+    private final long deepLimit;
+    private final long eventsBefore = deep.events;
+    private final Map<String, Integer> occurrences = new HashMap<>();
+
+    DeepModel(CephBinding ceph, ClusterTarget target, long deepLimit) {
+      this.ceph = ceph;
+      this.target = target;
+      this.deepLimit = deepLimit;
+    }
+
+    @Override
+    public void afterRound(List<RawViolation> violations, CampaignStatistics statistics) {
       for (var raw : violations) {
         report.see(raw.name());
         // Shrinking is slow, so only the 1st, 8th, 64th and so on of a property's violations are
@@ -145,12 +172,9 @@ final class SwarmRun {
           found.examine(raw.name(), raw.schedule(), ceph, target);
         }
       }
-      deep.events = before + campaign.events();
+      deep.events = eventsBefore + statistics.events();
       fuzzWide(WIDE_PER_DEEP * deep.events, settings.events() - deepLimit);
-      return isOver();
-    });
-    deep.walks += campaign.walks();
-    deep.models++;
+    }
   }
 
   private static boolean isPowerOfEight(int number) {

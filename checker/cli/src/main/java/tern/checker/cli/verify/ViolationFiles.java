@@ -79,8 +79,8 @@ final class ViolationFiles {
             var stem = writeUnderFreeStem(stem(words) + "-unshrunk", texts);
             return directory.resolve(stem + trace.suffix);
           });
-    } catch (UserError _) {
-      // If the problem persists, it is reported with the shrunk trace.
+    } catch (UserError | IllegalArgumentException _) {
+      // If the file cannot be written, or the steps do not repeat, the shrunk trace says so.
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -240,11 +241,9 @@ public final class Campaign {
 
   /// Returns the facts on which the warnings about the walks so far depend.
   public WalkSummary summary() {
-    var actions = new HashSet<String>();
-    fuzzers.forEach(it -> actions.addAll(it.stepper.actions()));
     var longest =
         Collections.max(fuzzers, Comparator.comparingInt(it -> it.longest().length)).longest();
-    return new WalkSummary(events() > 0, longest.schedule(), actions, isRemote());
+    return new WalkSummary(events() > 0, longest.schedule(), actions(), remote != null);
   }
 
   /// Returns the violations that walks have met, but that their replays have not shown.
@@ -279,9 +278,22 @@ public final class Campaign {
     return found;
   }
 
-  public WalkCount walkCount() {
-    return new WalkCount(
-        walks(), fuzzers.stream().mapToLong(it -> it.walkCount().cutOff()).sum(), settings.steps());
+  public CampaignStatistics statistics() {
+    long walks = fuzzers.stream().mapToLong(it -> it.walkCount().walks()).sum();
+    long cutOff = fuzzers.stream().mapToLong(it -> it.walkCount().cutOff()).sum();
+    return new CampaignStatistics(
+        events(),
+        new WalkCount(walks, cutOff, settings.steps()),
+        fuzzers.getFirst().stepper.corpus.size(),
+        actions(),
+        /* isSaturated= */ events() > 10 * Math.max(eventsAtLastNovelty, Fuzzer.ROUND_STEPS),
+        /* isRemote= */ remote != null);
+  }
+
+  private Set<String> actions() {
+    var actions = new HashSet<String>();
+    fuzzers.forEach(it -> actions.addAll(it.stepper.actions()));
+    return actions;
   }
 
   /// Fuzzes until a violation satisfies `wanted`, and returns it. Empty if a limit is reached
@@ -344,11 +356,6 @@ public final class Campaign {
     return watchdog.call(job);
   }
 
-  /// Whether other JVMs take the steps, so that the subject sees few of them.
-  public boolean isRemote() {
-    return remote != null;
-  }
-
   /// Whether the heap has been full or a call hangs, so that the protocol should not be run again.
   public boolean isBroken() {
     return ranOutOfMemory || hangs;
@@ -365,27 +372,6 @@ public final class Campaign {
   /// Returns the number of steps taken by all threads.
   public long events() {
     return fuzzers.stream().mapToLong(Fuzzer::events).sum();
-  }
-
-  public long walks() {
-    return fuzzers.stream().mapToLong(it -> it.walkCount().walks()).sum();
-  }
-
-  /// Returns the size of the corpus: the number of states that were kept because they gave new
-  /// coverage.
-  public int corpus() {
-    return fuzzers.getFirst().stepper.corpus.size();
-  }
-
-  /// Whether coverage has stopped growing: the run is long, and the last 90 % of its steps have
-  /// found no new coverage.
-  public boolean isSaturated() {
-    return events() > 10 * Math.max(eventsAtLastNovelty, Fuzzer.ROUND_STEPS);
-  }
-
-  /// Whether any walk has taken a step of the named action.
-  public boolean hasTaken(String action) {
-    return fuzzers.stream().anyMatch(fuzzer -> fuzzer.stepper.actions().contains(action));
   }
 
   /// Returns the schedule of the longest walk.

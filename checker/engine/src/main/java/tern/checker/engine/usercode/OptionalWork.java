@@ -5,25 +5,16 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/// Runs work that a verdict does not need.
+/// Runs work that a verdict does not need, such as a failing part, the advice at a limit, a page or
+/// the probe for a warning. It begins once the search has reported its violations.
 ///
 /// Such work runs on a thread of its own, since neither TLC nor a user's code obeys a limit. If it
-/// hangs, throws or exhausts the memory, it has no result, and the caller leaves out its lines. It
-/// must damage nothing that the rest of the run needs, and its time counts against no [time
-/// limit][#nanoTime].
-///
-/// | kind | work |
-/// |---|---|
-/// | a failing part | `FailingParts`, in a TLC of its own |
-/// | advice at a limit | `LimitAdviser` |
-/// | a page beside a verdict | `TraceFiles`, `DerivedFiles` |
-/// | a warning's probe | `ResultBuilder`, `IgnoredDeclarations`, `DeterminismCheck`, `LeftOutParts`, `Constants`, `ConditionWatch` |
+/// hangs, throws or exhausts the memory, it has no result, and the caller leaves out its lines.
 public final class OptionalWork {
-  private static final AtomicLong PAUSED_NANOS = new AtomicLong();
-  private static long pausedUntil = System.nanoTime();
+  /// The factor by which a whole job may take longer than one call.
+  private static final int CALLS_PER_JOB = 12;
 
   private OptionalWork() {}
 
@@ -36,8 +27,9 @@ public final class OptionalWork {
 
   /// Like [#attempt(Supplier)], for a job that is known to need about `more` time than a small one.
   public static <T> Optional<T> attempt(Duration more, Supplier<T> job) {
+    long stallMillis = Watchdog.patienceMillis() + more.toMillis();
     try {
-      return Optional.of(call(more, job));
+      return Optional.of(call(stallMillis, CALLS_PER_JOB * stallMillis, job));
     } catch (ExecutionException ignored) {
       return Optional.empty();
     }
@@ -55,33 +47,22 @@ public final class OptionalWork {
     return task.state() == Future.State.SUCCESS ? Optional.of(task.resultNow()) : Optional.empty();
   }
 
-  /// Like [#attempt(Supplier)], for a caller that says why there is no result.
+  /// Returns the data of a page. The job has a minute, whether or not it reports its progress.
   ///
   /// @throws ExecutionException with the job's exception as its cause, or none if it was abandoned
-  public static <T> T call(Supplier<T> job) throws ExecutionException {
-    return call(Duration.ZERO, job);
+  public static <T> T page(Supplier<T> job) throws ExecutionException {
+    long totalMillis = CALLS_PER_JOB * Watchdog.patienceMillis();
+    return call(totalMillis, totalMillis, job);
   }
 
-  private static <T> T call(Duration more, Supplier<T> job) throws ExecutionException {
+  private static <T> T call(long stallMillis, long totalMillis, Supplier<T> job)
+      throws ExecutionException {
     var task = new FutureTask<>(job::get);
-    if (!new Watchdog(Duration.ZERO).runOptional(more, task)) {
+    if (!new Watchdog(Duration.ZERO).runOptional(stallMillis, totalMillis, task)) {
       throw new ExecutionException("it has taken too long", /* cause= */ null);
     } else if (task.state() == Future.State.FAILED) {
       throw new ExecutionException(task.exceptionNow());
     }
     return task.resultNow();
-  }
-
-  /// Returns the time by which the limits of searches are measured. It is like [System#nanoTime],
-  /// but stands still while a caller waits for optional work.
-  public static long nanoTime() {
-    return System.nanoTime() - PAUSED_NANOS.get();
-  }
-
-  /// Notes that a caller has been waiting since this value of [System#nanoTime].
-  static synchronized void pause(long since) {
-    long now = System.nanoTime();
-    PAUSED_NANOS.addAndGet(Math.min(now - since, now - pausedUntil));
-    pausedUntil = now;
   }
 }

@@ -27,16 +27,13 @@ public final class Watchdog {
   /// The factor by which the patience exceeds the slowest call that has returned.
   private static final int SLOW_CALL_FACTOR = 3;
 
-  /// The factor by which all of an optional job may take longer than one call.
-  private static final int OPTIONAL_FACTOR = 12;
-
   private static final String PATIENCE = "tern.patience";
   private static final long DEFAULT_PATIENCE_MILLIS = 5_000;
 
   /// The task of the current thread, if it is watched.
   private static final ThreadLocal<@Nullable Task> CURRENT = new ThreadLocal<>();
 
-  private final long begin = OptionalWork.nanoTime();
+  private final long begin = System.nanoTime();
   private final Duration limit;
 
   /// The milliseconds that a call may take. A slow call that returns makes the watchdog wait
@@ -215,24 +212,24 @@ public final class Watchdog {
     }
   }
 
-  /// Runs a job on another thread within the limits of [OptionalWork], and returns whether it has
-  /// ended. A job that is abandoned is interrupted, and its next report throws.
-  boolean runOptional(Duration more, Runnable job) {
+  /// Runs a job of [OptionalWork] on another thread, and returns whether it has ended. A job that
+  /// is abandoned is interrupted, and its next report throws.
+  ///
+  /// @param stallMillis the time for which the job may make no report
+  /// @param totalMillis the time that it may take in all
+  boolean runOptional(long stallMillis, long totalMillis, Runnable job) {
     var task = new Task();
     var thread = Thread.ofPlatform().daemon().name("tern-optional").start(() -> task.run(job));
-    long allowed = patienceMillis + more.toMillis();
     long stalledMillis = 0;
     try {
       for (long millis = 0;
-          (stalledMillis <= allowed && millis <= OPTIONAL_FACTOR * allowed) || mayBeDebugged();
+          (stalledMillis <= stallMillis && millis <= totalMillis) || mayBeDebugged();
           millis += POLL_MILLIS) {
         long reports = task.reports;
-        long since = System.nanoTime();
         if (thread.join(Duration.ofMillis(POLL_MILLIS))) {
           return true;
         }
         stalledMillis = task.reports == reports ? stalledMillis + POLL_MILLIS : 0;
-        OptionalWork.pause(since);
         overdue = isOverdue();
         Optional.ofNullable(CURRENT.get()).ifPresent(caller -> caller.reports++);
       }
@@ -250,7 +247,7 @@ public final class Watchdog {
     long stalledMillis = 0;
     for (var thread : threads) {
       while (!awaitOnePoll(thread, tasks)) {
-        var pastLimit = Duration.ofNanos(OptionalWork.nanoTime() - begin).minus(limit);
+        var pastLimit = Duration.ofNanos(System.nanoTime() - begin).minus(limit);
         overdue = pastLimit.compareTo(grace) > 0;
         long reportsBefore = reports;
         reports = tasks.stream().mapToLong(it -> it.reports).sum();

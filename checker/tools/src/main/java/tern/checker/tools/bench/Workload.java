@@ -10,7 +10,6 @@ import tern.examples.actors.Paxos;
 import tern.examples.actors.RaftElection;
 import tern.examples.actors.TwoPhase;
 import tern.harness.Check;
-import tern.harness.CheckPlan;
 import tern.harness.Fuzz;
 import tern.tla.support.JavaLauncher;
 
@@ -71,8 +70,8 @@ public enum Workload {
   }
 
   private static long search(Check<?, ?> check, int threads) {
-    var _ = CheckPlan.of(check).withoutLiveness();
-    return check.maxStates(MAX_STATES).threads(threads).run().requireHolds().graph().size();
+    var safety = check.only(it -> !it.kind().isLiveness());
+    return safety.maxStates(MAX_STATES).threads(threads).run().requireHolds().graph().size();
   }
 
   private static long fuzz(Fuzz<?, ?> fuzz) {

@@ -1,0 +1,54 @@
+package tern.checker.binding.userclass;
+
+import java.util.List;
+import java.util.Optional;
+import tern.checker.binding.TraceView;
+import tern.checker.engine.fuzz.Causes;
+import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.engine.fuzz.Triage;
+import tern.harness.Fault;
+import tern.harness.FuzzFinding;
+import tern.tla.UserError;
+
+/// A TLA+ spec, prepared for the fuzzer.
+final class SpecFuzzTarget extends ClassFuzzTarget {
+  private final SpecBinding spec;
+
+  SpecFuzzTarget(SpecBinding spec, String situation, List<Fault> faults, int maxFaults) {
+    super(spec, situation, faults, maxFaults);
+    this.spec = spec;
+    long work = spec.machine().shrinkingWork();
+    var _ =
+        fuzz().triagedBy(it -> new Triage(it, Causes.NONE, Shrinker.DEFAULT_STATES).within(work));
+  }
+
+  @Override
+  public Optional<String> failingPart(FuzzFinding<Object, Object> finding) {
+    return withFaults.failingPart(finding.shrunk().name(), finding.schedule().states().getLast());
+  }
+
+  @Override
+  public Optional<TraceView> errorTrace(List<String> schedule) {
+    return spec.viewOfError(traceOf(schedule).path());
+  }
+
+  @Override
+  String bound() {
+    return "the spec's constraints";
+  }
+
+  @Override
+  List<String> leftOut() {
+    return spec.leftOutParts().ofWalks();
+  }
+
+  @Override
+  List<String> unusedFormulas() {
+    return spec.leftOutParts().unusedFormulas();
+  }
+
+  @Override
+  public void requireTests(java.nio.file.Path directory) {
+    throw new UserError("a test needs a Java class, not a TLA+ spec");
+  }
+}

@@ -1,0 +1,55 @@
+package tern.harness;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Limits;
+import tern.checker.engine.Strategy;
+import tern.checker.engine.Subject;
+import tern.checker.engine.Warning;
+import tern.checker.engine.fuzz.CampaignSettings;
+import tern.checker.engine.fuzz.CampaignStatistics;
+import tern.checker.engine.fuzz.Causes;
+import tern.checker.engine.fuzz.CorpusDirectory;
+import tern.checker.engine.fuzz.RemoteBatch;
+import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.engine.fuzz.Triage;
+
+/// The settings of a run that a [Fuzz] has collected.
+final class FuzzPlan {
+  private static final long DEFAULT_EVENTS = 100_000;
+
+  @Nullable Duration time;
+  @Nullable Long events;
+  long seed = CampaignSettings.drawSeed();
+  int threads = 1;
+  int steps = CampaignSettings.DEFAULT_STEPS;
+  Strategy strategy = Strategy.GUIDED;
+  boolean untilFirst;
+  LongConsumer progress = unused -> {};
+
+  /// Opens the corpus, or returns null if the run has none.
+  Supplier<@Nullable CorpusDirectory> corpus = () -> null;
+
+  // The settings that only commands change; see the methods of Fuzz.
+  Function<Subject, Triage> triage = it -> new Triage(it, Causes.NONE, Shrinker.DEFAULT_STATES);
+  Predicate<String> isReported = unused -> true;
+  Predicate<CampaignStatistics> isOver = unused -> false;
+  Supplier<List<Warning>> otherWarnings = List::of;
+  RemoteBatch.@Nullable Workers workers;
+
+  CampaignSettings campaignSettings() {
+    return new CampaignSettings(
+        seed,
+        Objects.requireNonNullElse(events, time == null ? DEFAULT_EVENTS : Long.MAX_VALUE),
+        Objects.requireNonNullElse(time, Limits.NONE.time()),
+        threads,
+        steps,
+        strategy);
+  }
+}

@@ -1,0 +1,34 @@
+package tern.harness;
+
+import java.util.List;
+import java.util.function.Supplier;
+import tern.checker.engine.Internal;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Question;
+
+/// A protocol that has had its [trial run][PurityCheck]. A command uses the protocol several times,
+/// and begins each search from here.
+///
+/// @param warnings returns the warnings about changes to the protocol since the trial began
+@Internal
+public record Trial<S, N, E>(NodeSystem<S, N, ?, E> protocol, Supplier<List<String>> warnings) {
+  /// Makes the trial run, and throws an [InvalidProtocolException] if the protocol fails it.
+  public static <S, N, E> Trial<S, N, E> of(NodeSystem<S, N, ?, E> protocol) {
+    return new Trial<>(protocol, PurityCheck.require(protocol));
+  }
+
+  /// Returns a check of the properties that the protocol declares.
+  public Check<S, E> check() {
+    return check(List.of());
+  }
+
+  Check<S, E> check(List<Question<S, N>> questions) {
+    return new Check<>(new CheckPlan<>(this, questions)).check(PropertyLists.declaredBy(protocol));
+  }
+
+  /// Returns a fuzzer with the properties that the protocol declares.
+  public Fuzz<S, E> fuzz() {
+    return new Fuzz<>(
+        new SystemUnderTest.OfProtocol<>(this), PropertyLists.all(protocol, List.of()));
+  }
+}
