@@ -39,5 +39,11 @@
       <artifactId>jqwik</artifactId>
       <scope>compile</scope>
     </dependency>
+    <!-- Runs properties that must fail. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -40,20 +40,26 @@ public final class Behaviours {
       throw new IllegalArgumentException("steps must be at least 1: " + steps);
     }
     return Arbitraries.fromGenerator(random -> {
+      ShrinkingThread.throwIfStopping();
       var key = List.of(Behaviours.class, spec);
       var traces = Store.getOrCreate(key, Lifespan.PROPERTY, () -> begin(spec)).get();
-      return new Sample(traces.series().draw(random.nextLong(), steps));
+      traces.shrinking().enter();
+      return new Sample(traces.series().draw(random.nextLong(), steps), traces.shrinking());
     });
   }
 
   private static Traces begin(Spec spec) {
-    return new Traces(CurrentProperty.exists() ? spec.series() : spec.series().warningAtOnce());
+    return new Traces(
+        CurrentProperty.exists() ? spec.series() : spec.series().warningAtOnce(),
+        new ShrinkingThread());
   }
 
   /// The traces of one property.
-  private record Traces(TraceSeries series) implements Store.CloseOnReset {
+  private record Traces(TraceSeries series, ShrinkingThread shrinking)
+      implements Store.CloseOnReset {
     @Override
     public void close() {
+      shrinking.stop();
       try (series) {
         if (series.hasPassed()) {
           series.report();
@@ -62,15 +68,22 @@ public final class Behaviours {
     }
   }
 
-  private record Sample(Behaviour value) implements Shrinkable<Behaviour> {
+  private record Sample(Behaviour behaviour, ShrinkingThread shrinking)
+      implements Shrinkable<Behaviour> {
+    @Override
+    public Behaviour value() {
+      shrinking.enter();
+      return behaviour;
+    }
+
     @Override
     public Stream<Shrinkable<Behaviour>> shrink() {
-      return value.shorter().map(Sample::new);
+      return value().shorter().map(it -> new Sample(it, shrinking));
     }
 
     @Override
     public ShrinkingDistance distance() {
-      return ShrinkingDistance.of(value.size());
+      return ShrinkingDistance.of(behaviour.size());
     }
   }
 }
