@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.spark.SparkConf;
@@ -64,6 +65,9 @@ final class Master {
     }
     if (master.startsWith("local")) {
       conf.setIfMissing("spark.local.dir", Cleanup.temporaryDirectory().toString());
+      // Other users of the machine can reach the loopback interface.
+      conf.setIfMissing("spark.authenticate", "true")
+          .setIfMissing("spark.authenticate.secret", UUID.randomUUID().toString());
     }
     if (!conf.contains("spark.executor.defaultJavaOptions")) {
       conf.setIfMissing("spark.executor.extraJavaOptions", TUNING);

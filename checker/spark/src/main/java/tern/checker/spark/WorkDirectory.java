@@ -21,6 +21,7 @@ import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FSError;
+import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.LocalFileSystem;
 import org.apache.hadoop.fs.Path;
@@ -124,7 +125,11 @@ final class WorkDirectory {
   void finishLevel(int depth, Level level) {
     createAtomically(doneFile(depth), level);
     var kept = level.parts().stream().map(Level.Part::file).toList();
-    var all = orFail("read", () -> files.globStatus(new Path(levelDirectory(depth), "*")));
+    var directory = levelDirectory(depth);
+    var all =
+        orFail(
+            "read",
+            () -> files.exists(directory) ? files.listStatus(directory) : new FileStatus[0]);
     Stream.of(all)
         .filter(it -> !kept.contains(it.getPath().getName()))
         .forEach(

@@ -4,6 +4,7 @@
 ///
 /// | setting | default |
 /// |---|---|
+/// | `spark.authenticate`, `spark.authenticate.secret` | on, with a random secret, if Tern starts the master |
 /// | `spark.executor.extraJavaOptions` | the launcher's options (see [Master]); add them to any of your own |
 /// | `spark.locality.wait.process` | `1h` unless you set `spark.locality.wait`, since a task that moves must read its visited set again; Tern does not wait for a lost executor |
 /// | `spark.scheduler.maxRegisteredResourcesWaitingTime` | `30s` on a standalone cluster, otherwise `5min`; Tern gives up if no executor has run a task by then |

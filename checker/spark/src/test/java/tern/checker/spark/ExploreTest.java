@@ -214,6 +214,15 @@ final class ExploreTest {
   }
 
   @Test
+  void theNameOfTheDirectoryIsNoPattern() throws IOException {
+    var other = Files.createDirectories(temporary.resolve("work1/level-1")).resolve("states");
+    Files.writeString(other, "of another search");
+    var run = onSpark(HERE + "Bags --json --work-dir " + temporary.resolve("work[1]"));
+    assertEquals(comparable(local(HERE + "Bags --json")), comparable(run));
+    assertTrue(Files.exists(other));
+  }
+
+  @Test
   void continuesAfterATaskHasFailed() {
     var command = HERE + "Counts --work-dir " + temporary;
     Counts.FAILS.set(true);

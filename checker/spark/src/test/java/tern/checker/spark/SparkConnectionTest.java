@@ -2,6 +2,7 @@ package tern.checker.spark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -81,6 +82,14 @@ final class SparkConnectionTest {
     var context = SparkConnection.of("local[2]").context();
     assertEquals("127.0.0.1", context.getConf().get("spark.driver.bindAddress"));
     assertTrue(context.sc().uiWebUrl().isEmpty());
+  }
+
+  @Test
+  void aMasterThatTernStartsHasARandomSecret() {
+    var security = SparkConnection.of("local[2]").context().env().securityManager();
+    assertTrue(security.isAuthenticationEnabled());
+    var secret = "spark.authenticate.secret";
+    assertNotEquals(Master.settings("local").get(secret), Master.settings("local").get(secret));
   }
 
   /// Returns the settings for a master, as if `spark-submit` had set these properties.
