@@ -10,7 +10,7 @@ import { tight } from 'tern/words.js';
 /** Returns the server's answer, or throws an error with the reason why there is none. @param {string} path @param {object} request */
 async function post(path, request) {
   const response = await fetch(path, { method: 'POST', body: JSON.stringify(request) }).catch(() => {
-    throw new Error('The server does not answer. Start tern serve again.');
+    throw new Error('The server does not answer. Start tern serve again, and open its new address.');
   });
   const answer = response.ok ? await response.json() : { problem: await response.text() };
   if (answer.problem) throw new Error(answer.problem);

@@ -23,7 +23,7 @@ final class ServedPageTest {
     var address = server.address();
     try (var socket = new Socket(InetAddress.getLoopbackAddress(), address.getPort())) {
       var text =
-          request
+          request.replaceFirst("/", address.getPath())
               + " HTTP/1.1\r\n"
               + headers.replace("HERE", address.getAuthority())
               + "\r\nConnection: close\r\n\r\n";

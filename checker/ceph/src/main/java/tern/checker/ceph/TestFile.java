@@ -46,7 +46,7 @@ public final class TestFile implements Capabilities.TestWriter {
           "cannot write %s: its directory implies the package %s, which is not a valid Java name"
               .formatted(file, packageName));
     }
-    OutputFile.check(file);
+    OutputFile.check(file, TestSource::isGenerated);
   }
 
   /// A test can check a final state, but not an infinite behaviour. So this method rejects a
@@ -93,6 +93,6 @@ public final class TestFile implements Capabilities.TestWriter {
 
   @Override
   public void write() {
-    OutputFile.write(file, TestSource.of(packageName, className, cases));
+    OutputFile.write(file, TestSource.of(packageName, className, cases), TestSource::isGenerated);
   }
 }

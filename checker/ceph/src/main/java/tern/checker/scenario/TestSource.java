@@ -30,6 +30,8 @@ import tern.kernel.session.Client;
 /// written first, and collect the imports and constants that they use; the class is then assembled
 /// around them.
 public final class TestSource {
+  /// The comment of every generated class.
+  private static final String MARK = "/// Written by `tern replay --as-test`.";
 
   /// A trace that becomes one test method.
   ///
@@ -68,6 +70,11 @@ public final class TestSource {
     return !TYPES.contains(name);
   }
 
+  /// Whether a source still has the comment of a generated class.
+  public static boolean isGenerated(String source) {
+    return source.lines().anyMatch(MARK::equals);
+  }
+
   /// Returns the source of a class with one test method for each trace. Each method expects the
   /// assertion failures and violations that its trace ends in.
   ///
@@ -89,7 +96,7 @@ public final class TestSource {
       text.append("package ").append(packageName).append(";\n\n");
     }
     imports.forEach(type -> text.append("import ").append(type).append(";\n"));
-    text.append("\n/// Written by `tern replay --as-test`.\nfinal class ").append(name);
+    text.append("\n" + MARK + "\nfinal class ").append(name);
     text.append(" {\n");
     constants.forEach((constant, it) ->
         text.append("  private static final %s %s = ".formatted(it.type(), constant))

@@ -51,6 +51,11 @@ final class FilesInUseTest {
     assertEquals(new Outcome(2, "", "tern: " + error + "\n"), outcome);
   }
 
+  private static String keepsSource(Object file) {
+    return "cannot write %s: this would replace a source file that may be hand-written; choose another name"
+        .formatted(file);
+  }
+
   private String at(String name) {
     return directory.resolve(name).toString();
   }
@@ -63,15 +68,12 @@ final class FilesInUseTest {
 
   @Test
   void theModelIsNotReplacedByTheConfigurationBesideAModule() throws IOException {
-    assertRefused(
-        "cannot write %s: this would overwrite %s, which Tern did not generate; choose another name"
-            .formatted(at("my.tla"), model),
-        find("--format", "tla", "--output", at("my.tla")));
+    assertRefused(keepsSource(model), find("--format", "tla", "--output", at("my.tla")));
   }
 
   @Test
   void aModelThatIsReadIsNotWritten() throws IOException {
-    var error = "cannot write %s: this command reads it; name another file".formatted(model);
+    var error = keepsSource(model);
     assertRefused(error, find("--output", at("my.cfg")));
     assertRefused(error, find("--trace", at("my.cfg")));
     assertRefused(error, "check", at("my.cfg"), "--junit-xml", at("my.cfg"));
@@ -82,13 +84,18 @@ final class FilesInUseTest {
 
   @Test
   void anInputIsNotOverwrittenThroughAnotherPath() throws IOException {
-    Files.createSymbolicLink(directory.resolve("link"), model);
-    Files.createLink(directory.resolve("twin"), model);
-    for (var name : List.of("link", "twin", "./my.cfg", "MY.Cfg")) {
+    var trace = directory.resolve("t.ndjson");
+    assertEquals(0, MainTest.tern(find("--trace", trace.toString())).status());
+    Files.createSymbolicLink(directory.resolve("link"), trace);
+    Files.createLink(directory.resolve("twin"), trace);
+    for (var name : List.of("link", "twin", "./t.ndjson", "T.Ndjson")) {
       assertRefused(
           "cannot write %s, which is %s: this command reads it; name another file"
-              .formatted(at("") + "/" + name, model),
-          find("--trace", at("") + "/" + name));
+              .formatted(at("") + "/" + name, trace),
+          "explain",
+          trace.toString(),
+          "--output",
+          at("") + "/" + name);
     }
   }
 
@@ -104,23 +111,13 @@ final class FilesInUseTest {
         "--output",
         at("t.ndjson"));
     Files.move(directory.resolve("t.ndjson"), directory.resolve("T.java"));
-    assertRefused(
-        "cannot write %s: this command reads it; name another file".formatted(at("T.java")),
-        "replay",
-        at("T.java"),
-        "--as-test",
-        at("T.java"));
+    assertRefused(keepsSource(at("T.java")), "replay", at("T.java"), "--as-test", at("T.java"));
   }
 
   @Test
   void theModelThatATraceNamesIsNotWritten() throws IOException {
     assertEquals(0, MainTest.tern(find("--trace", at("t.ndjson"))).status());
-    assertRefused(
-        "cannot write %s: this command reads it; name another file".formatted(model),
-        "explain",
-        at("t.ndjson"),
-        "--output",
-        at("my.cfg"));
+    assertRefused(keepsSource(model), "explain", at("t.ndjson"), "--output", at("my.cfg"));
   }
 
   @Test

@@ -105,11 +105,32 @@ final class ServeTest {
     }
   }
 
+  @Test
+  void onlyARequestWithTheSecretOfThisServerIsAnswered() throws IOException {
+    var protocol = served(STALLING, Map.of(), 60);
+    try (var server = PageServer.start(0, "", protocol);
+        var other = PageServer.start(0, "")) {
+      var root = server.address().getPath();
+      var body = "{\"steps\":[],\"known\":0}";
+
+      assertTrue(root.matches("/\\p{XDigit}{32}/"), root);
+      for (var path : List.of("/", other.address().getPath(), root.substring(0, 32) + "/")) {
+        var answer = post(server, path, "Host: localhost", body);
+        assertTrue(answer.startsWith("HTTP/1.1 403") && !answer.contains(root), answer);
+      }
+    }
+  }
+
   private static String post(PageServer server, String headers, String body) throws IOException {
+    return post(server, server.address().getPath(), headers, body);
+  }
+
+  private static String post(PageServer server, String root, String headers, String body)
+      throws IOException {
     try (var socket = new Socket(server.address().getHost(), server.address().getPort())) {
       var request =
-          "POST /steps HTTP/1.1\r\n%s\r\nConnection: close\r\nContent-Length: %s\r\n\r\n%s"
-              .formatted(headers, body.length(), body);
+          "POST %ssteps HTTP/1.1\r\n%s\r\nConnection: close\r\nContent-Length: %s\r\n\r\n%s"
+              .formatted(root, headers, body.length(), body);
       socket.getOutputStream().write(request.getBytes(UTF_8));
       return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }

@@ -109,7 +109,7 @@ final class ValueModules {
 
   private static Path write(Path directory, String module, List<String> lines) {
     var file = directory.resolve(module + ".tla");
-    OutputFile.write(
+    OutputFile.renew(
         file, "---- MODULE %s ----\n%s\n====\n".formatted(module, String.join("\n", lines)));
     return file;
   }

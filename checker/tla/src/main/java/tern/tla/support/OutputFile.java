@@ -13,25 +13,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.tla.UserError;
 
-/// Writes the output files of commands. A regular file is replaced atomically.
+/// Writes the output files of commands. A regular file is replaced atomically, but never a
+/// hand-written source.
 public final class OutputFile {
   private static final Set<String> STANDARD_OUTPUT =
       Set.of("/dev/stdout", "/dev/fd/1", "/proc/self/fd/1");
   private static final Pattern OPEN_FILE =
       Pattern.compile("/dev/(std\\w+|fd/\\d+)|/proc/.+/fd/\\d+");
+  private static final Pattern SOURCE = Pattern.compile("(?is).*\\.(java|tla|cfg)");
   private static final int MAX_LINKS = 40;
 
   private OutputFile() {}
 
   /// Replaces the contents of a file.
   ///
-  /// @throws UserError if the command has read the file, or if it cannot be written; the file is
-  ///   then unchanged
+  /// @throws UserError if the command has read the file, if it is a `.java`, `.tla` or `.cfg` file,
+  ///   or if it cannot be written; the file is then unchanged
   public static void write(Path file, String text) {
+    write(file, text, /* isGenerated= */ unused -> false);
+  }
+
+  /// Like [#write(Path, String)], but also replaces a source whose text passes a test.
+  public static void write(Path file, String text, Predicate<String> isGenerated) {
+    requireNotHandWritten(file, isGenerated);
     FilesInUse.requireUnread(file);
     renew(file, text);
   }
@@ -112,11 +122,34 @@ public final class OutputFile {
   /// a [UserError] if it cannot be written. Call this before long work, so that the command fails
   /// early.
   public static void check(Path file) {
+    check(file, /* isGenerated= */ unused -> false);
+  }
+
+  /// Like [#check(Path)], but also accepts a source whose text passes a test.
+  public static void check(Path file, Predicate<String> isGenerated) {
     requireWritable(file);
+    requireNotHandWritten(file, isGenerated);
     if (!isStream(file)) {
       probe(file);
     }
     FilesInUse.writing(file);
+  }
+
+  /// Throws if a file is a source with a text that Tern has not generated, or a link to one.
+  public static void requireNotHandWritten(Path file, Predicate<String> isGenerated) {
+    try {
+      if (!Files.isRegularFile(file) || isStream(file) || Files.size(file) == 0) {
+        return;
+      }
+      if (Stream.of(file, target(file)).anyMatch(it -> SOURCE.matcher(name(it)).matches())
+          && !isGenerated.test(TextFiles.decode(Files.readAllBytes(file)))) {
+        throw new UserError(
+            "cannot write %s: this would replace a source file that may be hand-written; choose another name"
+                .formatted(file));
+      }
+    } catch (IOException e) {
+      throw failed(file, e);
+    }
   }
 
   /// Finds the problems that permissions do not show, such as a name that is too long, or a file
@@ -135,7 +168,7 @@ public final class OutputFile {
     }
   }
 
-  /// Calls [#check] unless `file` is null.
+  /// Calls [#check(Path)] unless `file` is null.
   public static void checkAny(@Nullable Path file) {
     if (file != null) {
       check(file);

@@ -51,13 +51,13 @@ record ModuleFile(Path module, String name) {
   /// Checks that the `.tla` and `.cfg` files can be written, and registers them as outputs of the
   /// command. Call this before any slow work begins.
   void check() {
-    OutputFile.check(module);
-    OutputFile.check(configuration());
-    requireReplaceable();
+    OutputFile.check(module, ModuleFile::isTraceModule);
+    OutputFile.check(configuration(), ModuleFile::isOfTrace);
   }
 
   void write(TraceView trace) {
-    requireReplaceable();
+    OutputFile.requireNotHandWritten(module, ModuleFile::isTraceModule);
+    OutputFile.requireNotHandWritten(configuration(), ModuleFile::isOfTrace);
     FilesInUse.requireUnread(module);
     FilesInUse.requireUnread(configuration());
     var texts = new LinkedHashMap<Path, String>();
@@ -67,22 +67,14 @@ record ModuleFile(Path module, String name) {
     OutputFile.write(texts);
   }
 
-  /// Throws a [UserError] if the `.cfg` file exists and Tern did not generate it. The user named
-  /// only the `.tla` file, and does not expect another file to be overwritten.
-  private void requireReplaceable() {
-    var file = configuration();
-    if (Files.exists(file) && !isOfTrace(TextFiles.peek(file))) {
-      throw new UserError(
-          "cannot write %s: this would overwrite %s, which Tern did not generate; choose another name"
-              .formatted(module, file));
-    }
-  }
-
   /// Whether the `.tla` file exists and holds a trace that Tern generated. Tern may overwrite such
   /// a file even if it is in the directory of the TLA+ spec.
   private boolean isTrace() {
-    return Files.isRegularFile(module)
-        && TextFiles.peek(module).contains("\nTraceSpec == TraceInit ");
+    return Files.isRegularFile(module) && isTraceModule(TextFiles.peek(module));
+  }
+
+  private static boolean isTraceModule(String text) {
+    return text.contains("\nTraceSpec == TraceInit ");
   }
 
   /// Whether `text` is the content of a `.cfg` file that Tern generated for a trace. Such a file

@@ -16,9 +16,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
+import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -34,8 +36,9 @@ import tools.jackson.databind.json.JsonMapper;
 /// Serves the browser page on the loopback interface. All files are read into a map at startup, so
 /// a request never reaches the file system.
 ///
-/// It rejects a request whose `Host` is not a loopback name or whose `Origin` is another site, and
-/// forbids content from other origins.
+/// Every path begins with a random secret, since other users of the machine can reach that
+/// interface. The server also rejects a request whose `Host` is not a loopback name or whose
+/// `Origin` is another site, and forbids content from other origins.
 public final class PageServer implements AutoCloseable {
   private static final String LOOPBACK = "127.0.0.1";
   private static final Pattern LOOPBACK_HOST =
@@ -65,6 +68,9 @@ public final class PageServer implements AutoCloseable {
 
   /// The functions from the body of a request to its answer in JSON.
   private final Map<Route, UnaryOperator<String>> services;
+
+  /// The path of the page, which is the secret between two slashes.
+  private final String root = "/" + UUID.randomUUID().toString().replace("-", "") + "/";
 
   private final String policy;
   private final HttpServer server;
@@ -175,13 +181,20 @@ public final class PageServer implements AutoCloseable {
 
   /// Returns the URL of the page.
   public URI address() {
-    return URI.create("http://" + LOOPBACK + ":" + server.getAddress().getPort() + "/");
+    return URI.create("http://" + LOOPBACK + ":" + server.getAddress().getPort() + root);
   }
 
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
       var path = exchange.getRequestURI().getRawPath();
-      var name = path.equals("/") ? INDEX : path;
+      if (!beginsWithSecret(path)) {
+        refuse(
+            exchange,
+            HTTP_FORBIDDEN,
+            "Open the whole address that Tern has printed; it changes each time the server starts");
+        return;
+      }
+      var name = path.equals(root) ? INDEX : "/" + path.substring(root.length());
       var file = files.get(name);
       var method = exchange.getRequestMethod().replace("HEAD", "GET");
       var service = services.get(new Route(method, name));
@@ -201,12 +214,18 @@ public final class PageServer implements AutoCloseable {
         exchange.getResponseHeaders().set("Allow", "GET, HEAD");
         refuse(exchange, HTTP_BAD_METHOD, "This address accepts only GET and HEAD");
       } else if (file == null) {
-        refuse(exchange, HTTP_NOT_FOUND, "File not found: the page is at /");
+        refuse(exchange, HTTP_NOT_FOUND, "File not found: the page is at " + root);
       } else {
         var extension = name.substring(name.lastIndexOf('.') + 1);
         send(exchange, HTTP_OK, TYPES.getOrDefault(extension, "text/plain"), file);
       }
     }
+  }
+
+  /// Compares in constant time, so that the time of an answer does not give the secret away.
+  private boolean beginsWithSecret(String path) {
+    var start = path.substring(0, Math.min(path.length(), root.length()));
+    return MessageDigest.isEqual(root.getBytes(UTF_8), start.getBytes(UTF_8));
   }
 
   /// Whether the `Host` header names the loopback interface, and the `Origin` header, if any, names

@@ -91,6 +91,7 @@ final class ModuleFileTest {
   void aHandWrittenConfigurationIsNotOverwritten() throws IOException {
     assertEquals(new Outcome(0, "", ""), write("K1.tla"));
     var module = Files.readString(directory.resolve("K1.tla"));
+    var older = module + "\n";
     var file = directory.resolve("K1.cfg");
     var written = Files.readString(file);
     assertTrue(ModuleFile.isOfTrace(written));
@@ -99,13 +100,12 @@ final class ModuleFileTest {
             written + "CHECK_DEADLOCK FALSE\nINVARIANT Mine\n",
             "\\* mine\n" + written,
             written.replace("TraceSpec", "Spec"),
-            "SPECIFICATION TraceSpec\nCONSTANTS\n  N = 3\nINVARIANTS\n  Mine\n",
-            "")) {
+            "SPECIFICATION TraceSpec\nCONSTANTS\n  N = 3\nINVARIANTS\n  Mine\n")) {
       Files.writeString(file, own);
-      Files.writeString(directory.resolve("K1.tla"), "mine");
+      Files.writeString(directory.resolve("K1.tla"), older);
       assertEquals(2, write("K1.tla").status(), own);
       assertEquals(own, Files.readString(file));
-      assertEquals("mine", Files.readString(directory.resolve("K1.tla")));
+      assertEquals(older, Files.readString(directory.resolve("K1.tla")));
     }
     Files.writeString(file, written);
     assertEquals(0, write("K1.tla").status());
