@@ -284,7 +284,7 @@ public final class Check<S, E> {
   }
 
   /// Like [#run()], but reports to a listener meanwhile, and also returns the result of a search
-  /// that has reached a limit without a violation, or that a [Fallible] protocol has ended.
+  /// that has reached a limit without a violation, or that a `Fallible` protocol has ended.
   @Internal
   public Result<S, E> run(CheckListener<S, E> listener) {
     return new CheckRun<>(plan, listener).until(plan.earlyStop);

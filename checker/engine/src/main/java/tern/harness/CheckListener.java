@@ -5,7 +5,7 @@ import tern.checker.engine.Internal;
 /// Follows a [Check#run(CheckListener)]. Any thread may call it, one at a time.
 @Internal
 public interface CheckListener<S, E> {
-  /// Receives the counts so far, as in [ExploreProgress#at].
+  /// Receives the counts so far, as in `ExploreProgress.at`.
   void at(int states, int waiting, long transitions, int depth);
 
   /// Learns that a search without stale messages begins a round, whose counts start from zero.

@@ -25,7 +25,7 @@ public interface FuzzListener<S, E> {
   /// Receives each of the outcome's findings as soon as it is final.
   default void found(FuzzFinding<S, E> finding) {}
 
-  /// Receives the steps to the state in which a [Fallible] protocol has had an error.
+  /// Receives the steps to the state in which a `Fallible` protocol has had an error.
   default void failed(List<String> steps) {}
 
   /// Receives all violations of a round that has ended, and the counts so far.

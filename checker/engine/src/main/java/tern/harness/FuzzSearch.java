@@ -21,7 +21,7 @@ import tern.checker.engine.usercode.HangException;
 import tern.checker.engine.usercode.Watchdog;
 
 /// One run of a [Fuzz]: it runs a campaign, and shrinks and confirms each violation that the
-/// campaign finds. A hang, a full heap or an error of a [Fallible] protocol ends the run, and is
+/// campaign finds. A hang, a full heap or an error of a `Fallible` protocol ends the run, and is
 /// thrown unless there is a violation to report.
 final class FuzzSearch<S, E> {
   // The reasons why a violation is reported as it was seen, without a replay.
@@ -45,7 +45,7 @@ final class FuzzSearch<S, E> {
   /// The warnings about a failure that has ended the run.
   private final List<Warning> failures = new ArrayList<>();
 
-  /// The error of a [Fallible] protocol that has ended the run, or null.
+  /// The error of a `Fallible` protocol that has ended the run, or null.
   private @Nullable InvalidProtocolException error;
 
   /// The last number that [FuzzPlan#progress] has received; negative before its first call.

@@ -28,7 +28,7 @@ public final class Result<S, E> {
     }
   }
 
-  /// The error with which a [Fallible] protocol has ended the search.
+  /// The error with which a `Fallible` protocol has ended the search.
   ///
   /// @param state the number of the graph's state that has the error
   @Internal

@@ -12,7 +12,7 @@ import tern.checker.engine.Question;
 /// @param warnings returns the warnings about changes to the protocol since the trial began
 @Internal
 public record Trial<S, N, E>(NodeSystem<S, N, ?, E> protocol, Supplier<List<String>> warnings) {
-  /// Makes the trial run, and throws an [InvalidProtocolException] if the protocol fails it.
+  /// Makes the trial run, and throws an `InvalidProtocolException` if the protocol fails it.
   public static <S, N, E> Trial<S, N, E> of(NodeSystem<S, N, ?, E> protocol) {
     return new Trial<>(protocol, PurityCheck.require(protocol));
   }

@@ -5,7 +5,7 @@ import tern.harness.Paper;
 import tern.harness.Result;
 import tern.harness.Violation;
 
-/// The part of a command that accompanies a [Check]. It may check more beside the search.
+/// The part of a command that accompanies a `Check`. It may check more beside the search.
 public interface RunningCheck<S, E> extends AutoCloseable {
   /// Returns the report on the search's result.
   ///

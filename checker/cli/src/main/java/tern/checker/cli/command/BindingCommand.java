@@ -90,7 +90,7 @@ public abstract class BindingCommand extends Subcommand {
   }
 
   /// Refuses the options and formats that only Ceph's models support. The code for such an option
-  /// can therefore rely on the [Capabilities] of its binding.
+  /// can therefore rely on the `Capabilities` of its binding.
   ///
   /// @param reason the end of the error message
   void refuseCephOptions(String reason) {
