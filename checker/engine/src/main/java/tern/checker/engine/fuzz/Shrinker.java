@@ -57,6 +57,9 @@ public final class Shrinker {
   /// The result of [#replacements] for each schedule whose last step was to be replaced.
   private final Map<List<String>, List<String>> listed = new HashMap<>();
 
+  /// The result of [#isForced] for each schedule that has been the best.
+  private final Map<List<String>, Boolean> forced = new HashMap<>();
+
   /// A random change of a schedule.
   private enum Mutation {
     /// One step changes its position.
@@ -176,13 +179,17 @@ public final class Shrinker {
   /// Whether the best schedule has no alternative, since each state before its violation has only
   /// the one step.
   private boolean isForced() {
-    Watchdog.at(best);
+    return forced.computeIfAbsent(best, this::hasNoChoice);
+  }
+
+  private boolean hasNoChoice(List<String> schedule) {
+    Watchdog.at(schedule);
     subject.reset();
-    for (var name : best) {
+    for (var name : schedule) {
       if (isViolated() || subject.steps() != 1 || !subject.choice(0).name().equals(name)) {
         return false;
       }
-      Watchdog.at(best);
+      Watchdog.at(schedule);
       subject.take(0);
     }
     return true;
