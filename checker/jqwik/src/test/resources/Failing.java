@@ -66,6 +66,43 @@ public class Failing {
     }
   }
 
+  static class UnreadViolation {
+    @Provide
+    Arbitrary<Schedule<Integer, String>> schedules() {
+      return Schedules.of(Fuzz.of(new Counter()).always("Few", n -> n < 3), 20);
+    }
+
+    @Property(seed = "1", tries = 20)
+    boolean hasSteps(@ForAll("schedules") Schedule<Integer, String> schedule) {
+      return !schedule.steps().isEmpty();
+    }
+  }
+
+  static class HiddenField {
+    static class Remembering implements StateMachine<Integer, String> {
+      int highest;
+
+      public Integer initial() {
+        return 0;
+      }
+
+      public List<Step<Integer, String>> steps(Integer n) {
+        highest = Math.max(highest, n);
+        return List.of(new Step<>("Up", n + 1));
+      }
+    }
+
+    @Provide
+    Arbitrary<Schedule<Integer, String>> schedules() {
+      return Schedules.of(Fuzz.of(new Remembering()).always("Any", n -> true), 20);
+    }
+
+    @Property(seed = "1", tries = 20)
+    void holds(@ForAll("schedules") Schedule<Integer, String> schedule) {
+      schedule.requireHolds();
+    }
+  }
+
   static Value state(int rows) {
     return Value.record(Map.of("rows", Value.of(rows)));
   }

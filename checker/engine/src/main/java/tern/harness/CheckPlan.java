@@ -5,7 +5,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,12 +45,11 @@ final class CheckPlan<S, E> {
   Predicate<Question<S, ?>> hasVerdict = unused -> true;
   SearchSpace.Search<S, E> search = SearchSpace::explore;
 
-  /// The source of warnings about changes to the protocol since its trial run.
-  final Supplier<List<String>> purityWarnings;
+  final FieldWatch fields;
 
   <N> CheckPlan(Trial<S, N, E> trial, List<Question<S, N>> questions) {
-    this.protocol = new SearchSpace<>(trial.protocol(), List.copyOf(questions));
-    this.purityWarnings = trial.warnings();
+    this.protocol = new SearchSpace<>(trial.protocol, List.copyOf(questions));
+    this.fields = trial.fields;
   }
 
   void add(List<Property<S>> more) {
@@ -155,10 +153,10 @@ final class CheckPlan<S, E> {
     return new FairSteps<>(system(), fairness == null ? FairSteps.declaredBy(system()) : fairness);
   }
 
-  /// Returns the kinds of assumption of which this check was given none.
+  /// Returns the kinds of assumption that this check would use, but was not given.
   Set<Assumption> missingAssumptions() {
     var missing = EnumSet.noneOf(Assumption.class);
-    if (fairness == null) {
+    if (fairness == null && !PropertyLists.liveness(asked()).isEmpty()) {
       missing.add(Assumption.FAIRNESS);
     }
     if (bounds.isEmpty()) {

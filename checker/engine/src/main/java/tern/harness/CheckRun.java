@@ -36,6 +36,10 @@ final class CheckRun<S, E> implements ExploreProgress {
   /// Returns the result, even if a limit has stopped the search.
   Result<S, E> until(EarlyStop stop) {
     var watchdog = new Watchdog(plan.limits.time());
+    if (Guard.runsUserCode(plan.system())) {
+      watchdog.run(() ->
+          IgnoredDeclarations.refuse(plan.system(), plan.properties, plan.missingAssumptions()));
+    }
     if (!plan.bounds.isEmpty()) { // the trial run has tested the protocol's own
       watchdog.run(
           () -> PurityCheck.requireStartWithinBound(Guard.within(plan.system(), plan.bounds)));

@@ -54,10 +54,6 @@ final class Checklist {
     }
   }
 
-  boolean hasTicks() {
-    return hasHappened.containsValue(true);
-  }
-
   /// Adds the list of another run. A thing has happened if it has in either.
   void addAll(Checklist other) {
     other.hasHappened.forEach((item, has) -> hasHappened.merge(item, has, Boolean::logicalOr));

@@ -91,7 +91,9 @@ final class Counterexamples<S, E> {
         && question.scope() instanceof Question.OfStatePair<S, ?>(var allows)) {
       return finite(name, description, reduction.realPathToForbiddenStep(path, allows));
     } else if (question.scope() instanceof Question.AtEnd) {
-      return finite(name, description + ": no step is enabled", real(path));
+      var real = real(path);
+      return finite(
+          name, description + ": " + Walk.along(plan.system(), real).deadEndReason(), real);
     }
     return finite(name, description, real(path));
   }

@@ -112,7 +112,7 @@ final class FairSteps<E> implements LivenessProblem.Conditions<E> {
       cursor.go(from);
       cursor.forEachStep((id, weaklyFair, next) -> {
         var event = cursor.event(id);
-        if (next == from || cycle.contains(event) || VacuousPasses.isFault(event)) {
+        if (next == from || cycle.contains(event) || DeadEnds.isFault(event)) {
           return;
         }
         if (goal.test(graph.state(next))) {

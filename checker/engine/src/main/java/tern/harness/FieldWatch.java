@@ -2,18 +2,22 @@ package tern.harness;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 import tern.checker.engine.Guard;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.MutationFingerprint;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Trusted;
 
 /// Notices if a protocol or an actor changes one of its fields, or a variable that it has captured.
-/// That may be harmless, as with a cache or a count of calls, so it gives only a warning.
+/// No state records such a value, so a search may miss the states that depend on it.
 final class FieldWatch {
   private final List<Watched> watched = new ArrayList<>();
 
   private record Watched(String name, Object owner, long fingerprint) {}
+
+  /// Creates a watch of nothing.
+  FieldWatch() {}
 
   FieldWatch(NodeSystem<?, ?, ?, ?> protocol) {
     if (protocol instanceof ActorSystem<?> system) {
@@ -29,13 +33,22 @@ final class FieldWatch {
     watched.add(new Watched(name, owner, MutationFingerprint.ofCode(owner)));
   }
 
-  /// Returns a warning about the first change since this watch was created, if there is any.
-  Stream<String> warnings() {
+  /// Returns the error for the first change since this watch was created, if there is any.
+  Optional<InvalidProtocolException> change() {
     return watched.stream()
         .filter(it -> MutationFingerprint.ofCode(it.owner) != it.fingerprint)
-        .limit(1)
+        .findFirst()
         .map(it ->
-            it.name
-                + " has changed a field or a captured variable, which no state records: keep that value in the state, or in a transient field if no step depends on it");
+            new InvalidProtocolException(
+                it.name + " has changed a field or a captured variable, which no state records",
+                "keep that value in the state, or in a transient field if no step depends on it"));
+  }
+
+  /// Throws if there is a [#change]. A search calls this before it says that it has found nothing.
+  void requireUnchanged() {
+    var change = change();
+    if (change.isPresent()) {
+      throw change.get();
+    }
   }
 }

@@ -49,6 +49,9 @@ public final class Fuzz<S, E> {
   /// The replayer of the [#subject] if that is slow. Another would compute its states again.
   private @Nullable Replayer<S, E> slowReplayer;
 
+  /// Whether a [#sampler] exists, which has its own copy of the properties.
+  private volatile boolean isSampled;
+
   Fuzz(SystemUnderTest<S, E> system, List<Property<S>> properties) {
     this.system = system;
     this.properties = properties;
@@ -108,6 +111,7 @@ public final class Fuzz<S, E> {
   ///
   /// @throws IllegalStateException if this fuzzer was not created by [#simulate]
   public Fuzz<S, E> afterCalm(String name, Predicate<S> test) {
+    requireNotSampled();
     calm().addGoal(new Property<>(name, Kind.INEVITABLY, test));
     requireDistinctNames(properties);
     return this;
@@ -152,12 +156,21 @@ public final class Fuzz<S, E> {
 
   /// Adds a list of properties to check.
   ///
-  /// @throws IllegalArgumentException if two properties have the same name
+  /// @throws IllegalArgumentException if two properties have the same name, or if a generator of
+  ///   schedules has been made from this fuzzer
   public Fuzz<S, E> check(List<Property<S>> more) {
+    requireNotSampled();
     var all = PropertyLists.union(properties, more);
     requireDistinctNames(all);
     properties = all;
     return this;
+  }
+
+  private void requireNotSampled() {
+    Mistakes.require(
+        !isSampled,
+        "a property is added after Schedules.of, whose schedules would ignore it",
+        "add it before that call");
   }
 
   /// Sets the time limit of the run (default: none). The initial states are checked before any
@@ -320,13 +333,13 @@ public final class Fuzz<S, E> {
   }
 
   List<String> declarationWarnings() {
-    var warnings = new ArrayList<>(system.declarationWarnings(properties));
-    if (PropertyLists.withoutLiveness(properties).isEmpty()
-        && calmProperties().isEmpty()
-        && !isPrepared()) {
-      warnings.add("the fuzzer has no property to check, so it finds only exceptions and failures");
-    }
-    return warnings;
+    boolean checksNothing =
+        PropertyLists.withoutLiveness(properties).isEmpty()
+            && calmProperties().isEmpty()
+            && !isPrepared();
+    return checksNothing
+        ? List.of("the fuzzer has no property to check, so it finds only exceptions and failures")
+        : List.of();
   }
 
   /// Runs the fuzzer, and returns its result if it found no violation. Intended for tests.
@@ -385,6 +398,7 @@ public final class Fuzz<S, E> {
   /// fuzzer's strategy, and checks its `always` properties on each.
   @Internal
   public Sampler<S, E> sampler() {
+    isSampled = true;
     return sampler(new DelayPolicy());
   }
 

@@ -242,11 +242,18 @@ final class FuzzSearch<S, E> {
     if (campaign.isBroken() || error != null) { // the protocol must not run again
       warnings.addAll(fuzz.system.lastingWarnings());
     } else {
-      warnings.addAll(campaign.watch(() -> fuzz.warnings(campaign.summary())));
+      warnings.addAll(campaign.watch(() -> endWalks(holds)));
       warnings.addAll(Warning.all(fuzz.system.takeFailures().missing()));
       warnings.removeIf(it -> !holds && !it.outlastsViolation());
     }
     warnings.addAll(plan.otherWarnings.get());
     return warnings;
+  }
+
+  private List<Warning> endWalks(boolean holds) {
+    if (holds) {
+      fuzz.system.requireUnchanged();
+    }
+    return fuzz.warnings(campaign.summary());
   }
 }

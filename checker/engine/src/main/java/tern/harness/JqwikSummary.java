@@ -10,7 +10,9 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import tern.checker.engine.Internal;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Text;
 import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.WalkCount;
@@ -32,8 +34,11 @@ public final class JqwikSummary {
   private final Checklist goals = new Checklist();
   private final Checklist failures = new Checklist();
 
-  /// The violations that were drawn. One is ticked once it has been read in any schedule.
-  private final Checklist violations = new Checklist();
+  /// The first schedule that was drawn with each violation, by the violation's name.
+  private final Map<String, Schedule<?, ?>> violations = new LinkedHashMap<>();
+
+  /// The violations that the property has read in any schedule.
+  private final Set<String> read = ConcurrentHashMap.newKeySet();
 
   private final Set<String> unchecked = new TreeSet<>();
   private final Set<Warning> warnings = new LinkedHashSet<>();
@@ -49,6 +54,7 @@ public final class JqwikSummary {
   private boolean isBounded;
   private WalkCount count = WalkCount.NONE;
   private long stepsTaken;
+  private boolean isRefused;
   private volatile boolean isClosed;
 
   /// Returns this property's copy of a sampler. jqwik may go on shrinking a failure after its time
@@ -75,9 +81,9 @@ public final class JqwikSummary {
       seeds.removeFirst();
     }
     var names = schedule.names();
-    names.forEach(violations::expect);
+    names.forEach(it -> violations.putIfAbsent(it, schedule));
     return schedule
-        .whenRead(() -> names.forEach(violations::tick))
+        .whenRead(() -> read.addAll(names))
         .whenItHolds(() -> sampler.earlyWarnings().forEach(this::printOnce))
         .withDiagramAsCause();
   }
@@ -105,12 +111,32 @@ public final class JqwikSummary {
     }
   }
 
+  /// Checks that a property whose tries have all passed may pass.
+  ///
+  /// @throws AssertionError if the property has never read a violation of its schedules
+  /// @throws InvalidProtocolException if the protocol has changed one of its fields
+  public synchronized void requirePass() {
+    violations.forEach((name, schedule) -> {
+      if (!read.contains(name)) {
+        throw new AssertionError(
+            "A schedule ends in the violation \"%s\", which the property never read; call requireHolds() on every schedule, before any filter or assumption.\n%s"
+                .formatted(OneLine.of(name), schedule.ending()));
+      }
+    });
+    try {
+      copies.values().forEach(it -> it.fuzz.system.requireUnchanged());
+    } catch (InvalidProtocolException e) {
+      isRefused = true;
+      throw e;
+    }
+  }
+
   public boolean isClosed() {
     return isClosed;
   }
 
-  /// Ends the property, and prints its summary on standard error. If the property has read a
-  /// violation, prints only the warnings that cast doubt on that.
+  /// Ends the property, and prints its summary on standard error. If a schedule had a violation,
+  /// prints only the warnings that cast doubt on that.
   public synchronized void close() {
     isClosed = true;
     if (count.walks() == 0) {
@@ -121,13 +147,7 @@ public final class JqwikSummary {
     ofSingleSchedules.values().removeIf(it -> it < samplers);
     warnings.addAll(ofSingleSchedules.keySet());
     warnings.addAll(Warning.all(failures.missing()));
-    for (var name : violations.missing()) {
-      warnings.add(
-          Warning.lasting(
-              "a schedule ended in the violation \"%s\", which the property never read; call requireHolds() on every schedule, before any filter or assumption"
-                  .formatted(name)));
-    }
-    boolean passes = !violations.hasTicks();
+    boolean passes = violations.isEmpty() && !isRefused;
     warnings.stream().filter(it -> passes || it.outlastsViolation()).forEach(this::printOnce);
     if (passes) {
       if (isBounded) {

@@ -82,6 +82,7 @@ abstract class MutableSubject<S> implements Subject {
       }
       fail();
     }
+    context.warnings.refuseStaleUse();
     endIfAbandoned();
   }
 

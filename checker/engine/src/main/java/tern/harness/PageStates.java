@@ -156,10 +156,14 @@ public final class PageStates<S, N, M, E> {
     var state = state(parts);
     boolean isEnd = listing.steps().isEmpty() && violations.isEmpty();
     boolean isOutsideBound = isEnd && Bounded.excludes(Bounded.of(system), state);
-    boolean isDeadEnd = isEnd && !isOutsideBound;
+    boolean isDeadEnd =
+        violations.isEmpty()
+            && !isOutsideBound
+            && listing.steps().stream().allMatch(it -> it.isIdleIn(parts));
+    var reason = DeadEnds.reason(/* hasIdleSteps= */ !isEnd);
     var truths = new ArrayList<Boolean>();
     for (var property : properties) {
-      var evaluation = evaluate(property, state, isDeadEnd);
+      var evaluation = evaluate(property, state, isDeadEnd, reason);
       truths.add(evaluation.isTrue());
       evaluation.violation().ifPresent(violations::add);
     }
@@ -180,9 +184,9 @@ public final class PageStates<S, N, M, E> {
 
   /// Evaluates a property. One that throws counts as false and violated.
   ///
-  /// @param isDeadEnd whether the state has no step, though it is within the bound and nothing has
-  ///   failed in it
-  private Evaluation evaluate(Property<S> property, S state, boolean isDeadEnd) {
+  /// @param isDeadEnd whether the state is a [dead end][Walk#isDeadEnd]
+  /// @param reason why it is one, if so
+  private Evaluation evaluate(Property<S> property, S state, boolean isDeadEnd, String reason) {
     boolean isTrue;
     try {
       // The test of a no-deadlock property only says in which states the protocol may end.
@@ -191,14 +195,14 @@ public final class PageStates<S, N, M, E> {
       CurrentViolations.requireViolation(e);
       return new Evaluation(/* isTrue= */ false, Optional.of(throwsSentence(property.name(), e)));
     }
-    return new Evaluation(isTrue, isTrue ? Optional.empty() : violationIfFalse(property));
+    return new Evaluation(isTrue, isTrue ? Optional.empty() : violationIfFalse(property, reason));
   }
 
   /// Returns the sentence for a state in which a property is false, if one such state violates it.
-  private static Optional<String> violationIfFalse(Property<?> property) {
+  private static Optional<String> violationIfFalse(Property<?> property, String ofDeadEnd) {
     return switch (property.kind()) {
       case ALWAYS -> Optional.of(property.name() + " does not hold");
-      case NO_DEADLOCK -> Optional.of(property.name() + " does not hold: no step is enabled");
+      case NO_DEADLOCK -> Optional.of(property.name() + " does not hold: " + ofDeadEnd);
       default -> Optional.empty();
     };
   }

@@ -48,4 +48,9 @@ public final class PageStep<N, M, E> {
   public StateParts<N, M> next() {
     return next;
   }
+
+  /// Whether this step, taken in the state `from`, does not [prevent a deadlock][DeadEnds].
+  boolean isIdleIn(StateParts<N, M> from) {
+    return DeadEnds.isIdle(transition.move().event(), () -> next.equals(from));
+  }
 }

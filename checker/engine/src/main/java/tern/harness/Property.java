@@ -136,8 +136,9 @@ public record Property<S>(
         .toList();
   }
 
-  /// Returns the property `NoDeadlock`: every reachable state must have a step. As in TLC, a step
-  /// that changes nothing counts, and so does a step that leaves the bound.
+  /// Returns the property `NoDeadlock`: every reachable state must have a step. A fault does not
+  /// count, nor does a delivery to an actor that changes nothing. As in TLC, any other step does,
+  /// even if it changes nothing or leaves the bound.
   public static <S> Property<S> noDeadlock() {
     return noDeadlock(state -> false);
   }

@@ -66,7 +66,10 @@ public final class PropertyLists {
       case EVERY_STEP ->
           new Question<>(it.name(), Question.Kind.STEP, new Question.OfStatePair<>(it::allows));
       case NO_DEADLOCK ->
-          new Question<>(it.name(), Question.Kind.INVARIANT, new Question.AtEnd<>(it.test()));
+          new Question<>(
+              it.name(),
+              Question.Kind.INVARIANT,
+              new Question.AtEnd<>(it.test(), DeadEnds::isIdle));
       default -> Question.ofState(it.name(), Question.Kind.REACH, it.test());
     };
   }

@@ -7,8 +7,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.CurrentViolations;
@@ -30,29 +28,29 @@ final class PurityCheck {
 
   private PurityCheck() {}
 
-  /// Runs the test, and returns a source of warnings about the protocol's later behaviour.
-  static <S, N, M, E> Supplier<List<String>> require(NodeSystem<S, N, M, E> protocol) {
+  /// Runs the test, and returns a watch that has begun before it.
+  static <S, N, M, E> FieldWatch require(NodeSystem<S, N, M, E> protocol) {
     if (!Guard.runsUserCode(protocol)) {
-      return List::of;
+      return new FieldWatch();
     }
     var unwrapped = Unreliable.unwrapped(protocol);
     ActorNodes.forget(unwrapped);
     if (HANGING.contains(protocol)) {
-      return List::of;
+      return new FieldWatch();
     }
-    var warnings = new AtomicReference<Supplier<List<String>>>(List::of);
+    var watch = new AtomicReference<>(new FieldWatch());
     Runnable trial =
         () -> {
-          var watch = new FieldWatch(unwrapped);
+          var begun = new FieldWatch(unwrapped);
           runTrial(protocol);
-          var ofStart = warnOfUnusedStart(unwrapped).toList();
-          warnings.set(() -> Stream.concat(watch.warnings(), ofStart.stream()).toList());
+          requireUsedStart(unwrapped);
+          watch.set(begun);
         };
     // The search meets a call that hangs again, and has a time limit with which to judge it.
     if (!Watchdog.attempt(trial)) {
       HANGING.add(protocol);
     }
-    return warnings.get();
+    return watch.get();
   }
 
   private static <S, N, M, E> void runTrial(NodeSystem<S, N, M, E> protocol) {
@@ -63,15 +61,18 @@ final class PurityCheck {
     requireStartWithinBound(guarded);
   }
 
-  private static Stream<String> warnOfUnusedStart(NodeSystem<?, ?, ?, ?> protocol) {
+  private static void requireUsedStart(NodeSystem<?, ?, ?, ?> protocol) {
+    boolean isUsed;
     try {
-      if (protocol instanceof StateMachine<?, ?> it && !it.initialStates().contains(it.initial())) {
-        return Stream.of("initial() is ignored, because its state is not among initialStates()");
-      }
+      isUsed =
+          !(protocol instanceof StateMachine<?, ?> it) || it.initialStates().contains(it.initial());
     } catch (RuntimeException ignored) {
-      // A machine with several initial states may leave initial() unimplemented.
+      return; // a machine with several initial states may leave initial() unimplemented
     }
-    return Stream.of();
+    Mistakes.require(
+        isUsed,
+        "initial() would be ignored",
+        "add its state to initialStates(), or return one of those");
   }
 
   /// Throws if the system's bounds exclude every initial state, so that nothing would be explored.

@@ -66,6 +66,9 @@ final class ResultBuilder<S, E> {
           "the symmetry was tested on a sample, not proved; also check a small instance without it");
     }
     reportInterruption(liveness, sample);
+    if (violations.isEmpty() && failure == null) {
+      watchdog.run(plan.fields::requireUnchanged);
+    }
     boolean passes = violations.isEmpty() && graph.complete();
     addWarnings(liveness, passes);
     return new Result<>(
@@ -91,10 +94,11 @@ final class ResultBuilder<S, E> {
       probe(() -> VacuousPasses.ofHiddenDeadlock(system, checked, graph));
     }
     addOmitted();
-    warnings.addAll(
-        IgnoredDeclarations.warnings(system, plan.properties, plan.missingAssumptions()));
+    warnings.addAll(VacuousPasses.ofNetwork(system));
     graph.mergeWarning(liveness.fairness().isPresent()).ifPresent(warnings::add);
-    probe(plan.purityWarnings);
+    if (!violations.isEmpty()) {
+      probe(() -> plan.fields.change().map(Throwable::getMessage).stream().toList());
+    }
     if (passes && graph.transitions() == 0) {
       warnings.add("the search took no step, so only the start was checked");
     }

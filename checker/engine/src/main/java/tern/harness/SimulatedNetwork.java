@@ -12,15 +12,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.MutationFingerprint;
-import tern.checker.engine.Warning;
 import tern.harness.Happening.Fate;
 import tern.harness.Simulator.Budget;
 
 /// The network of a [Simulator]. It may delay any message for any time, and has no other fault
 /// unless that is [allowed][#allow]. Messages are not copied, so nobody may change one that is in
 /// flight, as a duplicate still is. In a sample of the walks, Tern looks for such changes, and
-/// warns. It reads only the first 500 fields and elements of a message, and does not look inside a
-/// part that has no `equals`, such as a callback.
+/// refuses them. It reads only the first 500 fields and elements of a message, and does not look
+/// inside a part that has no `equals`, such as a callback.
 ///
 /// @param <M> a message
 public final class SimulatedNetwork<M> {
@@ -46,7 +45,7 @@ public final class SimulatedNetwork<M> {
   /// Allows a fault for as long as a budget lasts. [Fault#REORDER] moves the first message of a
   /// channel behind the others, and adds nothing to an unordered network.
   public SimulatedNetwork<M> allow(Fault fault, Budget budget) {
-    simulator.noteReplaced(faults.put(fault, requireNonNull(budget, "budget")), "allow()");
+    simulator.refuseReplaced(faults.put(fault, requireNonNull(budget, "budget")), "allow()");
     budget.attach(/* toDelays= */ false);
     if (ordered || fault != Fault.REORDER) {
       simulator.declared.noteOffered(fault.action());
@@ -68,10 +67,11 @@ public final class SimulatedNetwork<M> {
     return this;
   }
 
-  /// Sets or replaces the handler that receives a node's messages, each with its sender.
+  /// Sets the handler that receives a node's messages, each with its sender. Only a step, such as a
+  /// restart, may replace it.
   public void listen(SimulatedNode node, BiConsumer<SimulatedNode, ? super M> handler) {
     var former = listeners.put(requireOwn(node), requireNonNull(handler, "handler"));
-    simulator.noteReplaced(former, "listen()");
+    simulator.refuseReplaced(former, "listen()");
   }
 
   /// Sends a message. A node may send to itself. A node that is down sends nothing.
@@ -180,10 +180,10 @@ public final class SimulatedNetwork<M> {
           "set one with listen()");
     }
     if (fingerprint(packet.message()) != packet.fingerprint()) {
-      simulator.warn(
-          Warning.lasting(
-              "a message of the kind %s changed in flight, which a real network would not show; send a copy, let the receiver change only a copy, and mark a cache as transient"
-                  .formatted(OneLine.name(packet.kind()))));
+      throw new InvalidProtocolException(
+          "a message of the kind %s changed in flight, which a real network would not show"
+              .formatted(OneLine.name(packet.kind())),
+          "send a copy, let the receiver change only a copy, and mark a cache as transient");
     }
     simulator.declared.noteReceived(packet.message());
     recordFate(packet, Fate.DELIVERED);

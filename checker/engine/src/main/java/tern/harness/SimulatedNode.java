@@ -402,7 +402,7 @@ public final class SimulatedNode implements Executor {
   /// @param crash discards whatever the node has not made durable
   /// @param restart starts the node's code again
   public void crashes(Budget budget, Runnable crash, Runnable restart) {
-    simulator.noteReplaced(crashes, "crashes()");
+    simulator.refuseReplaced(crashes, "crashes()");
     crashes = new Crashes(budget, crash, restart);
     noteOtherUse(budget);
     simulator.declared.noteOffered("Crash");

@@ -30,6 +30,9 @@ final class SimulationWarnings {
   /// Whether a walk has taken any other step.
   private volatile boolean hasStepOfCode;
 
+  /// Whether a step has used a clock or a node of an earlier walk.
+  private volatile boolean hasStaleUse;
+
   /// The mistakes in setting up a simulation, each as a warning.
   private final Set<Warning> mistakes =
       new ConcurrentSkipListSet<>(Comparator.comparing(Warning::text));
@@ -45,6 +48,17 @@ final class SimulationWarnings {
 
   void noteMistake(Warning warning) {
     mistakes.add(warning);
+  }
+
+  void noteStaleUse() {
+    hasStaleUse = true;
+  }
+
+  void refuseStaleUse() {
+    Mistakes.require(
+        !hasStaleUse,
+        "a walk has used a clock or a node of an earlier walk, where time stands still",
+        "keep nothing of a simulation in a static field");
   }
 
   /// Notes that a thread has called the simulator, although another one runs the walk.

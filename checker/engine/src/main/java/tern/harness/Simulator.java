@@ -37,8 +37,9 @@ import tern.checker.engine.Warning;
 /// The code must run on the calling thread, and take time and randomness only from the simulator.
 ///
 /// Tern warns if a step creates a thread or blocks, if another thread calls the simulator, if
-/// replays differ, if a message changes in flight, if nobody reads the exception of a `Callable`,
-/// or if no operation of a checked [History] completes.
+/// replays differ, if nobody reads the exception of a `Callable`, or if no operation of a checked
+/// [History] completes. It refuses a message that changes in flight, and a clock or a node of an
+/// earlier walk.
 ///
 /// Calm phases get about an eighth of the steps, so some walks end without one.
 public final class Simulator {
@@ -179,7 +180,7 @@ public final class Simulator {
     time.noteObserved();
     InstantSource source =
         () -> {
-          warnIfStale();
+          noteIfStale();
           return time.instant();
         };
     return source.withZone(ZoneOffset.UTC);
@@ -228,28 +229,27 @@ public final class Simulator {
   /// Adds a warning if another thread makes this call. A thread pool would swallow an exception.
   void checkThread() {
     delays.requireAccess();
-    if (!warnIfStale() && !thread.equals(Thread.currentThread()) && !delays.isAbandoned()) {
+    if (!noteIfStale() && !thread.equals(Thread.currentThread()) && !delays.isAbandoned()) {
       context.warnings.noteForeignCall();
     }
   }
 
-  /// Adds a warning if a later walk uses this simulator, and returns whether one does.
-  private boolean warnIfStale() {
+  /// Notes if a later walk uses this simulator, and returns whether one does. The code might
+  /// swallow an exception, so the step is refused at its end.
+  private boolean noteIfStale() {
     boolean isStale = isEnded && CurrentStep.exists();
     if (isStale) {
-      CurrentStep.warnings()
-          .orElseThrow()
-          .noteMistake(
-              Warning.lasting(
-                  "a walk has used a clock or a node of an earlier walk, where time stands still; keep nothing of a simulation in a static field"));
+      CurrentStep.warnings().orElseThrow().noteStaleUse();
     }
     return isStale;
   }
 
-  /// Notes that the setup has replaced one of its own declarations, which therefore never runs.
-  void noteReplaced(@Nullable Object former, String call) {
+  /// Throws if the setup has replaced one of its own declarations, which would therefore never run.
+  void refuseReplaced(@Nullable Object former, String call) {
     if (former != null && !hasTakenStep) {
-      warn(Warning.of("a second call of " + call + " has replaced the first, which never ran"));
+      throw new InvalidProtocolException(
+          "a second call of " + call + " replaces the first, which would never run",
+          "remove one of them");
     }
   }
 

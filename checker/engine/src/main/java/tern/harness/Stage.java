@@ -6,13 +6,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.engine.EarlyStop;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
-import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
@@ -54,6 +54,7 @@ public final class Stage<S, E> {
       NodeSystem<S, N, M, E> protocol,
       List<Property<S>> invariants,
       List<String> unchecked,
+      FieldWatch fields,
       Walk<S, N, M, E> walk,
       Path<S, E> path,
       List<Leg> legs) {
@@ -79,6 +80,7 @@ public final class Stage<S, E> {
           protocol,
           invariants,
           unchecked,
+          fields,
           Walk.along(legs.isEmpty() ? Walk.all(protocol) : List.of(walk), more),
           new Path<>(legs.isEmpty() ? more.initial() : path.initial(), steps),
           all);
@@ -91,28 +93,38 @@ public final class Stage<S, E> {
   }
 
   /// Returns the stage whose searches begin in the protocol's initial states. They check the
-  /// invariants that the protocol declares, and those among `properties`.
+  /// invariants that the protocol declares, and `properties`.
   ///
-  /// @throws InvalidProtocolException as [Check#of] does
+  /// @throws IllegalArgumentException as [Check#of] does, or if one of `properties` is about
+  ///   deadlock, reachability or liveness
   @SafeVarargs
   @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Stage<S, E> of(
       NodeSystem<S, N, M, E> protocol, Property<S>... properties) {
-    var unused = PurityCheck.require(protocol);
+    var fields = PurityCheck.require(protocol);
+    for (var it : properties) {
+      Mistakes.require(isInvariant(it), "a Stage cannot check " + it.name(), "use Check");
+    }
     var all = PropertyLists.all(protocol, List.of(properties));
-    var invariants =
-        all.stream()
-            .filter(it -> !it.kind().isLiveness())
-            .filter(it -> it.kind() != Property.Kind.SOMETIMES)
-            .filter(it -> it.kind() != Property.Kind.NO_DEADLOCK)
-            .toList();
+    IgnoredDeclarations.refuse(protocol, all, Set.of());
+    var invariants = all.stream().filter(Stage::isInvariant).toList();
     var unchecked =
         all.stream().filter(it -> !invariants.contains(it)).map(Property::name).toList();
     var walk = new Walk<>(protocol);
     return new Stage<>(
         new Position<>(
-            protocol, invariants, unchecked, walk, new Path<>(walk.state(), List.of()), List.of()),
+            protocol,
+            invariants,
+            unchecked,
+            fields,
+            walk,
+            new Path<>(walk.state(), List.of()),
+            List.of()),
         new Limits(100_000, Duration.ofMinutes(1), Runtime.getRuntime().maxMemory()));
+  }
+
+  private static boolean isInvariant(Property<?> property) {
+    return property.kind() == Property.Kind.ALWAYS || property.kind() == Property.Kind.EVERY_STEP;
   }
 
   /// Returns this stage with another number of states at which each search from here on gives up
@@ -182,6 +194,7 @@ public final class Stage<S, E> {
       return StageResult.of(
           Outcome.REACHED, reached.get(), quoted + " is reached" + reached.get().when());
     }
+    position.fields.requireUnchanged();
     var checked = quoted + ": no violation in " + Text.count(graph.expanded(), "state");
     var noMore =
         "; the allowed events lead to no more"

@@ -22,7 +22,9 @@ sealed interface SystemUnderTest<S, E> {
   Replayer<S, E> replayer(List<Property<S>> checked, List<Property<S>> shown);
 
   /// Ends a run, and returns the warnings that its walks have given rise to.
-  List<Warning> endRun();
+  default List<Warning> endRun() {
+    return List.of();
+  }
 
   /// Returns the declared actions, given those that the walks since the last call have taken.
   default Checklist takeActions(Set<String> taken) {
@@ -39,10 +41,8 @@ sealed interface SystemUnderTest<S, E> {
     return this;
   }
 
-  /// Returns the warnings about declarations that have no effect.
-  default List<String> declarationWarnings(List<Property<S>> checked) {
-    return List.of();
-  }
+  /// Throws if the walks so far have [changed a field][FieldWatch] of the protocol.
+  default void requireUnchanged() {}
 
   /// Returns the warnings that hold however many walks follow, such as that of a real thread.
   default List<Warning> lastingWarnings() {
@@ -77,27 +77,23 @@ sealed interface SystemUnderTest<S, E> {
       return new Replayer<>(
           subject, steps -> Replayer.Run.notReplayed(Shrinker.follow(subject, steps, () -> false)));
     }
-
-    @Override
-    public List<Warning> endRun() {
-      return List.of();
-    }
   }
 
   /// A [NodeSystem], whose states are immutable.
   final class OfProtocol<S, E> implements SystemUnderTest<S, E> {
     private final NodeSystem<S, ?, ?, E> protocol;
-    private final Supplier<List<String>> purityWarnings;
+    private final FieldWatch fields;
     private volatile boolean lacksResults;
 
     OfProtocol(Trial<S, ?, E> trial) {
-      this.protocol = trial.protocol();
-      this.purityWarnings = trial.warnings();
+      this.protocol = trial.protocol;
+      this.fields = trial.fields;
       this.lacksResults = VacuousPasses.recordsHistory(protocol);
     }
 
     @Override
     public Replayer<S, E> replayer(List<Property<S>> checked, List<Property<S>> shown) {
+      IgnoredDeclarations.refuse(protocol, shown, Set.of());
       var all = new ArrayList<>(checked);
       if (lacksResults) {
         all.add(Property.always("the search for a completed operation", this::noteResults));
@@ -115,12 +111,12 @@ sealed interface SystemUnderTest<S, E> {
 
     @Override
     public List<Warning> endRun() {
-      return Warning.all(purityWarnings.get());
+      return Warning.all(VacuousPasses.ofNetwork(protocol));
     }
 
     @Override
-    public List<String> declarationWarnings(List<Property<S>> checked) {
-      return IgnoredDeclarations.warnings(protocol, checked, Set.of());
+    public void requireUnchanged() {
+      fields.requireUnchanged();
     }
 
     @Override

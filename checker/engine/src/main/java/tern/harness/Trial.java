@@ -1,20 +1,31 @@
 package tern.harness;
 
 import java.util.List;
-import java.util.function.Supplier;
 import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
 
 /// A protocol that has had its [trial run][PurityCheck]. A command uses the protocol several times,
 /// and begins each search from here.
-///
-/// @param warnings returns the warnings about changes to the protocol since the trial began
 @Internal
-public record Trial<S, N, E>(NodeSystem<S, N, ?, E> protocol, Supplier<List<String>> warnings) {
+public final class Trial<S, N, E> {
+  final NodeSystem<S, N, ?, E> protocol;
+  final FieldWatch fields;
+
+  private Trial(NodeSystem<S, N, ?, E> protocol) {
+    this.protocol = protocol;
+    this.fields = PurityCheck.require(protocol);
+  }
+
   /// Makes the trial run, and throws an `InvalidProtocolException` if the protocol fails it.
   public static <S, N, E> Trial<S, N, E> of(NodeSystem<S, N, ?, E> protocol) {
-    return new Trial<>(protocol, PurityCheck.require(protocol));
+    return new Trial<>(protocol);
+  }
+
+  /// Throws an `InvalidProtocolException` if the protocol has changed one of its fields since the
+  /// trial began.
+  public void requireUnchanged() {
+    fields.requireUnchanged();
   }
 
   /// Returns a check of the properties that the protocol declares.

@@ -116,12 +116,17 @@ public final class Unreliable<S, N, M, E>
   /// Wraps a protocol so that each trace has at most `times` faults of the given kinds. Faults can
   /// occur on every channel, except those whose receiver may [skip][Link#skips] messages.
   ///
-  /// @throws IllegalArgumentException if `times` is negative or the protocol has no channels
+  /// @throws IllegalArgumentException if `times` is negative, if it is positive and no kind of
+  ///   fault is given, or if the protocol has no channels
   public static <S, N, M, E> Unreliable<S, N, M, E> of(
       NodeSystem<S, N, M, E> protocol, int times, Fault... faults) {
     if (times < 0) {
       throw new IllegalArgumentException("times must be at least 0: " + times);
     }
+    Mistakes.require(
+        times == 0 || faults.length > 0,
+        "Unreliable was given no Fault, so its network would be reliable",
+        "name one, such as Fault.LOSS");
     ActorNodes.forget(unwrapped(protocol));
     if (unwrapped(protocol).links().isEmpty()) {
       throw new IllegalArgumentException(
@@ -139,9 +144,6 @@ public final class Unreliable<S, N, M, E>
 
   /// Returns a sentence if the searches so far have had fewer faults than were asked for.
   Optional<String> warning() {
-    if (times > 0 && faults.isEmpty()) {
-      return Optional.of("Unreliable was given no Fault, so its network is reliable");
-    }
     return hasOmittedDelay && times > 1 && faults.contains(Fault.REORDER)
         ? Optional.of(
             "Unreliable delays one message to an inbox at a time, even if it has several senders; an unordered network covers every order")

@@ -20,6 +20,11 @@ final class VacuousPasses {
         && ActorNodes.of(it).actors().histories().recordsOperations();
   }
 
+  /// Warns if the searches so far have had fewer faults of the network than were asked for.
+  static List<String> ofNetwork(NodeSystem<?, ?, ?, ?> system) {
+    return system instanceof Unreliable<?, ?, ?, ?> it ? it.warning().stream().toList() : List.of();
+  }
+
   /// Warns of a goal that counts as true in every state in which its test does not apply.
   static List<String> ofQuestion(Question<?, ?> question) {
     var scope = question.scope();
@@ -54,8 +59,8 @@ final class VacuousPasses {
     return graph.complete() && !graph.isExcerpt();
   }
 
-  /// Warns of the nearest state that is no deadlock only because it allows a fault, or a step that
-  /// changes nothing. In a [StateMachine], such a step is the usual way to mark a proper end.
+  /// Warns of the nearest state that is no deadlock only because it allows a step that changes
+  /// nothing. In a [StateMachine], such a step is the usual way to mark a proper end.
   static <S, E> List<String> ofHiddenDeadlock(
       NodeSystem<S, ?, ?, E> system, List<Property<S>> properties, StateGraph<S, E> graph) {
     var wanted = properties.stream().filter(it -> it.kind() == Property.Kind.NO_DEADLOCK).toList();
@@ -72,11 +77,13 @@ final class VacuousPasses {
       cursor.go(state);
       cursor.forEachStep((id, fair, next) -> {
         var event = cursor.event(id);
-        (next == state || isFault(event) ? idle : progressing).add(event);
+        if (!DeadEnds.isIdle(event, () -> next == state)) {
+          (next == state ? idle : progressing).add(event);
+        }
       });
       if (progressing.isEmpty() && !idle.isEmpty() && !isFinal(property, cursor.state())) {
         return List.of(
-            "%s holds only because a fault or a step without effect counts as a step: after %s, the system is stuck but for \"%s\""
+            "%s holds only because a step without effect counts as a step: after %s, the system is stuck but for \"%s\""
                 .formatted(
                     property.name(),
                     Text.count(graph.path(state).length(), "step"),
@@ -103,15 +110,5 @@ final class VacuousPasses {
     return hasEveryState(graph)
         && graph.verdicts().stream()
             .anyMatch(it -> it.name().equals(property.name()) && it.holds());
-  }
-
-  /// Whether an event is a crash, or a fault of the network.
-  static boolean isFault(Object event) {
-    return event instanceof Unreliable.OfProtocol<?> own
-        ? isFault(own.event())
-        : event instanceof ActorEvent.Crash
-            || event instanceof ActorEvent.Lose
-            || event instanceof ActorEvent.Duplicate
-            || event instanceof Unreliable.OfNetwork;
   }
 }

@@ -207,11 +207,22 @@ public final class Walk<S, N, M, E> {
     return interpreter.isWithinBound(current);
   }
 
-  /// Whether the current state is within the protocol's bounds and has no fatal failure, but no
-  /// step is enabled in it.
+  /// Whether the current state is within the protocol's bounds and has no fatal failure, but has no
+  /// step that [prevents a deadlock][Property#noDeadlock()].
   public boolean isDeadEnd() {
     return interpreter.mayContinue(current, OnThrow.PROPAGATE)
-        && interpreter.enabled(current, OnThrow.PROPAGATE).isEmpty();
+        && successors(OnThrow.PROPAGATE).stream().allMatch(this::isIdle);
+  }
+
+  private boolean isIdle(Successor<S, N, M, E> successor) {
+    return DeadEnds.isIdle(
+        successor.step().event(), () -> successor.walk().configuration().equals(configuration()));
+  }
+
+  /// Says why the current state, which must be a [dead end][#isDeadEnd], is one.
+  @Internal
+  public String deadEndReason() {
+    return DeadEnds.reason(/* hasIdleSteps= */ !successors().isEmpty());
   }
 
   /// Returns the steps that are enabled in the current state. A state outside the protocol's bounds

@@ -55,7 +55,7 @@
 ///   `WorldVariables`.
 /// - **Model checking:** [Check], [Result], [Violation], [Stage], [StageResult], `Trial`,
 ///   `CheckPlan`, `SearchSpace`, `CheckRun`, `CheckListener`, `ResultBuilder`, `Counterexamples`,
-///   `Decisions`, `ResultText`, `LivenessResults`, `FairSteps`.
+///   `Decisions`, `ResultText`, `LivenessResults`, `FairSteps`, `DeadEnds`.
 /// - **Reducing a search:** `SymmetryReduction`, `SymmetrySample`, `ActorSymmetry`,
 ///   `HandlerSymmetry`, `AddressRenaming`, `ColourRefinement`, `SymmetryTerm`, `StaleReduction`.
 /// - **Advice after a limit:** [UnboundedException], `LimitAdviser`, `LimitAdvice`, `LevelSizes`,

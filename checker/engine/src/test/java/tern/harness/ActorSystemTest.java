@@ -20,6 +20,9 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.harness.Actor.Context;
 
 class ActorSystemTest {
+  /// Static, since a protocol may not change a variable that it has captured.
+  private static final AtomicInteger EVALUATIONS = new AtomicInteger();
+
   /// An actor that sends the given messages to `sink` at the start.
   private record Source(List<String> messages) implements Actor<String, String> {
     @Override
@@ -362,15 +365,15 @@ class ActorSystemTest {
 
   @Test
   void aPropertyIsEvaluatedOnceForEachValueThatItReads() {
-    var calls = new AtomicInteger();
+    EVALUATIONS.set(0);
     var system =
         system(it -> {
           var first = it.add("first", new Flipper(true));
           it.add("other", 8, new Flipper(true));
-          it.always("Small", w -> calls.incrementAndGet() > 0 && w.state(first) < 2);
+          it.always("Small", w -> EVALUATIONS.incrementAndGet() > 0 && w.state(first) < 2);
         });
     assertEquals(512, Check.of(system).threads(1).requireHolds().states());
-    assertTrue(calls.get() < 10, calls::toString);
+    assertTrue(EVALUATIONS.get() < 10, EVALUATIONS::toString);
   }
 
   @Test

@@ -2,17 +2,19 @@ package tern.harness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import tern.checker.engine.NodeSystem;
+import org.junit.jupiter.api.function.Executable;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Step;
 import tern.testing.TestSeed;
 
-/// A protocol that keeps a value outside its states does not pass in silence.
+/// A protocol that keeps a value outside its states does not pass.
 class HiddenStateTest {
   private static class Counter implements StateMachine<Integer, String> {
     @Override
@@ -26,9 +28,9 @@ class HiddenStateTest {
     }
   }
 
-  private static <S> void assertWarns(String expected, NodeSystem<S, ?, ?, ?> protocol) {
-    var warnings = Check.of(protocol).always("Any", it -> true).threads(1).run().warnings();
-    assertTrue(warnings.stream().anyMatch(it -> it.startsWith(expected)), warnings::toString);
+  private static void assertRefuses(String expected, Executable search) {
+    var message = String.valueOf(assertThrows(InvalidProtocolException.class, search).getMessage());
+    assertTrue(message.startsWith(expected), message);
   }
 
   private static final class Remembering extends Counter {
@@ -42,18 +44,24 @@ class HiddenStateTest {
   }
 
   @Test
-  void aMachineThatChangesItsOwnFieldGetsAWarning() {
-    assertWarns("Remembering has changed a field", new Remembering());
-    var liveness = Check.of(new Remembering()).only(it -> it.kind().isLiveness());
-    assertEquals(1, liveness.run().warnings().size());
-    var fuzzed =
-        Fuzz.of(new Remembering()).seed(TestSeed.VALUE).events(100).threads(1).run().warnings();
-    assertTrue(fuzzed.toString().contains("Remembering has changed a field"), fuzzed::toString);
-    assertEquals(List.of(), Check.of(new Counter()).always("Any", it -> true).run().warnings());
+  void aMachineThatChangesItsOwnFieldIsRefused() {
+    var expected = "Remembering has changed a field";
+    assertRefuses(expected, () -> Check.of(new Remembering()).run());
+    assertRefuses(
+        expected, () -> Fuzz.of(new Remembering()).seed(TestSeed.VALUE).events(100).run());
+    assertRefuses(expected, () -> Stage.of(new Remembering()).explore("all", event -> true));
+    assertTrue(Check.of(new Counter()).always("Any", it -> true).run().holds());
   }
 
   @Test
-  void aHandlerThatChangesACapturedSetGetsAWarning() {
+  void aChangedFieldLosesNoViolation() {
+    var result = Check.of(new Remembering()).always("Small", it -> it < 30).threads(1).run();
+    assertEquals("Small", result.violations().getFirst().property());
+    assertTrue(result.warnings().getFirst().startsWith("Remembering has changed a field"));
+  }
+
+  @Test
+  void aHandlerThatChangesACapturedSetIsRefused() {
     ActorSystem<String> protocol =
         system -> {
           var seen = new HashSet<String>();
@@ -75,19 +83,21 @@ class HiddenStateTest {
                 }
               });
         };
-    assertWarns("the actor server has changed a field or a captured variable", protocol);
+    assertRefuses(
+        "the actor server has changed a field or a captured variable",
+        () -> Check.of(protocol).threads(1).run());
   }
 
   @Test
-  void anInitialStateThatIsLeftOutGetsAWarning() {
-    assertWarns(
-        "initial() is ignored",
+  void anInitialStateThatIsLeftOutIsRefused() {
+    var protocol =
         new Counter() {
           @Override
           public List<Integer> initialStates() {
             return List.of(1, 2);
           }
-        });
+        };
+    assertRefuses("initial() would be ignored", () -> Check.of(protocol));
   }
 
   private record Idle() implements Actor<String, String> {

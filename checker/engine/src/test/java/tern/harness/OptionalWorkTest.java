@@ -1,7 +1,6 @@
 package tern.harness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,7 +13,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,6 +26,9 @@ import tern.checker.engine.usercode.Watchdog;
 /// Makes a user's code fail only in optional work, which must leave the verdicts as they are.
 @Isolated("shortens the patience")
 class OptionalWorkTest {
+  private static final ActorSystem<String> IDLE =
+      actors -> actors.persistent().add("idler", new Idler());
+
   private final Semaphore gate = new Semaphore(0);
   private final AtomicInteger failures = new AtomicInteger();
 
@@ -50,22 +51,21 @@ class OptionalWorkTest {
     }
   }
 
-  /// A protocol with a method that only the warning about a missing interface calls.
-  private record Undeclared(Runnable declaring) implements StateMachine<Integer, String> {
+  /// An actor whose only step changes nothing.
+  private record Idler() implements Actor<Integer, String> {
     @Override
-    public Integer initial() {
+    public Integer start(Context<String> me) {
       return 0;
     }
 
     @Override
-    public List<Step<Integer, String>> steps(Integer n) {
-      return n < 5 ? List.of(new Step<>("Add", n + 1)) : List.of();
+    public void steps(Integer now, Steps<Integer, String> steps) {
+      steps.add("Idle", me -> now);
     }
 
-    @SuppressWarnings({"UnusedMethod", "EffectivelyPrivate"}) // called by reflection
-    public List<Predicate<Integer>> bounds() {
-      declaring.run();
-      return List.of(n -> n < 3);
+    @Override
+    public Integer receive(Integer now, Address from, String message, Context<String> me) {
+      return now;
     }
   }
 
@@ -133,42 +133,15 @@ class OptionalWorkTest {
   @ParameterizedTest
   @EnumSource
   void theProbeForAHiddenDeadlockLeavesAPass(Failure failure) {
-    var listener =
-        new Actor<Integer, String>() {
-          @Override
-          public Integer start(Context<String> me) {
-            me.send(me.self(), "Ping");
-            return 0;
-          }
-
-          @Override
-          public Integer receive(Integer now, Address from, String message, Context<String> me) {
-            return now;
-          }
-        };
-    ActorSystem<String> system = actors -> actors.persistent().add("listener", listener);
     var fail = inOptionalWork(failure);
     var check =
-        Check.of(system)
+        Check.of(IDLE)
             .noDeadlock(unused -> {
               fail.run();
               return false;
             });
     assertTrue(check.run().holds());
     assertEquals(1, failures.get());
-  }
-
-  @Test
-  void aMethodThatHangsIsCalledOnceForItsWarning() {
-    var working = Check.of(new Undeclared(() -> {})).always("Natural", n -> n >= 0).run();
-    assertTrue(working.toString().contains("bounds() is ignored"));
-    for (var failure : List.of(Failure.THROWS, Failure.HANGS, Failure.HANGS)) {
-      var result =
-          Check.of(new Undeclared(inOptionalWork(failure))).always("Natural", n -> n >= 0).run();
-      assertTrue(result.holds());
-      assertFalse(result.toString().contains("bounds() is ignored"));
-    }
-    assertEquals(2, failures.get());
   }
 
   @Test
@@ -206,38 +179,20 @@ class OptionalWorkTest {
   @Test
   void aListenerHasEveryViolationBeforeTheOptionalWork() {
     var reports = new CopyOnWriteArrayList<String>();
-    var counter =
-        new StateMachine<Integer, String>() {
-          @Override
-          public Integer initial() {
-            return 0;
-          }
-
-          @Override
-          public List<Step<Integer, String>> steps(Integer n) {
-            return new Counter(() -> {}).steps(n);
-          }
-
-          @SuppressWarnings({"UnusedMethod", "EffectivelyPrivate"}) // called by reflection
-          public List<Predicate<Integer>> bounds() {
-            reports.add("optional work");
-            return List.of();
-          }
-        };
     var unused =
-        Check.of(counter)
-            .eventually("Large", n -> n > 9)
-            .always("Small", n -> n < 3)
+        Check.of(IDLE)
+            .eventually("Never", world -> false)
+            .noDeadlock(world -> reports.add("optional work"))
             .run(
                 new CheckListener<>() {
                   @Override
                   public void at(int states, int waiting, long transitions, int depth) {}
 
                   @Override
-                  public void found(Violation<Integer, String> violation) {
+                  public void found(Violation<World<String>, ActorEvent> violation) {
                     reports.add(violation.property());
                   }
                 });
-    assertEquals(List.of("Small", "Large", "optional work"), reports);
+    assertEquals(List.of("Never", "optional work"), reports);
   }
 }

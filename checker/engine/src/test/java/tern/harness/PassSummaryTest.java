@@ -3,6 +3,7 @@ package tern.harness;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -104,6 +105,7 @@ final class PassSummaryTest {
       for (int seed = 0; seed < 50; seed++) {
         property.accept(run.draw(fuzz.apply(seed).sampler(), seed, 100));
       }
+      run.requirePass();
       run.close();
     });
   }
@@ -160,12 +162,14 @@ final class PassSummaryTest {
   }
 
   @Test
-  void aViolationGivesAWarningUnlessThePropertyReadsIt() {
+  void aViolationFailsAPropertyUnlessThatReadsIt() {
     var throwing = Fuzz.of(chain(4));
-    var warning = "\"throws ArrayIndexOutOfBoundsException\", which the property never read";
-    assertTrue(
-        ofProperty(unused -> throwing, it -> assertFalse(it.toString().isEmpty()))
-            .contains(warning));
+    var error =
+        assertThrows(
+            AssertionError.class,
+            () -> ofProperty(unused -> throwing, it -> assertFalse(it.toString().isEmpty())));
+    var expected = "\"throws ArrayIndexOutOfBoundsException\", which the property never read";
+    assertTrue(error.toString().contains(expected), error::toString);
     assertEquals("", ofProperty(unused -> throwing, it -> assertTrue(it.violated().size() < 2)));
   }
 }

@@ -9,11 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
+import tern.checker.engine.IdleSteps;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
@@ -99,6 +102,25 @@ class PitfallsTest {
     int ofNoStep = result.holds() && result.graph().transitions() == 0 ? 1 : 0;
     assertEquals(1 + ofNoStep, result.warnings().size(), result.toString());
     assertTrue(result.toString().contains("Warning: " + text), result.toString());
+  }
+
+  private static void assertRefuses(String text, Executable call) {
+    var message = String.valueOf(assertThrows(InvalidProtocolException.class, call).getMessage());
+    assertTrue(message.startsWith(text), message);
+  }
+
+  /// Asserts that every kind of search finds a deadlock with idle steps.
+  private static void assertStuck(int steps, ActorSystem<String> system) {
+    var reason = "only faults or deliveries without effect are enabled";
+    for (var check : List.of(Check.of(system), Check.of(system).symmetry(world -> world))) {
+      var violation = check.run().violations().getFirst();
+      assertEquals(steps, violation.path().length());
+      assertTrue(violation.toString().contains(reason), violation::toString);
+      assertTrue(Walk.along(system, violation.path()).isDeadEnd());
+    }
+    assertEquals(steps > 0, !new Walk<>(system).isDeadEnd());
+    var fuzzed = Fuzz.of(system).seed(TestSeed.VALUE).events(100).run();
+    assertEquals(Set.of("NoDeadlock"), fuzzed.violations().keySet());
   }
 
   private static String standardError(Runnable action) {
@@ -187,27 +209,18 @@ class PitfallsTest {
   }
 
   @Test
-  void aRepeatedDeliveryThatHidesADeadlockWarns() {
-    var result =
-        actors(
-                s -> {
-                  s.add("voter", new Voter());
-                  s.add("counter", new Counter());
-                  s.persistent().noDeadlock();
-                })
-            .run();
-
-    assertTrue(result.holds());
-    assertWarns("NoDeadlock holds only because", result);
-    assertTrue(
-        result
-            .toString()
-            .contains(
-                "after 1 step, the system is stuck but for \"counter receives Yes from voter\""));
+  void aRepeatedDeliveryDoesNotPreventADeadlock() {
+    assertStuck(
+        1,
+        s -> {
+          s.add("voter", new Voter());
+          s.add("counter", new Counter());
+          s.persistent().noDeadlock();
+        });
   }
 
   @Test
-  void aProperEndOnAPersistentNetworkDoesNotWarn() {
+  void aProperEndOnAPersistentNetworkIsNoDeadlock() {
     var result =
         actors(
                 s -> {
@@ -215,22 +228,19 @@ class PitfallsTest {
                   var counter = s.add("counter", new Counter());
                   s.persistent().noDeadlock(w -> w.state(counter));
                 })
-            .run();
+            .requireHolds();
 
     assertEquals(List.of(), result.warnings());
   }
 
   @Test
-  void aCrashThatHidesADeadlockWarns() {
-    var result =
-        actors(
-                s -> {
-                  var counter = s.add("counter", new Counter());
-                  s.crashes(1).noDeadlock(w -> !w.isUp(counter.address()) || w.state(counter));
-                })
-            .run();
-
-    assertWarns("NoDeadlock holds only because", result);
+  void aCrashDoesNotPreventADeadlock() {
+    assertStuck(
+        0,
+        s -> {
+          var counter = s.add("counter", new Counter());
+          s.crashes(1).noDeadlock(w -> !w.isUp(counter.address()) || w.state(counter));
+        });
   }
 
   @Test
@@ -280,11 +290,13 @@ class PitfallsTest {
   }
 
   @Test
-  void fairnessWithoutItsInterfaceWarns() {
-    assertWarns(
-        "fairness() is ignored, because Undeclared does not implement Assumes",
-        Check.of(new Undeclared()).eventually("One", n -> n == 1).run());
-    assertEquals(List.of(), Check.of(new Undeclared()).fair(Fairness.byDefault()).run().warnings());
+  void fairnessWithoutItsInterfaceIsRefusedIfAPropertyWouldDependOnIt() {
+    var check = Check.of(new Undeclared()).always("Small", n -> n < 2);
+    assertTrue(check.run().holds());
+    assertRefuses(
+        "fairness() would be ignored; let Undeclared implement Assumes",
+        check.eventually("One", n -> n == 1)::run);
+    assertTrue(check.fair(Fairness.byDefault()).run().holds());
   }
 
   /// A node with a channel to itself, and with properties but without [Promises].
@@ -330,15 +342,31 @@ class PitfallsTest {
   }
 
   @Test
-  void propertiesWithoutTheirInterfaceWarnBehindAFaultyNetworkUnlessTheyArePassedOn() {
+  void propertiesWithoutTheirInterfaceAreRefusedBehindAFaultyNetworkUnlessTheyArePassedOn() {
     var system = Unreliable.of(new Unpromising(), 1, Fault.LOSS);
-    var warning = "properties() is ignored, because Unpromising does not implement Promises";
-    assertWarns(warning, Check.of(system).run());
-    assertEquals(
-        List.of(warning),
-        Fuzz.of(system).seed(TestSeed.VALUE).always("True", n -> true).events(50).run().warnings());
-    assertEquals(
-        List.of(), Check.of(system).check(new Unpromising().properties()).run().warnings());
+    assertEverySearchRefuses(
+        "properties() would be ignored; let Unpromising implement Promises", system);
+    assertTrue(Check.of(system).check(new Unpromising().properties()).run().holds());
+  }
+
+  private static <S> void assertEverySearchRefuses(String text, NodeSystem<S, ?, ?, ?> system) {
+    assertRefuses(text, () -> Check.of(system).run());
+    assertRefuses(text, () -> Fuzz.of(system).run());
+    assertRefuses(text, () -> Fuzz.of(system).sampler());
+    assertRefuses(text, () -> Stage.of(system));
+  }
+
+  @Test
+  void aStageRefusesAPropertyThatItCannotCheck() {
+    assertRefuses(
+        "a Stage cannot check NoDeadlock", () -> Stage.of(new Undeclared(), Property.noDeadlock()));
+  }
+
+  @Test
+  void aFuzzerRefusesAPropertyThatItsSchedulesWouldIgnore() {
+    var fuzz = Fuzz.of(new Undeclared());
+    var unused = fuzz.sampler();
+    assertRefuses("a property is added after Schedules.of", () -> fuzz.always("Late", n -> false));
   }
 
   @Test
@@ -358,7 +386,7 @@ class PitfallsTest {
   }
 
   @Test
-  void anActorSystemThatOverridesItsPropertiesWarnsOfThoseThatItLoses() {
+  void anActorSystemThatOverridesItsPropertiesMayLoseNone() {
     var system =
         new ActorSystem<String>() {
           @Override
@@ -372,12 +400,12 @@ class PitfallsTest {
             return List.of(Property.always("True", world -> true));
           }
         };
-    assertWarns("Never is ignored, because properties() is overridden", Check.of(system).run());
+    assertEverySearchRefuses("Never would be ignored", system);
   }
 
   @Test
-  void aFaultyNetworkWithoutAKindOfFaultWarns() {
-    assertWarns("Unreliable was given no Fault", Check.of(Unreliable.of(new Pipe(1), 1)).run());
+  void aFaultyNetworkWithoutAKindOfFaultIsRefused() {
+    assertRefuses("Unreliable was given no Fault", () -> Unreliable.of(new Pipe(1), 1));
   }
 
   @Test
@@ -394,7 +422,7 @@ class PitfallsTest {
   void aGoalThatAppliesOnlyAtTheEndWarns() {
     var goal =
         new Question<Integer, Integer>(
-            "Ends", Question.Kind.REACH, new Question.AtEnd<>(n -> false));
+            "Ends", Question.Kind.REACH, new Question.AtEnd<>(n -> false, IdleSteps.NONE));
 
     assertWarns(
         "Ends counts as reached", Check.of(new Machine<>(0, Machine::go), List.of(goal)).run());

@@ -143,9 +143,17 @@ class ReferenceSearchTest {
           violated.putIfAbsent(name, depth);
         }
       });
-      if (isInside(state) && from(state).isEmpty()) {
+      if (isInside(state) && from(state).stream().allMatch(it -> isIdle(state, it))) {
         violated.putIfAbsent("NoDeadlock", depth);
       }
+    }
+
+    private static boolean isIdle(State state, Edge edge) {
+      return switch (edge.event().getClass().getSimpleName()) {
+        case "Crash", "Lose", "Duplicate" -> true;
+        case "Receive" -> edge.next().equals(state);
+        default -> false;
+      };
     }
 
     List<Edge> from(State state) {

@@ -138,9 +138,10 @@ class SimulationTest {
   void stepsThatDifferBetweenRunsAreReportedWithOrWithoutAViolation() {
     var fuzz = listing(() -> List.of("Step" + calls.incrementAndGet()));
     assertSays(fuzz.run().requireHolds(), "is not deterministic");
-    assertSays(fuzz.sampler().draw(1, 3), "is not deterministic");
     var result = fuzz.check(always("Small", it -> it.sum < 300)).run();
     assertSays(found(result, "Small"), "✗ Small, after 3 steps", "is not deterministic");
+    var sampler = listing(() -> List.of("Step" + calls.incrementAndGet())).sampler();
+    assertSays(sampler.draw(1, 3), "is not deterministic");
   }
 
   @Test

@@ -28,10 +28,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.engine.InvalidProtocolException;
 
 /// Tests the warnings about a simulation, from [Fuzz] and from the [Sampler] that jqwik uses.
 @Isolated // reads standard error
@@ -62,6 +64,14 @@ final class SimulationWarningsTest {
     var ofSchedules = withoutCounts(printedBy(() -> sample(fuzz, Schedule::requireHolds)));
     assertEquals(ofFuzz.lines().sorted().toList(), ofSchedules.lines().sorted().toList());
     return ofFuzz;
+  }
+
+  /// Asserts that both routes refuse a simulation.
+  private static void assertRefused(String text, Fuzz<?, ?> fuzz) {
+    for (var route : List.<Executable>of(fuzz::run, () -> sample(fuzz, Schedule::requireHolds))) {
+      var error = assertThrows(InvalidProtocolException.class, route);
+      assertTrue(error.toString().contains(text), error::toString);
+    }
   }
 
   private static String withoutCounts(String text) {
@@ -95,11 +105,9 @@ final class SimulationWarningsTest {
   void aGoalThatWasNeverReachedIsPrinted() {
     var fuzz =
         simulate((sim, it) -> once(sim, () -> it.count++))
-            .sometimes("Started", it -> it.count == 1);
-    assertEquals("", printed(fuzz));
-    assertEquals(
-        "Warning: no walk reached Committed.",
-        printed(fuzz.sometimes("Committed", it -> it.count > 1)));
+            .sometimes("Started", it -> it.count == 1)
+            .sometimes("Committed", it -> it.count > 1);
+    assertEquals("Warning: no walk reached Committed.", printed(fuzz));
   }
 
   @Test
@@ -235,37 +243,40 @@ final class SimulationWarningsTest {
   }
 
   @Test
-  void aClockOrANodeThatOutlivesItsWalkIsReported() {
+  void aClockOrANodeThatOutlivesItsWalkIsRefused() {
     var clock = new AtomicReference<Clock>();
     var reading =
         simulate((sim, it) -> {
           var first = clock.updateAndGet(kept -> kept == null ? sim.clock() : kept);
           once(sim, () -> it.count = first.instant().compareTo(Instant.EPOCH));
         });
-    assertTrue(printed(reading).contains("a clock or a node of an earlier walk"));
+    assertRefused("a clock or a node of an earlier walk", reading);
     var node = new AtomicReference<SimulatedNode>();
     var scheduling =
         simulate((sim, it) -> {
           var first = node.updateAndGet(kept -> kept == null ? sim.node("b") : kept);
           once(sim, () -> first.execute(() -> it.count++));
         });
-    assertTrue(printed(scheduling).contains("a clock or a node of an earlier walk"));
+    assertRefused("a clock or a node of an earlier walk", scheduling);
   }
 
   @Test
-  void aDeclarationThatTheSetupReplacesIsReportedButNotOneThatAStepReplaces() {
+  void aDeclarationThatTheSetupReplacesIsRefusedButNotOneThatAStepReplaces() {
     var fuzz =
         simulate((sim, it) -> {
           var node = sim.node("b");
           var network = sim.<String>orderedNetwork();
           network.listen(node, (from, message) -> {});
           once(sim, () -> network.listen(node, (from, message) -> it.count++));
+        });
+    assertEquals("", printed(fuzz));
+    assertRefused(
+        "a second call of crashes() replaces the first",
+        simulate((sim, it) -> {
+          var node = sim.node("b");
           node.crashes(sim.budget("power losses", 1), () -> {}, () -> it.count--);
           node.crashes(sim.budget("shutdowns", 1), () -> {}, () -> {});
-        });
-    assertEquals(
-        "Warning: a second call of crashes() has replaced the first, which never ran.",
-        printed(fuzz));
+        }));
   }
 
   @Test
@@ -372,44 +383,45 @@ final class SimulationWarningsTest {
 
   record Ack() implements Message {}
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aListThatChangesInFlightGivesAWarningButAReferenceToTheSenderDoesNot(boolean copies) {
-    var printed =
-        printed(
-            simulate((sim, it) -> {
-              var node = sim.node("a");
-              var log = new ArrayList<Integer>();
-              SimulatedNetwork<Message> network = sim.orderedNetwork();
-              network.listen(node, (from, message) -> {});
-              node.step(
-                  "Write",
-                  () -> {
-                    log.add(it.count++);
-                    network.send(node, node, new Append(copies ? new ArrayList<>(log) : log, it));
-                  });
-            }));
-    assertEquals(!copies, printed.contains("changed in flight"), printed);
-    assertTrue(printed.endsWith("Never happened: Deliver Ack."), printed);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {0, 1})
-  void drainingABufferGivesAWarningOnlyIfItHasADuplicate(int duplicates) {
-    var printed =
-        printed(
-            simulate((sim, it) -> {
-              var node = sim.node("a");
-              SimulatedNetwork<ByteBuffer> network = sim.orderedNetwork();
-              network.allow(Fault.DUPLICATION, sim.budget("duplicates", duplicates));
-              network.listen(node, (from, bytes) -> bytes.position(bytes.limit()));
-              network.send(node, node, ByteBuffer.allocate(1));
-            }));
-    assertEquals(duplicates > 0, printed.contains("changed in flight"), printed);
+  private static Fuzz<?, ?> appending(boolean copies) {
+    return simulate((sim, it) -> {
+      var node = sim.node("a");
+      var log = new ArrayList<Integer>();
+      SimulatedNetwork<Message> network = sim.orderedNetwork();
+      network.listen(node, (from, message) -> {});
+      node.step(
+          "Write",
+          () -> {
+            log.add(it.count++);
+            network.send(node, node, new Append(copies ? new ArrayList<>(log) : log, it));
+          });
+    });
   }
 
   @Test
-  void reusingALargeBufferGivesAWarning() {
+  void aListThatChangesInFlightIsRefusedButAReferenceToTheSenderIsNot() {
+    assertRefused("changed in flight", appending(/* copies= */ false));
+    assertEquals("Never happened: Deliver Ack.", printed(appending(/* copies= */ true)));
+  }
+
+  private static Fuzz<?, ?> draining(int duplicates) {
+    return simulate((sim, it) -> {
+      var node = sim.node("a");
+      SimulatedNetwork<ByteBuffer> network = sim.orderedNetwork();
+      network.allow(Fault.DUPLICATION, sim.budget("duplicates", duplicates));
+      network.listen(node, (from, bytes) -> bytes.position(bytes.limit()));
+      network.send(node, node, ByteBuffer.allocate(1));
+    });
+  }
+
+  @Test
+  void drainingABufferIsRefusedOnlyIfItHasADuplicate() {
+    assertRefused("changed in flight", draining(/* duplicates= */ 1));
+    assertTrue(draining(/* duplicates= */ 0).run().holds());
+  }
+
+  @Test
+  void reusingALargeBufferIsRefused() {
     var fuzz =
         simulate((sim, it) -> {
           var node = sim.node("a");
@@ -418,7 +430,7 @@ final class SimulationWarningsTest {
           network.listen(node, (from, bytes) -> {});
           node.step("Write", () -> network.send(node, node, buffer.putInt(0, it.count++)));
         });
-    assertTrue(printed(fuzz).contains("changed in flight"));
+    assertRefused("changed in flight", fuzz);
   }
 
   /// Refers to its parent twice, so that a naive traversal takes exponential time.
@@ -447,7 +459,7 @@ final class SimulationWarningsTest {
           network.listen(node, (from, received) -> network.send(node, node, received));
           network.send(node, node, message);
         });
-    assertFalse(printed(fuzz).contains("changed in flight"));
+    assertTrue(fuzz.run().holds());
   }
 
   @Test

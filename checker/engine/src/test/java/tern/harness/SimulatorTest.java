@@ -37,13 +37,14 @@ class SimulatorTest {
     final SimulatedNode a;
     final SimulatedNode b;
     final List<Integer> log = new ArrayList<>();
+    Consumer<Note> atB = note -> log.add(note.number);
 
     Pair(Simulator sim, boolean ordered) {
       this.sim = sim;
       network = ordered ? sim.orderedNetwork() : sim.unorderedNetwork();
       a = sim.node("a");
       b = sim.node("b");
-      network.listen(b, (from, note) -> log.add(note.number));
+      network.listen(b, (from, note) -> atB.accept(note));
       b.show(() -> List.copyOf(log));
       open.incrementAndGet();
     }
@@ -143,13 +144,12 @@ class SimulatorTest {
     pair.a
         .step("Write", () -> pair.send((int) ((clock.millis() - start) / 1_000) + 10))
         .costs(pair.sim.budget("writes", 3));
-    pair.network.listen(
-        pair.b,
-        (from, end) -> {
+    pair.atB =
+        end -> {
           if ((clock.millis() - start) / 1_000 > end.number) {
             pair.log.add(end.number);
           }
-        });
+        };
   }
 
   private Fuzz<Pair, SimulatedStep> leases(Consumer<Pair> setUp) {
@@ -203,12 +203,11 @@ class SimulatorTest {
   private static void adapt(Pair pair) {
     var start = pair.sim.clock().instant();
     pair.send(1);
-    pair.network.listen(
-        pair.b,
-        (from, note) -> {
+    pair.atB =
+        note -> {
           var delay = Duration.between(start, pair.sim.clock().instant()).multipliedBy(2);
           pair.b.schedule("Log", delay, () -> pair.log.add(1));
-        });
+        };
   }
 
   @Test

@@ -40,11 +40,11 @@ public final class Schedules {
   /// Returns a generator of schedules of up to `steps` steps, for the protocol and the invariants
   /// of `fuzz`. A schedule ends early if it violates an invariant. When the property ends, a
   /// summary names what never happened, and counts the steps, the schedules, and those that were
-  /// cut off. A warning names each violation that the property has not read, and each `sometimes`
-  /// property that was not reached.
+  /// cut off. A warning names each `sometimes` property that was not reached. The property fails if
+  /// it never reads a violation that one of its schedules has.
   ///
   /// Each try is one walk of the fuzzer's [strategy][Fuzz#strategy], and depends only on its seed.
-  /// Give `fuzz` all its properties before this call, since the generator does not see later ones.
+  /// Give `fuzz` all its properties before this call; it refuses later ones.
   ///
   /// @throws IllegalArgumentException if `steps` is less than 1
   public static <S, E> Arbitrary<Schedule<S, E>> of(Fuzz<S, E> fuzz, int steps) {
@@ -62,7 +62,7 @@ public final class Schedules {
         .orElseGet(() -> new Sample<>(sampler, sampler.draw(seed, steps), () -> false));
   }
 
-  private static Optional<JqwikSummary> currentRun() {
+  static Optional<JqwikSummary> currentRun() {
     try {
       return Store.getOrCreate(Schedules.class, Lifespan.PROPERTY, StoredRun::begin).get().run();
     } catch (JqwikException outsideOfAProperty) {

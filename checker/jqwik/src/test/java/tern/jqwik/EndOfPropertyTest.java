@@ -8,10 +8,12 @@ import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.tla.support.JavaLauncher;
 
-/// Tests what happens after a property has failed. Each property runs in a JVM of its own.
+/// Tests what happens at the end of a property that must fail. Each property runs in a JVM of its
+/// own.
 @Tag("exhaustive")
 class EndOfPropertyTest {
   private static String outputOf(String property) throws IOException {
@@ -42,5 +44,13 @@ class EndOfPropertyTest {
   void aFailureUnderFlatMapPrintsNeitherAWarningNorAPass() throws IOException {
     var output = outputOf("DrawnLimit");
     assertFalse(output.contains("never read") || output.contains("none was cut off"), output);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UnreadViolation, which the property never read", "HiddenField, has changed a field"})
+  void aPropertyFailsAlthoughEveryTryHasPassed(String property, String reason) throws IOException {
+    var output = outputOf(property);
+    assertTrue(output.contains(reason), output);
+    assertFalse(output.contains("Steps in all"), output);
   }
 }

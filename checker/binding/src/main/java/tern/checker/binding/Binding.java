@@ -74,6 +74,11 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
     return List.of();
   }
 
+  /// Searches for a nearest state that satisfies a goal.
+  default GoalSearch<S, E> find(Predicate<S> goal) {
+    return GoalSearch.find(name(), system(), goal, limits());
+  }
+
   /// Returns the doubts about a TLA+ spec, including those that its evaluation has raised so far.
   default List<Warning> doubts() {
     return List.of();

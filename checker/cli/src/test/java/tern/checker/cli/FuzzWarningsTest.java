@@ -15,19 +15,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tern.checker.engine.Step;
 import tern.harness.Fuzz;
 import tern.harness.JqwikSummary;
+import tern.harness.StateMachine;
 
 /// Tests that `tern fuzz`, [Fuzz] and the sampler that jqwik uses give the same warnings about a
 /// protocol. The command takes no simulation.
 @Isolated // reads standard error
 final class FuzzWarningsTest {
   @ParameterizedTest
-  @CsvSource({
-    "NO_STEP, no walk took a step",
-    "NO_PROPERTY, the fuzzer has no property to check",
-    "UNUSED_START, initial() is ignored"
-  })
+  @CsvSource({"NO_STEP, no walk took a step", "NO_PROPERTY, the fuzzer has no property to check"})
   void everyRouteGivesTheWarning(Doubt doubt, String expected) {
     var warnings = warningsOf(doubt);
     assertEquals(1, warnings.size(), warnings::toString);
@@ -46,18 +44,44 @@ final class FuzzWarningsTest {
     assertTrue(warnings.stream().anyMatch(it -> it.contains("operation")), warnings::toString);
   }
 
-  @Test
-  void everyRouteWarnsOfAChangedField() {
-    var fuzz = Fuzz.of(new Doubtful.Careless());
-    var warnings = warningsOf(fuzz, "org.example.Doubtful$Careless", /* steps= */ 10).toString();
-    assertTrue(warnings.contains("has changed a field"), warnings);
+  @ParameterizedTest
+  @CsvSource({
+    "org.example.Doubtful$Careless, has changed a field",
+    "org.example.Doubtful$Overriding, Linearizable would be ignored",
+    "org.example.Doubtful --set doubt=UNUSED_START, initial() would be ignored"
+  })
+  void theCommandsRefuseWhatTheyWouldIgnore(String protocol, String expected) {
+    for (var command : List.of("explore %s", "fuzz %s --events 100 --random-seed 1")) {
+      var message = MainTest.tern(2, command.formatted(protocol), Path.of("")).err();
+      assertTrue(message.contains(expected), message);
+    }
   }
 
-  @Test
-  void everyRouteWarnsOfADroppedProperty() {
-    var fuzz = Fuzz.of(new Doubtful.Overriding());
-    var warnings = warningsOf(fuzz, "org.example.Doubtful$Overriding", /* steps= */ 10).toString();
-    assertTrue(warnings.contains("Kept is ignored"), warnings);
+  public record Lamp() implements StateMachine<Lamp.State, String> {
+    public enum Light {
+      OFF,
+      SHINING
+    }
+
+    public record State(Light light) {}
+
+    @Override
+    public State initial() {
+      return new State(Light.OFF);
+    }
+
+    @Override
+    public List<Step<State, String>> steps(State state) {
+      return List.of(new Step<>("Switch", new State(Light.SHINING)));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"light = \"SHINNG\", has no constant SHINNG", "light = 3, cannot be compared"})
+  void anErrorInThePredicateEndsTheSearch(String predicate, String expected) {
+    var outcome = MainTest.tern("fuzz", Lamp.class.getName(), "--events", "100", predicate);
+    assertEquals(2, outcome.status(), outcome.toString());
+    assertTrue(outcome.err().contains(expected), outcome.toString());
   }
 
   private static List<String> warningsOf(Doubt doubt) {

@@ -1,5 +1,6 @@
 package tern.checker.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -9,7 +10,7 @@ import tern.harness.Promises;
 import tern.harness.Property;
 import tern.harness.StateMachine;
 
-/// Tests `tern liveness` on a user's class.
+/// Tests `tern liveness` and `tern find` on a user's class.
 final class LivenessOfClassTest {
   public static final class Remembering
       implements StateMachine<Integer, String>, Promises<Integer> {
@@ -28,13 +29,19 @@ final class LivenessOfClassTest {
 
     @Override
     public List<Property<Integer>> properties() {
-      return List.of(Property.eventually("Top", now -> now == 1000));
+      return List.of(
+          Property.eventually("Top", now -> now == 1000),
+          Property.always("Small", now -> now <= 1000));
     }
   }
 
   @Test
-  void aChangedFieldGivesAWarning() {
-    var outcome = MainTest.tern("liveness", Remembering.class.getName());
-    assertTrue(outcome.out().contains("has changed a field"), outcome.toString());
+  void aChangedFieldIsRefused() {
+    var name = Remembering.class.getName();
+    for (var outcome :
+        List.of(MainTest.tern("liveness", name), MainTest.tern("find", name, "Small fails"))) {
+      assertEquals(2, outcome.status(), outcome.toString());
+      assertTrue(outcome.err().contains("has changed a field"), outcome.toString());
+    }
   }
 }

@@ -3,6 +3,7 @@ package tern.checker.engine;
 import static java.util.stream.Collectors.toMap;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
@@ -38,6 +39,9 @@ final class EnabledMoves {
   private @Nullable Map<Integer, Integer> nameCounts;
 
   private boolean failed;
+
+  /// Whether the protocol has thrown while the steps were listed.
+  private boolean hasThrown;
 
   EnabledMoves(WalkCache<?, ?, ?, ?> walkCache, int[] cells) {
     this.walkCache = walkCache;
@@ -78,7 +82,8 @@ final class EnabledMoves {
         failure = violations.addOfProtocol(e);
         all.clear();
       }
-      failed = all.isEmpty() && violations.names().size() > violationsBefore;
+      hasThrown = violations.names().size() > violationsBefore;
+      failed = all.isEmpty() && hasThrown;
       steps = all;
     }
     return steps;
@@ -104,9 +109,16 @@ final class EnabledMoves {
     return failure;
   }
 
-  /// Whether there is no step, although the state is within the bound and nothing has failed.
-  boolean isDeadEnd() {
-    return steps().isEmpty() && !failed && !outside;
+  /// Whether every step, if any, is idle, although the state is within the bound and nothing has
+  /// failed.
+  boolean isDeadEnd(IdleSteps rule) {
+    for (var step : steps()) {
+      if (!rule.isIdle(
+          cache.event(step.event()), () -> Arrays.equals(cells, step.next(cache, cells)))) {
+        return false;
+      }
+    }
+    return !failed && !hasThrown && !outside;
   }
 
   /// Returns the first weakly fair step that passes two tests, or null. Deliveries come first.

@@ -52,7 +52,12 @@ final class Expander<S, N, M, E> implements StateView<S> {
   private final List<Thrown> thrown = new ArrayList<>();
   private long affordable;
   private boolean outside;
-  private boolean hasStep;
+  private boolean hasStep; // one that is not idle
+
+  private IdleSteps idleSteps = IdleSteps.NONE;
+
+  /// The visitor that sets `hasStep`, or null if no step is idle.
+  private @Nullable Visitor idleTest;
 
   // The step that is being visited. It is kept in fields, so that no step allocates an object.
   private final Trigger trigger;
@@ -105,6 +110,20 @@ final class Expander<S, N, M, E> implements StateView<S> {
 
   private static int[] linksInto(List<Link> links, int node) {
     return IntStream.range(0, links.size()).filter(link -> links.get(link).to() == node).toArray();
+  }
+
+  /// Sets the rule by which a state is a [dead end][#isDeadEnd].
+  void setIdleSteps(IdleSteps rule) {
+    int places = tree.places;
+    idleSteps = rule;
+    idleTest =
+        rule.equals(IdleSteps.NONE)
+            ? null
+            : (event, fair, successor, changed) ->
+                hasStep =
+                    !rule.isIdle(
+                        cache.event(event),
+                        () -> Arrays.equals(cells, 0, places, successor, 0, places));
   }
 
   /// Makes an initial state the current state, and returns its compressed form (its root pair in
@@ -295,8 +314,11 @@ final class Expander<S, N, M, E> implements StateView<S> {
       return false;
     }
     var moves = machine.forEachStep(next, visitor);
-    hasStep = !moves.isEmpty();
-    return hasStep && moves.getFirst().owed(); // the weakly fair moves come first
+    for (int i = 0; i < moves.size() && !hasStep; i++) {
+      var move = moves.get(i);
+      hasStep = !idleSteps.isIdle(move.event(), () -> move.next().equals(machine.value()));
+    }
+    return !moves.isEmpty() && moves.getFirst().owed(); // the weakly fair moves come first
   }
 
   private boolean forEachNodeStep(Visitor visitor) {
@@ -359,6 +381,9 @@ final class Expander<S, N, M, E> implements StateView<S> {
     packed = moves;
     for (offset = 0; offset < moves.length; offset = PackedMoves.end(moves, offset)) {
       if (BudgetTable.canPay(moves[offset + PackedMoves.COST], affordable)) {
+        if (idleTest != null && !hasStep) {
+          visitStep(fair, idleTest);
+        }
         if (sleep.skips(moves, offset)) {
           visitSkipped(visitor);
         } else {
@@ -368,7 +393,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
         anyAffordable = true;
       }
     }
-    hasStep |= anyAffordable;
+    hasStep |= anyAffordable && idleTest == null;
     return anyAffordable;
   }
 

@@ -62,6 +62,7 @@ final class PropertyEvaluator<S, N> {
   private final BitSet ofNodeAtRest = new BitSet();
   private final BitSet ofState = new BitSet();
   private final BitSet atEnd = new BitSet();
+  private IdleSteps idleSteps = IdleSteps.NONE;
 
   /// For each question, its test on the global state, and the cached form of that test.
   private final List<Predicate<S>> tests;
@@ -126,7 +127,10 @@ final class PropertyEvaluator<S, N> {
       case Question.OfState<S, N> unused -> ofState.set(index);
       case Question.OfStatePair<S, N>(var test) ->
           ofStatePairs.add(new StatePairTest<>(index, question.name(), test, cache));
-      case Question.AtEnd<S, N> unused -> atEnd.set(index);
+      case Question.AtEnd<S, N> it -> {
+        atEnd.set(index);
+        idleSteps = it.idle();
+      }
     }
   }
 
@@ -144,6 +148,11 @@ final class PropertyEvaluator<S, N> {
   /// Whether any question depends on whether a weakly fair step is enabled.
   boolean asksAtRest() {
     return !atRest.isEmpty() || !ofNodeAtRest.isEmpty();
+  }
+
+  /// Returns the rule by which a state is a [dead end][StateView#isDeadEnd].
+  IdleSteps idleSteps() {
+    return idleSteps;
   }
 
   /// Whether [#checkStep] reads more of the state after a step than the values of its nodes.

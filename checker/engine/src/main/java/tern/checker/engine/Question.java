@@ -73,9 +73,10 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
   /// that changes nothing is always allowed.
   public record OfStatePair<S, N>(BiPredicate<S, S> test) implements Scope<S, N> {}
 
-  /// A test on the global state that applies only where no step at all is enabled. It counts as
-  /// true in all other states, in a state with a fatal failure, and outside the [bound][Bounded].
-  public record AtEnd<S, N>(Predicate<S> test) implements Scope<S, N> {}
+  /// A test on the global state that applies only where every enabled step, if any, is idle. It
+  /// counts as true in all other states, in a state with a fatal failure, and outside the
+  /// [bound][Bounded]. All such questions of one search must have the same rule `idle`.
+  public record AtEnd<S, N>(Predicate<S> test, IdleSteps idle) implements Scope<S, N> {}
 
   /// A function of all node values that reads only a projection of each value. It is computed in
   /// two stages, `of` and `then`.
@@ -107,7 +108,7 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
           case AtRest<S, N> unused -> new AtRest<>();
           case OfState<S, N>(var test) -> new OfState<>(test);
           case OfStatePair<S, N>(var test) -> new OfStatePair<>(test);
-          case AtEnd<S, N>(var test) -> new AtEnd<>(test);
+          case AtEnd<S, N>(var test, var idle) -> new AtEnd<>(test, idle);
         };
     return new Question<>(name, kind, wider);
   }
@@ -116,7 +117,7 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
   Predicate<S> ofWholeState() {
     return switch (scope) {
       case OfState<S, N>(var test) -> test;
-      case AtEnd<S, N>(var test) -> test;
+      case AtEnd<S, N> it -> it.test();
       default -> state -> true;
     };
   }

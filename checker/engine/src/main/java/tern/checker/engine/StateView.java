@@ -20,8 +20,8 @@ interface StateView<S> {
   /// Returns the name of a node's fatal failure, or null. A state with a failure has no steps.
   @Nullable String failure();
 
-  /// Whether the state has no step at all, although it is within the bound, no node has failed and
-  /// the protocol has not thrown.
+  /// Whether the state has no step but [idle ones][PropertyEvaluator#idleSteps], although it is
+  /// within the bound, no node has failed and the protocol has not thrown.
   boolean isDeadEnd();
 
   S state();

@@ -528,7 +528,7 @@ public final class Walker<S, N, M, E> implements Subject {
 
     @Override
     public boolean isDeadEnd() {
-      return moves.isDeadEnd();
+      return moves.isDeadEnd(shared.walkCache.evaluator.idleSteps());
     }
 
     @Override

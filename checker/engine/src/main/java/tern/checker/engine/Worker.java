@@ -44,6 +44,7 @@ final class Worker<S, N, M, E> {
     this.roots = cache.tree.root();
     this.evaluator = evaluator;
     this.expander = new Expander<>(cache);
+    expander.setIdleSteps(evaluator.idleSteps());
     this.successors = new Successors(cache.tree);
     this.stateBatch = new StateBatch(cache.tree);
   }

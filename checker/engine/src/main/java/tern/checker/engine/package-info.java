@@ -30,7 +30,8 @@
 /// - **Computing the successors of a state machine:** `StateMachines`, `MachineExpander`,
 ///   `StateVectorCodec`, `CopyCache`.
 /// - **Evaluating properties:** `PropertyEvaluator`, `StateView`, `NodeFacts`, `ProjectionCache`,
-///   `ProjectedResults`, `StatePairTest`, `ResultCounts`, `CachedPredicate`, `LazyState`.
+///   `ProjectedResults`, `StatePairTest`, `ResultCounts`, `CachedPredicate`, `LazyState`,
+///   `IdleSteps`.
 /// - **Skipping orders and symmetric states:** `SleepSets`, `SleepTracker`, `Commutation`,
 ///   `TransitionClasses`, `RenamingCache`.
 /// - **Dropping stale messages:** `StaleDropping`, `StaleSearch`, `Round`, `StaleMessages`,

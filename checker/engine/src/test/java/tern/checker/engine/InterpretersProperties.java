@@ -32,7 +32,11 @@ class InterpretersProperties {
   private static final String THROWS = "throws";
   private static final String DEAD_END = "DeadEnd";
   private static final List<Question<Whole, Integer>> QUESTIONS =
-      List.of(new Question<>(DEAD_END, Question.Kind.INVARIANT, new Question.AtEnd<>(it -> false)));
+      List.of(
+          new Question<>(
+              DEAD_END,
+              Question.Kind.INVARIANT,
+              new Question.AtEnd<>(it -> false, IdleSteps.NONE)));
   private static final Outline<Integer, Bit, Integer> OUTLINE =
       new Outline<>(String::valueOf, unused -> "", String::valueOf, String::valueOf);
 

@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.FuzzTarget;
+import tern.checker.binding.GoalSearch;
 import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.RunningCheck;
 import tern.checker.conform.ComparisonOptions;
@@ -107,6 +109,16 @@ public final class ClassBinding extends UserBinding {
       trial = Trial.of(system());
     }
     return trial;
+  }
+
+  @Override
+  public GoalSearch<Object, Object> find(Predicate<Object> goal) {
+    var begun = trial();
+    var search = super.find(goal);
+    if (search.path().isEmpty()) {
+      begun.requireUnchanged();
+    }
+    return search;
   }
 
   @Override

@@ -5,11 +5,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.ResultJson;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.engine.Text;
@@ -63,8 +65,20 @@ sealed class ClassFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
     this.fuzz = withFaults.trial().fuzz().warnedBy(binding::doubts);
     if (searchesPredicate) {
       // The fuzzer checks only invariants, so reaching the predicate must violate one.
-      fuzz.check(Property.always(situation, binding.situation(situation).negate()));
+      fuzz.check(Property.always(situation, refusingErrors(binding.situation(situation)).negate()));
     }
+  }
+
+  /// Makes an error in a predicate end the run. It would otherwise be one more violation, which the
+  /// search for that predicate does not report.
+  private static Predicate<Object> refusingErrors(Predicate<Object> predicate) {
+    return state -> {
+      try {
+        return predicate.test(state);
+      } catch (UserError e) {
+        throw new InvalidProtocolException(String.valueOf(e.getMessage()));
+      }
+    };
   }
 
   private static String beyond(List<Fault> faults, int maxFaults) {

@@ -58,7 +58,7 @@ record FinalViolations(UserBinding binding) {
       return binding
           .propertiesOf(Kind.NO_DEADLOCK)
           .filter(it -> walk.isDeadEnd() && !it.test().test(path.last()))
-          .map(it -> it.name() + " does not hold at the end: no step is enabled")
+          .map(it -> it.name() + " does not hold at the end: " + walk.deadEndReason())
           .toList()
           .stream();
     } catch (RuntimeException | Error e) {

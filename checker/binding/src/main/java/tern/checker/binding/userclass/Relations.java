@@ -94,9 +94,8 @@ record Relations(StateVariables variables, Strings strings) {
     }
     if (left instanceof Str(var first) && right instanceof Str(var second)) {
       if (strings == Strings.BY_TEXT) {
-        // A string that differs only in case is probably a typing error.
-        variables.requireCase(first, second);
-        variables.requireCase(second, first);
+        variables.requireConstant(first, second);
+        variables.requireConstant(second, first);
         return false;
       }
       if (variables.hasString(first) && variables.hasString(second)) {

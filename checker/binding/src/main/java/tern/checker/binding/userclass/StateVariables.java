@@ -15,8 +15,10 @@ import tern.checker.value.Fn;
 import tern.checker.value.SpecState;
 import tern.checker.value.Value;
 import tern.harness.Address;
+import tern.harness.OneLine;
 import tern.harness.World;
 import tern.tla.UserError;
+import tern.tla.support.Suggestions;
 
 /// A state of a user's class, translated to a TLA+ record when a variable is first read. Not
 /// thread-safe.
@@ -100,23 +102,39 @@ final class StateVariables {
     return stringsAndConstants.contains(text);
   }
 
-  /// Throws if `text` stands for an enum constant, and `other` is one of that enum in the wrong
-  /// case.
-  void requireCase(String text, String other) {
-    for (var it : stringsAndConstants) {
-      if (it instanceof Enum<?> constant && constant.toString().equals(text) && !hasString(text)) {
-        var type = constant.getDeclaringClass();
-        var alike =
-            Stream.of(type.getEnumConstants())
-                .map(Object::toString)
-                .filter(other::equalsIgnoreCase)
-                .toList();
-        if (!alike.isEmpty() && !alike.contains(other)) {
-          throw new UserError(
-              "%s has no constant %s, did you mean %s?"
-                  .formatted(type.getSimpleName(), other, alike.getFirst()));
-        }
-      }
+  /// Throws if `text` stands for an enum constant, and `other` is a misspelt constant of that enum.
+  /// If the enum implements an interface, `other` may belong to another type, so only a wrong case
+  /// counts.
+  void requireConstant(String text, String other) {
+    var types = enumsWith(text);
+    var names =
+        types.stream()
+            .flatMap(it -> Stream.of(it.getEnumConstants()))
+            .map(Object::toString)
+            .toList();
+    if (types.isEmpty() || hasString(text) || names.contains(other)) {
+      return;
     }
+    boolean isClosed = types.stream().allMatch(it -> it.getInterfaces().length == 0);
+    boolean isOfState = hasString(other) || !enumsWith(other).isEmpty();
+    var alike = names.stream().filter(other::equalsIgnoreCase).findFirst();
+    if ((isClosed && !isOfState) || alike.isPresent()) {
+      var hint =
+          alike
+              .map(", did you mean %s?"::formatted)
+              .orElseGet(() -> Suggestions.hint(other, names, "its source lists"));
+      throw new UserError(
+          "%s has no constant %s%s"
+              .formatted(types.getFirst().getSimpleName(), OneLine.name(other), hint));
+    }
+  }
+
+  /// Returns the types of the state's enum constants that have this text.
+  private List<Class<?>> enumsWith(String text) {
+    return stringsAndConstants.stream()
+        .filter(it -> it instanceof Enum && it.toString().equals(text))
+        .<Class<?>>map(it -> ((Enum<?>) it).getDeclaringClass())
+        .distinct()
+        .toList();
   }
 }

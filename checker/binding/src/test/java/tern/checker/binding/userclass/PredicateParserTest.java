@@ -1,6 +1,7 @@
 package tern.checker.binding.userclass;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -204,5 +205,12 @@ class PredicateParserTest {
   void anEnumConstantInTheWrongCaseIsAnError() {
     var error = assertThrows(UserError.class, () -> testUpgrade("role.type \\in {\"Write\"}"));
     assertEquals("Mode has no constant Write, did you mean WRITE?", error.getMessage());
+  }
+
+  @Test
+  void aMisspeltEnumConstantIsAnError() {
+    var error = assertThrows(UserError.class, () -> testUpgrade("role.type = \"WRTE\""));
+    assertEquals("Mode has no constant WRTE, did you mean WRITE?", error.getMessage());
+    assertFalse(testUpgrade("role.type = \"WRITE\""));
   }
 }

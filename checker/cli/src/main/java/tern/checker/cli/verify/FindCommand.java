@@ -9,7 +9,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
-import tern.checker.binding.GoalSearch;
 import tern.checker.binding.userclass.ClassPredicate;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.CephGoal;
@@ -107,7 +106,7 @@ public final class FindCommand extends ProtocolCommand {
     var search =
         fewestFaults
             ? binding.analysis().orElseThrow().findWithFewestFaults(goal, notes::add)
-            : GoalSearch.find(binding.name(), binding.system(), goal, binding.limits());
+            : binding.find(goal);
     if (goal instanceof ClassPredicate predicate) {
       var doubts = predicate.doubts(/* isReached= */ search.path().isPresent());
       Warning.all(doubts).forEach(it -> err().println(Plain.of(it.line())));

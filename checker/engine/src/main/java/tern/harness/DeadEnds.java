@@ -1,0 +1,34 @@
+package tern.harness;
+
+import java.util.function.BooleanSupplier;
+
+/// Tells which steps do not prevent a deadlock: faults, and deliveries to an actor that change
+/// nothing. Any other step does, as in TLC.
+final class DeadEnds {
+  private DeadEnds() {}
+
+  static boolean isIdle(Object event, BooleanSupplier changesNothing) {
+    return isFault(event)
+        || (unwrapped(event) instanceof ActorEvent.Receive && changesNothing.getAsBoolean());
+  }
+
+  /// Whether an event is a crash, or a fault of the network.
+  static boolean isFault(Object event) {
+    var inner = unwrapped(event);
+    return inner instanceof ActorEvent.Crash
+        || inner instanceof ActorEvent.Lose
+        || inner instanceof ActorEvent.Duplicate
+        || inner instanceof Unreliable.OfNetwork;
+  }
+
+  private static Object unwrapped(Object event) {
+    return event instanceof Unreliable.OfProtocol<?> own ? unwrapped(own.event()) : event;
+  }
+
+  /// Says why a state is a dead end.
+  static String reason(boolean hasIdleSteps) {
+    return hasIdleSteps
+        ? "only faults or deliveries without effect are enabled"
+        : "no step is enabled";
+  }
+}
