@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -262,12 +263,17 @@ public record CephBinding(
 
   /// Checks the liveness properties; throws a [UserError] at the deadline.
   ///
-  /// @param unfair the sources of steps that get no weak fairness
+  /// @param unfair the sources of steps that get no weak fairness, in addition to any that the
+  ///   file's `SPECIFICATION` leaves out
   public LivenessReport liveness(Set<FairSource> unfair, Deadline deadline) {
+    var all = new TreeSet<>(unfair);
+    if (file.properties().behaviours() instanceof Config.Behaviours.Specification(var formula)) {
+      all.addAll(FairSource.droppedBy(formula));
+    }
     int threads = Runtime.getRuntime().availableProcessors();
     try (var progress = new StatusLine()) {
       return new LivenessRun(
-              unfair, deadline, threads, line -> progress.show(() -> name() + ": " + line.get()))
+              all, deadline, threads, line -> progress.show(() -> name() + ": " + line.get()))
           .of(name(), model, established())
           .orElseThrow(
               () -> new UserError(name() + " ran out of time; raise the limit with --time"));

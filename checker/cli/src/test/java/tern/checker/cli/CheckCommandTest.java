@@ -237,7 +237,7 @@ class CheckCommandTest {
     home.replace(
         "spec/models/tiny.cfg",
         "Repairs = {}",
-        "Repairs = {}\nINVARIANT NoAssertionInv IdleInv TypeOK_\nCHECK_DEADLOCK TRUE");
+        "Repairs = {}\nINVARIANT NoAssertionInv IdleInv TypeOK_");
     var refused = MainTest.tern("check", "tiny");
     assertEquals(2, refused.status());
     assertTrue(

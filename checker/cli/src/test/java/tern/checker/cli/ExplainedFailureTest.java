@@ -109,7 +109,7 @@ final class ExplainedFailureTest {
         MainTest.tern(
             1, "fuzz TMP/Mine.cfg --until first --random-seed 1 --log TMP/log.ndjson", directory);
     assertHas(part, fuzzed.out());
-    assertHas("Mine.tla:3  DOMAIN", MainTest.tern(0, "validate TMP/log.ndjson", directory).out());
+    assertHas("Mine.tla:3  DOMAIN", MainTest.tern(1, "validate TMP/log.ndjson", directory).out());
   }
 
   @ParameterizedTest

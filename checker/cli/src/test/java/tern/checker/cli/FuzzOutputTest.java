@@ -151,7 +151,9 @@ final class FuzzOutputTest {
     } finally {
       process.destroyForcibly().waitFor();
     }
-    assertContains(tern(0, "validate " + traces().getFirst()).out(), "aborts on assertion");
+    // The exit code depends on whether the trace was shrunk in time, and so names its violation.
+    var validated = MainTest.tern("validate", traces().getFirst().toString());
+    assertContains(validated.out(), "aborts on assertion");
   }
 
   @Test

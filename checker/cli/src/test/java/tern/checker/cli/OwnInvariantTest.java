@@ -146,7 +146,7 @@ final class OwnInvariantTest {
   @Tag("exhaustive")
   void aStoredTraceIsTestedInEveryState() {
     assertContains(
-        tern(0, "validate TMP/t.ndjson").out(),
+        tern(1, "validate TMP/t.ndjson").out(),
         "✗ step 4, on line 5, violates PairedInv",
         "OneExportInv holds in the allowed steps");
     var replayed = tern(2, "replay TMP/t.ndjson --as-test TMP/PairedTest.java");
@@ -161,7 +161,7 @@ final class OwnInvariantTest {
     var header = TRACE.lines().findFirst().orElseThrow();
     var anyStep = "\n{\"state\":{\"mds\":[{\"rank\":0}]}}";
     Files.writeString(directory.resolve("t.ndjson"), header + anyStep.repeat(6));
-    var out = tern(0, "validate TMP/t.ndjson").out();
+    var out = tern(1, "validate TMP/t.ndjson").out();
     assertContains(out, "✗ PairedInv is violated in some of the behaviours", "OneExportInv holds");
     assertFalse(out.contains("PairedInv holds"), out);
   }
@@ -203,19 +203,19 @@ final class OwnInvariantTest {
 
   @ParameterizedTest
   @CsvSource({
-    "replay, Not checked: FaultyInv., after 2 steps: ExportDir",
-    "explain, FaultyInv was not checked., after 2 steps: ExportDir",
-    "validate, Not checked: FaultyInv., 'after step 2, on line 3'"
+    "replay, 0, Not checked: FaultyInv., after 2 steps: ExportDir",
+    "explain, 0, FaultyInv was not checked., after 2 steps: ExportDir",
+    "validate, 1, Not checked: FaultyInv., 'after step 2, on line 3'"
   })
   @Tag("exhaustive")
   @Sharded(3)
   void aTraceIsShownWithoutAnInvariantThatTlcCannotEvaluate(
-      String command, String verdict, String state) throws IOException {
+      String command, int status, String verdict, String state) throws IOException {
     checking("INVARIANTS FaultyInv PairedInv");
     Files.writeString(
         directory.resolve("t.ndjson"),
         TRACE.replace("\"revision\"", "\"violates\":\"FaultyInv\",\"revision\""));
-    var outcome = tern(0, command + " TMP/t.ndjson");
+    var outcome = tern(status, command + " TMP/t.ndjson");
     assertContains(outcome.out(), verdict, "✗", "PairedInv");
     assertContains(outcome.err(), "warning: not checking FaultyInv: Guarantees.tla:6:", state);
   }

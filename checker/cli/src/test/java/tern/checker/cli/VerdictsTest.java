@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -191,11 +192,33 @@ class VerdictsTest {
   void aSpecificationOfTheFileIsNeverReplacedInSilence() throws IOException {
     var model = " CONSTANTS Shape = \"client\" MaxExports = 1 PROPERTY ExportEndsProp";
     write("Unfair.cfg", "SPECIFICATION WithoutChannels" + model);
-    assertContains("WithoutChannels was ignored", text(0, "liveness TMP/Unfair.cfg"));
+    assertContains("without fair channels", text(1, "liveness TMP/Unfair.cfg"));
     write("Own.tla", "---- MODULE Own ----\nEXTENDS Migration\nFairSpec == Spec\n====");
     write("Own.cfg", "SPECIFICATION FairSpec" + model);
     var refusal = MainTest.tern(2, "check TMP/Own.cfg", directory).err();
     assertContains("FairSpec has different definitions", refusal);
+  }
+
+  @Test
+  void aModelThatAsksForDeadlocksIsRefusedButItsTracesOpen() throws IOException {
+    var model = "SPECIFICATION Spec\nCONSTANTS Shape = \"one\" MaxExports = 1\n";
+    write("Ends.cfg", model);
+    text(0, "find TMP/Ends.cfg \"r0 exporting /a\" --trace TMP/t.ndjson");
+    write("Ends.cfg", model + "CHECK_DEADLOCK TRUE");
+    var refusal = MainTest.tern(2, "explore TMP/Ends.cfg", directory).err();
+    assertContains("Ends.cfg:3: every behaviour of a model of Ceph ends", refusal);
+    assertContains("1 step", text(0, "replay TMP/t.ndjson"));
+  }
+
+  @Test
+  void validateFailsOnAViolationUnlessTheHeaderNamesIt() throws IOException {
+    for (var finding : List.of("stopped-replica", "unknown-cancel")) {
+      var trace = Files.readString(Installation.spec().resolve("findings/" + finding + ".ndjson"));
+      write("named.ndjson", trace);
+      write("unnamed.ndjson", trace.replaceFirst(",\"violates\":\"\\w+\"", ""));
+      assertContains("✗", text(0, "validate TMP/named.ndjson --kernel-only"));
+      assertContains("✗", text(1, "validate TMP/unnamed.ndjson --kernel-only"));
+    }
   }
 
   @Test

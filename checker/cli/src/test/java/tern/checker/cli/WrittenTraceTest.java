@@ -59,7 +59,7 @@ final class WrittenTraceTest {
     for (var trace : List.of("traces/a", "b", "c", found.getFirst())) {
       assertEquals("", tern(0, "replay TMP/new/" + trace).err());
     }
-    tern(0, "validate TMP/new/c --kernel-only");
+    assertContains(tern(1, "validate TMP/new/c --kernel-only").out(), "all allowed");
   }
 
   @Test

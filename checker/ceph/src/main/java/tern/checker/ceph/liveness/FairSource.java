@@ -3,6 +3,7 @@ package tern.checker.ceph.liveness;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.Event;
 import tern.kernel.Rank;
@@ -100,6 +101,12 @@ public enum FairSource {
   /// Returns the name of this kind's fairness condition in the module `Liveness`.
   String condition() {
     return name().charAt(0) + toString().substring(1);
+  }
+
+  /// Returns the kinds whose fairness a formula of the module `Liveness` leaves out, as
+  /// `WithoutChannels` does.
+  public static List<FairSource> droppedBy(String formula) {
+    return Stream.of(values()).filter(it -> formula.equals("Without" + it.condition())).toList();
   }
 
   public static Set<String> names(List<FairSource> sources) {

@@ -130,9 +130,14 @@ final class ModelNames {
   }
 
   /// Returns the properties that a model file names and that the kernel lacks. Throws a [UserError]
-  /// if the file names an undefined operator, or if the behaviours that it specifies differ from
-  /// those of Tern's spec.
+  /// if the file names an undefined operator, if it asks for deadlocks, or if the behaviours that
+  /// it specifies differ from those of Tern's spec.
   SpecProperties properties(ConfigFile file) {
+    if (file.checksDeadlock()) {
+      throw file.error(
+          file.after("CHECK_DEADLOCK").getFirst(),
+          "every behaviour of a model of Ceph ends, so remove CHECK_DEADLOCK TRUE; a stuck migration violates RestInv");
+    }
     var behaviours = behaviours(file);
     var all = new ArrayList<Named>();
     var aliases = new HashMap<String, String>();

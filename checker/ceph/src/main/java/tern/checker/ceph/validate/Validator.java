@@ -309,6 +309,19 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
     return Stream.concat(abort, super.disputed().stream()).toList();
   }
 
+  /// Whether a behaviour that matches the log has a violation that the log's header does not name.
+  public boolean hasUnexpectedViolation() {
+    var named = header.head().violates();
+    var aborts =
+        candidates.stream()
+            .filter(_ -> !Established.NO_ASSERTION.equals(named))
+            .flatMap(it -> KernelViolation.deaths(it.state()).stream().map(Object::toString));
+    return Stream.of(
+            violations().stream().map(it -> it.property()), super.disputed().stream(), aborts)
+        .flatMap(it -> it)
+        .anyMatch(it -> !it.equals(named));
+  }
+
   /// Returns one sequence of kernel steps that matches the lines accepted so far. Requires
   /// [Mode#SPEC].
   public List<Taken> explanation() {

@@ -60,8 +60,8 @@ import tern.tla.trace.Trace;
           + Validator.MAX_CANDIDATES
           + " states of the model are consistent with the log.",
       "With --spec, checks the log against that TLA+ spec and its invariants instead.",
-      "Exit code: 0 every step is allowed, even if a property of Ceph's model is violated; 1 a "
-          + "step is not allowed, or an invariant of --spec is violated; 2 bad input, or undecided "
+      "Exit code: 0 every step is allowed; 1 a step is not allowed, or a property is violated, "
+          + "unless the header of a log of Ceph's model names it; 2 bad input, or undecided "
           + "because too many states are consistent with the log.",
     },
     footer = {
@@ -213,7 +213,7 @@ public final class ValidateCommand extends Subcommand {
             : new LogReport(logName, validator, rejected, /* tlc= */ null);
     printValidation(
         new Validation(modelName(header), chosen.established(), validator, report), warning);
-    return report.mismatch().isEmpty();
+    return report.mismatch().isEmpty() && !validator.hasUnexpectedViolation();
   }
 
   /// Runs a log on the kernel. If `sound` rejects a log of an earlier release, and the repairs of

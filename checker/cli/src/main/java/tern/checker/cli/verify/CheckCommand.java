@@ -55,7 +55,7 @@ import tern.tla.support.OutputFile;
           + " compares the results with those expected in spec/models/manifest.json. For "
           + "liveness properties, see tern liveness.",
       "Also checks each INVARIANT and PROPERTY that a .cfg file names; TLC checks any "
-          + "that the kernel does not define. CHECK_DEADLOCK is ignored: bounded models have "
+          + "that the kernel does not define. CHECK_DEADLOCK TRUE is refused: bounded models have "
           + "terminal states, and a stuck migration violates the invariant RestInv instead.",
       "TLC's results are cached in the user's cache directory, so an interrupted run can "
           + "continue. The kernel is always explored, and TLC runs again if the spec, the model "
