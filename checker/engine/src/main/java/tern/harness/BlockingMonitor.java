@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Doubt;
 import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.ThrowSite;
 import tern.checker.engine.usercode.Watchdog;
@@ -23,7 +23,8 @@ import tern.checker.engine.usercode.Watchdog;
 /// While a task is delayed, the monitor [releases][WalkDelays#release] a step that seems to block.
 /// In a search, it does so before a timeout can expire, since the code may record that outside the
 /// walk. A wait that goes on without such a task may be [unrelated][DelayPolicy#noteUnrelated] to
-/// the delays, and so gets more time. Its timeout can then expire, which the [WaitTrials] judge.
+/// the delays, and so gets more time. Its timeout can then expire, so a walk that fails afterwards
+/// is [abandoned][WalkDelays#abandonIfTimedWait] too.
 final class BlockingMonitor {
   private static final int POLL_MILLIS = 10;
 
@@ -45,10 +46,6 @@ final class BlockingMonitor {
 
   /// The walk whose step is running, or null between steps.
   private volatile @Nullable WalkDelays running;
-
-  static BlockingMonitor ofCurrentThread() {
-    return OF_THREAD.get();
-  }
 
   /// Notes that the current thread begins a step, and returns its monitor.
   static BlockingMonitor beginStep(WalkDelays walk) {
@@ -127,14 +124,13 @@ final class BlockingMonitor {
   /// one. The step cannot end meanwhile, however long this takes in a cold JVM.
   private synchronized boolean reportTimedWait() {
     var walk = running;
-    var trials = walk == null ? null : walk.trials;
-    if (walk == null || trials == null || watched.getState() != Thread.State.TIMED_WAITING) {
+    if (walk == null || !walk.isInSearch || watched.getState() != Thread.State.TIMED_WAITING) {
       return false;
     }
     var stack = watched.getStackTrace();
     boolean isSuspect = (isParked() || isInObjectWait(stack)) && walk.holdsTask();
     if (isSuspect) {
-      trials.noteSample(callers(stack));
+      walk.timedWait = callers(stack);
     }
     return isSuspect;
   }
@@ -155,39 +151,26 @@ final class BlockingMonitor {
       return patience / 2;
     }
     boolean isKnownToWait = context.delayPolicy.allowed() != DelayPolicy.Level.ALL;
-    var trials = walk.trials;
     boolean mayTimeOut =
-        watched.getState() == Thread.State.TIMED_WAITING
-            && isParked()
-            && trials != null
-            && !trials.isInTrial();
+        watched.getState() == Thread.State.TIMED_WAITING && isParked() && walk.isInSearch;
     return mayTimeOut || isKnownToWait ? BRIEF_MILLIS : patience / 10;
   }
 
-  /// Runs an action on the walk whose step is running, if any. The step cannot end meanwhile.
-  synchronized void duringStep(Consumer<WalkDelays> action) {
+  /// Releases the step with this number, unless it has ended. It cannot end meanwhile.
+  private synchronized void release(long step, List<String> callers) {
     var walk = running;
-    if (walk != null) {
-      action.accept(walk);
+    if (walk != null && steps.get() == step) {
+      walk.release(callers);
     }
-  }
-
-  /// Releases the step with this number, unless it has ended.
-  private void release(long step, List<String> callers) {
-    duringStep(walk -> {
-      if (steps.get() == step) {
-        walk.release(callers);
-      }
-    });
   }
 
   /// Returns the places at which the watched thread is, innermost first. They do not depend on the
   /// caller of the step.
-  List<String> callers() {
+  private List<String> callers() {
     return callers(watched.getStackTrace());
   }
 
-  static List<String> callers(StackTraceElement[] stack) {
+  private static List<String> callers(StackTraceElement[] stack) {
     var frames =
         ThrowSite.outsideLibraries(Stream.of(stack))
             .takeWhile(it -> !it.getClassName().equals(MutableSubject.class.getName()));
@@ -203,12 +186,14 @@ final class BlockingMonitor {
   private void warn(SimulationContext context) {
     if (!context.hasBlocked) {
       var warning =
-          Warning.lasting(
-              "a step blocks in %s, and no task runs and no message arrives meanwhile; if it waits for one, use a callback"
-                  .formatted(callers().getFirst()));
+          Warning.doubt(
+                  Doubt.BLOCKING,
+                  "a step blocks in %s, and no task runs and no message arrives meanwhile; if it waits for one, use a callback"
+                      .formatted(callers().getFirst()))
+              .lasting();
       context.warnings.noteMistake(warning);
       context.hasBlocked = true;
-      System.err.println(Plain.of(warning.sentence()));
+      System.err.println(Plain.of(warning.asNote().sentence()));
     }
   }
 }

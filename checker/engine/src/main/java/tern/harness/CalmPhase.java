@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import tern.checker.engine.CurrentViolations;
+import tern.checker.engine.Doubt;
 import tern.checker.engine.Text;
 import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.Watchdog;
@@ -62,10 +63,10 @@ final class CalmPhase<S> {
     maxTime = time;
   }
 
-  /// Returns a copy that later changes of the settings do not affect.
-  CalmPhase<S> copy() {
+  /// Returns a copy without the skipped goals, which later changes of the settings do not affect.
+  CalmPhase<S> copy(Skips skips) {
     var copy = new CalmPhase<S>();
-    copy.goals = goals;
+    copy.goals = goals.stream().filter(it -> !skips.covers(it.name())).toList();
     copy.maxSteps = maxSteps;
     copy.maxTime = maxTime;
     copy.seen = seen;
@@ -74,7 +75,7 @@ final class CalmPhase<S> {
 
   /// Returns a copy that also has warnings of its own.
   CalmPhase<S> separate() {
-    var copy = copy();
+    var copy = copy(Skips.NONE);
     copy.seen = ConcurrentHashMap.newKeySet();
     return copy;
   }
@@ -85,7 +86,8 @@ final class CalmPhase<S> {
     seen.clear();
     if (all.contains(Seen.UNDECIDED)) {
       return Optional.of(
-          Warning.of(
+          Warning.doubt(
+              Doubt.CALM,
               "a calm phase reached its limit after a wait, so its goals were not decided; call Simulator.waits to make that a violation"));
     } else if (all.contains(Seen.CATCHING_UP)) {
       var remedy =
@@ -93,17 +95,21 @@ final class CalmPhase<S> {
               ? "call Simulator.waits to limit each wait to about a hundred of its periods"
               : "shorten the longest timer, or raise calmSteps";
       return Optional.of(
-          Warning.of(
+          Warning.doubt(
+              Doubt.CALM,
               "a calm phase ended while a task at a fixed rate made up missed runs, so its goals were not decided; "
                   + remedy));
-    } else if (goals.isEmpty() || all.contains(Seen.FALSE_GOAL)) {
+    } else if (all.contains(Seen.FALSE_GOAL)) {
       return Optional.empty();
     }
-    return Optional.of(
-        Warning.ofAbsence(
-            all.contains(Seen.BEGUN)
-                ? "each afterCalm property was true whenever a calm phase began, so no recovery was checked"
-                : "no walk reached its calm phase, so no afterCalm property was checked"));
+    var warning =
+        all.contains(Seen.BEGUN)
+            ? Warning.note(
+                "each afterCalm property was true whenever a calm phase began, so no recovery was checked")
+            : Warning.doubt(
+                Doubt.CALM,
+                "no walk reached its calm phase, so no afterCalm property was checked; allow more events");
+    return Optional.of(warning.ofAbsence());
   }
 
   /// Runs the phase until each goal has been true, and adds the others to `violated`. It also adds

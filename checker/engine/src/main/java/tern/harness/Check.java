@@ -158,8 +158,8 @@ public final class Check<S, E> {
   /// protocol's real steps, but states are counted up to symmetry.
   ///
   /// The run throws an [InvalidProtocolException] if it finds that the symmetry does not hold. It
-  /// does not check liveness properties, but warns of them and lists them as
-  /// [undecided][Result#undecided].
+  /// leaves liveness properties [undecided][Result#undecided], so it passes only if you [#skip]
+  /// them.
   public Check<S, E> symmetry() {
     plan.symmetric = true;
     return this;
@@ -179,8 +179,8 @@ public final class Check<S, E> {
   ///
   /// The search reaches the same states of actors and history variables as without the reduction.
   /// States are counted without the stale messages. A counterexample has them, but may not be
-  /// shortest. Deadlock and liveness are not checked: the run warns of such properties, and lists
-  /// them as [undecided][Result#undecided]. If no other property is left, [#requireHolds] fails.
+  /// shortest. Deadlock and liveness stay [undecided][Result#undecided], so the run passes only if
+  /// you [#skip] such properties.
   ///
   /// Equal values may differ, for example in the order of a `LinkedHashSet`. On an ordered or
   /// persistent network, the search may then begin again and keep all messages. Its summary says
@@ -193,6 +193,20 @@ public final class Check<S, E> {
   /// - a [property of steps][#everyStep] does not allow a step that changes no actor.
   public Check<S, E> dropStaleMessages() {
     plan.dropsStale = true;
+    return this;
+  }
+
+  /// Leaves a property out of the question, or accepts a doubt, by the name that a result gives.
+  /// The name `Served` also covers `Served(1)`. The result lists what was skipped, and the run
+  /// throws an [InvalidProtocolException] for an unknown name.
+  public Check<S, E> skip(String name) {
+    return skipping(plan.skips.with(name));
+  }
+
+  /// Sets all that is [skipped][#skip].
+  @Internal
+  public Check<S, E> skipping(Skips skips) {
+    plan.skips = skips;
     return this;
   }
 
@@ -258,7 +272,14 @@ public final class Check<S, E> {
     return this;
   }
 
-  /// Replaces the search, for example by one that saves checkpoints or runs on other machines.
+  /// Replaces the search by one that runs on other machines, and so leaves liveness undecided.
+  @Internal
+  public Check<S, E> distributedBy(SearchSpace.Search<S, E> search) {
+    plan.isDistributed = true;
+    return searchedBy(search);
+  }
+
+  /// Replaces the search, for example by one that saves checkpoints.
   @Internal
   public Check<S, E> searchedBy(SearchSpace.Search<S, E> search) {
     plan.search = search;
@@ -292,15 +313,19 @@ public final class Check<S, E> {
 
   private Result<S, E> runUntil(EarlyStop stop) {
     var result = new CheckRun<>(plan, /* listener= */ null).until(stop);
-    return result.requireEnded(result.advice(Caller.TEST, List.of()), Caller.TEST);
+    var error = result.earlyEnd(result.advice(Caller.TEST, List.of()), Caller.TEST);
+    if (error.isPresent()) {
+      throw error.get();
+    }
+    return result;
   }
 
   /// Explores the protocol, and returns the result if every property holds. Intended for tests.
   /// After a violation, the search stops as soon as every property is violated, or it has checked
   /// 100,000 states in all.
   ///
-  /// @throws AssertionError with each violation, or if there is no property to check. The diagrams
-  ///   are its cause.
+  /// @throws AssertionError with each violation, or with the reason why the check is not decided.
+  ///   The diagrams are its cause.
   public Result<S, E> requireHolds() {
     int states = Math.min(plan.earlyStop.afterViolation(), EarlyStop.SMALL_SEARCH);
     boolean whenAllViolated = PropertyLists.liveness(plan.asked()).isEmpty();

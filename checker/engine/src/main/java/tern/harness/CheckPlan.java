@@ -39,11 +39,15 @@ final class CheckPlan<S, E> {
   int threads = Runtime.getRuntime().availableProcessors();
   Limits limits = Check.DEFAULT_LIMITS;
   EarlyStop earlyStop = EarlyStop.NEVER;
+  Skips skips = Skips.NONE;
 
   // The settings that only commands change; see the methods of Check.
   Predicate<Property<S>> isAsked = unused -> true;
   Predicate<Question<S, ?>> hasVerdict = unused -> true;
   SearchSpace.Search<S, E> search = SearchSpace::explore;
+
+  /// Whether the search keeps no steps, which the check of liveness needs.
+  boolean isDistributed;
 
   final FieldWatch fields;
 
@@ -73,7 +77,7 @@ final class CheckPlan<S, E> {
       NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions) {
     var searched = dropsStale ? staleReduction().searched(decidable()) : decidable();
     var all = new ArrayList<>(PropertyLists.<S, N>questions(searched));
-    all.addAll(questions);
+    questions.stream().filter(it -> !skips.covers(it.name())).forEach(all::add);
     return new SearchSpace<>(system, all);
   }
 
@@ -90,7 +94,7 @@ final class CheckPlan<S, E> {
 
   /// Returns the properties that the caller has not left out.
   List<Property<S>> asked() {
-    return properties.stream().filter(isAsked).toList();
+    return properties.stream().filter(isAsked).filter(it -> !skips.covers(it.name())).toList();
   }
 
   /// Returns those of the [#asked] properties that a search can decide under the chosen reductions.
@@ -98,7 +102,23 @@ final class CheckPlan<S, E> {
     if (dropsStale) {
       return asked().stream().filter(StaleReduction::decides).toList();
     }
-    return symmetric ? PropertyLists.withoutLiveness(asked()) : asked();
+    return symmetric || isDistributed ? PropertyLists.withoutLiveness(asked()) : asked();
+  }
+
+  /// Says why some properties that are asked are not [#decidable], and how to decide them.
+  String whyOmitted(String names) {
+    var reason =
+        dropsStale
+            ? "deadlock and liveness are not checked when stale messages are dropped"
+            : "liveness is not checked " + (symmetric ? "under symmetry reduction" : "on Spark");
+    var remedy = dropsStale || symmetric ? "the reduction" : "Spark";
+    return "%s: %s; search without %s".formatted(reason, names, remedy);
+  }
+
+  /// Throws if a skipped name is that of no doubt, and of nothing that has a verdict.
+  void requireKnownSkips() {
+    var others = protocol.questions().stream().filter(hasVerdict).map(Question::name);
+    skips.requireKnown(Stream.concat(properties.stream().map(Property::name), others).toList());
   }
 
   private StaleReduction<S, E> staleReduction() {
@@ -121,7 +141,7 @@ final class CheckPlan<S, E> {
           "symmetry reduction cannot check a Question", "use a Property");
     }
     return new SymmetryReduction<>(
-        protocol.system(), representative, PropertyLists.withoutLiveness(properties), allBounds());
+        protocol.system(), representative, PropertyLists.withoutLiveness(asked()), allBounds());
   }
 
   NodeSystem<S, ?, ?, E> system() {
@@ -136,7 +156,7 @@ final class CheckPlan<S, E> {
   /// Whether a search that drops stale messages would accept this check, as far as `states` show.
   boolean canDropStale(List<S> states) {
     try {
-      return staleReduction().accepts(properties, allBounds(), states);
+      return staleReduction().accepts(asked(), allBounds(), states);
     } catch (InvalidProtocolException refused) {
       return false;
     }

@@ -35,6 +35,7 @@ final class CheckRun<S, E> implements ExploreProgress {
 
   /// Returns the result, even if a limit has stopped the search.
   Result<S, E> until(EarlyStop stop) {
+    plan.requireKnownSkips();
     var watchdog = new Watchdog(plan.limits.time());
     if (Guard.runsUserCode(plan.system())) {
       watchdog.run(() ->

@@ -6,7 +6,8 @@ import tern.checker.engine.Internal;
 /// The verdicts of a [Check] on its properties.
 ///
 /// @param checked the properties that the search has evaluated
-/// @param unchecked the properties that a reduction or the caller has left out
+/// @param unchecked the properties that a reduction or the caller has left out, or that were
+///   skipped
 /// @param count the number of the checked properties, and of the further questions with a verdict
 /// @param violations see [Result#violations]
 /// @param undecided see [Result#undecided]

@@ -1,11 +1,13 @@
 package tern.harness;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tern.checker.engine.Doubt;
 import tern.checker.engine.Warning;
 
 /// Decides which delays the walks of a simulation may still choose.
@@ -31,8 +33,8 @@ final class DelayPolicy {
     }
   }
 
-  /// The number of times that one wait can lose its limits. A trial may blame a wait whose length
-  /// varies by chance, but a wait that is sometimes for a task must not slow down the whole run.
+  /// The number of times that one wait can lose its limits. A wait that is sometimes for a task
+  /// must not slow down the whole run.
   private static final int MAX_LIFTS = 3;
 
   private final List<Limit> limits = new ArrayList<>();
@@ -45,7 +47,7 @@ final class DelayPolicy {
 
   private volatile Level allowed = Level.ALL;
 
-  /// A limit, which is lower than all before it.
+  /// A limit on the delays.
   ///
   /// @param cause identifies the wait or the refusal that has led to it
   private record Limit(Object cause, Level level, Warning warning) {}
@@ -54,10 +56,10 @@ final class DelayPolicy {
     return allowed;
   }
 
-  /// Keeps later walks from delays above a level, and adds a warning with the reason.
+  /// Keeps later walks from delays above a level, and adds a doubt with the reason.
   synchronized void limit(Object cause, Level level, String reason, String remedy) {
     unrelatedWaits.remove(cause);
-    if (allowed.exceeds(level)) {
+    if (limits.stream().noneMatch(it -> it.cause.equals(cause) && !it.level.exceeds(level))) {
       var effect =
           level == Level.NONE
               ? "delayed no task"
@@ -65,8 +67,8 @@ final class DelayPolicy {
       var text =
           "%s while Tern delayed tasks, so later walks %s, and may have missed races; to test those, %s"
               .formatted(reason, effect, remedy);
-      limits.add(new Limit(cause, level, Warning.lasting(text)));
-      allowed = level;
+      limits.add(new Limit(cause, level, Warning.doubt(Doubt.DELAYS, text).lasting()));
+      allowed = lowestLimit();
     }
   }
 
@@ -75,15 +77,19 @@ final class DelayPolicy {
     unrelatedWaits.add(wait);
     if (lifts.getOrDefault(wait, 0) < MAX_LIFTS && limits.removeIf(it -> it.cause.equals(wait))) {
       lifts.merge(wait, 1, Integer::sum);
-      allowed = limits.isEmpty() ? Level.ALL : limits.getLast().level;
+      allowed = lowestLimit();
     }
+  }
+
+  private Level lowestLimit() {
+    return limits.stream().map(Limit::level).min(Comparator.naturalOrder()).orElse(Level.ALL);
   }
 
   synchronized boolean isUnrelated(Object wait) {
     return unrelatedWaits.contains(wait);
   }
 
-  /// Returns a warning for each limit.
+  /// Returns a doubt for each limit.
   synchronized List<Warning> warnings() {
     return limits.stream().map(Limit::warning).toList();
   }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tern.checker.engine.Doubt;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.Watchdog;
@@ -27,9 +28,9 @@ final class DeterminismCheck {
     }
   }
 
-  /// Replays steps twice, and returns a warning if the replays differ. If the first replay cannot
+  /// Replays steps twice, and returns a doubt if the replays differ. If the first replay cannot
   /// take every step, the second may leave the walk in the same way by chance, so more follow.
-  static Optional<Warning> warning(Subject subject, List<String> steps) {
+  static Optional<Warning> doubt(Subject subject, List<String> steps) {
     var first = observe(subject, steps);
     boolean hasLeftWalk = first.stream().anyMatch(Observation::skipsStep);
     return Stream.generate(() -> observe(subject, steps))
@@ -37,9 +38,9 @@ final class DeterminismCheck {
         .flatMap(other -> firstDifference(first, other).stream())
         .findFirst()
         .map(i ->
-            "two replays of the same steps differed %s: %s"
+            "two replays of the same steps differed %s: %s; remove its use of real time, randomness or shared state"
                 .formatted(i == 0 ? "at the start" : "after step " + i, diagnosis(subject)))
-        .map(Warning::lasting);
+        .map(it -> Warning.doubt(Doubt.NONDETERMINISM, it));
   }
 
   private static Optional<Integer> firstDifference(List<Observation> one, List<Observation> other) {
@@ -55,14 +56,14 @@ final class DeterminismCheck {
     return "the %s is not deterministic".formatted(isMutable ? "simulation" : "protocol");
   }
 
-  /// Observes the initial state and the state after each step, until time is up. A step that is not
-  /// enabled is skipped.
+  /// Observes the initial state and the state after each step. A step that is not enabled is
+  /// skipped.
   private static List<Observation> observe(Subject subject, List<String> steps) {
     var observations = new ArrayList<Observation>();
     Watchdog.atStart();
     subject.reset();
     boolean skipsStep = false;
-    for (int i = 0; i <= steps.size() && !Watchdog.isOverdue(); i++) {
+    for (int i = 0; i <= steps.size(); i++) {
       Watchdog.at(steps.subList(0, Math.min(i + 1, steps.size())));
       observations.add(Observation.of(subject, skipsStep));
       skipsStep = i < steps.size() && !takeIfEnabled(subject, steps.get(i));

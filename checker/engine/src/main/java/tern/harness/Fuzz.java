@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -25,7 +26,6 @@ import tern.checker.engine.fuzz.CorpusDirectory;
 import tern.checker.engine.fuzz.RemoteBatch;
 import tern.checker.engine.fuzz.Triage;
 import tern.checker.engine.fuzz.WalkSummary;
-import tern.checker.engine.usercode.OptionalWork;
 import tern.harness.Property.Kind;
 
 /// Fuzzes a protocol: takes its steps in random orders, checks invariants after each step, and
@@ -43,7 +43,13 @@ public final class Fuzz<S, E> {
       "Walks end at the protocol's bound: no state beyond it was searched.";
 
   final SystemUnderTest<S, E> system;
+
+  /// The properties that the protocol declares.
+  private final List<Property<S>> declared;
+
+  /// The declared and the added properties, including those that are skipped.
   private List<Property<S>> properties;
+
   final FuzzPlan plan = new FuzzPlan();
 
   /// The replayer of the [#subject] if that is slow. Another would compute its states again.
@@ -52,9 +58,10 @@ public final class Fuzz<S, E> {
   /// Whether a [#sampler] exists, which has its own copy of the properties.
   private volatile boolean isSampled;
 
-  Fuzz(SystemUnderTest<S, E> system, List<Property<S>> properties) {
+  Fuzz(SystemUnderTest<S, E> system, List<Property<S>> declared) {
     this.system = system;
-    this.properties = properties;
+    this.declared = declared;
+    this.properties = declared;
   }
 
   /// Creates a fuzzer for a [StateMachine] or a [NodeSystem], with the properties that it declares
@@ -100,7 +107,7 @@ public final class Fuzz<S, E> {
     return check(Property.everyStep(name, test));
   }
 
-  /// Adds a [reachability property][Property#sometimes].
+  /// Adds a [reachability property][Property#sometimes]. A run that misses it is not decided.
   public Fuzz<S, E> sometimes(String name, Predicate<S> test) {
     return check(Property.sometimes(name, test));
   }
@@ -166,10 +173,32 @@ public final class Fuzz<S, E> {
     return this;
   }
 
+  /// Leaves a property out of the question, or accepts a doubt; see [Check#skip].
+  public Fuzz<S, E> skip(String name) {
+    return skipping(plan.skips.with(name));
+  }
+
+  /// Sets all that is [skipped][#skip].
+  @Internal
+  public Fuzz<S, E> skipping(Skips skips) {
+    requireNotSampled();
+    plan.skips = skips;
+    return this;
+  }
+
+  void requireKnownSkips() {
+    plan.skips.requireKnown(PropertyLists.names(PropertyLists.union(properties, calmProperties())));
+  }
+
+  /// Returns those of some properties that are not skipped.
+  private List<Property<S>> asked(List<Property<S>> all) {
+    return all.stream().filter(it -> !plan.skips.covers(it.name())).toList();
+  }
+
   private void requireNotSampled() {
     Mistakes.require(
         !isSampled,
-        "a property is added after Schedules.of, whose schedules would ignore it",
+        "a property or a skip is added after Schedules.of, whose schedules would ignore it",
         "add it before that call");
   }
 
@@ -296,6 +325,7 @@ public final class Fuzz<S, E> {
   /// Like [#run()], but reports to a listener meanwhile, and returns all that was found.
   @Internal
   public FuzzOutcome<S, E> run(FuzzListener<S, E> listener) {
+    requireKnownSkips();
     return new FuzzSearch<>(this, listener).run();
   }
 
@@ -304,26 +334,44 @@ public final class Fuzz<S, E> {
     return ofKind(Kind.SOMETIMES).map(Property::name).toList();
   }
 
-  /// Returns the names of the liveness properties, which walks cannot decide.
-  List<String> unchecked() {
-    return PropertyLists.names(PropertyLists.liveness(properties));
+  /// Returns the names of those [#goals] that were added to this fuzzer.
+  List<String> addedGoals() {
+    return ofKind(Kind.SOMETIMES).filter(it -> !declared.contains(it)).map(Property::name).toList();
   }
 
-  /// Returns the reasons to doubt the result of some walks. This is the one list of warnings for a
-  /// run and for a [Sampler].
-  List<Warning> warnings(WalkSummary walks) {
+  /// Returns the doubt about some `sometimes` properties that no walk has reached, if there are
+  /// any.
+  static Optional<Warning> unreached(List<String> goals) {
+    var text =
+        "no walk reached %s; take more or longer walks, or correct the protocol"
+            .formatted(String.join(", ", goals));
+    return goals.isEmpty() ? Optional.empty() : Optional.of(Warning.doubtAbout(goals, text));
+  }
+
+  /// Returns the names of the liveness properties, which walks cannot prove.
+  List<String> unchecked() {
+    return PropertyLists.names(PropertyLists.liveness(asked(properties)));
+  }
+
+  /// Returns the doubts and notes about some walks, for a run and for a [Sampler].
+  ///
+  /// @param mayPass whether the walks have found no violation. Otherwise no probe delays the
+  ///   result.
+  List<Warning> warnings(WalkSummary walks, boolean mayPass) {
     var warnings = new ArrayList<Warning>();
-    if (!isPrepared() && (slowReplayer == null || !walks.longest().isEmpty())) {
-      OptionalWork.attemptRepeat(
-              () -> DeterminismCheck.warning(plainReplayer().subject, walks.longest()))
-          .ifPresent(it -> it.ifPresent(warnings::add));
+    if (mayPass && !isPrepared() && (slowReplayer == null || !walks.longest().isEmpty())) {
+      DeterminismCheck.doubt(plainReplayer().subject, walks.longest()).ifPresent(warnings::add);
     }
     warnings.addAll(system.endRun());
-    warnings.addAll(Warning.all(declarationWarnings()));
     if (system.lacksResults() && !walks.isRemote()) {
-      warnings.add(Warning.ofAbsence(History.NO_RESULT));
+      warnings.add(Warning.note(History.NO_RESULT).ofAbsence());
     }
-    system.calmPhase().flatMap(CalmPhase::takeWarning).ifPresent(warnings::add);
+    boolean hasCalmGoals = !asked(calmProperties()).isEmpty();
+    system
+        .calmPhase()
+        .flatMap(CalmPhase::takeWarning)
+        .filter(unused -> hasCalmGoals)
+        .ifPresent(warnings::add);
     walks.warning().ifPresent(warnings::add);
     return warnings;
   }
@@ -332,20 +380,28 @@ public final class Fuzz<S, E> {
     return system instanceof SystemUnderTest.OfSubject;
   }
 
-  List<String> declarationWarnings() {
-    boolean checksNothing =
-        PropertyLists.withoutLiveness(properties).isEmpty()
-            && calmProperties().isEmpty()
-            && !isPrepared();
-    return checksNothing
-        ? List.of("the fuzzer has no property to check, so it finds only exceptions and failures")
-        : List.of();
+  /// Returns a note if walks have no property to check, and a doubt if they have only liveness.
+  Optional<Warning> lackOfProperties() {
+    if (!PropertyLists.withoutLiveness(asked(properties)).isEmpty()
+        || !asked(calmProperties()).isEmpty()
+        || isPrepared()) {
+      return Optional.empty();
+    }
+    var liveness = unchecked();
+    return Optional.of(
+        liveness.isEmpty()
+            ? Warning.note(
+                "the fuzzer has no property to check, so it finds only exceptions and failures")
+            : Warning.doubtAbout(
+                liveness,
+                "the fuzzer has only liveness properties, which walks cannot prove: %s; search exhaustively, or add an invariant"
+                    .formatted(String.join(", ", liveness))));
   }
 
-  /// Runs the fuzzer, and returns its result if it found no violation. Intended for tests.
+  /// Runs the fuzzer, and returns its result if it [holds][FuzzResult#holds]. Intended for tests.
   ///
   /// @throws AssertionError with each violation, the call that replays it, and the random seed. The
-  ///   diagrams are its cause.
+  ///   diagrams are its cause. Without a violation, it says why the run is not decided.
   public FuzzResult<S, E> requireHolds() {
     return run().requireHolds();
   }
@@ -362,7 +418,7 @@ public final class Fuzz<S, E> {
   }
 
   private Stream<Property<S>> ofKind(Kind kind) {
-    return properties.stream().filter(it -> it.kind() == kind);
+    return asked(properties).stream().filter(it -> it.kind() == kind);
   }
 
   /// Replays the named steps from the initial state, checking the invariants in every state.
@@ -385,7 +441,7 @@ public final class Fuzz<S, E> {
   public Schedule<S, E> replay(List<String> steps) {
     return plainReplayer()
         .replayToFirstViolation(steps)
-        .whenItHolds(() -> system.lastingWarnings().forEach(FuzzResult::print));
+        .whenItHolds(() -> system.lastingWarnings().forEach(it -> FuzzResult.print(it.asNote())));
   }
 
   /// Like [#replay(List)], but reports only the violations of the last state.
@@ -398,13 +454,18 @@ public final class Fuzz<S, E> {
   /// fuzzer's strategy, and checks its `always` properties on each.
   @Internal
   public Sampler<S, E> sampler() {
+    requireKnownSkips();
     isSampled = true;
     return sampler(new DelayPolicy());
   }
 
   /// Returns a sampler whose simulations obey a policy that other samplers may share.
   Sampler<S, E> sampler(DelayPolicy delayPolicy) {
-    var copy = new Fuzz<>(system.separate(delayPolicy), properties).strategy(plan.strategy);
+    var copy =
+        new Fuzz<>(system.separate(delayPolicy), declared)
+            .check(properties)
+            .skipping(plan.skips)
+            .strategy(plan.strategy);
     return new Sampler<>(copy, plan.strategy);
   }
 
@@ -426,13 +487,15 @@ public final class Fuzz<S, E> {
     return replayer(goal -> goal.test().or(unused -> true)); // ignores the test's result
   }
 
-  /// Returns a replayer that checks the invariants, deadlock and steps, and for each `sometimes`
-  /// property the invariant that `ofGoal` derives from it.
+  /// Returns a replayer that checks the invariants, deadlock, steps and liveness, and for each
+  /// `sometimes` property the invariant that `ofGoal` derives from it.
   private Replayer<S, E> replayer(Function<Property<S>, Predicate<S>> ofGoal) {
     var goals =
         ofKind(Kind.SOMETIMES)
             .map(it -> Property.always(it.name() + CurrentViolations.GOAL, ofGoal.apply(it)));
     var safety = Stream.of(Kind.ALWAYS, Kind.NO_DEADLOCK, Kind.EVERY_STEP).flatMap(this::ofKind);
-    return system.replayer(Stream.concat(safety, goals).toList(), properties);
+    var liveness = PropertyLists.liveness(asked(properties)).stream();
+    var checked = Stream.of(safety, goals, liveness).flatMap(it -> it).toList();
+    return system.replayer(checked, properties, plan.skips);
   }
 }

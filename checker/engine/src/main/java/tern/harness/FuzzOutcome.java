@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import tern.checker.engine.Internal;
-import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.CampaignStatistics;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.UnrepeatedViolation;
@@ -35,13 +34,8 @@ public record FuzzOutcome<S, E>(
     List<String> neverHappened,
     boolean isBounded,
     List<String> notes,
-    List<Warning> warnings,
+    Judgement judgement,
     Supplier<List<String>> longestWalk) {
-
-  /// Whether the run found no violation.
-  public boolean holds() {
-    return findings.isEmpty() && unrepeated.isEmpty();
-  }
 
   FuzzResult<S, E> result() {
     var violations = new TreeMap<String, Schedule<S, E>>();
@@ -55,12 +49,11 @@ public record FuzzOutcome<S, E>(
     if (isBounded) {
       lines.add(Fuzz.BOUND_NOTE);
     }
-    if (holds()) {
+    if (!judgement.isViolated()) {
       DeclaredActions.line(neverHappened).ifPresent(lines::add);
       statistics.walks().line("Fuzz.steps").ifPresent(lines::add);
     }
-    var texts = warnings.stream().map(Warning::text).toList();
     return new FuzzResult<>(
-        seed, statistics.events(), violations, unreached, unchecked, lines, texts);
+        seed, statistics.events(), violations, unreached, unchecked, lines, judgement);
   }
 }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tern.checker.engine.Internal;
 import tern.checker.engine.Text;
 import tern.checker.engine.Warning;
 
@@ -15,10 +16,9 @@ import tern.checker.engine.Warning;
 /// @param events the number of steps taken
 /// @param violations a shrunk schedule for each violated invariant and each failure, by name
 /// @param unreached the `sometimes` properties that no walk satisfied; they may still be reachable
-/// @param unchecked the liveness properties, which only [Check] can decide
+/// @param unchecked the liveness properties, which only [Check] can prove
 /// @param notes a sentence for each thing that limited the run, such as walks that were cut off
-/// @param warnings a sentence for each reason why the run may have been unable to find a violation,
-///   such as a simulation that is not deterministic
+/// @param judgement the facts behind the [#verdict]
 public record FuzzResult<S, E>(
     long seed,
     long events,
@@ -26,47 +26,56 @@ public record FuzzResult<S, E>(
     List<String> unreached,
     List<String> unchecked,
     List<String> notes,
-    List<String> warnings) {
+    @Internal Judgement judgement) {
 
   public FuzzResult {
     violations = Collections.unmodifiableSortedMap(new TreeMap<>(violations));
     unreached = List.copyOf(unreached);
     unchecked = List.copyOf(unchecked);
     notes = List.copyOf(notes);
-    warnings = List.copyOf(warnings);
   }
 
-  /// Whether the run found no violation.
+  /// Returns `PASSED` if the run has found no violation, and has no doubt that was not
+  /// [skipped][Fuzz#skip]. For example, it is not decided if it has missed a `sometimes` property.
+  public Verdict verdict() {
+    return judgement.verdict();
+  }
+
+  /// Whether the [#verdict] is `PASSED`.
   public boolean holds() {
-    return violations.isEmpty();
+    return verdict() == Verdict.PASSED;
   }
 
-  /// Returns this result if the run found no violation. Intended for tests. Prints the [#warnings],
-  /// the [#notes] and the [#unreached] and [#unchecked] properties on standard error, as a test
-  /// that passes shows nothing else.
+  /// Returns a sentence for each doubt, such as a simulation that is not deterministic, and for
+  /// each note on a check that may be vacuous.
+  public List<String> warnings() {
+    return Warning.texts(judgement.warnings());
+  }
+
+  /// Returns this result if it [#holds]. Intended for tests. Prints the [#warnings], the [#notes]
+  /// and the [#unchecked] properties on standard error, as a test that passes shows nothing else.
   ///
   /// @throws AssertionError with each violation, the call that replays it, and the random seed. The
-  ///   diagrams are its cause.
+  ///   diagrams are its cause. Without a violation, it says why the run is not decided.
   public FuzzResult<S, E> requireHolds() {
-    if (!holds()) {
+    if (verdict() == Verdict.VIOLATED) {
       var parts =
           violations.entrySet().stream().map(it -> it.getValue().asPartOfFailure(it.getKey()));
       throw FailureReport.of(parts.toList(), summary());
+    } else if (verdict() == Verdict.NOT_DECIDED) {
+      throw judgement.failure(summary());
     }
-    Warning.all(warnings).forEach(FuzzResult::print);
+    judgement.lines().forEach(System.err::println);
     notes.forEach(it -> System.err.println(Plain.of(it)));
-    printOpenProperties(unreached, unchecked);
+    printUnproved(unchecked);
     return this;
   }
 
-  /// Prints the properties that a pass has left open.
-  static void printOpenProperties(List<String> unreached, List<String> unchecked) {
-    if (!unchecked.isEmpty()) {
+  /// Prints the liveness properties of a pass.
+  static void printUnproved(List<String> names) {
+    if (!names.isEmpty()) {
       System.err.println(
-          Plain.of("Liveness is not checked: " + String.join(", ", unchecked) + "."));
-    }
-    if (!unreached.isEmpty()) {
-      print(Warning.of("no walk reached " + String.join(", ", unreached)));
+          Plain.of("Walks cannot prove liveness: " + String.join(", ", names) + "."));
     }
   }
 
@@ -81,15 +90,22 @@ public record FuzzResult<S, E>(
   }
 
   private String summary() {
-    var text = new StringBuilder(Warning.sentences(warnings.stream().map(Plain::of).toList()));
+    var text = new StringBuilder();
+    judgement.lines().forEach(it -> text.append(it).append('\n'));
     notes.forEach(it -> text.append(Plain.of(it)).append('\n'));
-    var verdict = holds() ? "nothing found" : violations.size() + " violated";
+    var verdict =
+        switch (verdict()) {
+          case PASSED -> "nothing found";
+          case VIOLATED -> violations.size() + " violated";
+          case NOT_DECIDED -> "not decided";
+        };
     text.append(Text.format("%,d events, random seed %d: %s", events, seed, verdict));
     if (!unreached.isEmpty()) {
       text.append("; not reached: ").append(Plain.of(String.join(", ", unreached)));
     }
-    if (!unchecked.isEmpty()) {
-      text.append("; liveness is not checked: ").append(Plain.of(String.join(", ", unchecked)));
+    var unproved = unchecked.stream().filter(it -> !violations.containsKey(it)).toList();
+    if (!unproved.isEmpty()) {
+      text.append("; walks cannot prove liveness: ").append(Plain.of(String.join(", ", unproved)));
     }
     return text.toString();
   }

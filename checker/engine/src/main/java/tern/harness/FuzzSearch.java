@@ -87,7 +87,9 @@ final class FuzzSearch<S, E> {
     }
     var unrepeated = campaign.unrepeated().stream().filter(it -> !isFound(it.name())).toList();
     boolean holds = findings.isEmpty() && unrepeated.isEmpty();
-    var warnings = warnings(holds);
+    var unreached =
+        fuzz.goals().stream().filter(it -> !seen.contains(it + CurrentViolations.GOAL)).toList();
+    var judgement = new Judgement(!holds, warnings(holds, unreached), plan.skips);
     var statistics = campaign.statistics();
     var neverHappened = fuzz.system.takeActions(statistics.actions()).missing();
     return new FuzzOutcome<>(
@@ -96,12 +98,12 @@ final class FuzzSearch<S, E> {
         List.copyOf(findings),
         unrepeated,
         seen,
-        fuzz.goals().stream().filter(it -> !seen.contains(it + CurrentViolations.GOAL)).toList(),
+        unreached,
         fuzz.unchecked(),
         holds ? neverHappened : List.of(),
         fuzz.system.isBounded(),
         notes,
-        warnings,
+        judgement,
         campaign::longest);
   }
 
@@ -158,7 +160,7 @@ final class FuzzSearch<S, E> {
       throw e;
     }
     reportAsSeen(HANG);
-    failures.add(Warning.lasting(String.valueOf(e.getMessage())));
+    failures.add(Warning.note(String.valueOf(e.getMessage())));
   }
 
   /// Reports the violations beside an error, and the walk that has led to it.
@@ -172,7 +174,7 @@ final class FuzzSearch<S, E> {
       throw e;
     }
     var message = Plain.of(String.valueOf(e.getMessage()));
-    failures.add(Warning.lasting("the run has ended with an error: " + message));
+    failures.add(Warning.note("the run has ended with an error: " + message));
   }
 
   /// Shrinks, confirms and reports the new violations among these.
@@ -236,24 +238,26 @@ final class FuzzSearch<S, E> {
     return campaign.unfinished().stream().filter(this::isUnreported).toList();
   }
 
-  private List<Warning> warnings(boolean holds) {
+  private List<Warning> warnings(boolean holds, List<String> unreached) {
     var warnings = new ArrayList<>(campaign.warning().stream().toList());
     warnings.addAll(failures);
     if (campaign.isBroken() || error != null) { // the protocol must not run again
       warnings.addAll(fuzz.system.lastingWarnings());
     } else {
       warnings.addAll(campaign.watch(() -> endWalks(holds)));
-      warnings.addAll(Warning.all(fuzz.system.takeFailures().missing()));
+      warnings.addAll(SimulationChecklists.doubts(fuzz.system.takeFailures()));
+      fuzz.lackOfProperties().ifPresent(warnings::add);
+      Fuzz.unreached(unreached.stream().filter(plan.isReported).toList()).ifPresent(warnings::add);
       warnings.removeIf(it -> !holds && !it.outlastsViolation());
     }
     warnings.addAll(plan.otherWarnings.get());
-    return warnings;
+    return holds ? warnings : warnings.stream().map(Warning::asNote).toList();
   }
 
   private List<Warning> endWalks(boolean holds) {
     if (holds) {
       fuzz.system.requireUnchanged();
     }
-    return fuzz.warnings(campaign.summary());
+    return fuzz.warnings(campaign.summary(), holds);
   }
 }

@@ -10,10 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.MutationFingerprint;
-import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.HangException;
 import tern.checker.engine.usercode.Watchdog;
-import tern.harness.HistoryResult.Verdict;
 
 /// A record of the operations that clients invoke on a concurrent object, and of their results, in
 /// real-time order. Thread-safe.
@@ -167,7 +165,7 @@ public final class History<O, R extends @Nullable Object> {
       lastSearch = new Search<>(model, failure);
     } catch (OutOfTime | HangException e) {
       return new HistoryResult(
-          Verdict.UNDECIDED, warnings(), "Undecided: " + e.getMessage() + ".\n");
+          Verdict.NOT_DECIDED, warnings(), "Undecided: " + e.getMessage() + ".\n");
     }
     return result(model);
   }
@@ -182,8 +180,8 @@ public final class History<O, R extends @Nullable Object> {
 
   private synchronized HistoryResult result(Sequential<?, O, R> model) {
     return isLinearizable(model)
-        ? new HistoryResult(Verdict.LINEARIZABLE, warnings(), "The history is linearizable.\n")
-        : new HistoryResult(Verdict.NOT_LINEARIZABLE, warnings(), describe(model));
+        ? new HistoryResult(Verdict.PASSED, warnings(), "The history is linearizable.\n")
+        : new HistoryResult(Verdict.VIOLATED, warnings(), describe(model));
   }
 
   private synchronized List<String> warnings() {
@@ -226,7 +224,7 @@ public final class History<O, R extends @Nullable Object> {
   public synchronized String describe(Sequential<?, O, R> model) {
     return failure(model)
         .map(it -> diagram().drawFailure(it, model))
-        .orElseGet(() -> this + Warning.sentences(warnings()));
+        .orElseGet(() -> new HistoryResult(Verdict.PASSED, warnings(), toString()).toString());
   }
 
   /// Draws the operations on a time line, one in each row.

@@ -1,5 +1,7 @@
 package tern.harness;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.List;
 import tern.checker.engine.Warning;
 
@@ -9,12 +11,6 @@ public final class HistoryResult {
   private final List<String> warnings;
   private final String text;
 
-  enum Verdict {
-    LINEARIZABLE,
-    NOT_LINEARIZABLE,
-    UNDECIDED
-  }
-
   HistoryResult(Verdict verdict, List<String> warnings, String text) {
     this.verdict = verdict;
     this.warnings = warnings;
@@ -23,12 +19,12 @@ public final class HistoryResult {
 
   /// Whether the history is known to be linearizable.
   public boolean holds() {
-    return verdict == Verdict.LINEARIZABLE;
+    return verdict == Verdict.PASSED;
   }
 
   /// Whether the search has ended within its time limit.
   public boolean isDecided() {
-    return verdict != Verdict.UNDECIDED;
+    return verdict != Verdict.NOT_DECIDED;
   }
 
   /// Returns a sentence for each reason why the check could not have failed.
@@ -43,13 +39,17 @@ public final class HistoryResult {
     if (!holds()) {
       throw new AssertionError("\n" + this);
     }
-    System.err.print(Warning.sentences(warnings));
+    System.err.print(notes());
     return this;
   }
 
   /// Returns the verdict and any warnings, with a drawing if the history is not linearizable.
   @Override
   public String toString() {
-    return text + Warning.sentences(warnings);
+    return text + notes();
+  }
+
+  private String notes() {
+    return warnings.stream().map(it -> Warning.note(it).sentence() + "\n").collect(joining());
   }
 }

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,8 +12,8 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import tern.checker.engine.Internal;
-import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Text;
 import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.WalkCount;
@@ -32,6 +33,10 @@ public final class JqwikSummary {
 
   private final Checklist actions = new Checklist();
   private final Checklist goals = new Checklist();
+
+  /// The names of the `sometimes` properties that some schedule must reach.
+  private final Set<String> demanded = new HashSet<>();
+
   private final Checklist failures = new Checklist();
 
   /// The first schedule that was drawn with each violation, by the violation's name.
@@ -50,11 +55,12 @@ public final class JqwikSummary {
   /// The policy of all samplers, since each would block to learn the limits for itself.
   private final DelayPolicy delayPolicy = new DelayPolicy();
 
+  private Skips skips = Skips.NONE;
   private long samplers;
   private boolean isBounded;
   private WalkCount count = WalkCount.NONE;
   private long stepsTaken;
-  private boolean isRefused;
+  private boolean hasFailed;
   private volatile boolean isClosed;
 
   /// Returns this property's copy of a sampler. jqwik may go on shrinking a failure after its time
@@ -64,7 +70,7 @@ public final class JqwikSummary {
     var copy = copies.computeIfAbsent(original, it -> it.fuzz.sampler(delayPolicy));
     copies.putLast(original, copy);
     if (copies.size() > KEPT) {
-      collect(copies.pollFirstEntry().getValue());
+      collect(copies.pollFirstEntry().getValue(), /* mayPass= */ true);
     }
     return (Sampler<S, E>) copy;
   }
@@ -88,13 +94,18 @@ public final class JqwikSummary {
         .withDiagramAsCause();
   }
 
-  private void collect(Sampler<?, ?> sampler) {
+  private void collect(Sampler<?, ?> sampler, boolean mayPass) {
     var walks = sampler.summary();
     samplers++;
     isBounded |= sampler.fuzz.system.isBounded();
     goals.addAll(sampler.goals);
+    demanded.addAll(sampler.fuzz.addedGoals());
     unchecked.addAll(sampler.fuzz.unchecked());
-    for (var warning : sampler.fuzz.warnings(walks)) {
+    warnings.addAll(sampler.ofDeclarations);
+    for (var name : sampler.fuzz.plan.skips.names()) {
+      skips = skips.with(name);
+    }
+    for (var warning : sampler.fuzz.warnings(walks, mayPass && violations.isEmpty())) {
       if (warning.isOfAbsence() && sampler.draws <= 1) {
         ofSingleSchedules.merge(warning, 1L, Long::sum);
       } else {
@@ -113,43 +124,69 @@ public final class JqwikSummary {
 
   /// Checks that a property whose tries have all passed may pass.
   ///
-  /// @throws AssertionError if the property has never read a violation of its schedules
+  /// @throws AssertionError if the property has never read a violation of its schedules, or if it
+  ///   is not decided
   /// @throws InvalidProtocolException if the protocol has changed one of its fields
   public synchronized void requirePass() {
-    violations.forEach((name, schedule) -> {
-      if (!read.contains(name)) {
-        throw new AssertionError(
-            "A schedule ends in the violation \"%s\", which the property never read; call requireHolds() on every schedule, before any filter or assumption.\n%s"
-                .formatted(OneLine.of(name), schedule.ending()));
-      }
-    });
     try {
+      violations.forEach(this::requireRead);
       copies.values().forEach(it -> it.fuzz.system.requireUnchanged());
-    } catch (InvalidProtocolException e) {
-      isRefused = true;
+      var judgement = judge(/* mayPass= */ true);
+      if (count.walks() > 0 && judgement.verdict() == Verdict.NOT_DECIDED) {
+        throw judgement.failure(String.join("\n", judgement.lines()));
+      }
+    } catch (AssertionError | RuntimeException e) {
+      hasFailed = true;
       throw e;
     }
+  }
+
+  private void requireRead(String violation, Schedule<?, ?> schedule) {
+    if (!read.contains(violation)) {
+      throw new AssertionError(
+          "A schedule ends in the violation \"%s\", which the property never read; call requireHolds() on every schedule, before any filter or assumption.\n%s"
+              .formatted(OneLine.of(violation), schedule.ending()));
+    }
+  }
+
+  /// Collects the results of all samplers, and returns their judgement.
+  private Judgement judge(boolean mayPass) {
+    while (!copies.isEmpty()) {
+      collect(copies.pollFirstEntry().getValue(), mayPass);
+    }
+    var all = new ArrayList<>(warnings);
+    ofSingleSchedules.forEach((warning, givers) -> {
+      if (givers == samplers) {
+        all.add(warning);
+      }
+    });
+    all.addAll(SimulationChecklists.doubts(failures));
+    var unreached = goals.missing().stream().collect(Collectors.partitioningBy(demanded::contains));
+    Fuzz.unreached(unreached.getOrDefault(true, List.of())).ifPresent(all::add);
+    Fuzz.unreached(unreached.getOrDefault(false, List.of()))
+        .map(Warning::asNote)
+        .ifPresent(all::add);
+    return new Judgement(!violations.isEmpty(), all, skips);
   }
 
   public boolean isClosed() {
     return isClosed;
   }
 
-  /// Ends the property, and prints its summary on standard error. If a schedule had a violation,
-  /// prints only the warnings that cast doubt on that.
+  /// Ends the property, and prints its summary on standard error. If the property has failed,
+  /// prints only the warnings that may explain that.
   public synchronized void close() {
     isClosed = true;
     if (count.walks() == 0) {
       return;
     }
-    copies.values().forEach(this::collect);
-    copies.clear();
-    ofSingleSchedules.values().removeIf(it -> it < samplers);
-    warnings.addAll(ofSingleSchedules.keySet());
-    warnings.addAll(Warning.all(failures.missing()));
-    boolean passes = violations.isEmpty() && !isRefused;
-    warnings.stream().filter(it -> passes || it.outlastsViolation()).forEach(this::printOnce);
+    var judgement = judge(/* mayPass= */ false);
+    boolean passes = judgement.passes() && !hasFailed;
+    judgement.warnings().stream()
+        .filter(it -> passes || it.outlastsViolation())
+        .forEach(it -> printOnce(it.asNote()));
     if (passes) {
+      judgement.skips().line().ifPresent(System.err::println);
       if (isBounded) {
         System.err.println(Fuzz.BOUND_NOTE);
       }
@@ -159,7 +196,7 @@ public final class JqwikSummary {
               .line("steps in Schedules.of(fuzz, steps)")
               .orElse(Text.count(count.walks(), "walk") + " ran, and none was cut off.");
       System.err.println(Text.format("%s Steps in all: %,d.", walks, stepsTaken));
-      FuzzResult.printOpenProperties(goals.missing(), List.copyOf(unchecked));
+      FuzzResult.printUnproved(List.copyOf(unchecked));
     }
   }
 }

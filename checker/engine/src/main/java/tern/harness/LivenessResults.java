@@ -16,6 +16,7 @@ import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Thrown;
+import tern.checker.engine.Warning;
 import tern.checker.engine.liveness.Lasso;
 import tern.checker.engine.liveness.Liveness;
 import tern.checker.engine.liveness.LivenessAnswer;
@@ -37,7 +38,10 @@ final class LivenessResults<S, E> {
   /// The properties whose premise or goal has thrown in some state.
   private final Set<Property<S>> throwing = new LinkedHashSet<>();
 
-  private final List<String> warnings = new ArrayList<>();
+  /// The properties that apply to no fair behaviour within the bound.
+  private final List<String> outOfBound = new ArrayList<>();
+
+  private final List<String> notes = new ArrayList<>();
   private List<TerminationResult<S, E>> results = List.of();
   private @Nullable RuntimeException interruption;
 
@@ -60,22 +64,22 @@ final class LivenessResults<S, E> {
   private List<TerminationResult<S, E>> check() {
     Watchdog.inOwnCode();
     var found = search(properties);
-    warnings.addAll(fair.warnings());
+    notes.addAll(fair.warnings());
     var passedWithinBound = new ArrayList<Property<S>>();
     for (int i = 0; i < properties.size(); i++) {
       var it = properties.get(i);
       var lasso = found.get(i).lasso();
       if (lasso.isPresent()) {
-        fair.unfairStep(it.name(), goal(it), lasso.get(), graph).ifPresent(warnings::add);
+        fair.unfairStep(it.name(), goal(it), lasso.get(), graph).ifPresent(notes::add);
         warnIfOnceTrue(it, lasso.get());
       } else if (it.kind() == Kind.LEADS_TO && isNeverTrue(premise(it)) && !throwing.contains(it)) {
-        warnings.add("the premise of " + it.name() + " is true in none of the states found");
+        notes.add("the premise of " + it.name() + " is true in none of the states found");
       } else if (graph.outside() > 0 && !throwing.contains(it)) {
         passedWithinBound.add(it);
       }
     }
     if (!passedWithinBound.isEmpty()) {
-      warnOfVacuous(passedWithinBound);
+      findOutOfBound(passedWithinBound);
     }
     return found;
   }
@@ -94,14 +98,13 @@ final class LivenessResults<S, E> {
         .filter(i -> goal.test(steps.get(i).next()))
         .findFirst()
         .ifPresent(i ->
-            warnings.add(
+            notes.add(
                 "in its counterexample, %s is true after step %s, but eventually means \"again and again\"; if once is enough, use inevitably"
                     .formatted(property.name(), i + 1)));
   }
 
-  /// Warns of each property that still holds with an impossible goal, and so applies to no
-  /// behaviour.
-  private void warnOfVacuous(List<Property<S>> passed) {
+  /// Finds each property that still holds with an impossible goal, and so applies to no behaviour.
+  private void findOutOfBound(List<Property<S>> passed) {
     var impossible =
         passed.stream()
             .map(it ->
@@ -109,9 +112,7 @@ final class LivenessResults<S, E> {
             .toList();
     for (var it : search(impossible)) {
       if (it.answer() == LivenessAnswer.HOLDS) {
-        warnings.add(
-            it.property()
-                + " cannot fail: every fair behaviour that it applies to leaves the bound");
+        outOfBound.add(it.property());
       }
     }
   }
@@ -197,10 +198,23 @@ final class LivenessResults<S, E> {
     return results.isEmpty() ? Optional.empty() : Optional.of(fair.toString());
   }
 
-  /// Returns a sentence for each declaration, premise or property that has had no effect, and for
-  /// each counterexample that may be due to missing fairness or to the wrong kind of property.
-  List<String> warnings() {
-    return warnings;
+  /// Returns a note for each declaration or premise that has had no effect, and for each
+  /// counterexample that may be due to missing fairness or to the wrong kind of property. Returns a
+  /// doubt for each property that [#isOutOfBound].
+  List<Warning> warnings() {
+    var all = new ArrayList<>(Warning.notes(notes));
+    for (var name : outOfBound) {
+      var text =
+          " cannot fail: every fair behaviour that it applies to leaves the bound; make the protocol end within the bound";
+      all.add(Warning.doubtAbout(List.of(name), name + text));
+    }
+    return all;
+  }
+
+  /// Whether every fair behaviour to which a property applies leaves the bound, so that none was
+  /// examined.
+  boolean isOutOfBound(String property) {
+    return outOfBound.contains(property);
   }
 
   /// Whether a property is false in a state with a fatal failure, where every behaviour ends.

@@ -17,13 +17,10 @@ abstract class MutableSubject<S> implements Subject {
 
   final List<Property<S>> invariants;
   final SimulationContext context;
-  CurrentViolations violated = new CurrentViolations();
+  final CurrentViolations violated = new CurrentViolations();
 
   /// Whether the walks take a user's stored steps, and not random ones.
   boolean isReplay;
-
-  /// The violations that the last step has lost because its walk was abandoned.
-  List<String> discarded = List.of();
 
   /// The instance of the current walk, or null if the walk has ended or could not begin.
   private @Nullable S instance;
@@ -83,13 +80,15 @@ abstract class MutableSubject<S> implements Subject {
       fail();
     }
     context.warnings.refuseStaleUse();
-    endIfAbandoned();
+    endIfAbandoned(delays);
   }
 
-  /// Ends the walk without a violation if it has been abandoned.
-  final void endIfAbandoned() {
-    isAbandoned = delays().isAbandoned();
-    discarded = isAbandoned ? violated.names() : List.of();
+  /// Ends the walk without a violation if it has been abandoned, or has failed after a timed wait.
+  private void endIfAbandoned(WalkDelays delays) {
+    if (violated.names().stream().anyMatch(it -> !it.endsWith(CurrentViolations.GOAL))) {
+      delays.abandonIfTimedWait();
+    }
+    isAbandoned = delays.isAbandoned();
     if (isAbandoned) {
       violated.clear();
       fail();
@@ -161,11 +160,13 @@ abstract class MutableSubject<S> implements Subject {
     instance = null;
     enabled = List.of();
     if (last instanceof AutoCloseable closeable) {
-      var monitor = BlockingMonitor.beginStep(delays());
+      var delays = delays();
+      var monitor = BlockingMonitor.beginStep(delays);
       try {
         closeable.close();
       } catch (Throwable e) {
-        if (!delays().isAbandoned()) {
+        delays.abandonIfTimedWait();
+        if (!delays.isAbandoned()) {
           violated.add(CLOSE, e);
         }
       } finally {

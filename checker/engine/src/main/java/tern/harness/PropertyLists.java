@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import tern.checker.engine.Guard;
 import tern.checker.engine.Internal;
+import tern.checker.engine.LivenessWatch;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.Question;
@@ -58,6 +59,21 @@ public final class PropertyLists {
   /// Returns the question of each property that is not about liveness, in order.
   public static <S, N> List<Question<S, N>> questions(List<Property<S>> properties) {
     return withoutLiveness(properties).stream().map(PropertyLists::<S, N>question).toList();
+  }
+
+  /// Returns the watch with which a random walk follows the liveness properties.
+  static <S> LivenessWatch<S> watch(List<Property<S>> properties) {
+    return new LivenessWatch<>(liveness(properties).stream().map(PropertyLists::goal).toList());
+  }
+
+  private static <S> LivenessWatch.Goal<S> goal(Property<S> it) {
+    var start =
+        switch (it.kind()) {
+          case INEVITABLY -> LivenessWatch.Start.ONCE;
+          case LEADS_TO -> LivenessWatch.Start.AT_PREMISE;
+          default -> LivenessWatch.Start.ALWAYS;
+        };
+    return new LivenessWatch.Goal<>(it.name(), start, it.premise(), it.test());
   }
 
   private static <S, N> Question<S, N> question(Property<S> it) {

@@ -66,17 +66,19 @@ final class Replayer<S, E> {
     this.runner = runner;
   }
 
-  /// Returns a replayer that checks `invariants`, and saves traces with the truth of `shown`.
+  /// Returns a replayer that checks the properties `checked`, and saves traces with the truth of
+  /// `shown`.
   static <S, N, M, E> Replayer<S, E> ofProtocol(
-      NodeSystem<S, N, M, E> system, List<Property<S>> invariants, List<Property<S>> shown) {
-    var questions = PropertyLists.<S, N>questions(invariants);
+      NodeSystem<S, N, M, E> system, List<Property<S>> checked, List<Property<S>> shown) {
+    var questions = PropertyLists.<S, N>questions(checked);
+    var liveness = PropertyLists.watch(checked);
     var texts = new StableText<>(system);
     if (StateMachines.applyTo(system, questions)
         && questions.stream().allMatch(Question::isOfStates)) {
-      var walker = MachineWalker.of(system, questions, StableText.outline(), texts);
+      var walker = MachineWalker.of(system, questions, liveness, StableText.outline(), texts);
       return ofWalker(system, shown, walker, walker::path);
     }
-    var walker = Walker.sorting(system, questions, StableText.outline(), texts);
+    var walker = Walker.sorting(system, questions, liveness, StableText.outline(), texts);
     return ofWalker(system, shown, walker, walker::path);
   }
 
@@ -85,6 +87,7 @@ final class Replayer<S, E> {
       List<Property<S>> shown,
       Subject walker,
       Function<List<String>, Path<S, E>> pathOf) {
+    var liveness = PropertyLists.names(PropertyLists.liveness(shown));
     int startChoices = Channels.starts(system).size() > 1 ? 1 : 0; // a first step chooses the start
     return new Replayer<>(
         walker,
@@ -93,16 +96,14 @@ final class Replayer<S, E> {
           var states =
               Stream.concat(Stream.of(path.initial()), path.steps().stream().map(Step::next));
           var violated = String.join("\n", walker.violated());
+          boolean staysForever = liveness.stream().anyMatch(walker.violated()::contains);
+          var end = staysForever ? TraceEnd.forever(0) : new TraceEnd.Finite();
           return new Run<>(
               Math.max(0, steps.size() - startChoices),
               path.steps().stream().map(Step::event).toList(),
               states.toList(),
-              () ->
-                  Walk.along(system, path)
-                      .upToException(violated)
-                      .diagram(new TraceEnd.Finite(), Paper.PLAIN),
-              conclusion ->
-                  TraceFiles.save(system, shown, path, new TraceEnd.Finite(), conclusion));
+              () -> Walk.along(system, path).upToException(violated).diagram(end, Paper.PLAIN),
+              conclusion -> TraceFiles.save(system, shown, path, end, conclusion));
         });
   }
 

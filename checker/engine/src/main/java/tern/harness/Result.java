@@ -2,12 +2,16 @@ package tern.harness;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Doubt;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.Warning;
 
 /// The result of a [Check].
 ///
@@ -22,7 +26,11 @@ public final class Result<S, E> {
 
   /// The facts that qualify the verdicts; see the methods of their names.
   record Remarks(
-      String fairness, List<String> warnings, int symmetrySample, List<String> neverHappened) {
+      String fairness,
+      List<Warning> warnings,
+      Skips skips,
+      int symmetrySample,
+      List<String> neverHappened) {
     Remarks {
       warnings = List.copyOf(warnings);
     }
@@ -47,12 +55,13 @@ public final class Result<S, E> {
     this.failure = failure;
   }
 
-  /// Returns this result with verdicts and warnings that include those of a check beside the
-  /// search.
+  /// Returns this result with the decisions and the warnings of a check beside the search.
   @Internal
-  public Result<S, E> with(Decisions<S, E> all, List<String> warnings) {
+  public Result<S, E> with(Decisions<S, E> all, List<Warning> more) {
     List<String> neverHappened = all.violations().isEmpty() ? neverHappened() : List.of();
-    var changed = new Remarks(fairness(), warnings, symmetrySample(), neverHappened);
+    var warnings = Stream.concat(remarks.warnings().stream(), more.stream()).toList();
+    var changed =
+        new Remarks(fairness(), warnings, remarks.skips(), symmetrySample(), neverHappened);
     return new Result<>(graph, all, changed, adviser, failure);
   }
 
@@ -83,8 +92,8 @@ public final class Result<S, E> {
   }
 
   /// Returns the names of the properties that are neither violated nor known to hold, because the
-  /// search stopped early, a node failed, a step or the property itself threw, or a reduction left
-  /// out liveness or deadlock.
+  /// search stopped early, a node failed, a step or the property itself threw, a reduction left out
+  /// liveness or deadlock, or no fair behaviour stays within the bound.
   public List<String> undecided() {
     return decisions.undecided();
   }
@@ -94,10 +103,40 @@ public final class Result<S, E> {
     return remarks.fairness();
   }
 
-  /// Returns a sentence for each likely mistake that leaves the verdicts valid, such as a check
-  /// that cannot fail, or a [Fairness] that matches no step.
+  /// Returns a sentence for each doubt, which prevents a pass, and for each note, such as a
+  /// [Fairness] that matches no step.
   public List<String> warnings() {
-    return remarks.warnings();
+    return Warning.texts(remarks.warnings());
+  }
+
+  /// Returns the warnings, without the doubts that the line with the counts states.
+  Judgement remarks() {
+    return new Judgement(!violations().isEmpty(), remarks.warnings(), remarks.skips());
+  }
+
+  /// Returns the facts behind the [#verdict]. A property counts as open unless it was decided.
+  @Internal
+  public Judgement judgement() {
+    var open = new ArrayList<>(remarks.warnings());
+    if (!violations().isEmpty()) {
+      return remarks();
+    } else if (!graph.complete()) {
+      open.addFirst(Warning.unfinished("the search is incomplete"));
+    } else if (!undecided().isEmpty()) {
+      var explained = open.stream().flatMap(it -> it.names().stream()).toList();
+      undecided().stream()
+          .filter(it -> !explained.contains(it))
+          .forEach(it -> open.add(Warning.doubtAbout(List.of(it), "there is no result for " + it)));
+    } else if (properties() == 0) {
+      open.add(Warning.doubt(Doubt.NO_PROPERTY, new ResultText<>(this).noProperty()));
+    }
+    return new Judgement(/* isViolated= */ false, open, remarks.skips());
+  }
+
+  /// Returns `PASSED` if the search is complete, and has shown that every property holds that was
+  /// not [skipped][Check#skip]. A check without any property is not decided.
+  public Verdict verdict() {
+    return judgement().verdict();
   }
 
   /// Returns the number of states on whose steps the symmetry was tested; 0 without [symmetry
@@ -117,20 +156,20 @@ public final class Result<S, E> {
     return graph.outside();
   }
 
-  /// Whether the search is complete, every property holds and no node has failed.
+  /// Whether the [#verdict] is `PASSED`.
   public boolean holds() {
-    return violations().isEmpty() && graph.complete();
+    return verdict() == Verdict.PASSED;
   }
 
-  /// Returns this result if every property holds. Intended for tests. Prints any warnings, and the
-  /// actions that never happened, on standard error, as a test that passes shows nothing else.
-  /// Saves each counterexample for `tern page`.
+  /// Returns this result if it [#holds]. Intended for tests. Prints any warnings, and the actions
+  /// that never happened, on standard error, as a test that passes shows nothing else. Saves each
+  /// counterexample for `tern page`.
   ///
-  /// @throws AssertionError with each violation, or if there was no property to check. The diagrams
-  ///   are its cause.
+  /// @throws AssertionError with each violation, or with the reason why the check is not decided.
+  ///   The diagrams are its cause.
   public Result<S, E> requireHolds() {
     var text = new ResultText<>(this);
-    if (!holds() || properties() == 0) {
+    if (!holds()) {
       var error = text.failure();
       graph.caught().forEach(it -> error.addSuppressed(it.thrown().exception()));
       throw error;
@@ -148,15 +187,17 @@ public final class Result<S, E> {
     return violations().isEmpty() ? adviser.advise(caller, reductionsLeftOut) : Optional.empty();
   }
 
-  /// Returns this result, or throws if its search has ended early without finding a violation.
+  /// Returns the error that says why the search has ended early, unless it has found a violation.
   @Internal
-  public Result<S, E> requireEnded(Optional<LimitAdvice> advice, LimitAdvice.Caller caller) {
-    if (violations().isEmpty() && failure != null) {
-      throw failure.error();
-    } else if (violations().isEmpty() && !graph.complete()) {
-      throw new UnboundedException(graph, adviser.limits(), advice, caller);
+  public Optional<RuntimeException> earlyEnd(
+      Optional<LimitAdvice> advice, LimitAdvice.Caller caller) {
+    if (!violations().isEmpty() || (failure == null && graph.complete())) {
+      return Optional.empty();
     }
-    return this;
+    return Optional.of(
+        failure != null
+            ? failure.error()
+            : new UnboundedException(graph, adviser.limits(), advice, caller));
   }
 
   /// Returns the declared actions that no step has taken; none unless the check passes.

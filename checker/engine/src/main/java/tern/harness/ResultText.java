@@ -1,19 +1,20 @@
 package tern.harness;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.engine.Internal;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
-import tern.checker.engine.Warning;
 
 /// The text of a [Result], for tests and commands.
 @Internal
 public record ResultText<S, E>(Result<S, E> result) {
   /// Prints the remarks on a pass on standard error.
   void printRemarks() {
-    Warning.all(result.warnings()).forEach(FuzzResult::print);
+    result.remarks().lines().forEach(System.err::println);
     DeclaredActions.line(result.neverHappened()).ifPresent(System.err::println);
     keptLine().ifPresent(System.err::println);
   }
@@ -21,8 +22,7 @@ public record ResultText<S, E>(Result<S, E> result) {
   /// Saves the traces, and returns the error of a test that does not pass.
   AssertionError failure() {
     if (result.violations().isEmpty()) {
-      var verdict = result.holds() ? "No property was checked" : "The search is incomplete";
-      return new AssertionError(verdict + "\n" + summary());
+      return result.judgement().failure(summary());
     }
     var parts = result.violations().stream().map(ResultText::partOfFailure);
     return FailureReport.of(parts.toList(), summary());
@@ -38,22 +38,24 @@ public record ResultText<S, E>(Result<S, E> result) {
   /// Returns the text that follows the diagrams.
   String summary() {
     int count = result.properties();
+    if (!result.undecided().isEmpty()) {
+      return summaryWithNames();
+    }
     if (result.goals().isEmpty()) {
       var all = count == 1 ? "the property holds" : "all " + count + " properties hold";
-      return summaryWith(Optional.of(all), List.of());
+      return summaryWith(Optional.of(all));
     }
     int others = count - result.goals().size();
     var holding = others == 1 ? "1 property holds" : others + " properties hold";
-    return summaryWith(others == 0 ? Optional.empty() : Optional.of(holding), List.of());
+    return summaryWith(others == 0 ? Optional.empty() : Optional.of(holding));
   }
 
-  /// Like [#summary], but a pass names the properties that hold, and the unchecked properties are
-  /// left to the caller.
+  /// Like [#summary], but names the properties that hold.
   public String summaryWithNames() {
     var others = new ArrayList<>(PropertyLists.names(result.decisions().checked()));
     others.removeAll(result.goals());
-    var unchecked = PropertyLists.names(result.decisions().unchecked());
-    return summaryWith(clause(others, "holds", "hold"), unchecked);
+    others.removeAll(result.undecided());
+    return summaryWith(clause(others, "holds", "hold"));
   }
 
   /// Returns a clause with the names as its subject, if there are any.
@@ -65,12 +67,12 @@ public record ResultText<S, E>(Result<S, E> result) {
   }
 
   /// Returns the summary, with the clause that says which properties hold in case of a pass.
-  private String summaryWith(Optional<String> holding, List<String> unchecked) {
+  private String summaryWith(Optional<String> holding) {
     var graph = result.graph();
     var fairness = result.fairness();
     long cuts = graph.extent().outside();
     long states = graph.extent().size() - cuts;
-    return Warning.sentences(result.warnings().stream().map(Plain::of).toList())
+    return result.remarks().lines().stream().map(it -> it + "\n").collect(joining())
         + DeclaredActions.line(result.neverHappened()).map(it -> it + "\n").orElse("")
         + (fairness.isEmpty() ? "" : "Liveness assumes " + Plain.of(fairness) + ".\n")
         + (cuts == 0
@@ -86,7 +88,7 @@ public record ResultText<S, E>(Result<S, E> result) {
             Text.count(graph.transitions(), "step"),
             graph.depth(),
             graph.complete() ? "" : ", incomplete",
-            verdict(holding, unchecked));
+            verdict(holding));
   }
 
   private static String staleLine(boolean dropped) {
@@ -102,28 +104,30 @@ public record ResultText<S, E>(Result<S, E> result) {
         .map(it -> "Stale messages were not dropped, as " + it + ".");
   }
 
-  private String verdict(Optional<String> holding, List<String> unchecked) {
-    if (!result.holds()) {
-      var open =
-          result.undecided().stream()
-              .filter(it -> !result.failsAssertion(it) && !unchecked.contains(it))
-              .toList();
-      return (result.violations().isEmpty()
-              ? "no violation so far"
-              : result.violations().size() + " violated")
-          + (open.isEmpty() ? "" : "; not decided: " + Plain.of(String.join(", ", open)));
-    }
-    if (result.properties() == 0 && !(result.undecided().isEmpty() && unchecked.isEmpty())) {
-      return "no property was checked";
-    }
-    if (result.properties() == 0) {
-      return result.graph().state(StateGraph.INITIAL) instanceof SelfDescribing
-          ? "no property was checked: name an INVARIANT in the .cfg file"
-          : "no property was checked: implement Promises, or pass properties to Check.of";
-    }
+  private String verdict(Optional<String> holding) {
     var clauses = new ArrayList<String>();
-    holding.ifPresent(it -> clauses.add(it + (result.cuts() == 0 ? "" : " within the bound")));
-    clause(result.goals(), "is reachable", "are reachable").ifPresent(clauses::add);
+    if (!result.violations().isEmpty()) {
+      clauses.add(result.violations().size() + " violated");
+    } else if (!result.graph().complete()) {
+      clauses.add("no violation so far");
+    } else if (result.properties() == 0) {
+      clauses.add(
+          result.decisions().unchecked().isEmpty() ? noProperty() : "no property was checked");
+    } else {
+      holding.ifPresent(it -> clauses.add(it + (result.cuts() == 0 ? "" : " within the bound")));
+      clause(result.goals(), "is reachable", "are reachable").ifPresent(clauses::add);
+    }
+    var open = result.undecided().stream().filter(it -> !result.failsAssertion(it)).toList();
+    if (!open.isEmpty()) {
+      clauses.add("not decided: " + Plain.of(String.join(", ", open)));
+    }
     return String.join("; ", clauses);
+  }
+
+  /// Says that no property was checked, and how to declare one.
+  String noProperty() {
+    return result.graph().state(StateGraph.INITIAL) instanceof SelfDescribing
+        ? "no property was checked: name an INVARIANT in the .cfg file"
+        : "no property was checked: implement Promises, or pass properties to Check.of";
   }
 }

@@ -31,7 +31,10 @@ public final class Sampler<S, E> {
   final Fuzz<S, E> fuzz;
 
   final Checklist goals = new Checklist();
-  private final List<Warning> ofDeclarations;
+
+  /// The notes on the properties. A test may check liveness in the schedules by itself.
+  final List<Warning> ofDeclarations;
+
   private final Set<Warning> printed = ConcurrentHashMap.newKeySet();
   private final Set<String> actions = new HashSet<>();
   private List<String> longest = List.of();
@@ -46,7 +49,7 @@ public final class Sampler<S, E> {
     this.replayer = fuzz.replayerNoting(goals);
     this.subject = replayer.subject;
     this.strategy = strategy;
-    this.ofDeclarations = Warning.all(fuzz.declarationWarnings());
+    this.ofDeclarations = fuzz.lackOfProperties().map(Warning::asNote).stream().toList();
   }
 
   /// Returns a random schedule of at most `steps` steps. The same seed gives the same schedule,
@@ -70,9 +73,10 @@ public final class Sampler<S, E> {
     return sample.steps();
   }
 
-  /// Returns the warnings that hold however many walks follow.
+  /// Returns, as notes, the warnings that hold however many walks follow.
   Stream<Warning> earlyWarnings() {
-    return Stream.concat(ofDeclarations.stream(), fuzz.system.lastingWarnings().stream());
+    return Stream.concat(ofDeclarations.stream(), fuzz.system.lastingWarnings().stream())
+        .map(Warning::asNote);
   }
 
   WalkSummary summary() {

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Doubt;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Warning;
 
@@ -286,7 +287,8 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
       simulator.startedWithTasks.add(node.name());
     } else if (node.couldNotBeBusy()) {
       simulator.warn(
-          Warning.of(
+          Warning.doubt(
+              Doubt.DELAYS,
               "the first executor of "
                   + node
                   + " got a task in the step that created it, so nothing could overtake that task; create an executor in the factory"));
@@ -359,13 +361,16 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
 
   private void noteWait() {
     simulator.warn(
-        Warning.lasting(
-            "the code has waited for a task that could only run later, so a successful wait was never tried; use a callback"));
+        Warning.doubt(
+                Doubt.BLOCKING,
+                "the code has waited for a task that could only run later, so a successful wait was never tried; use a callback")
+            .lasting());
   }
 
   private void noteUntriedTimeout(String method) {
     simulator.warn(
-        Warning.of(
+        Warning.doubt(
+            Doubt.TIMEOUTS,
             "the timeout of %s never expired, since Tern ran the delayed task instead, so the code for that timeout was not tested; use a timer and a callback"
                 .formatted(method)));
   }

@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import tern.checker.engine.Doubt;
+import tern.checker.engine.Warning;
 import tern.checker.engine.reflect.TypeCases;
 import tern.checker.engine.usercode.ThrowSite;
 import tern.harness.Checklist.Kind;
@@ -27,6 +29,13 @@ final class SimulationChecklists {
 
   /// The classes and enum constants of the messages that a handler has received.
   private final Set<Object> received = ConcurrentHashMap.newKeySet();
+
+  /// Returns a doubt for each of some [#failures] that nobody has read.
+  static List<Warning> doubts(Checklist failures) {
+    return failures.missing().stream()
+        .map(it -> Warning.doubt(Doubt.UNREAD_EXCEPTIONS, it))
+        .toList();
+  }
 
   /// Notes that the code has set a timer, declared a step, or allowed a fault.
   void noteOffered(String label) {

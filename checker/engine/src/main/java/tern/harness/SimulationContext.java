@@ -1,8 +1,6 @@
 package tern.harness;
 
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import tern.checker.engine.Warning;
 
@@ -25,9 +23,6 @@ final class SimulationContext {
 
   /// Whether a step has created a virtual thread, for which it may wait briefly.
   volatile boolean hasCoroutine;
-
-  /// The waits that a trial has shown to be independent of the delays.
-  final Set<WaitTrials.Suspect> acquitted = ConcurrentHashMap.newKeySet();
 
   private final AtomicLong networks = new AtomicLong();
 
@@ -53,7 +48,6 @@ final class SimulationContext {
     delayPolicy = new DelayPolicy();
     timedWaitMillis.set(0);
     hasBlocked = false;
-    acquitted.clear();
     networks.set(0);
     return all;
   }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Doubt;
 import tern.checker.engine.Warning;
 
 /// Collects the warnings of one run of mutable code. No walk depends on them. Thread-safe.
@@ -99,7 +100,7 @@ final class SimulationWarnings {
             .map(
                 "%s has created a thread, whose tasks and timers were not ordered or checked; give the code an executor of its node"
                     ::formatted);
-    return ofCall.or(() -> ofCreation).map(Warning::lasting);
+    return ofCall.or(() -> ofCreation).map(it -> Warning.doubt(Doubt.THREADS, it).lasting());
   }
 
   /// Returns the warnings so far, together with those about the limits on delays.
@@ -108,11 +109,14 @@ final class SimulationWarnings {
     warnings.addAll(mistakes);
     warnings.addAll(ofDelays);
     if (hasHistory && !hasResult) {
-      warnings.add(Warning.ofAbsence(History.NO_RESULT));
+      warnings.add(Warning.note(History.NO_RESULT).ofAbsence());
     }
     if (hasSimulatorsStep && !hasStepOfCode) {
       warnings.add(
-          Warning.ofAbsence("no walk took a step of the code, so only the start was checked"));
+          Warning.doubt(
+                  Doubt.NO_STEP,
+                  "no walk took a step of the code, so only the start was checked; make sure that a step is enabled there")
+              .ofAbsence());
     }
     return warnings.stream();
   }

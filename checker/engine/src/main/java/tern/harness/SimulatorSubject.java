@@ -7,30 +7,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.TimedSubject;
-import tern.checker.engine.usercode.Watchdog;
 
 /// Adapts code that runs in a [Simulator] to the fuzzer's [Subject] interface. Three steps are not
 /// listed: the choice of a seed, a wait, and the calm phase. As these have too many variants to
 /// list, [#find] creates one on request. The one requested last has the index after the listed
 /// steps. The same holds for a step whose [delays][DelayPolicy] are no longer allowed.
 final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubject {
-  /// The number of an exception's causes that are searched, since they may form a cycle.
-  private static final int MAX_CAUSES = 20;
-
   private static final String CALM = "Calm";
-
-  /// The name under which the [WaitTrials] know the closing of an instance. No step has it.
-  private static final String END = "";
 
   private static final Pattern SEED = Pattern.compile("Seed\\((0|[1-9]\\d{0,8})\\)");
   private static final Pattern WAIT = Pattern.compile("Wait\\(([1-9]\\d{0,11}) ms\\)");
@@ -63,7 +53,6 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
   /// The [strand][Choice#strand] that the deliveries of each channel share.
   private final Map<Channel, Integer> strands = new HashMap<>();
 
-  private final WaitTrials trials = new WaitTrials(context, this::repeat);
   private Simulator simulator = new Simulator(FIRST_SEED, /* recorder= */ null, context);
   private List<EnabledStep> enabled = List.of();
 
@@ -135,13 +124,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
   public void reset() {
     sparesSharedBudgets = false;
     stepsPerWait = NOT_DRAWN;
-    restart();
-  }
-
-  private void restart() {
-    trials.beginStep(END);
     close();
-    trials.beginWalk();
     seed = null;
     busyFromStart.clear();
     isAtStart = true;
@@ -161,7 +144,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
     usedRandom |= simulator.usesRandom;
     close();
     var fresh = new Simulator(seed == null ? FIRST_SEED : seed.seed(), recorder, context);
-    fresh.delays.trials = isReplay ? null : trials;
+    fresh.delays.isInSearch = !isReplay;
     fresh.busyFromStart.addAll(busyFromStart);
     if (!busyFromStart.isEmpty()) {
       fresh.delays.noteDelayOfFactory();
@@ -185,64 +168,6 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
 
   @Override
   public void take(int step) {
-    trials.beginStep(step < steps() ? choice(step).name() : requested.name());
-    execute(step);
-    trySuspectWaits();
-  }
-
-  @Override
-  public void end() {
-    if (!states().isEmpty()) {
-      trials.beginStep(END);
-      close();
-      trySuspectWaits();
-      close(); // a trial may have left a walk open
-    }
-  }
-
-  /// Abandons the walk if a [trial][WaitTrials] shows that its delays have prolonged a wait.
-  private void trySuspectWaits() {
-    if (simulator.delays.isAbandoned() || !trials.hasSuspects()) {
-      return;
-    }
-    var violations =
-        violated().stream().filter(it -> !it.endsWith(CurrentViolations.GOAL)).toList();
-    var suspects = violations.isEmpty() ? List.<WaitTrials.Suspect>of() : trials.due(violations);
-    if (!suspects.isEmpty()) {
-      var expired = violations.stream().flatMap(this::sitesOfTimeouts).toList();
-      var seen = violated; // code that is not deterministic may not repeat them
-      violated = new CurrentViolations();
-      trials.findGuilty(suspects, expired).ifPresent(it -> simulator.delays.abandonAfterWaitIn(it));
-      violated = seen;
-      endIfAbandoned();
-    }
-  }
-
-  /// Takes those of some steps that are enabled, in a new walk. Returns the violations after the
-  /// last one, even if they are [discarded][#discarded].
-  private List<String> repeat(List<String> steps) {
-    restart();
-    for (var name : steps) {
-      Watchdog.endStep();
-      int step = find(name);
-      if (step != NO_STEP) {
-        take(step);
-      } else if (name.equals(END)) {
-        end();
-      }
-    }
-    return hasAbandonedWalk() ? discarded : violated();
-  }
-
-  /// Returns the sites that have thrown a `TimeoutException` behind a violation.
-  private Stream<List<String>> sitesOfTimeouts(String violation) {
-    return Stream.iterate(exception(violation), Objects::nonNull, Throwable::getCause)
-        .limit(MAX_CAUSES)
-        .filter(TimeoutException.class::isInstance)
-        .map(it -> BlockingMonitor.callers(it.getStackTrace()));
-  }
-
-  private void execute(int step) {
     isPastSeeding = true;
     work = 1;
     simulator.adoptThread();
@@ -302,12 +227,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
       recorder.beginAtAllNodes(CALM);
       recorder.highlight("faults end at all nodes, and fair steps follow in the order of time");
     }
-    calmPhase.run(simulator, instance(), invariants, violated, this::beginCalmStep);
-  }
-
-  private void beginCalmStep() {
-    work++;
-    trials.beginCalmStep();
+    calmPhase.run(simulator, instance(), invariants, violated, () -> work++);
   }
 
   @Override

@@ -19,7 +19,8 @@ sealed interface SystemUnderTest<S, E> {
   /// Returns a replayer that checks the properties `checked`.
   ///
   /// @param shown the properties whose truth a saved trace shows
-  Replayer<S, E> replayer(List<Property<S>> checked, List<Property<S>> shown);
+  /// @param skips applies to the properties of the calm phase
+  Replayer<S, E> replayer(List<Property<S>> checked, List<Property<S>> shown, Skips skips);
 
   /// Ends a run, and returns the warnings that its walks have given rise to.
   default List<Warning> endRun() {
@@ -73,7 +74,8 @@ sealed interface SystemUnderTest<S, E> {
   /// states or events.
   record OfSubject<S, E>(Subject subject) implements SystemUnderTest<S, E> {
     @Override
-    public Replayer<S, E> replayer(List<Property<S>> checked, List<Property<S>> shown) {
+    public Replayer<S, E> replayer(
+        List<Property<S>> checked, List<Property<S>> shown, Skips skips) {
       return new Replayer<>(
           subject, steps -> Replayer.Run.notReplayed(Shrinker.follow(subject, steps, () -> false)));
     }
@@ -92,7 +94,8 @@ sealed interface SystemUnderTest<S, E> {
     }
 
     @Override
-    public Replayer<S, E> replayer(List<Property<S>> checked, List<Property<S>> shown) {
+    public Replayer<S, E> replayer(
+        List<Property<S>> checked, List<Property<S>> shown, Skips skips) {
       IgnoredDeclarations.refuse(protocol, shown, Set.of());
       var all = new ArrayList<>(checked);
       if (lacksResults) {
@@ -111,7 +114,7 @@ sealed interface SystemUnderTest<S, E> {
 
     @Override
     public List<Warning> endRun() {
-      return Warning.all(VacuousPasses.ofNetwork(protocol));
+      return VacuousPasses.ofNetwork(protocol);
     }
 
     @Override
@@ -162,7 +165,8 @@ sealed interface SystemUnderTest<S, E> {
   record OfSimulation<S extends Simulation>(Supplier<S> start, SimulationContext context)
       implements OfCode<S, String> {
     @Override
-    public Replayer<S, String> replayer(List<Property<S>> checked, List<Property<S>> shown) {
+    public Replayer<S, String> replayer(
+        List<Property<S>> checked, List<Property<S>> shown, Skips skips) {
       var subject = new NamedStepsSubject<>(start, checked, context);
       return new Replayer<>(subject, subject::run);
     }
@@ -172,8 +176,9 @@ sealed interface SystemUnderTest<S, E> {
   record OfSimulator<S>(Function<Simulator, S> start, CalmPhase<S> calm, SimulationContext context)
       implements OfCode<S, SimulatedStep> {
     @Override
-    public Replayer<S, SimulatedStep> replayer(List<Property<S>> checked, List<Property<S>> shown) {
-      var subject = new SimulatorSubject<>(start, checked, calm.copy(), context);
+    public Replayer<S, SimulatedStep> replayer(
+        List<Property<S>> checked, List<Property<S>> shown, Skips skips) {
+      var subject = new SimulatorSubject<>(start, checked, calm.copy(skips), context);
       return new Replayer<>(subject, subject::run);
     }
 

@@ -2,11 +2,12 @@ package tern.harness;
 
 import java.util.ArrayList;
 import java.util.List;
+import tern.checker.engine.Doubt;
 import tern.checker.engine.Link;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.Watchdog;
 
 /// Finds the ways in which a search can pass without testing what its author meant, and returns
@@ -20,24 +21,12 @@ final class VacuousPasses {
         && ActorNodes.of(it).actors().histories().recordsOperations();
   }
 
-  /// Warns if the searches so far have had fewer faults of the network than were asked for.
-  static List<String> ofNetwork(NodeSystem<?, ?, ?, ?> system) {
-    return system instanceof Unreliable<?, ?, ?, ?> it ? it.warning().stream().toList() : List.of();
-  }
-
-  /// Warns of a goal that counts as true in every state in which its test does not apply.
-  static List<String> ofQuestion(Question<?, ?> question) {
-    var scope = question.scope();
-    boolean appliesEverywhere =
-        scope instanceof Question.OfState
-            || scope instanceof Question.OfNode
-            || scope instanceof Question.OfNodes;
-    if (question.kind() != Question.Kind.REACH || appliesEverywhere) {
-      return List.of();
-    }
-    return List.of(
-        "%s counts as reached wherever %s does not apply its test; use OfState, OfNode or OfNodes"
-            .formatted(question.name(), scope.getClass().getSimpleName()));
+  /// Returns a doubt if the searches so far have had fewer faults of the network than were asked
+  /// for.
+  static List<Warning> ofNetwork(NodeSystem<?, ?, ?, ?> system) {
+    return system instanceof Unreliable<?, ?, ?, ?> it
+        ? it.warning().map(text -> Warning.doubt(Doubt.REORDERING, text)).stream().toList()
+        : List.of();
   }
 
   /// Warns if actors record a history, but never complete an operation. The deepest states come

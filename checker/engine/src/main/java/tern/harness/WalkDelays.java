@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Doubt;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Warning;
 import tern.harness.DelayPolicy.Level;
@@ -34,15 +35,14 @@ final class WalkDelays {
   private volatile boolean isAbandoned;
   private boolean delaysFactory;
 
-  /// Whether only a trial has abandoned the walk, which then goes on after the step.
-  private volatile boolean resumes;
-
   /// Whether a property is being tested.
   boolean isInProperty;
 
-  /// The judge of the walk's timed waits, or null if it replays a user's steps, so that no other
-  /// walk can take its place.
-  volatile @Nullable WaitTrials trials;
+  /// Whether the walk is part of a search, so that another can take its place.
+  volatile boolean isInSearch;
+
+  /// The methods in which a step was last seen in a timed wait while a task was delayed, or null.
+  volatile @Nullable List<String> timedWait;
 
   /// The thread that runs the delayed tasks while a step is blocked.
   private volatile @Nullable Thread substitute;
@@ -79,7 +79,8 @@ final class WalkDelays {
   void warnIfInProperty() {
     if (isInProperty) {
       context.warnings.noteMistake(
-          Warning.of(
+          Warning.doubt(
+              Doubt.DELAYS,
               "a property has waited for a delayed task, which then ran, so races may have been missed; test isDone() first"));
     }
   }
@@ -98,7 +99,7 @@ final class WalkDelays {
   /// Returns the time up to which timers count as delayed. A late task sets its timers late, by at
   /// most the time since the first delay.
   private Duration horizon() {
-    return trials == null ? time.now() : time.now().multipliedBy(2).minus(delayedSince);
+    return isInSearch ? time.now().multipliedBy(2).minus(delayedSince) : time.now();
   }
 
   boolean isAbandoned() {
@@ -123,9 +124,18 @@ final class WalkDelays {
     abandon(callers, "a step waited in " + callers.getFirst(), "use a callback");
   }
 
+  /// Abandons a walk that has a violation, if a timeout that the delays have provoked may have
+  /// caused it. Nothing shows what a thread waits for, so this doubt is never lifted.
+  void abandonIfTimedWait() {
+    var callers = timedWait;
+    if (callers != null && !isAbandoned) {
+      var reason = "a walk failed after a step had waited in " + callers.getFirst();
+      abandon(reason, reason, "use a timer and a callback");
+    }
+  }
+
   private void abandon(Object cause, String reason, String remedy) {
     isAbandoned = true;
-    resumes = false;
     context.delayPolicy.limit(
         cause, used == Level.ALL ? Level.IN_ORDER : Level.NONE, reason, remedy);
   }
@@ -138,33 +148,9 @@ final class WalkDelays {
       return;
     }
     abandonAfterWaitIn(callers);
-    startSubstitute(/* afterwards= */ () -> {});
-  }
-
-  /// Like [#release], but limits no delays, and lets the step and the walk go on once the tasks
-  /// have run.
-  void releaseForTrial() {
-    if (substitute == null) {
-      resumes = !isAbandoned;
-      isAbandoned = true;
-      startSubstitute(this::endSubstitution);
-    }
-  }
-
-  private void endSubstitution() {
-    if (Thread.currentThread().equals(substitute)) {
-      substitute = null;
-    }
-  }
-
-  private void startSubstitute(Runnable afterwards) {
     var horizon = horizon();
-    Runnable work =
-        () -> {
-          runDueTasks(horizon);
-          afterwards.run();
-        };
-    var thread = Thread.ofPlatform().daemon().name("tern-tasks").unstarted(work);
+    var thread =
+        Thread.ofPlatform().daemon().name("tern-tasks").unstarted(() -> runDueTasks(horizon));
     substitute = thread;
     thread.start();
   }
@@ -198,10 +184,6 @@ final class WalkDelays {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
-    }
-    if (resumes) {
-      resumes = false;
-      isAbandoned = thread != null && thread.isAlive();
     }
   }
 }

@@ -67,13 +67,12 @@
 ///   `SimulatorSubject`, `SimulationContext`, `CurrentStep`, `Timelines`.
 /// - **The simulator:** [Simulator], [SimulatedNode], [SimulatedNetwork], [SimulatedStep],
 ///   `SimulatedExecutor`, `SimulatedTime`, `EnabledStep`, `Packet`, `CalmPhase`.
-/// - **Delaying tasks in the simulator:** `DelayPolicy`, `WalkDelays`, `BlockingMonitor`,
-///   `WaitTrials`, `WaitTimer`.
+/// - **Delaying tasks in the simulator:** `DelayPolicy`, `WalkDelays`, `BlockingMonitor`.
 /// - **Linearizability:** [History], [HistoryResult], [Sequential], [Register], `Linearizer`,
 ///   `HistoryValue`, `HistoryDiagram`.
-/// - **Errors and warnings:** `Mistakes`, `VacuousPasses`, `IgnoredDeclarations`, `PurityCheck`,
-///   `FieldWatch`, `DeterminismCheck`, `SimulationWarnings`, `SimulationChecklists`,
-///   `DeclaredActions`, `Checklist`.
+/// - **Verdicts, errors and warnings:** [Verdict], `Judgement`, `Skips`, `Mistakes`,
+///   `VacuousPasses`, `IgnoredDeclarations`, `PurityCheck`, `FieldWatch`, `DeterminismCheck`,
+///   `SimulationWarnings`, `SimulationChecklists`, `DeclaredActions`, `Checklist`.
 /// - **Taking the steps of a trace:** [Walk], `Interpreter`, `Snapshot`, `StateParts`, `OnThrow`,
 ///   `ThrowingStep`, `TraceEnd`.
 /// - **Describing steps and values:** `TransitionDescriber`, `SimulatorRecorder`, [Happening],

@@ -473,7 +473,7 @@ class ActorSystemTest {
             it.budget("tries", tries).always("True", w -> true);
           });
       assertEquals(Collections.nCopies(tries, "throws NoSuchElementException"), violated(system));
-      assertEquals(tries == 0, Fuzz.of(system).seed(1).events(50).run().holds());
+      assertEquals(tries == 0, Fuzz.of(system).seed(1).events(50).run().violations().isEmpty());
     }
   }
 

@@ -204,7 +204,7 @@ class CheckTest {
   @Test
   void aCheckWithoutPropertiesDoesNotPass() {
     var result = Check.of(new Steps<>(0, unused -> List.of(1))).run();
-    assertTrue(result.holds());
+    assertEquals(Verdict.NOT_DECIDED, result.verdict());
     var error = assertThrows(AssertionError.class, result::requireHolds);
     assertTrue(String.valueOf(error.getMessage()).contains("no property was checked"));
   }
@@ -212,7 +212,7 @@ class CheckTest {
   @Test
   void valuesComparedByIdentityAreRefused() {
     var machine = new Steps<>(0, unused -> List.of(1));
-    assertTrue(Check.of(machine).run().holds());
+    assertTrue(Check.of(machine).skip("no-property").run().holds());
     var fresh = new Steps<Object>("begin", unused -> List.of(new Object()));
     var error = assertThrows(IllegalArgumentException.class, () -> Check.of(fresh));
     assertEquals(

@@ -76,7 +76,7 @@ class FailureReportTest {
 
   @Test
   void aFuzzerNamesItsViolationsFirstAndKeepsTheirEndings() throws IOException {
-    var result = Fuzz.of(BROKEN).seed(1).events(2_000).threads(1).run();
+    var result = Fuzz.of(BROKEN).skip("Stuck").seed(1).events(2_000).threads(1).run();
     var error = failure(result::requireHolds);
     var message = String.valueOf(error.getMessage());
     var diagrams = String.valueOf(requireNonNull(error.getCause()).getMessage());
@@ -98,7 +98,8 @@ class FailureReportTest {
     var unreachable = failure(Check.of(machine).sometimes("Two", n -> n == 2)::requireHolds);
     assertEquals("Violated: Two", lines(unreachable).getFirst());
     assertNull(unreachable.getCause());
-    assertEquals(
-        "No property was checked", lines(failure(Check.of(machine)::requireHolds)).getFirst());
+    var undecided = failure(Check.of(machine)::requireHolds);
+    assertTrue(lines(undecided).getFirst().startsWith("Not decided: no property was checked"));
+    assertNull(undecided.getCause());
   }
 }

@@ -53,7 +53,8 @@ class FuzzTest {
             .check(sometimes("All", "123"::equals), sometimes("Never", "4"::equals))
             .events(100)
             .run();
-    assertEquals(List.of("Never"), result.requireHolds().unreached());
+    assertEquals(List.of("Never"), result.unreached());
+    assertEquals(Verdict.NOT_DECIDED, result.verdict());
   }
 
   /// A state machine that starts at -1 or 1, counts down and divides by its state, so it throws at

@@ -119,7 +119,8 @@ class FuzzVerdictsTest {
   @Test
   void aRunWithoutAStepGivesAWarning() {
     assertEquals(
-        List.of("no walk took a step, so only the start was checked"),
+        List.of(
+            "no walk took a step, so only the start was checked; make sure that a step is enabled there"),
         Fuzz.simulate(sim -> sim.node("a")).always("True", node -> true).run().warnings());
   }
 
@@ -133,7 +134,7 @@ class FuzzVerdictsTest {
         });
     long start = new Simulator(0, null, new SimulationContext(new DelayPolicy())).clock().millis();
     fuzz.afterCalm("Prompt", clock -> clock.millis() - start < 1_000).calmSteps(2);
-    var warnings = fuzz.seed(1).steps(10).events(2_000).requireHolds().warnings();
+    var warnings = fuzz.seed(1).steps(10).events(2_000).skip("calm").requireHolds().warnings();
     assertTrue(warnings.getFirst().startsWith("a calm phase reached"), warnings::toString);
   }
 }

@@ -255,7 +255,7 @@ class LimitAdviceTest {
     var counter = Scripted.counter(3, (n, message, me) -> n);
     ActorSystem<String> declared = actors -> actors.addSymmetric("c", 5, counter);
     assertFalse(naming(SYMMETRY, advice(Check.of(declared), 99)).getFirst().startsWith("If "));
-    assertTrue(Check.of(declared).symmetry().maxStates(99).run().holds());
+    assertTrue(Check.of(declared).symmetry().maxStates(99).run().graph().complete());
 
     ActorSystem<String> undeclared = actors -> actors.add("c", 5, counter);
     assertTrue(

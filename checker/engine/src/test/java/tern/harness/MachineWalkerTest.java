@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
+import tern.checker.engine.LivenessWatch;
 import tern.checker.engine.MachineWalker;
 import tern.checker.engine.Step;
 import tern.checker.engine.Strategy;
@@ -103,6 +104,7 @@ class MachineWalkerTest {
     return Walker.sorting(
         painter,
         PropertyLists.<State, State>questions(PROPERTIES),
+        LivenessWatch.none(),
         StableText.outline(),
         new StableText<>(painter));
   }

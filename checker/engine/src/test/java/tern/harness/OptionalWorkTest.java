@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -100,20 +99,6 @@ class OptionalWorkTest {
     var message =
         String.valueOf(assertThrows(AssertionError.class, check::requireHolds).getMessage());
     assertTrue(message.contains("Small does not hold after 3 steps"), message);
-    assertTrue(failures.get() > 0);
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void theTestOfDeterminismLeavesTheVerdictsOfTheFuzzer(Failure failure) {
-    var fuzz =
-        Fuzz.of(new Counter(inOptionalWork(failure)))
-            .seed(1)
-            .events(100)
-            .time(Duration.ofMinutes(1));
-    assertTrue(fuzz.always("Natural", n -> n >= 0).run().holds());
-    assertTrue(failures.getAndSet(0) > 0);
-    assertEquals(Set.of("Small"), fuzz.always("Small", n -> n < 3).run().violations().keySet());
     assertTrue(failures.get() > 0);
   }
 

@@ -115,8 +115,8 @@ final class PassSummaryTest {
     for (var text :
         List.of(
             printedBy(Check.of(system)::requireHolds),
-            printedBy(Fuzz.of(system).seed(1).events(300)::requireHolds),
-            ofProperty(unused -> Fuzz.of(system), Schedule::requireHolds))) {
+            printedBy(Fuzz.of(system).skip("no-step").seed(1).events(300)::requireHolds),
+            ofProperty(unused -> Fuzz.of(system).skip("no-step"), Schedule::requireHolds))) {
       assertEquals(expected, text.lines().filter(it -> it.startsWith("Never")).toList());
       assertEquals(names.contains("Prepare"), text.contains("only the start was checked"), text);
     }
@@ -139,9 +139,9 @@ final class PassSummaryTest {
   }
 
   @Test
-  void walksNameTheLivenessPropertiesThatTheyCannotCheck() {
-    var fuzz = Fuzz.of(chain(3)).check(Property.inevitably("Never", world -> false)).events(100);
-    var line = "Liveness is not checked: Never.";
+  void walksNameTheLivenessPropertiesThatTheyCannotProve() {
+    var fuzz = Fuzz.of(chain(3)).check(Property.inevitably("Always", world -> true)).events(100);
+    var line = "Walks cannot prove liveness: Always.";
     assertTrue(printedBy(fuzz::requireHolds).contains(line));
     assertTrue(ofProperty(unused -> fuzz, Schedule::requireHolds).contains(line));
   }

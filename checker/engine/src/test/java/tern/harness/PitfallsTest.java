@@ -16,12 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
-import tern.checker.engine.IdleSteps;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Question;
 import tern.checker.engine.Step;
 import tern.testing.TestSeed;
 
@@ -99,7 +97,7 @@ class PitfallsTest {
   }
 
   private static void assertWarns(String text, Result<?, ?> result) {
-    int ofNoStep = result.holds() && result.graph().transitions() == 0 ? 1 : 0;
+    int ofNoStep = result.violations().isEmpty() && result.graph().transitions() == 0 ? 1 : 0;
     assertEquals(1 + ofNoStep, result.warnings().size(), result.toString());
     assertTrue(result.toString().contains("Warning: " + text), result.toString());
   }
@@ -136,17 +134,18 @@ class PitfallsTest {
   }
 
   @Test
-  @ResourceLock(Resources.SYSTEM_ERR)
-  void livenessWithoutAFairBehaviourInsideTheBoundWarnsOnStandardError() {
-    var check = countingUpToABound().eventually("Never", n -> false);
+  void livenessWithoutAFairBehaviourInsideTheBoundIsNotDecided() {
+    assertDoubts("Never cannot fail", countingUpToABound().eventually("Never", n -> false).run());
+  }
 
-    var printed = standardError(() -> assertWarns("Never cannot fail", check.requireHolds()));
-
-    assertTrue(printed.startsWith("Warning: Never cannot fail"));
+  private static void assertDoubts(String text, Result<?, ?> result) {
+    assertEquals(Verdict.NOT_DECIDED, result.verdict());
+    assertEquals(1, result.warnings().size(), result.toString());
+    assertTrue(result.toString().contains("Not decided: " + text), result.toString());
   }
 
   @Test
-  void aPremiseThatOnlyLeadsOutOfTheBoundWarns() {
+  void aPremiseThatOnlyLeadsOutOfTheBoundIsNotDecided() {
     var fork =
         new Machine<Integer>(
             0,
@@ -162,7 +161,7 @@ class PitfallsTest {
             .leadsTo("Down", n -> n == 0, n -> n != 0)
             .run();
 
-    assertWarns("Up cannot fail", result);
+    assertDoubts("Up cannot fail", result);
   }
 
   /// An actor that begins a read, and may complete it when a message arrives.
@@ -366,19 +365,20 @@ class PitfallsTest {
   void aFuzzerRefusesAPropertyThatItsSchedulesWouldIgnore() {
     var fuzz = Fuzz.of(new Undeclared());
     var unused = fuzz.sampler();
-    assertRefuses("a property is added after Schedules.of", () -> fuzz.always("Late", n -> false));
+    assertRefuses(
+        "a property or a skip is added after Schedules.of", () -> fuzz.always("Late", n -> false));
   }
 
   @Test
-  void anInboxThatCannotDelayTheMessagesOfTwoSendersAtOnceWarns() {
+  void anInboxThatCannotDelayTheMessagesOfTwoSendersAtOnceIsADoubt() {
     IntFunction<ActorSystem<String>> vote =
         voters ->
             s -> {
               s.add("voter", voters, new Voter());
               s.add("counter", new Counter());
-              s.ordered();
+              s.ordered().always("True", world -> true);
             };
-    assertWarns(
+    assertDoubts(
         "Unreliable delays one message",
         Check.of(Unreliable.of(vote.apply(2), 2, Fault.REORDER)).run());
     assertEquals(
@@ -416,16 +416,6 @@ class PitfallsTest {
     assertFalse(standardError(() -> sampler.draw(1, 5)).contains(warning));
     assertTrue(standardError(sampler.draw(2, 5)::requireHolds).contains(warning));
     assertFalse(standardError(sampler.draw(3, 5)::requireHolds).contains(warning));
-  }
-
-  @Test
-  void aGoalThatAppliesOnlyAtTheEndWarns() {
-    var goal =
-        new Question<Integer, Integer>(
-            "Ends", Question.Kind.REACH, new Question.AtEnd<>(n -> false, IdleSteps.NONE));
-
-    assertWarns(
-        "Ends counts as reached", Check.of(new Machine<>(0, Machine::go), List.of(goal)).run());
   }
 
   @Test

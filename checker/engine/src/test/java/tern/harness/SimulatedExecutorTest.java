@@ -325,16 +325,18 @@ final class SimulatedExecutorTest {
     assertEquals(expected.state(), fuzz.replay().states().getLast().state());
   }
 
-  private static void assertWarns(String text, Fuzz<?, ?> fuzz) {
+  private static void assertDoubts(String text, Fuzz<?, ?> fuzz) {
     var result = fuzz.seed(1).run();
-    assertTrue(result.holds() && result.warnings().toString().contains(text), result::toString);
+    assertTrue(
+        result.verdict() == Verdict.NOT_DECIDED && result.warnings().toString().contains(text),
+        result::toString);
   }
 
   @Test
-  void aCaughtRefusalGivesAWarning() {
+  void aCaughtRefusalIsADoubt() {
     var fuzz =
         simulate((pool, log) -> assertThrows(Exception.class, () -> pool.submit(() -> 1).get()));
-    assertWarns("a successful wait was never tried", fuzz.events(200));
+    assertDoubts("a successful wait was never tried", fuzz.events(200));
   }
 
   @Test
@@ -363,20 +365,20 @@ final class SimulatedExecutorTest {
   }
 
   @Test
-  void anExecutorThatIsCreatedTooLateGivesAWarning() {
+  void anExecutorThatIsCreatedTooLateIsADoubt() {
     var fuzz =
         Fuzz.simulate(sim -> {
           var node = sim.node("a");
           var delays = sim.budget("delays", 1);
           return node.step("Request", () -> node.newExecutor(delays).execute(() -> {}));
         });
-    assertWarns("create an executor in the factory", fuzz.events(20));
+    assertDoubts("create an executor in the factory", fuzz.events(20));
   }
 
   @Test
   @Tag("exhaustive")
   @Timeout(120)
-  void aStepThatBlocksGivesAWarning() {
+  void aStepThatBlocksIsADoubt() {
     var context = new SimulationContext(new DelayPolicy());
     CurrentStep.run(
         WalkDelays.none(context),

@@ -108,6 +108,7 @@ final class SimulatedTimeTest {
               return it.stored == it.written;
             })
         .seed(1)
+        .skip("calm")
         .requireHolds()
         .warnings()
         .toString();

@@ -76,10 +76,14 @@ final class SimulatedWaitsTest {
         .events(2_000);
   }
 
-  /// Requires a pass, and returns its warnings.
+  /// Requires that nothing is violated, and returns the doubts.
   private static List<String> warnings(Consumer<Server> start) {
     var result = server(start).run();
-    assertTrue(result.holds() && result.unreached().isEmpty(), result::toString);
+    assertEquals(List.of(), result.unreached());
+    assertEquals(
+        result.warnings().isEmpty() ? Verdict.PASSED : Verdict.NOT_DECIDED,
+        result.verdict(),
+        result::toString);
     return result.warnings();
   }
 
@@ -108,7 +112,7 @@ final class SimulatedWaitsTest {
   }
 
   @Test
-  void aGetWhoseTimeoutCannotExpireGetsAWarning() {
+  void aGetWhoseTimeoutCannotExpireIsNotDecided() {
     assertWarns(
         "the timeout of get never expired",
         it -> {
@@ -227,7 +231,7 @@ final class SimulatedWaitsTest {
   }
 
   @Test
-  void awaitingATaskThatACrashHasDiscardedPassesWithAWarning() {
+  void awaitingATaskThatACrashHasDiscardedIsNotDecided() {
     assertWarns(
         IN_ORDER,
         it -> {
@@ -250,7 +254,7 @@ final class SimulatedWaitsTest {
   }
 
   @Test
-  void aPropertyThatWaitsForADelayedTaskGetsAWarning() {
+  void aPropertyThatWaitsForADelayedTaskIsNotDecided() {
     var fuzz =
         server(it -> it.answers.add(it.pool.submit(() -> true)))
             .always(
@@ -267,7 +271,7 @@ final class SimulatedWaitsTest {
   }
 
   @Test
-  void aJoinOfTheFactorysTaskPassesWithAWarning() {
+  void aJoinOfTheFactorysTaskIsNotDecided() {
     assertWarns(IN_ORDER, SimulatedWaitsTest::joins);
   }
 

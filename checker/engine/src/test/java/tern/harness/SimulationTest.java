@@ -137,7 +137,8 @@ class SimulationTest {
   @Test
   void stepsThatDifferBetweenRunsAreReportedWithOrWithoutAViolation() {
     var fuzz = listing(() -> List.of("Step" + calls.incrementAndGet()));
-    assertSays(fuzz.run().requireHolds(), "is not deterministic");
+    assertEquals(Verdict.NOT_DECIDED, fuzz.run().verdict());
+    assertSays(fuzz.run(), "is not deterministic");
     var result = fuzz.check(always("Small", it -> it.sum < 300)).run();
     assertSays(found(result, "Small"), "✗ Small, after 3 steps", "is not deterministic");
     var sampler = listing(() -> List.of("Step" + calls.incrementAndGet())).sampler();

@@ -66,6 +66,24 @@ final class SimulationWarningsTest {
     return ofFuzz;
   }
 
+  /// Asserts that a doubt fails both routes until it is skipped, and returns what they then print.
+  private static String doubt(String name, Fuzz<?, ?> fuzz) {
+    for (var route :
+        List.<Executable>of(fuzz::requireHolds, () -> sample(fuzz, Schedule::requireHolds))) {
+      var headline =
+          String.valueOf(assertThrows(AssertionError.class, route).getMessage())
+              .lines()
+              .findFirst()
+              .orElseThrow();
+      assertTrue(
+          headline.startsWith("Not decided: ") && headline.endsWith(".skip(\"" + name + "\")"),
+          headline);
+    }
+    var printed = printed(fuzz.skip(name));
+    assertTrue(printed.contains("Skipped: " + name + "."), printed);
+    return printed.replace("Skipped: " + name + ".", "").strip();
+  }
+
   /// Asserts that both routes refuse a simulation.
   private static void assertRefused(String text, Fuzz<?, ?> fuzz) {
     for (var route : List.<Executable>of(fuzz::run, () -> sample(fuzz, Schedule::requireHolds))) {
@@ -79,9 +97,10 @@ final class SimulationWarningsTest {
   }
 
   private static void sample(Fuzz<?, ?> fuzz, Consumer<Schedule<?, ?>> property) {
-    var sampler = fuzz.sampler();
+    var sampler = fuzz.sampler(new DelayPolicy());
     var run = new JqwikSummary();
     new Random(1).longs(100).forEach(seed -> property.accept(run.draw(sampler, seed, STEPS)));
+    run.requirePass();
     run.close();
   }
 
@@ -102,12 +121,12 @@ final class SimulationWarningsTest {
   }
 
   @Test
-  void aGoalThatWasNeverReachedIsPrinted() {
+  void aGoalThatWasNeverReachedIsNotDecided() {
     var fuzz =
         simulate((sim, it) -> once(sim, () -> it.count++))
             .sometimes("Started", it -> it.count == 1)
             .sometimes("Committed", it -> it.count > 1);
-    assertEquals("Warning: no walk reached Committed.", printed(fuzz));
+    assertEquals("", doubt("Committed", fuzz));
   }
 
   @Test
@@ -130,7 +149,9 @@ final class SimulationWarningsTest {
           int walk = walks.incrementAndGet();
           sim.outline(() -> "walk " + walk);
         });
-    assertTrue(printed(fuzz).matches("Warning: .* the simulation is not deterministic."));
+    assertTrue(
+        doubt("nondeterminism", fuzz)
+            .matches("Warning: .* the simulation is not deterministic; .*"));
   }
 
   @Test
@@ -139,7 +160,7 @@ final class SimulationWarningsTest {
     var fuzz =
         simulate((sim, it) -> sim.node("a").schedule(replies.remove(), Duration.ZERO, () -> {}));
     var walk = List.of("Timeout(a, " + replies.remove() + ")");
-    assertTrue(DeterminismCheck.warning(fuzz.subject(), walk).isPresent());
+    assertTrue(DeterminismCheck.doubt(fuzz.subject(), walk).isPresent());
     assertEquals(0, replies.size(), "the third replay differs");
   }
 
@@ -169,7 +190,8 @@ final class SimulationWarningsTest {
                   CompletableFuture.runAsync(call, task -> new Thread(task, "pool").start())
                       .join());
         });
-    assertTrue(printed(fuzz).startsWith("Warning: the thread \"pool\" has called the simulator"));
+    assertTrue(
+        doubt("threads", fuzz).startsWith("Warning: the thread \"pool\" has called the simulator"));
   }
 
   private static void startTimerThread() {
@@ -181,7 +203,8 @@ final class SimulationWarningsTest {
   void aStepThatCreatesAThreadIsReportedWithThePlace() {
     assertEquals(
         "Warning: tern.harness.SimulationWarningsTest.startTimerThread has created a thread, whose tasks and timers were not ordered or checked; give the code an executor of its node.",
-        printed(simulate((sim, it) -> once(sim, SimulationWarningsTest::startTimerThread))));
+        doubt(
+            "threads", simulate((sim, it) -> once(sim, SimulationWarningsTest::startTimerThread))));
   }
 
   @Test
@@ -191,7 +214,7 @@ final class SimulationWarningsTest {
   }
 
   @Test
-  void afterAViolationOnlyTheWarningsAboutThreadsAndDeterminismRemain() {
+  void afterAViolationOnlyTheWarningsAboutThreadsRemain() {
     var walks = new AtomicInteger();
     var fuzz =
         simulate((sim, it) -> {
@@ -204,9 +227,8 @@ final class SimulationWarningsTest {
         });
     var ofSchedules = printedBy(() -> sample(fuzz, Schedule::violated));
     for (var warnings : List.of(String.join("\n", fuzz.run().warnings()), ofSchedules)) {
-      assertEquals(2, warnings.lines().count(), warnings);
+      assertEquals(1, warnings.lines().count(), warnings);
       assertTrue(warnings.contains("has created a thread"), warnings);
-      assertTrue(warnings.contains("is not deterministic"), warnings);
     }
   }
 
@@ -223,6 +245,7 @@ final class SimulationWarningsTest {
                 })
             .afterCalm("Served", it -> it.count > 0)
             .calmSteps(20)
+            .skip("calm")
             .events(50_000);
     var expected = "a calm phase reached its limit after a wait";
     assertTrue(printedBy(fuzz::requireHolds).contains(expected));
@@ -316,14 +339,14 @@ final class SimulationWarningsTest {
         printed(simulate(endless).afterCalm("Easy", it -> true))
             .contains("was true whenever a calm phase began"));
     var tooShort = simulate(endless).afterCalm("Never", it -> false).time(Duration.ofNanos(1));
-    assertTrue(printedBy(tooShort::requireHolds).contains("no walk reached its calm phase"));
+    assertTrue(tooShort.run().toString().contains("Not decided: no walk reached its calm phase"));
   }
 
   @Test
   void seedsAndWaitsDoNotCountAsStepsOfTheCode() {
     var fuzz =
         simulate((sim, it) -> it.count = sim.random().nextInt(2) + (int) sim.clock().millis());
-    assertTrue(printed(fuzz).contains("Warning: no walk took a step of the code"));
+    assertTrue(doubt("no-step", fuzz).contains("Warning: no walk took a step of the code"));
   }
 
   @Test
@@ -358,22 +381,21 @@ final class SimulationWarningsTest {
   @Test
   void beingBusyIsNoStepOfTheCode() {
     assertTrue(
-        printed(simulate((sim, it) -> pool(sim))).contains("no walk took a step of the code"));
+        doubt("no-step", simulate((sim, it) -> pool(sim)))
+            .contains("no walk took a step of the code"));
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void theExceptionOfACallableGivesAWarningUnlessItIsRead(boolean reads) {
-    var printed =
-        printed(
-            simulate((sim, it) -> {
-              var result = pool(sim).submit(() -> Integer.parseInt("one"));
-              sim.node("a")
-                  .step(
-                      "Look",
-                      () -> it.count = reads ? result.exceptionNow().toString().length() : 0)
-                  .when(result::isDone);
-            }));
+    var fuzz =
+        simulate((sim, it) -> {
+          var result = pool(sim).submit(() -> Integer.parseInt("one"));
+          sim.node("a")
+              .step("Look", () -> it.count = reads ? result.exceptionNow().toString().length() : 0)
+              .when(result::isDone);
+        });
+    var printed = reads ? printed(fuzz) : doubt("unread-exceptions", fuzz);
     assertEquals(!reads, printed.contains("a task threw NumberFormatException at "), printed);
   }
 

@@ -215,7 +215,7 @@ class SimulatorTest {
     Function<Consumer<Pair>, Fuzz<Pair, SimulatedStep>> logs =
         setUp -> pair(setUp).afterCalm("Logs", it -> !it.log.isEmpty()).calmTime(ofSeconds(1));
     Consumer<Pair> adapts = SimulatorTest::adapt;
-    logs.apply(adapts).requireHolds();
+    assertEquals(Verdict.NOT_DECIDED, logs.apply(adapts).run().verdict());
     assertSays(logs.apply(adapts).replay("Wait(900 ms)", "Calm"), "no violation after a wait");
     var declared = logs.apply(adapts.andThen(it -> it.sim.waits(ofSeconds(1))));
     assertFalse(declared.replay("Wait(900 ms)", "Calm").holds());

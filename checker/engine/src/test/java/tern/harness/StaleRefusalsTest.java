@@ -207,7 +207,7 @@ class StaleRefusalsTest {
     assertEquals(List.of("NoDeadlock", "Never"), result.undecided());
     assertEquals(
         List.of(
-            "deadlock and liveness are not checked when stale messages are dropped: NoDeadlock, Never"),
+            "deadlock and liveness are not checked when stale messages are dropped: NoDeadlock, Never; search without the reduction"),
         result.warnings());
     assertEquals(1, result.properties());
     assertEquals(List.of(), result.violations());

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
@@ -11,7 +12,6 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
@@ -24,9 +24,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.Execution;
-import tern.checker.engine.fuzz.Shrinker;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.engine.Warning;
 
-/// Tests that a search reports no timeout which only its delays have caused, and every other bug.
+/// Tests that a search reports no timeout which only its delays have caused, and never passes if it
+/// has hidden a bug in such a walk.
 @SuppressWarnings("FutureReturnValueIgnored") // the tasks are observed by their effects
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Execution(CONCURRENT) // the tests mostly wait
@@ -118,38 +121,40 @@ final class TimedWaitsTest {
         .seed(1);
   }
 
-  /// Returns a server that has a coroutine. Its waits are not released early, so trials judge them.
-  private static Fuzz<Server, SimulatedStep> withTrials(Consumer<Server> start) {
+  /// Returns a server that has a coroutine. Its waits are not released early, so they can time out.
+  private static Fuzz<Server, SimulatedStep> withCoroutine(Consumer<Server> start) {
     return server(start.andThen(unused -> Thread.startVirtualThread(() -> {})));
   }
 
   /// Returns the violations that a search would report after these steps, and the end of the walk.
   private static List<String> searched(Consumer<Server> start, List<String> steps) {
-    return withTrials(start).follow(steps).violated();
+    return withCoroutine(start).follow(steps).violated();
   }
 
   /// Requires that the steps show a violation in a replay, but not in a search.
   private static void assertOnlyReplayFails(Consumer<Server> start, List<String> steps) {
     assertFalse(server(start).replay(steps).holds());
-    assertEquals(List.of(), searched(start, steps));
+    var fuzz = withCoroutine(start);
+    assertEquals(List.of(), fuzz.follow(steps).violated());
+    assertTrue(fuzz.system.lastingWarnings().stream().anyMatch(Warning::isDoubt));
   }
 
   private static void assertRaceIsKept(Consumer<Server> start) {
     assertEquals(List.of("Right"), searched(start, EARLY_READ));
   }
 
-  private static void assertPassesWithFewerDelays(Fuzz<Server, SimulatedStep> fuzz) {
+  private static void assertGoesOnWithFewerDelays(Fuzz<Server, SimulatedStep> fuzz) {
     var result = fuzz.run();
-    assertTrue(result.holds(), result::toString);
+    assertEquals(Verdict.NOT_DECIDED, result.verdict(), result::toString);
     assertTrue(result.warnings().toString().contains("later walks"), result::toString);
     assertFalse(result.toString().contains("deterministic"), result::toString);
   }
 
   @Test
   @Tag("exhaustive")
-  void aStartInTwoStagesPasses() {
+  void aStartInTwoStagesHasNoViolation() {
     for (int seed = 1; seed <= 6; seed++) {
-      assertPassesWithFewerDelays(server(Server::startInTwoStages).seed(seed).events(400));
+      assertGoesOnWithFewerDelays(server(Server::startInTwoStages).seed(seed).events(400));
     }
   }
 
@@ -162,7 +167,7 @@ final class TimedWaitsTest {
 
   @Test
   @Tag("exhaustive")
-  void aCallThatHasOnceWaitedForARealThreadPasses() {
+  void aCallThatHasOnceWaitedForARealThreadHasNoViolation() {
     var isCold = new AtomicBoolean(true);
     Consumer<Server> start =
         it ->
@@ -176,23 +181,7 @@ final class TimedWaitsTest {
                     });
     var fuzz = server(start).events(400);
     assertTrue(fuzz.replay("Read at a").holds());
-    assertPassesWithFewerDelays(fuzz);
-  }
-
-  @Test
-  @Tag("exhaustive")
-  void aTimeoutIsToldFromTheWaitsForARealThreadInTheSameLine() {
-    assertOnlyReplayFails(
-        it ->
-            it.loading()
-                .once(
-                    "Read",
-                    () -> {
-                      for (int i = 0; i < 6; i++) {
-                        (i == 1 ? it.ready : disk(50)).get(300, MILLISECONDS);
-                      }
-                    }),
-        EARLY_READ);
+    assertGoesOnWithFewerDelays(fuzz);
   }
 
   @Test
@@ -214,7 +203,7 @@ final class TimedWaitsTest {
   @Test
   void aTimeoutInTheCalmPhaseIsNotReported() {
     var fuzz =
-        withTrials(
+        withCoroutine(
                 it -> {
                   it.node.schedule("Early", Duration.ZERO, () -> {});
                   it.node.schedule("Read", Duration.ZERO, () -> unchecked(() -> await(it.ready)));
@@ -269,22 +258,6 @@ final class TimedWaitsTest {
   }
 
   @Test
-  void aTimeoutExceptionFromAnotherPlaceIsKept() {
-    Consumer<Server> start =
-        it ->
-            it.loading()
-                .once(
-                    "Read",
-                    () -> {
-                      disk(TIMEOUT_MILLIS).get(10, SECONDS);
-                      if (!it.ready.isDone()) {
-                        throw new TimeoutException("a deadline in simulated time");
-                      }
-                    });
-    assertEquals(List.of(THROWS), searched(start, EARLY_READ));
-  }
-
-  @Test
   void aQueueThatStaysEmptyIsNotReported() {
     assertOnlyReplayFails(
         it -> {
@@ -312,11 +285,11 @@ final class TimedWaitsTest {
         EARLY_READ);
   }
 
-  /// The code could log a timeout outside the walk, where no trial can take it back.
+  /// The code could log a timeout outside the walk, where it cannot be taken back.
   @Test
   void aLongTimeoutDoesNotExpireInASearch() {
     var timeouts = new AtomicInteger();
-    assertPassesWithFewerDelays(
+    assertGoesOnWithFewerDelays(
         server(it ->
                 it.loading()
                     .once(
@@ -358,26 +331,40 @@ final class TimedWaitsTest {
   }
 
   @Test
-  void aRaceBesideARealThreadIsKept() {
-    assertRaceIsKept(racesAfter(() -> disk(TIMEOUT_MILLIS).get(10, SECONDS)));
+  void aRaceBesideARealThreadIsNotDecided() {
+    assertOnlyReplayFails(racesAfter(() -> disk(TIMEOUT_MILLIS).get(10, SECONDS)), EARLY_READ);
   }
 
-  @Test
-  void aRaceBesideATimeoutThatAlwaysExpiresIsKept() {
-    assertRaceIsKept(
-        racesAfter(() -> assertFalse(new CountDownLatch(1).await(TIMEOUT_MILLIS, MILLISECONDS))));
-  }
-
-  @Test
-  void aRaceBeforeAWaitForItsTaskIsKept() {
-    assertRaceIsKept(it ->
-        it.loading()
-            .once(
-                "Read",
-                () -> {
-                  it.requireReady();
-                  it.awaitOrGiveUp();
-                }));
+  /// One node waits briefly for its task, and ignores the outcome. Another has a race.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aHarmlessWaitNeverHidesARaceInAPass(boolean onMonitor) {
+    Consumer<Server> start =
+        it -> {
+          var monitor = new Object();
+          var hasWaited = new AtomicBoolean();
+          it.loading()
+              .once(
+                  "Stop",
+                  () -> {
+                    if (!onMonitor) {
+                      it.awaitOrGiveUp();
+                    } else if (!it.ready.isDone()) {
+                      awaitOnce(monitor);
+                    }
+                    hasWaited.set(true);
+                  });
+          var store = it.sim.node("store");
+          var disk = store.newExecutor(it.sim.budget("disk delays", 2));
+          store
+              .step("Write", () -> disk.execute(() -> it.isWrong |= hasWaited.get()))
+              .when(() -> !hasWaited.get())
+              .costs(it.sim.budget("writes", 2));
+        };
+    for (int seed = 1; seed <= 3; seed++) {
+      var result = server(start).seed(seed).events(2_000).untilFirst().run();
+      assertNotEquals(Verdict.PASSED, result.verdict(), result::toString);
+    }
   }
 
   @Test
@@ -398,29 +385,12 @@ final class TimedWaitsTest {
   }
 
   @Test
-  void aShortTimeoutAfterLongerWaitsInTheSameLineIsNotReported() {
-    assertOnlyReplayFails(
-        it -> {
-          var calls = new AtomicInteger();
-          Executable read =
-              () -> {
-                boolean isLast = calls.incrementAndGet() == 4;
-                (isLast ? it.ready : disk(200)).get(isLast ? TIMEOUT_MILLIS : 10_000, MILLISECONDS);
-              };
-          it.loading().node.step("Read", () -> unchecked(read));
-        },
-        List.of("StayBusy at a", "Read at a", "Read at a", "Read at a", "Read at a"));
-  }
-
-  @Test
   @Tag("exhaustive")
-  void aSearchFindsARaceBesideASleepOrARealThread() {
-    for (var wait : List.<Executable>of(() -> Thread.sleep(40), () -> disk(40).get(10, SECONDS))) {
-      var sampler = server(racesAfter(wait)).sampler();
-      int seed = 0;
-      while (sampler.draw(seed, 10).holds()) {
-        assertTrue(++seed < 100, "the race was not found");
-      }
+  void aSearchFindsARaceBesideASleep() {
+    var sampler = server(racesAfter(() -> Thread.sleep(40))).sampler();
+    int seed = 0;
+    while (sampler.draw(seed, 10).holds()) {
+      assertTrue(++seed < 100, "the race was not found");
     }
   }
 
@@ -434,33 +404,6 @@ final class TimedWaitsTest {
         });
     assertFalse(fuzz.follow(List.of("StayBusy at a", "Poll at a", "Read at a")).holds());
     assertFalse(fuzz.system.lastingWarnings().toString().contains("later walks"));
-  }
-
-  @Test
-  void aTimeoutThatNoDelayHasCausedIsReported() {
-    assertEquals(
-        List.of(THROWS),
-        searched(
-            it -> it.loading().once("Read", () -> await(new CompletableFuture<>())), EARLY_READ));
-  }
-
-  @Test
-  @Tag("exhaustive")
-  void theTrialsOfAWalkDoNotGrowWithItsWaits() {
-    var walks = new AtomicInteger();
-    var subject =
-        withTrials(
-                it -> {
-                  walks.incrementAndGet();
-                  it.loading().once("Read", it::requireReady);
-                  it.node.step("Sleep", () -> unchecked(() -> disk(20).get(10, SECONDS)));
-                })
-            .subject();
-    var steps = "StayBusy at a," + "Sleep at a,".repeat(14) + "Read at a";
-    var unused = Shrinker.follow(subject, List.of(steps.split(",", -1)), () -> false);
-    // Each walk calls the factory twice. Three trials take at most eight walks each.
-    assertTrue(walks.get() <= 2 * (1 + 3 * 8 + 1), walks::toString);
-    assertTrue(walks.get() > 2, "no wait had a trial");
   }
 
   @Test

@@ -44,6 +44,7 @@ class SymmetryTest {
   void actorsHaveAsManyStatesAsTheStateMachine() {
     var machine = Check.of(new TwoPhaseCommit(4)).symmetry(SymmetryTest::sorted).run();
     assertEquals(
-        machine.states(), Check.of(new TwoPhase(4, 0, false)).symmetry().requireHolds().states());
+        machine.states(),
+        Check.of(new TwoPhase(4, 0, false)).symmetry().skip("NobodyWaits").requireHolds().states());
   }
 }

@@ -40,8 +40,9 @@ public final class Schedules {
   /// Returns a generator of schedules of up to `steps` steps, for the protocol and the invariants
   /// of `fuzz`. A schedule ends early if it violates an invariant. When the property ends, a
   /// summary names what never happened, and counts the steps, the schedules, and those that were
-  /// cut off. A warning names each `sometimes` property that was not reached. The property fails if
-  /// it never reads a violation that one of its schedules has.
+  /// cut off. The property fails if it never reads a violation that one of its schedules has. It
+  /// also fails if it is not decided, as when no schedule reaches a `sometimes` that was added to
+  /// `fuzz`.
   ///
   /// Each try is one walk of the fuzzer's [strategy][Fuzz#strategy], and depends only on its seed.
   /// Give `fuzz` all its properties before this call; it refuses later ones.

@@ -10,7 +10,7 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.harness.JqwikSummary;
 
 /// Fails a property that has passed although one of its [Schedules] has a violation that it never
-/// read. jqwik finds this hook as a service.
+/// read, or although a doubt leaves it not decided. jqwik finds this hook as a service.
 @Internal
 public final class UnreadViolations implements AroundPropertyHook {
   /// Further out than the methods with `@AfterProperty`, which may still read a schedule.

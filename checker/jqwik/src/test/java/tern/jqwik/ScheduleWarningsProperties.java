@@ -32,17 +32,17 @@ class ScheduleWarningsProperties {
   }
 
   @AfterContainer
-  static void aPassingPropertyWarnsOfMissedStepsAndGoals() {
+  static void aPassingPropertyNamesItsMissedStepsAndItsSkips() {
     System.setErr(STANDARD);
     assertEquals(
         List.of(
+            "Skipped: Negative.",
             "Never happened: Down.",
-            "Cut off after 5 steps: 10 of 10 walks; for longer ones, raise steps in Schedules.of(fuzz, steps). Steps in all: 50.",
-            "Warning: no walk reached Negative."),
+            "Cut off after 5 steps: 10 of 10 walks; for longer ones, raise steps in Schedules.of(fuzz, steps). Steps in all: 50."),
         PRINTED
             .toString(UTF_8)
             .lines()
-            .filter(line -> line.matches("(Warning|Never|Cut).*"))
+            .filter(line -> line.matches("(Warning|Skipped|Never|Cut).*"))
             .toList());
   }
 
@@ -60,7 +60,8 @@ class ScheduleWarningsProperties {
         Fuzz.simulate(ScheduleWarningsProperties::counter)
             .always("Small", count -> count.get() <= 5)
             .sometimes("Positive", count -> count.get() > 0)
-            .sometimes("Negative", count -> count.get() < 0),
+            .sometimes("Negative", count -> count.get() < 0)
+            .skip("Negative"),
         5);
   }
 

@@ -91,8 +91,8 @@ public final class LogResult {
   }
 
   private void warn(String warning) {
-    lines.add(Warning.of(warning).line());
-    warningLines.add(Warning.of(warning).line());
+    lines.add(Warning.note(warning).line());
+    warningLines.add(Warning.note(warning).line());
     json.withArrayProperty("warnings").add(warning);
   }
 

@@ -105,7 +105,7 @@ public final class SpecCoverage {
   }
 
   static void warn(String sentence) {
-    System.err.println(Warning.of(sentence).line());
+    System.err.println(Warning.note(sentence).line());
   }
 
   private Stream<String> warnings() {
@@ -120,7 +120,7 @@ public final class SpecCoverage {
   @Override
   public String toString() {
     return summary()
-        + warnings().map(it -> "\n" + Warning.of(it).line()).collect(Collectors.joining());
+        + warnings().map(it -> "\n" + Warning.note(it).line()).collect(Collectors.joining());
   }
 
   private String summary() {

@@ -16,6 +16,7 @@ import tern.checker.engine.diff.Change;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Check;
 import tern.harness.Fault;
+import tern.harness.Skips;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHeader;
 import tern.tla.trace.TraceReplay;
@@ -62,7 +63,12 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
   Check<S, E> check();
 
   /// Begins the part of a command that accompanies a [#check], and reports its result.
-  RunningCheck<S, E> beginCheck(Limits limits);
+  RunningCheck<S, E> beginCheck(Limits limits, Skips skips);
+
+  /// Returns the names of the declared properties that the [#check] leaves to TLC, or leaves out.
+  default List<String> otherProperties() {
+    return List.of();
+  }
 
   /// Returns the constants of a class that `--set` can change, each as `NAME=VALUE`.
   default List<String> constants() {
@@ -89,9 +95,6 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
     return true;
   }
 
-  /// Checks the liveness properties; throws a [tern.tla.UserError] if a limit is reached.
-  CommandResult liveness(Limits limits);
-
   /// Compares the state graph with that of the TLA+ spec.
   ///
   /// @param module the TLA+ file for a user's class, or null to search the default locations
@@ -104,7 +107,7 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
   /// @param situation the state predicate to search for instead of violations; empty for none
   /// @param faults the kinds of network fault to inject
   /// @param maxFaults the maximum number of network faults in one trace
-  FuzzTarget fuzz(String situation, List<Fault> faults, int maxFaults);
+  FuzzTarget fuzz(String situation, List<Fault> faults, int maxFaults, Skips skips);
 
   /// Explores the protocol and returns its complete state graph, for comparison with the graph of
   /// another variant of the same protocol.

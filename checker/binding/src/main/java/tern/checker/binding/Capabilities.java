@@ -10,7 +10,6 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.engine.Encoding;
-import tern.checker.engine.Limits;
 import tern.harness.Paper;
 import tern.tla.trace.ValuePath;
 
@@ -59,8 +58,6 @@ public interface Capabilities<S, N, E> {
 
     /// Searches for a path to `goal` with the fewest faults, and gives `notes` their number.
     GoalSearch<S, E> findWithFewestFaults(Predicate<S> goal, Consumer<String> notes);
-
-    CommandResult liveness(Set<String> unfair, Limits limits);
   }
 
   /// Reports what the unfinished work is waiting for after the first `steps` steps of a behaviour.

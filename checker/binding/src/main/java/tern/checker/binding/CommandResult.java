@@ -2,14 +2,14 @@ package tern.checker.binding;
 
 import java.util.List;
 import java.util.Optional;
+import tern.harness.Judgement;
 import tern.harness.Paper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The result of checking a protocol, as every command prints it.
 public interface CommandResult {
-  /// Whether nothing is violated. Throws a [tern.tla.UserError] if the check ran out of time, so a
-  /// command should print the partial result first.
-  boolean holds();
+  /// Returns the facts from which the verdict and the exit code follow.
+  Judgement judgement();
 
   /// Returns the result as text that ends in a line break.
   String text(Paper paper, Detail detail);

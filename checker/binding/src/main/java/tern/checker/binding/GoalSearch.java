@@ -66,7 +66,7 @@ public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states, boolean a
 
   /// Prints a warning if the graph has states that are equal but distinguishable, and returns it.
   private static <S, E> StateGraph<S, E> warn(StateGraph<S, E> graph) {
-    graph.mergeWarning(false).ifPresent(it -> System.err.println(Warning.of(it).sentence()));
+    graph.mergeWarning(false).ifPresent(it -> System.err.println(Warning.note(it).sentence()));
     return graph;
   }
 

@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.PropertyCase;
 import tern.checker.binding.report.PropertyCase.Outcome;
 import tern.checker.binding.report.ResultJson;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
+import tern.harness.Judgement;
 import tern.harness.LimitAdvice;
 import tern.harness.Paper;
 import tern.harness.Plain;
@@ -34,8 +35,14 @@ public record PropertyVerdicts<S, E>(
     Optional<LimitAdvice> advice)
     implements CommandResult {
   @Override
-  public boolean holds() {
-    return result.requireEnded(qualifiedAdvice(), LimitAdvice.Caller.COMMAND).holds();
+  public Judgement judgement() {
+    var end = result.earlyEnd(qualifiedAdvice(), LimitAdvice.Caller.COMMAND);
+    return result
+        .judgement()
+        .with(
+            end.stream()
+                .map(it -> Warning.unfinished(binding.name() + ": " + it.getMessage()))
+                .toList());
   }
 
   /// Returns the advice, with the properties that TLC may get wrong under the reductions of a spec.
@@ -53,13 +60,6 @@ public record PropertyVerdicts<S, E>(
   public PropertyVerdicts<S, E> withCaveat(String sentence) {
     var qualified = advice.map(it -> it.withCaveat(sentence));
     return new PropertyVerdicts<>(binding, result, view, qualified);
-  }
-
-  public CaseVerdict verdict() {
-    if (!result.violations().isEmpty()) {
-      return CaseVerdict.VIOLATED;
-    }
-    return result.graph().complete() ? CaseVerdict.HOLDS : CaseVerdict.UNFINISHED;
   }
 
   private List<Property<S>> checked() {
@@ -131,7 +131,10 @@ public record PropertyVerdicts<S, E>(
 
   /// Returns the warnings, the line with the counts and the verdict, and the figures of any advice.
   public String totals() {
-    var others = Plain.of(String.join(", ", unchecked()));
+    var skips = result.judgement().skips();
+    var notAsked =
+        unchecked().stream().filter(it -> !result.undecided().contains(it) && !skips.covers(it));
+    var others = Plain.of(notAsked.collect(joining(", ")));
     boolean passes = result.holds() && !checked().isEmpty();
     return (passes ? NetworkText.of(binding.system()) : "")
         + new ResultText<>(result).summaryWithNames()
@@ -163,12 +166,6 @@ public record PropertyVerdicts<S, E>(
     return !result.undecided().contains(property.name()) || result.failsAssertion(property.name());
   }
 
-  private String whyUndecided() {
-    return result.graph().complete()
-        ? "an exception or a failure hides some states, or time ran out"
-        : "the search is incomplete";
-  }
-
   /// Returns a test case for each property, and for each violation that belongs to no property,
   /// such as a node's fatal failure.
   public List<PropertyCase> cases() {
@@ -183,10 +180,10 @@ public record PropertyVerdicts<S, E>(
           it.name(),
           isDecided(it)
               ? new PropertyCase(it.name(), Outcome.PASSED, /* message= */ "")
-              : new PropertyCase(it.name(), Outcome.SKIPPED, "not decided: " + whyUndecided()));
+              : new PropertyCase(it.name(), Outcome.SKIPPED, "not decided"));
     }
     for (var name : unchecked()) {
-      cases.put(name, new PropertyCase(name, Outcome.SKIPPED, "not checked: a reduction skips it"));
+      cases.put(name, new PropertyCase(name, Outcome.SKIPPED, "not checked"));
     }
     for (var it : result.violations()) {
       cases.put(it.property(), new PropertyCase(it.property(), Outcome.FAILURE, it.what()));
@@ -225,7 +222,6 @@ public record PropertyVerdicts<S, E>(
     if (result.graph().whyStaleKept().isPresent()) {
       json.putObject("staleMessages").put("dropped", false).put("round", 0);
     }
-    ResultJson.addIfAny(json, "warnings", result.warnings());
     ResultJson.addIfAny(json, "neverHappened", result.neverHappened());
     ResultJson.addIfAny(json, "notChecked", unchecked());
     ResultJson.addIfAny(json, "leftOut", binding.leftOut());

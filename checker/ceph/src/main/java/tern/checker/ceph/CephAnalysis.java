@@ -7,17 +7,14 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.binding.Capabilities;
-import tern.checker.binding.CommandResult;
 import tern.checker.binding.GoalSearch;
 import tern.checker.binding.TraceView;
-import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.explain.FewestFaults;
 import tern.checker.ceph.explain.Reduction;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.reduce.KernelViolation;
-import tern.checker.engine.Limits;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.tla.trace.TraceFormatException;
@@ -80,11 +77,6 @@ record CephAnalysis(CephBinding ceph) implements Capabilities.Analysis<Cluster, 
                 + " is a property of steps; remove the option");
       }
     }
-  }
-
-  @Override
-  public CommandResult liveness(Set<String> unfair, Limits limits) {
-    return new CephLiveness(ceph, ceph.liveness(sources(unfair), Deadline.in(limits.time())));
   }
 
   private static Set<FairSource> sources(Set<String> names) {

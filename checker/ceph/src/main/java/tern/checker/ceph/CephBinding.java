@@ -45,6 +45,7 @@ import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
+import tern.checker.ceph.model.SpecProperties;
 import tern.checker.ceph.own.OwnInvariants;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.situation.Situation;
@@ -57,6 +58,7 @@ import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
+import tern.checker.engine.Warning;
 import tern.checker.engine.diff.Change;
 import tern.checker.explore.ClusterEncoding;
 import tern.checker.explore.ClusterQuestions;
@@ -67,6 +69,7 @@ import tern.checker.value.Int;
 import tern.checker.value.Value;
 import tern.harness.Check;
 import tern.harness.Fault;
+import tern.harness.Skips;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
@@ -152,8 +155,13 @@ public record CephBinding(
   }
 
   @Override
-  public RunningCheck<Cluster, Event> beginCheck(Limits limits) {
-    return new CephCheck(this);
+  public RunningCheck<Cluster, Event> beginCheck(Limits limits, Skips skips) {
+    return new CephCheck(this, skips);
+  }
+
+  @Override
+  public List<String> otherProperties() {
+    return file.properties().all().stream().map(SpecProperties.Named::name).toList();
   }
 
   @Override
@@ -212,11 +220,11 @@ public record CephBinding(
   /// Returns a copy without the file's invariants that TLC cannot load, or cannot evaluate in a
   /// trace, so that the trace can still be shown.
   ///
-  /// @param warnings receives the reasons
-  public CephBinding evaluableIn(Trace trace, Consumer<String> warnings) {
+  /// @param doubts receives the reasons
+  public CephBinding evaluableIn(Trace trace, Consumer<Warning> doubts) {
     return !own.names().isEmpty()
             && new StoredTrace(trace, model).replay() instanceof TraceReplay.Agreement(var steps)
-        ? new CephBinding(file, config, model, head, own.evaluableIn(steps, warnings))
+        ? new CephBinding(file, config, model, head, own.evaluableIn(steps, doubts))
         : this;
   }
 
@@ -256,11 +264,6 @@ public record CephBinding(
             .toList());
   }
 
-  @Override
-  public CommandResult liveness(Limits limits) {
-    return new CephLiveness(this, liveness(/* unfair= */ Set.of(), Deadline.in(limits.time())));
-  }
-
   /// Checks the liveness properties; throws a [UserError] at the deadline.
   ///
   /// @param unfair the sources of steps that get no weak fairness, in addition to any that the
@@ -281,8 +284,8 @@ public record CephBinding(
   }
 
   @Override
-  public FuzzTarget fuzz(String situation, List<Fault> faults, int times) {
-    return new CephFuzzTarget(this, situation, faults, times);
+  public FuzzTarget fuzz(String situation, List<Fault> faults, int times, Skips skips) {
+    return new CephFuzzTarget(this, situation, faults, times, skips);
   }
 
   /// Compares the kernel with Tern's own spec. Ignores `module` and `options`, which are for a

@@ -7,12 +7,13 @@ import tern.checker.ceph.check.Counterexample;
 import tern.checker.ceph.check.ExploreReport;
 import tern.harness.Paper;
 import tern.harness.Result;
+import tern.harness.Skips;
 import tern.harness.Violation;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 
 /// Reports the check of a model of Ceph for `tern explore`.
-record CephCheck(CephBinding ceph) implements RunningCheck<Cluster, Event> {
+record CephCheck(CephBinding ceph, Skips skips) implements RunningCheck<Cluster, Event> {
   @Override
   public String text(Violation<Cluster, Event> violation, Paper paper) {
     requireEvaluable(violation);
@@ -24,7 +25,12 @@ record CephCheck(CephBinding ceph) implements RunningCheck<Cluster, Event> {
     var graph = result.graph();
     ceph.own().watchIn(IntStream.range(0, graph.resumed()).mapToObj(graph::state));
     var start = ceph.established().withVacuities(ceph.own().vacuities());
-    return new ExploreReport(ceph, result, start, ceph.own().names(), seconds);
+    return new ExploreReport(
+        ceph,
+        result,
+        start,
+        ceph.own().names().stream().filter(it -> !skips.covers(it)).toList(),
+        seconds);
   }
 
   /// Throws a `UserError` if an invariant counts as violated only because TLC cannot evaluate it.

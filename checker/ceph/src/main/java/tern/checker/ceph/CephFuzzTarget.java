@@ -24,10 +24,12 @@ import tern.checker.ceph.fuzz.Target;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.ModelPath;
 import tern.checker.ceph.reduce.KernelViolation;
+import tern.checker.ceph.verdict.Established;
 import tern.checker.engine.Question;
 import tern.checker.engine.Shell;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.CampaignStatistics;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.Triage;
@@ -40,6 +42,7 @@ import tern.harness.FuzzOutcome;
 import tern.harness.OneLine;
 import tern.harness.Paper;
 import tern.harness.Plain;
+import tern.harness.Skips;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.invariant.Property;
 import tern.tla.UserError;
@@ -64,11 +67,11 @@ final class CephFuzzTarget implements FuzzTarget {
   /// @param situation the situation to seek; empty to check the model's properties instead
   /// @param faults the kinds of network fault to inject; empty for a reliable network
   /// @param times the maximum number of network faults in a trace
-  CephFuzzTarget(CephBinding ceph, String situation, List<Fault> faults, int times) {
+  CephFuzzTarget(CephBinding ceph, String situation, List<Fault> faults, int times, Skips skips) {
     this.ceph = ceph;
     this.situation = situation;
     // A situation is found as a violation of the invariant that it never occurs.
-    List<Question<Cluster, Member>> questions =
+    List<Question<Cluster, Member>> all =
         situation.isEmpty()
             ? Stream.concat(
                     ClusterTarget.properties(ceph.model()).stream(),
@@ -77,6 +80,7 @@ final class CephFuzzTarget implements FuzzTarget {
             : List.of(
                 Question.ofState(
                     situation, Question.Kind.INVARIANT, ceph.situation(situation).negate()));
+    var questions = all.stream().filter(it -> !skips.covers(it.name())).toList();
     this.coverageOfModel =
         ceph.expected()
             .filter(_ -> faults.isEmpty())
@@ -90,7 +94,28 @@ final class CephFuzzTarget implements FuzzTarget {
         faults.isEmpty()
             ? new ClusterTarget(ceph.model(), questions, census)
             : new FaultyTarget(ceph.model(), questions, faults, times);
-    this.fuzz = Fuzz.ofSubject(target.subject()).triagedBy(this::triage).until(this::isExhausted);
+    this.fuzz =
+        Fuzz.ofSubject(target.subject())
+            .triagedBy(this::triage)
+            .until(this::isExhausted)
+            .skipping(
+                skips
+                    .knowing(ceph.otherProperties())
+                    .knowing(
+                        all.stream()
+                            .map(Question::name)
+                            .filter(it -> !it.equals(Established.NO_ASSERTION))
+                            .toList()))
+            .warnedBy(this::doubts);
+  }
+
+  /// Returns a doubt for each safety property of the model's file that walks do not check.
+  private List<Warning> doubts() {
+    var declared = ceph.file().properties();
+    var asked = new ArrayList<>(declared.invariantNames());
+    asked.removeAll(ceph.own().names());
+    asked.addAll(declared.temporalNames(/* ofLiveness= */ false));
+    return situation.isEmpty() ? ceph.established().doubtsAbout(asked) : List.of();
   }
 
   @Override

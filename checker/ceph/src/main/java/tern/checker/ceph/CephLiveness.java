@@ -1,23 +1,29 @@
 package tern.checker.ceph;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
 import tern.checker.ceph.liveness.LivenessReport;
+import tern.harness.Judgement;
 import tern.harness.Paper;
+import tern.harness.Skips;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The liveness report of one model, with its shortest counterexample.
-record CephLiveness(CephBinding binding, LivenessReport report) implements CommandResult {
+public record CephLiveness(CephBinding binding, LivenessReport report, Skips skips)
+    implements CommandResult {
   @Override
-  public boolean holds() {
-    return report.holds();
+  public Judgement judgement() {
+    var asked = binding.file().properties().temporalNames(/* ofLiveness= */ true);
+    return new Judgement(!report.holds(), binding.established().doubtsAbout(asked), skips);
   }
 
   @Override
   public String text(Paper paper, Detail detail) {
-    return CommandResult.text(report.lines())
+    return CommandResult.text(
+            Stream.concat(report.lines().stream(), skips.line().stream()).toList())
         + counterexample().map(it -> "\n" + it.diagram(paper, detail)).orElse("");
   }
 

@@ -3,6 +3,7 @@ package tern.checker.cli;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import tern.checker.cli.command.Subcommand;
+import tern.harness.Verdict;
 
 /// The command `tern completion`, which prints a shell completion script.
 @Command(
@@ -16,9 +17,9 @@ import tern.checker.cli.command.Subcommand;
 final class CompletionCommand extends Subcommand {
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     var tern = spec.parent();
     out().print(AutoComplete.bash(tern.name(), tern.commandLine()));
-    return true;
+    return Verdict.PASSED;
   }
 }

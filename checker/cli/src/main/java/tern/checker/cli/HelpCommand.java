@@ -5,6 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.cli.command.Subcommand;
+import tern.harness.Verdict;
 import tern.tla.UserError;
 
 /// The command `tern help`, which lists the commands or describes one command.
@@ -28,7 +29,7 @@ final class HelpCommand extends Subcommand {
   private boolean all;
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     var command = spec.parent().commandLine();
     HelpLayout.install(command, all);
     for (var word : words) {
@@ -39,6 +40,6 @@ final class HelpCommand extends Subcommand {
       command = next;
     }
     command.usage(out());
-    return true;
+    return Verdict.PASSED;
   }
 }

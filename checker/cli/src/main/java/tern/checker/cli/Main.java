@@ -48,6 +48,7 @@ import tern.checker.cli.verify.FindCommand;
 import tern.checker.cli.verify.FuzzCommand;
 import tern.checker.cli.verify.LivenessCommand;
 import tern.checker.engine.CheckpointException;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.store.TooLargeException;
 import tern.checker.engine.usercode.HangException;
 import tern.harness.OneLine;
@@ -277,6 +278,7 @@ public final class Main {
               TraceFormatException _,
               CheckpointException _,
               HangException _,
+              InvalidProtocolException _,
               StopException _,
               TooLargeException _ ->
               String.valueOf(e.getMessage());

@@ -4,6 +4,7 @@ import picocli.CommandLine.Command;
 import tern.checker.binding.Installation;
 import tern.checker.cli.command.Release;
 import tern.checker.cli.command.Subcommand;
+import tern.harness.Verdict;
 
 /// The command `tern version`, which prints the versions of Tern and the JDK.
 @Command(
@@ -16,10 +17,10 @@ import tern.checker.cli.command.Subcommand;
 final class VersionCommand extends Subcommand {
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     out().println("tern  " + Release.VERSION);
     out().println("java  " + Runtime.version() + " in " + System.getProperty("java.home"));
     out().println("home  " + Installation.home());
-    return true;
+    return Verdict.PASSED;
   }
 }

@@ -81,7 +81,7 @@ final class DropStaleTest {
     for (var command : List.of("explore", "check")) {
       var error = tern(2, command, "--set deadlock=true").err();
       assertTrue(error.contains("NoDeadlock") && error.lines().count() == 1, error);
-      var _ = tern(0, command, "");
+      var _ = tern(0, command, "--set deadlock=true --set invariant=true --skip NoDeadlock");
     }
   }
 
@@ -90,7 +90,7 @@ final class DropStaleTest {
     var options = "--set deadlock=true --set invariant=true --max-depth 1 --junit-xml TMP/r.xml";
     var out = tern(2, "check", options).out();
     var summary = out.lines().filter(it -> it.contains("incomplete:")).findFirst().orElseThrow();
-    assertTrue(summary.endsWith("; not decided: True; not checked: NoDeadlock"), summary);
+    assertTrue(summary.endsWith("; not decided: True, NoDeadlock"), summary);
     var report = Files.readString(directory.resolve("r.xml"));
     assertTrue(report.contains("<skipped message=\"not checked"), report);
     assertFalse(report.contains("message=\"\""), report);
@@ -98,7 +98,9 @@ final class DropStaleTest {
 
   @Test
   void theJsonSaysThatTheRoundsHaveGivenWay() {
-    var json = JsonMapper.shared().readTree(tern(0, "explore", "--set ordered=true --json").out());
+    var json =
+        JsonMapper.shared()
+            .readTree(tern(0, "explore", "--set ordered=true --set invariant=true --json").out());
     assertEquals("{\"dropped\":false,\"round\":0}", json.get("staleMessages").toString());
   }
 

@@ -25,7 +25,7 @@ final class ExamplesTest {
     var list = tern("models").out();
     for (var name : Examples.NAMES) {
       var outcome = tern("fuzz", name, "--events", "100", "--random-seed", "1");
-      assertEquals(0, outcome.status(), outcome.toString());
+      assertTrue(outcome.out().contains("Nothing found."), outcome.toString());
       assertTrue(list.contains("\n" + name + " "), list);
       assertFalse(Files.exists(Installation.models().resolve(name + ".cfg")), name);
     }
@@ -104,7 +104,8 @@ final class ExamplesTest {
 
   @Test
   void aPassStatesTheNetworkAndTheBudgets() {
-    var outcome = tern("explore", "two-phase-commit", "--symmetry", "--set", "crashes=1");
+    var outcome =
+        tern("explore", "two-phase-commit", "--skip", "NobodyWaits", "--set", "crashes=1");
     assertEquals(0, outcome.status(), outcome.toString());
     assertEquals(
         "The network reorders and repeats messages. Budgets: crashes=1. Tern adds no other fault.",
@@ -112,12 +113,12 @@ final class ExamplesTest {
   }
 
   @Test
-  void symmetryListsLivenessAsNotChecked() {
+  void symmetryLeavesLivenessUndecided() {
     var outcome = tern("explore", "two-phase-commit", "--symmetry");
-    assertEquals(0, outcome.status(), outcome.toString());
+    assertEquals(2, outcome.status(), outcome.toString());
     assertTrue(
         outcome.out().contains("Consistent holds; AllCommitted is reachable"), outcome.toString());
-    assertTrue(outcome.out().contains("; not checked: NobodyWaits"), outcome.toString());
+    assertTrue(outcome.out().contains("; not decided: NobodyWaits"), outcome.toString());
   }
 
   @Test

@@ -83,7 +83,7 @@ class ExploreCheckpointTest {
   void resumingWithAnotherModelIsRefused() {
     var advice = "; resume with the original model and options";
     var words = new String[] {"explore", "cancel", "--max-states", "9", "--checkpoint", file()};
-    assertEquals(0, MainTest.tern(words).status());
+    assertEquals(2, MainTest.tern(words).status());
     assertFails(
         file() + " already exists; continue from it with --resume, or delete it",
         MainTest.tern(words));

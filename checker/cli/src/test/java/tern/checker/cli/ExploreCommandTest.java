@@ -53,7 +53,7 @@ class ExploreCommandTest {
   @Test
   void aStateLimitStopsTheExplorationAndReportsTheDepth() {
     var outcome = MainTest.tern("explore", "handover", "--max-states", "100", "--json");
-    assertEquals(0, outcome.status(), outcome.err());
+    assertEquals(2, outcome.status(), outcome.err());
     var json = JSON.readTree(outcome.out());
     assertFalse(json.at("/complete").booleanValue());
     assertTrue(json.at("/completeDepth").intValue() > 3);
@@ -97,18 +97,13 @@ class ExploreCommandTest {
   }
 
   @Test
-  void anUnfinishedSearchFailsIfItMustBeComplete() {
-    var cut =
-        MainTest.tern("explore", "handover", "--max-states", "9", "--require-complete", "--json");
+  void anUnfinishedSearchIsNotDecided() {
+    var cut = MainTest.tern("explore", "handover", "--max-states", "9", "--json");
     assertEquals(2, cut.status());
-    assertEquals(
-        "tern: --require-complete: the search was stopped by --max-states after 10 states\n",
-        cut.err());
+    assertEquals("tern: the search was stopped by --max-states after 10 states\n", cut.err());
     assertContains("\"complete\":false", cut);
-    assertEquals(0, MainTest.tern("explore", "handover", "--require-complete").status());
-    assertEquals(
-        1,
-        MainTest.tern("explore", "cancel", "--max-states", "900", "--require-complete").status());
+    assertEquals(0, MainTest.tern("explore", "handover").status());
+    assertEquals(1, MainTest.tern("explore", "cancel", "--max-states", "900").status());
   }
 
   @Test

@@ -46,7 +46,7 @@ final class FuzzCommandTest {
 
   @Test
   void walksThatAllEndAtTheirLimitGiveAWarning() {
-    var command = "fuzz two-phase-commit --steps 2 --events 20 --random-seed 1";
+    var command = "fuzz two-phase-commit --steps 2 --events 20 --random-seed 1 --skip AllCommitted";
     says("\nCut off after 2 steps: ", 0, command);
     says("\"walksCutOff\":", 0, command + " --json");
   }
@@ -144,9 +144,9 @@ final class FuzzCommandTest {
   void theReportOfAClassListsUncheckedAndUnreachedProperties() {
     var command =
         "fuzz org.example.Lock --set manner=PATIENT --set giving=true --events 50 --random-seed 1 --set clients=";
-    says("novel states\nLiveness is not checked: Free\n", 0, command + 2);
-    says("Not reached: Taken\n", 0, command + 0);
-    says("\"unreached\":[\"Taken\"]", 0, command + "0 --json");
+    says("novel states\nWalks cannot prove liveness: Free\n", 0, command + 2);
+    says("Not reached: Taken\n", 2, command + 0);
+    says("\"unreached\":[\"Taken\"]", 2, command + "0 --json");
   }
 
   @Test
@@ -154,7 +154,7 @@ final class FuzzCommandTest {
     var command =
         "fuzz org.example.Tickets --events 500 --random-seed 1 --set fair=Serve --set quits=";
     says(
-        "Not searched: states beyond the class's bound\nLiveness is not checked: Served\n",
+        "Not searched: states beyond the class's bound\nWalks cannot prove liveness: Served\n",
         0,
         command + false);
     says("✗ NoDeadlock, after 3 steps", 1, command + true);

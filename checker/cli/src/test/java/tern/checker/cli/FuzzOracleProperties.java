@@ -27,6 +27,7 @@ import tern.checker.cli.oracle.Seeds;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.Walker;
 import tern.checker.tlc.TlcJar;
+import tern.harness.Skips;
 import tern.testing.Sharded;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -119,7 +120,8 @@ class FuzzOracleProperties {
   private static Set<String> actionsInsideTlc(Path module, long seed) {
     try (var spec = SpecEvaluator.of(module, null, List.of(), TlcJar.bundled())) {
       var binding = new SpecBinding("Root", spec, new TreeMap<>(), List.of());
-      var subject = (Walker<?, ?, ?, ?>) binding.fuzz("", List.of(), 0).fuzz().subject();
+      var subject =
+          (Walker<?, ?, ?, ?>) binding.fuzz("", List.of(), 0, Skips.NONE).fuzz().subject();
       var series = Objects.requireNonNull(subject.ownWalks()).walks(seed, 10);
       var actions = new HashSet<String>();
       for (int left = EVENTS; left > 0; ) {

@@ -91,8 +91,9 @@ final class FuzzWarningsTest {
 
   /// Returns the warnings, which must be the same by every route.
   private static List<String> warningsOf(Fuzz<?, ?> fuzz, String protocol, int steps) {
-    var warnings = fuzz.steps(steps).events(100).seed(1).run().warnings();
-    var command = "fuzz %s --steps %d --events 100 --random-seed 1".formatted(protocol, steps);
+    var warnings = fuzz.skip("no-step").steps(steps).events(100).seed(1).run().warnings();
+    var command =
+        "fuzz %s --steps %d --events 100 --random-seed 1 --skip no-step".formatted(protocol, steps);
     assertEquals(texts(warnings), textsIn(MainTest.tern(0, command, Path.of("")).out()));
     assertEquals(texts(warnings), textsIn(printedBySchedules(fuzz, steps)));
     return warnings;

@@ -15,18 +15,21 @@ import org.example.Once;
 import org.example.Wanderer;
 import tern.harness.Check;
 import tern.harness.Fuzz;
+import tern.harness.Verdict;
 import tern.harness.Violation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Tests that `tern explore` and `tern fuzz` give the results of [Check] and [Fuzz].
 final class OneRunProperties {
-  private static String output(boolean holds, String command) {
-    return MainTest.tern(holds ? 0 : 1, command, Path.of("")).out();
+  private static String output(Verdict verdict, String command) {
+    return MainTest.tern(List.of(Verdict.values()).indexOf(verdict), command, Path.of("")).out();
   }
 
-  private static JsonNode json(boolean holds, String command) {
-    return JsonMapper.shared().readTree(output(holds, command + " --json"));
+  private static JsonNode json(Verdict verdict, String command) {
+    var json = JsonMapper.shared().readTree(output(verdict, command + " --json"));
+    assertEquals(verdict.toString(), json.path("result").asString());
+    return json;
   }
 
   private static List<String> texts(JsonNode array) {
@@ -44,13 +47,13 @@ final class OneRunProperties {
     var command =
         "explore org.example.Wanderer --set seed=%d --set checksSteps=%s".formatted(seed, !symmetry)
             + (symmetry ? " --symmetry" : "");
-    var json = json(result.holds(), command);
+    var json = json(result.verdict(), command);
 
     assertEquals(result.states(), json.at("/kernel/distinct").asInt());
     assertEquals(result.cuts(), json.path("cuts").asInt(0));
     assertEquals(result.graph().transitions(), json.at("/kernel/transitions").asLong());
     assertEquals(result.graph().depth(), json.at("/kernel/depth").asInt());
-    assertEquals(result.warnings(), texts(json.path("warnings")));
+    assertTrue(texts(json.path("warnings")).containsAll(result.warnings()));
     assertEquals(result.neverHappened(), texts(json.path("neverHappened")));
     assertEquals(
         result.violations().stream().map(Violation::what).toList(),
@@ -63,7 +66,7 @@ final class OneRunProperties {
                 undecided.map(it -> it.path("name").asString()),
                 texts(json.path("notChecked")).stream())
             .toList());
-    var text = output(result.holds(), command);
+    var text = output(result.verdict(), command);
     result.violations().forEach(it -> assertPrintedOnce(it.text() + "\n", text));
   }
 
@@ -75,7 +78,7 @@ final class OneRunProperties {
     var command =
         "fuzz org.example.Wanderer --set seed=%d --set checksSteps=true --random-seed %1$d --events 300 --steps 20 --until %s"
             .formatted(seed, untilFirst ? "first" : "all");
-    var json = json(result.holds(), command);
+    var json = json(result.verdict(), command);
 
     assertEquals(result.events(), json.path("events").asLong());
     assertEquals(result.warnings(), texts(json.path("warnings")));
@@ -83,7 +86,7 @@ final class OneRunProperties {
     assertEquals(result.unchecked(), texts(json.path("notChecked")));
     assertEquals(
         List.copyOf(result.violations().keySet()), column(json.path("violations"), "property"));
-    var text = output(result.holds(), command);
+    var text = output(result.verdict(), command);
     result.violations().values().forEach(it -> assertTrue(text.contains(it.toString()), text));
   }
 
@@ -102,12 +105,12 @@ final class OneRunProperties {
         schedule.toString().contains("The same steps did not fail again"), schedule::toString);
 
     Once.SEEN.clear();
-    var text = output(/* holds= */ false, command);
+    var text = output(Verdict.VIOLATED, command);
     assertPrintedOnce(schedule.toString(), text);
     assertTrue(text.contains("✗ Fresh: 12 steps (not confirmed)"), text);
 
     Once.SEEN.clear();
-    var violation = json(/* holds= */ false, command).at("/violations/0");
+    var violation = json(Verdict.VIOLATED, command).at("/violations/0");
     assertFalse(violation.path("confirmed").asBoolean(true));
     assertFalse(violation.path("shortest").asBoolean(true));
   }

@@ -105,7 +105,7 @@ class VerdictsTest {
         complete.get("guarantees").toString());
     assertEquals("left out", complete.at("/properties/ExportEndsProp").asString());
     assertEquals("except for a freeze that can time out", complete.at("/notes/RestInv").asString());
-    var stopped = established(0, "explore client --max-states 5");
+    var stopped = established(2, "explore client --max-states 5");
     assertEquals("sampled", stopped.at("/guarantees/one owner").asString());
     var seeking = established(0, "fuzz client 'r1 aborted' --events 50");
     assertEquals("left out", seeking.at("/guarantees/one owner").asString());

@@ -105,9 +105,9 @@ final class WrittenTraceTest {
   @Test
   void aCheckpointFindsItsModelAfterBothWereMoved() throws IOException {
     model("old/own.cfg");
-    tern(0, "explore TMP/old/own.cfg --protocol sound --max-states 50 --checkpoint TMP/old/saved");
+    tern(2, "explore TMP/old/own.cfg --protocol sound --max-states 50 --checkpoint TMP/old/saved");
     Files.move(directory.resolve("old"), directory.resolve("new"));
-    tern(0, "explore --resume TMP/new/saved --max-states 100");
+    tern(2, "explore --resume TMP/new/saved --max-states 100");
   }
 
   @Test

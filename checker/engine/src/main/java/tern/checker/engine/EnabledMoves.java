@@ -121,6 +121,17 @@ final class EnabledMoves {
     return !failed && !hasThrown && !outside;
   }
 
+  /// Whether every step, if any, is known to change nothing, although the state is within the bound
+  /// and nothing has failed.
+  boolean isEnd() {
+    for (var step : steps()) {
+      if (!step.stutters(cache.nodeCount(), cells)) {
+        return false;
+      }
+    }
+    return !failed && !hasThrown && !outside;
+  }
+
   /// Returns the first weakly fair step that passes two tests, or null. Deliveries come first.
   ///
   /// @param bySource tests the step's [source][CachedMove#source]

@@ -98,15 +98,15 @@ final class ResultCounts {
   }
 
   /// Returns a verdict for each property in `questions`, based on the states counted so far.
-  List<Verdict> verdicts(List<? extends Question<?, ?>> questions) {
-    var verdicts = new ArrayList<Verdict>();
+  List<QuestionResult> verdicts(List<? extends Question<?, ?>> questions) {
+    var verdicts = new ArrayList<QuestionResult>();
     for (int index = 0; index < questions.size(); index++) {
       verdicts.add(verdict(questions.get(index), index));
     }
     return verdicts;
   }
 
-  private Verdict verdict(Question<?, ?> question, int index) {
+  private QuestionResult verdict(Question<?, ?> question, int index) {
     boolean reach = question.kind() == Question.Kind.REACH;
     long states = 0;
     int witness = NO_STATE;
@@ -119,7 +119,7 @@ final class ResultCounts {
       }
     }
     boolean hasWitness = witness != NO_STATE;
-    return new Verdict(
+    return new QuestionResult(
         question.name(),
         question.kind(),
         /* holds= */ reach == hasWitness,

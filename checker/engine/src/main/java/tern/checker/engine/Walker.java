@@ -57,6 +57,7 @@ public final class Walker<S, N, M, E> implements Subject {
   /// The data that a walker shares with its forks.
   private static final class Shared<S, N, M, E> {
     private final List<Question<S, N>> questions;
+    private final LivenessWatch<S> liveness;
     private final Supplier<WalkCache<S, N, M, E>> newWalkCache;
     private final @Nullable Census census;
     private final HeapMonitor heap =
@@ -69,9 +70,11 @@ public final class Walker<S, N, M, E> implements Subject {
 
     Shared(
         List<Question<S, N>> questions,
+        LivenessWatch<S> liveness,
         Supplier<WalkCache<S, N, M, E>> newWalkCache,
         @Nullable Census census) {
       this.questions = questions;
+      this.liveness = liveness;
       this.newWalkCache = newWalkCache;
       this.census = census;
       this.walkCache = newWalkCache.get();
@@ -82,11 +85,14 @@ public final class Walker<S, N, M, E> implements Subject {
   /// there. The vector is [#NOT_BEGUN] until an initial state is chosen.
   ///
   /// @param stamp the [WalkCache#stamp] of the cache whose ids the vector holds
+  /// @param awaited the goals that the [LivenessWatch] awaits
   @SuppressWarnings("ArrayRecordComponent") // compared by content
-  private record Saved(Object stamp, int[] cells, List<String> violated) {
+  private record Saved(Object stamp, int[] cells, BitSet awaited, List<String> violated) {
     @Override
     public boolean equals(@Nullable Object other) {
-      return other instanceof Saved saved && Arrays.equals(cells, saved.cells);
+      return other instanceof Saved saved
+          && Arrays.equals(cells, saved.cells)
+          && awaited.equals(saved.awaited);
     }
 
     @Override
@@ -111,6 +117,7 @@ public final class Walker<S, N, M, E> implements Subject {
     this(
         new Shared<>(
             questions,
+            LivenessWatch.none(),
             () -> new WalkCache<>(system, questions, outline, /* texts= */ null),
             census));
   }
@@ -120,11 +127,13 @@ public final class Walker<S, N, M, E> implements Subject {
   public static <S, N, M, E> Walker<S, N, M, E> sorting(
       NodeSystem<S, N, M, E> system,
       List<Question<S, N>> questions,
+      LivenessWatch<S> liveness,
       Outline<N, M, E> outline,
       StepTexts<E> texts) {
     return new Walker<>(
         new Shared<S, N, M, E>(
             questions,
+            liveness,
             () -> new WalkCache<>(Guard.of(system), questions, outline, texts),
             /* census= */ null));
   }
@@ -182,7 +191,8 @@ public final class Walker<S, N, M, E> implements Subject {
   }
 
   private Saved notBegun() {
-    return new Saved(shared.walkCache.stamp, NOT_BEGUN, /* violated= */ List.of());
+    return new Saved(
+        shared.walkCache.stamp, NOT_BEGUN, shared.liveness.atStart(), /* violated= */ List.of());
   }
 
   /// Goes to the initial state with the given index.
@@ -331,7 +341,13 @@ public final class Walker<S, N, M, E> implements Subject {
     var former =
         Renamed.former(transitions().system)
             .map(it -> Guard.from(it, nodes(), /* links= */ List.of(), /* budget= */ List.of()))
-            .map(it -> sorting(it, /* questions= */ List.of(), shared.walkCache.summaries, texts))
+            .map(it ->
+                sorting(
+                    it,
+                    /* questions= */ List.of(),
+                    LivenessWatch.none(),
+                    shared.walkCache.summaries,
+                    texts))
             .filter(it -> it.resolve(stored) != NO_STEP)
             .findFirst()
             .orElse(null);
@@ -391,7 +407,13 @@ public final class Walker<S, N, M, E> implements Subject {
     for (int i = falses.nextSetBit(0); i >= 0; i = falses.nextSetBit(i + 1)) {
       violations.add(shared.questions.get(i).name());
     }
-    current = new Saved(shared.walkCache.stamp, cells, violations.names());
+    var awaited = before == null ? shared.liveness.atStart() : current.awaited;
+    if (!shared.liveness.goals().isEmpty()) {
+      awaited =
+          shared.liveness.after(
+              awaited, () -> transitions().state(cells), enabled.isEnd(), violations);
+    }
+    current = new Saved(shared.walkCache.stamp, cells, awaited, violations.names());
   }
 
   /// Decodes a state vector. Empty if [NodeSystem#state] throws.

@@ -36,14 +36,15 @@
 ///   `TransitionClasses`, `RenamingCache`.
 /// - **Dropping stale messages:** `StaleDropping`, `StaleSearch`, `Round`, `StaleMessages`,
 ///   `IdleMessages`, `ViewGraph`, `DropCheck`, `UnreducedPaths`, `StaleReport`.
-/// - **Results:** [StateGraph], [Cursor], [Path], [Verdict], [Footprint], `LazyStateGraph`,
-///   [Counterparts], `Warning`.
+/// - **Results:** [StateGraph], [Cursor], [Path], [QuestionResult], [Footprint], `LazyStateGraph`,
+///   [Counterparts], `Warning`, `Doubt`.
 /// - **Checkpoints:** [Checkpoints], [CheckpointException], `CheckpointSummary`, [CheckpointFile],
 ///   `CheckpointSlot`, `Saved*`, `DiskSync`.
 /// - **Searching in several processes:** `DistributedSystem`, `DistributedWorker`, `GlobalIds`,
 ///   `SharedCounts`.
 /// - **A system as the fuzzer drives it:** [Strategy], `Subject`, `Walker`, `WalkerView`,
-///   `MachineWalker`, `MachineChoices`, `CurrentViolations`, [Census], `ShrinkingFailure`.
+///   `LivenessWatch`, `MachineWalker`, `MachineChoices`, `CurrentViolations`, [Census],
+///   `ShrinkingFailure`.
 /// - **A walker's steps and caches:** `EnabledMove`, `EnabledMoves`, `StepOrder`, `StepTexts`,
 ///   `JavaValueOrder`, `WalkCache`, `MoveCache`, `CachedMove`, `ShapeCache`.
 /// - **Text and annotations:** `Text`, `Ascii`, `Shell`, `Internal`.

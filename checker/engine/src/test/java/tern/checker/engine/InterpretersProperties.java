@@ -130,10 +130,12 @@ class InterpretersProperties {
 
   private static Graph fuzzed(ErraticSystem system) {
     if (system.shape() == Shape.MACHINE) {
-      var walker = MachineWalker.of(system, QUESTIONS, OUTLINE, new Texts(system));
+      var walker =
+          MachineWalker.of(system, QUESTIONS, LivenessWatch.none(), OUTLINE, new Texts(system));
       return fuzzed(walker, walker::path);
     }
-    var walker = Walker.sorting(system, QUESTIONS, OUTLINE, new Texts(system));
+    var walker =
+        Walker.sorting(system, QUESTIONS, LivenessWatch.none(), OUTLINE, new Texts(system));
     return fuzzed(walker, walker::path);
   }
 

@@ -27,7 +27,7 @@ class TwoPhaseCommitTest {
   void twoPhaseCommitHasThePublishedNumberOfStates(int managers, int states) {
     var graph = explore(managers);
     assertEquals(states, graph.size());
-    assertTrue(graph.verdicts().stream().allMatch(Verdict::holds));
+    assertTrue(graph.verdicts().stream().allMatch(QuestionResult::holds));
   }
 
   @Test

@@ -10,6 +10,7 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.fuzz.RemoteBatch;
 import tern.harness.ActorSystem;
 import tern.harness.Fault;
+import tern.harness.Skips;
 import tern.tla.UserError;
 import tern.tla.support.StatusLine;
 
@@ -17,10 +18,15 @@ import tern.tla.support.StatusLine;
 public final class Commands implements SparkCommands {
   @Override
   public RemoteBatch.Workers fuzz(
-      String master, Binding<?, ?, ?> binding, String situation, List<Fault> faults, int times) {
+      String master,
+      Binding<?, ?, ?> binding,
+      String situation,
+      List<Fault> faults,
+      int times,
+      Skips skips) {
     var session = SparkConnection.of(master);
     return new FuzzJobs(
-        session, new FuzzJobs.Target(session.ship(binding), situation, faults, times));
+        session, new FuzzJobs.Target(session.ship(binding), situation, faults, times, skips));
   }
 
   @Override

@@ -53,7 +53,7 @@ final class DistributedSearch<S, E> {
       var parts = Collections.nCopies(session.cores(), Level.Part.EMPTY);
       if (!Master.knowsCores(session.context().getConf())) {
         notes.accept(
-            Warning.of(
+            Warning.note(
                     "this search keeps %s partitions, however many executors join later; to choose their number, set spark.default.parallelism and name a new --work-dir"
                         .formatted(parts.size()))
                 .line());

@@ -7,6 +7,7 @@ import tern.checker.binding.Binding;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.RemoteBatch;
 import tern.harness.Fault;
+import tern.harness.Skips;
 
 /// Runs each round of a fuzzing campaign as a Spark job, with a task for each batch.
 record FuzzJobs(SparkConnection session, Target target) implements RemoteBatch.Workers {
@@ -14,12 +15,13 @@ record FuzzJobs(SparkConnection session, Target target) implements RemoteBatch.W
   private static final ThreadLocal<Map.Entry<Target, Subject>> LAST = new ThreadLocal<>();
 
   /// A protocol with the arguments for [Binding#fuzz].
-  record Target(ShippedBinding shipped, String situation, List<Fault> faults, int times)
+  record Target(
+      ShippedBinding shipped, String situation, List<Fault> faults, int times, Skips skips)
       implements Serializable {
     private Subject subject(Binding<?, ?, ?> binding) {
       var last = LAST.get();
       if (last == null || !last.getKey().shipped.id().equals(shipped.id())) {
-        last = Map.entry(this, binding.fuzz(situation, faults, times).fuzz().subject());
+        last = Map.entry(this, binding.fuzz(situation, faults, times, skips).fuzz().subject());
         LAST.set(last);
       }
       return last.getValue();

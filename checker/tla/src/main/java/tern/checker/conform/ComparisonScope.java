@@ -103,7 +103,7 @@ public record ComparisonScope(
   public List<String> caveats() {
     var lines = new ArrayList<String>();
     notes.forEach(note -> lines.add("note: " + Plain.of(note)));
-    otherWarnings.forEach(warning -> lines.add(Warning.of(Plain.of(warning)).line()));
+    otherWarnings.forEach(warning -> lines.add(Warning.note(Plain.of(warning)).line()));
     if (!tlcVersion.equals(UNKNOWN_VERSION)) {
       lines.add("TLC " + tlcVersion);
     }

@@ -174,7 +174,7 @@ public final class SameGraph<S, E> {
     var result = comparison.run(tlc == null ? TlcJar.bundled() : tlc, limits, ConformProgress.NONE);
     // A test that passes shows nothing of its certificate.
     result.scope().warnings().forEach(warning -> System.err.println("tern: warning: " + warning));
-    result.warnings().forEach(it -> System.err.println(Warning.of(it).line()));
+    result.warnings().forEach(it -> System.err.println(Warning.note(it).line()));
     return result;
   }
 

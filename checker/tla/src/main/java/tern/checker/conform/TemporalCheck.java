@@ -72,10 +72,10 @@ public final class TemporalCheck implements AutoCloseable {
     ERROR
   }
 
-  /// Starts the check, which gives up after `time`.
-  public TemporalCheck(SpecEvaluator spec, Duration time) {
+  /// Starts the check of some properties, which gives up after `time`.
+  public TemporalCheck(SpecEvaluator spec, List<String> properties, Duration time) {
     this.spec = spec;
-    this.properties = spec.properties();
+    this.properties = List.copyOf(properties);
     var unused = over.completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS);
     Thread.ofPlatform().daemon().name("tlc-properties").start(this::checkAll);
   }

@@ -61,7 +61,7 @@ public final class SpecDoubts {
   public List<Warning> warnings() {
     return Stream.concat(
             knownBugs().stream().map(TlcWarning::toString), others().stream().map(Doubt::text))
-        .map(Warning::lasting)
+        .map(it -> Warning.note(it).lasting())
         .toList();
   }
 }

@@ -3,6 +3,8 @@ package tern.checker.binding.report;
 import java.util.List;
 import tern.checker.conform.ComparisonScope;
 import tern.checker.engine.Warning;
+import tern.harness.Judgement;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The JSON fields that the results of all kinds of protocol share.
@@ -12,6 +14,17 @@ public final class ResultJson {
   /// Adds a list to `json`, unless it is empty.
   public static void addIfAny(ObjectNode json, String name, List<String> values) {
     values.forEach(it -> json.withArrayProperty(name).add(it));
+  }
+
+  /// Adds the verdict as the field `result`, any warnings that `json` lacks, and any skips.
+  public static ObjectNode addVerdict(ObjectNode json, Judgement judgement) {
+    var listed = json.path("warnings").valueStream().map(JsonNode::asString).toList();
+    addIfAny(
+        json,
+        "warnings",
+        Warning.texts(judgement.warnings()).stream().filter(it -> !listed.contains(it)).toList());
+    addIfAny(json, "skipped", judgement.skips().names());
+    return json.put("result", judgement.verdict().toString());
   }
 
   /// Adds TLC's version and warnings to `json`, and the rest of the scope if the graphs are equal.
@@ -26,7 +39,7 @@ public final class ResultJson {
       scope.checkedByTlc().forEach(covered.putArray("checkedByTlc")::add);
       var notes = covered.putArray("notes");
       scope.notes().forEach(notes::add);
-      scope.otherWarnings().forEach(it -> notes.add(Warning.of(it).line()));
+      scope.otherWarnings().forEach(it -> notes.add(Warning.note(it).line()));
     }
     json.put("tlcVersion", scope.tlcVersion());
     var warnings = json.putArray("tlcWarnings");

@@ -23,6 +23,7 @@ import tern.harness.LimitAdvice;
 import tern.harness.Promises;
 import tern.harness.PropertyLists;
 import tern.harness.Result;
+import tern.harness.Skips;
 import tern.harness.Trial;
 import tern.tla.UserError;
 
@@ -168,7 +169,7 @@ public final class ClassBinding extends UserBinding {
   }
 
   @Override
-  public RunningCheck<Object, Object> beginCheck(Limits limits) {
+  public RunningCheck<Object, Object> beginCheck(Limits limits, Skips skips) {
     return (result, _) -> verdicts(result);
   }
 
@@ -179,8 +180,8 @@ public final class ClassBinding extends UserBinding {
   }
 
   @Override
-  public FuzzTarget fuzz(String situation, List<Fault> faults, int maxFaults) {
-    return new ClassFuzzTarget(this, situation, faults, maxFaults);
+  public FuzzTarget fuzz(String situation, List<Fault> faults, int maxFaults, Skips skips) {
+    return new ClassFuzzTarget(this, situation, faults, maxFaults, skips);
   }
 
   @Override

@@ -16,12 +16,15 @@ import tern.checker.binding.report.JUnitXml;
 import tern.checker.binding.report.PropertyCase;
 import tern.checker.binding.report.PropertyCase.Outcome;
 import tern.checker.conform.ComparisonOptions;
+import tern.checker.engine.Doubt;
 import tern.checker.engine.Limits;
 import tern.checker.tlc.TlcJar;
+import tern.harness.Judgement;
 import tern.harness.OneLine;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.harness.Result;
+import tern.harness.Verdict;
 import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -118,7 +121,7 @@ public final class ClassCheck implements CommandResult {
     try {
       return new Done(run.get());
     } catch (UserError | IllegalArgumentException e) {
-      if (explored.verdict() != CaseVerdict.VIOLATED) {
+      if (!explored.judgement().isViolated()) {
         throw e;
       }
       return new Skipped(Plain.of(OneLine.of(String.valueOf(e.getMessage()))));
@@ -126,12 +129,12 @@ public final class ClassCheck implements CommandResult {
   }
 
   @Override
-  public boolean holds() {
-    return explored.holds() && !comparisonFails();
-  }
-
-  private boolean comparisonFails() {
-    return comparison instanceof Done(var result) && !result.holds();
+  public Judgement judgement() {
+    var own = explored.judgement();
+    // The comparison is a question of its own, so a class that has one needs no property.
+    return comparison instanceof Done(var result)
+        ? own.without(Doubt.NO_PROPERTY).and(result.judgement())
+        : own;
   }
 
   @Override
@@ -159,16 +162,19 @@ public final class ClassCheck implements CommandResult {
     };
   }
 
-  private CaseVerdict verdict() {
+  /// Returns the value of the JSON field `verdict`, which ignores doubts.
+  private CaseVerdict caseVerdict() {
     if (comparison instanceof Done(var result) && result.differs()) {
       return CaseVerdict.DIFFERENT;
+    } else if (judgement().isViolated()) {
+      return CaseVerdict.VIOLATED;
     }
-    return comparisonFails() ? CaseVerdict.VIOLATED : explored.verdict();
+    return explored.result().graph().complete() ? CaseVerdict.HOLDS : CaseVerdict.UNFINISHED;
   }
 
   @Override
   public ObjectNode json() {
-    var json = explored.json().put("verdict", verdict().toString());
+    var json = explored.json().put("verdict", caseVerdict().toString());
     return switch (comparison) {
       case Done(var result) -> json.put("equal", result.equal()).set("comparison", result.json());
       case Skipped(var reason) -> json.putNull("equal").put("notCompared", reason);
@@ -180,11 +186,15 @@ public final class ClassCheck implements CommandResult {
     var cases = new ArrayList<>(explored.cases());
     var outcome =
         switch (comparison) {
-          case Done(var result) -> result.holds() ? Outcome.PASSED : Outcome.FAILURE;
+          case Done(var result) -> result.judgement().passes() ? Outcome.PASSED : Outcome.FAILURE;
           case Skipped _ -> Outcome.SKIPPED;
         };
     var message = OneLine.of(comparisonText(Detail.FULL));
     cases.add(new PropertyCase("equal to the spec", outcome, message));
+    if (judgement().verdict() == Verdict.NOT_DECIDED) {
+      cases.add(
+          new PropertyCase("everything is decided", Outcome.ERROR, judgement().reasonOfCommand()));
+    }
     return JUnitXml.of(List.of(new JUnitXml.Suite(binding.name(), binding.name(), seconds, cases)));
   }
 }

@@ -22,6 +22,7 @@ import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.ValueJson;
+import tern.harness.Judgement;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.harness.SpecMapping;
@@ -105,8 +106,8 @@ final class ClassConformance {
     }
 
     @Override
-    public boolean holds() {
-      return result.outcome() instanceof Outcome.Equal;
+    public Judgement judgement() {
+      return Judgement.decided(/* isViolated= */ !(result.outcome() instanceof Outcome.Equal));
     }
 
     boolean differs() {

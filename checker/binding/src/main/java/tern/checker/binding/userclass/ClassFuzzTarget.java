@@ -23,6 +23,7 @@ import tern.harness.FuzzFinding;
 import tern.harness.FuzzOutcome;
 import tern.harness.Property;
 import tern.harness.Schedule;
+import tern.harness.Skips;
 import tern.harness.TraceEnd;
 import tern.harness.Unreliable;
 import tern.tla.UserError;
@@ -51,7 +52,8 @@ sealed class ClassFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
   ///
   /// @param situation the predicate to search for; empty for none
   /// @param maxFaults the maximum number of network faults in one walk
-  ClassFuzzTarget(UserBinding binding, String situation, List<Fault> faults, int maxFaults) {
+  ClassFuzzTarget(
+      UserBinding binding, String situation, List<Fault> faults, int maxFaults, Skips skips) {
     this.binding = binding;
     this.withFaults =
         faults.isEmpty()
@@ -62,7 +64,12 @@ sealed class ClassFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
     this.beyondFaults =
         faults.isEmpty() ? Optional.empty() : Optional.of(beyond(faults, maxFaults));
     this.testSource = new ClassTestSource(binding, faults, maxFaults);
-    this.fuzz = withFaults.trial().fuzz().warnedBy(binding::doubts);
+    this.fuzz =
+        withFaults
+            .trial()
+            .fuzz()
+            .skipping(skips.knowing(binding.otherProperties()))
+            .warnedBy(binding::doubts);
     if (searchesPredicate) {
       // The fuzzer checks only invariants, so reaching the predicate must violate one.
       fuzz.check(Property.always(situation, refusingErrors(binding.situation(situation)).negate()));
@@ -132,8 +139,14 @@ sealed class ClassFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
     var conclusion = new ArrayList<>(schedule.ending().lines().toList());
     var parts = explanation.apply(path.last()).toList();
     conclusion.addAll(conclusion.size() - 1, parts); // before the call that replays the steps
+    boolean staysForever =
+        withFaults.livenessProperties().map(Property::name).anyMatch(schedule.violated()::contains);
     return new ClassTrace(
-        withFaults, path, new TraceEnd.Finite(), /* violates= */ !schedule.holds(), conclusion);
+        withFaults,
+        path,
+        staysForever ? new TraceEnd.Stays() : new TraceEnd.Finite(),
+        /* violates= */ !schedule.holds(),
+        conclusion);
   }
 
   @Override
@@ -166,7 +179,7 @@ sealed class ClassFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
   /// The parts of a protocol that fuzzing has not covered.
   ///
   /// @param leftOut the parts of a spec and its configuration that walks miss
-  /// @param liveness the names of the liveness properties, which walks cannot check
+  /// @param liveness the names of the liveness properties, which walks cannot prove
   private record Gaps(
       Optional<String> bound,
       Optional<String> beyondFaults,
@@ -179,7 +192,7 @@ sealed class ClassFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
       beyondFaults.ifPresent(it -> lines.add("Not searched: traces with " + it));
       listing("Left out", leftOut).ifPresent(lines::add);
       listing("Not reached", unreached).ifPresent(lines::add);
-      listing("Liveness is not checked", liveness).ifPresent(lines::add);
+      listing("Walks cannot prove liveness", liveness).ifPresent(lines::add);
       return lines;
     }
 

@@ -62,7 +62,7 @@ record ClassTraceFile(UserBinding binding) {
     void warnIfUnresolvable() {
       if (hasIdenticalOutcomes) {
         System.err.println(
-            Warning.of(
+            Warning.note(
                     "two outcomes of a step look the same in a trace file, so it may replay the other one. Rename any record component called type, which the record's tag replaces")
                 .sentence());
       }

@@ -14,6 +14,7 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.Text;
 import tern.checker.value.SpecState;
+import tern.harness.Judgement;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.harness.TraceEnd;
@@ -68,8 +69,8 @@ record FailedSearch(
   }
 
   @Override
-  public boolean holds() {
-    return verdicts.holds();
+  public Judgement judgement() {
+    return verdicts.judgement();
   }
 
   @Override

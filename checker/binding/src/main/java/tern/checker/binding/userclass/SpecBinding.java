@@ -23,6 +23,7 @@ import tern.checker.value.SpecState;
 import tern.harness.Check;
 import tern.harness.Fault;
 import tern.harness.Plain;
+import tern.harness.Skips;
 import tern.harness.TraceEnd;
 import tern.harness.Trial;
 import tern.tla.UserError;
@@ -93,18 +94,23 @@ public final class SpecBinding extends UserBinding {
   }
 
   @Override
+  public List<String> otherProperties() {
+    return machine.spec().properties();
+  }
+
+  @Override
   public Check<Object, Object> check() {
     return trial().check();
   }
 
   @Override
-  public RunningCheck<Object, Object> beginCheck(Limits limits) {
-    return new SpecCheck(this, limits);
+  public RunningCheck<Object, Object> beginCheck(Limits limits, Skips skips) {
+    return new SpecCheck(this, limits, skips);
   }
 
   @Override
-  public FuzzTarget fuzz(String situation, List<Fault> faults, int maxFaults) {
-    return new SpecFuzzTarget(this, situation, faults, maxFaults);
+  public FuzzTarget fuzz(String situation, List<Fault> faults, int maxFaults, Skips skips) {
+    return new SpecFuzzTarget(this, situation, faults, maxFaults, skips);
   }
 
   @Override

@@ -22,10 +22,12 @@ import tern.checker.engine.Warning;
 import tern.checker.tlc.wire.Doubt;
 import tern.harness.Decisions;
 import tern.harness.DeclaredActions;
+import tern.harness.Judgement;
 import tern.harness.LimitAdvice;
 import tern.harness.Paper;
 import tern.harness.Property;
 import tern.harness.Result;
+import tern.harness.Skips;
 import tern.harness.Violation;
 import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
@@ -35,16 +37,21 @@ import tools.jackson.databind.node.ObjectNode;
 final class SpecCheck implements RunningCheck<Object, Object> {
   private final SpecBinding binding;
   private final SpecMachine machine;
+
+  /// Each `PROPERTY` that is not skipped.
+  private final List<String> asked;
+
   private final TemporalCheck temporal;
   private final Map<String, SpecCounterexample> counterexamples = new HashMap<>();
 
   /// The violations for the next call of [#newViolations].
   private final List<Violation<Object, Object>> unreported = new ArrayList<>();
 
-  SpecCheck(SpecBinding binding, Limits limits) {
+  SpecCheck(SpecBinding binding, Limits limits, Skips skips) {
     this.binding = binding;
     this.machine = binding.machine();
-    this.temporal = new TemporalCheck(machine.spec(), limits.time());
+    this.asked = machine.spec().properties().stream().filter(it -> !skips.covers(it)).toList();
+    this.temporal = new TemporalCheck(machine.spec(), asked, limits.time());
   }
 
   @Override
@@ -94,7 +101,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     temporal.close();
     var answers = new LinkedHashMap<String, Answer>();
     var undecided = new Answer.Undecided("the search has ended with an error", Obstacle.LIMIT);
-    for (var name : machine.spec().properties()) {
+    for (var name : asked) {
       answers.put(
           name, temporal.answers().get(name) instanceof Answer.Violated it ? it : undecided);
     }
@@ -121,13 +128,12 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     }
   }
 
-  private static void requireNoLimit(String property, Answer answer) {
-    if (answer instanceof Answer.Undecided(var reason, var obstacle)
-        && obstacle == Obstacle.LIMIT) {
-      throw new UserError(
-          "TLC's check of PROPERTY %s is incomplete: %s; raise that limit, or use smaller constants"
-              .formatted(property, reason));
-    }
+  private static Warning doubt(String property, Answer.Undecided answer) {
+    var text =
+        answer.obstacle() == Obstacle.LIMIT
+            ? "TLC's check of PROPERTY %s is incomplete: %s; raise that limit, or use smaller constants"
+            : "PROPERTY %s is not decided: %s";
+    return Warning.doubtAbout(List.of(property), text.formatted(property, answer.reason()));
   }
 
   private static String deadlockLine(int steps) {
@@ -149,11 +155,12 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     var further = beside.stream().filter(it -> undecided.remove(it.property())).toList();
     violations.addAll(further);
     unreported.addAll(further);
-    var warnings = new ArrayList<>(result.warnings());
+    var warnings = new ArrayList<Warning>();
     answers.forEach((name, answer) -> {
       var property = Property.<Object>eventually(name, _ -> true); // only its name is used
-      if (answer instanceof Answer.Undecided(var reason, _)) {
-        warnings.add("PROPERTY %s is not decided: %s".formatted(name, reason));
+      if (answer instanceof Answer.Undecided it) {
+        warnings.add(doubt(name, it));
+        undecided.add(name);
         unchecked.add(property);
       } else {
         checked.add(property);
@@ -165,16 +172,17 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     if (violations.isEmpty()) {
       answers.forEach(SpecCheck::requireNoError);
     }
-    binding.doubts().forEach(it -> warnings.add(it.text()));
+    warnings.addAll(binding.doubts());
     for (var doubt : machine.spec().doubts().others()) {
       if (doubt.kind() == Doubt.Kind.CONSTRAINED_LIVENESS
           && answers.get(doubt.subject()) instanceof Answer.Violated) {
-        warnings.remove(doubt.text());
+        warnings.removeIf(it -> it.text().equals(doubt.text()));
       }
     }
     if (deadlocks) {
       warnings.add(
-          "TLC would fail with this deadlock; say CHECK_DEADLOCK TRUE or FALSE in the .cfg file");
+          Warning.note(
+              "TLC would fail with this deadlock; say CHECK_DEADLOCK TRUE or FALSE in the .cfg file"));
     }
     return result.with(
         new Decisions<>(checked, unchecked, checked.size(), violations, undecided), warnings);
@@ -193,12 +201,8 @@ final class SpecCheck implements RunningCheck<Object, Object> {
       List<String> unused)
       implements CommandResult {
     @Override
-    public boolean holds() {
-      boolean holds = verdicts.holds();
-      if (holds) {
-        answers.forEach(SpecCheck::requireNoLimit);
-      }
-      return holds;
+    public Judgement judgement() {
+      return verdicts.judgement();
     }
 
     @Override
@@ -226,7 +230,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
 
     private List<String> deadlockResult() {
       return deadlock.stream()
-          .map(it -> Warning.of("a deadlock after " + Text.count(it.length(), "step")).line())
+          .map(it -> Warning.note("a deadlock after " + Text.count(it.length(), "step")).line())
           .toList();
     }
 

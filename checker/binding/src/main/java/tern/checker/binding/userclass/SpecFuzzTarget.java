@@ -8,14 +8,16 @@ import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.Triage;
 import tern.harness.Fault;
 import tern.harness.FuzzFinding;
+import tern.harness.Skips;
 import tern.tla.UserError;
 
 /// A TLA+ spec, prepared for the fuzzer.
 final class SpecFuzzTarget extends ClassFuzzTarget {
   private final SpecBinding spec;
 
-  SpecFuzzTarget(SpecBinding spec, String situation, List<Fault> faults, int maxFaults) {
-    super(spec, situation, faults, maxFaults);
+  SpecFuzzTarget(
+      SpecBinding spec, String situation, List<Fault> faults, int maxFaults, Skips skips) {
+    super(spec, situation, faults, maxFaults, skips);
     this.spec = spec;
     long work = spec.machine().shrinkingWork();
     var _ =

@@ -26,6 +26,7 @@ import tern.harness.Check;
 import tern.harness.Promises;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
+import tern.harness.Skips;
 import tern.harness.Trial;
 import tern.harness.Walk;
 import tern.tla.UserError;
@@ -130,14 +131,14 @@ public abstract sealed class UserBinding implements Binding<Object, Object, Obje
     return new ClassPredicate(this, text).onStates();
   }
 
-  @Override
-  public CommandResult liveness(Limits limits) {
+  /// Checks the liveness properties; throws a [UserError] if a limit is reached.
+  public CommandResult liveness(Limits limits, Skips skips) {
     if (livenessProperties().findAny().isEmpty()) {
       throw new UserError(
           name + " has no liveness property: add eventually(...) or leadsTo(...) to properties()");
     }
     try (var progress = new StatusLine()) {
-      var check = trial().check().only(it -> it.kind().isLiveness()).within(limits);
+      var check = trial().check().only(it -> it.kind().isLiveness()).skipping(skips).within(limits);
       var result = check.run(GoalSearch.progressLine(name, progress)::at);
       var _ = GoalSearch.requireComplete(name, result.graph());
       return new PropertyVerdicts<>(this, result, views()::ofViolation, Optional.empty());

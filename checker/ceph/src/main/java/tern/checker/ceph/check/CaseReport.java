@@ -12,6 +12,9 @@ import tern.checker.ceph.fuzz.RepairCauses;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.verdict.Established;
 import tern.checker.conform.Mismatch;
+import tern.checker.engine.Warning;
+import tern.harness.Judgement;
+import tern.harness.Skips;
 
 /// The result of checking one case.
 ///
@@ -77,5 +80,15 @@ public record CaseReport(
             RepairCauses.confirm(
                 it.repair(), violation.property(), violation.events(), work.kernel(), work.spec()))
         .orElse("");
+  }
+
+  /// Returns the answer to the question whether the case is as expected, so that a known violation
+  /// passes.
+  public Judgement judgement() {
+    boolean isUnexpected =
+        verdict == CaseVerdict.DIFFERENT || violations.stream().anyMatch(it -> known(it).isEmpty());
+    var limit = Warning.unfinished(work + " ran out of time");
+    return new Judgement(
+        isUnexpected, verdict == CaseVerdict.UNFINISHED ? List.of(limit) : List.of(), Skips.NONE);
   }
 }

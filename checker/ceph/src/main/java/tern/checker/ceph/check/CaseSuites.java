@@ -163,7 +163,7 @@ public final class CaseSuites {
   }
 
   private static PropertyCase wholeCase(CaseReport report) {
-    if (report.verdict() == CaseVerdict.UNFINISHED) {
+    if (!report.judgement().doubts().isEmpty()) {
       return new PropertyCase(WHOLE, Outcome.ERROR, "out of time");
     }
     return report.differences().isEmpty()

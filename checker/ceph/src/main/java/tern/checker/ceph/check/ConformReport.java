@@ -25,10 +25,11 @@ import tern.checker.conform.ComparisonScope;
 import tern.checker.conform.MismatchStory;
 import tern.checker.conform.Outcome;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.checker.tlc.TlcJar;
+import tern.harness.Judgement;
 import tern.harness.Paper;
 import tern.harness.Plain;
-import tern.tla.UserError;
 import tern.tla.support.StatusLine;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -125,17 +126,15 @@ public final class ConformReport implements CommandResult {
         work.head().words(), violations, work.properties().invariantNames());
   }
 
-  /// Whether spec and kernel are equal, and the properties that the file names hold. Throws a
-  /// [UserError] if the time limit has left that undecided.
+  /// The question is whether spec and kernel are equal, and the properties that the file names
+  /// hold.
   @Override
-  public boolean holds() {
-    if (outcome instanceof Outcome.Different || !violations.isEmpty()) {
-      return false;
-    }
-    if (!(outcome instanceof Outcome.Equal) || !tlcOnly.complete()) {
-      throw new UserError("the comparison ran out of time; raise the limit with --time");
-    }
-    return true;
+  public Judgement judgement() {
+    var decided = Judgement.decided(outcome instanceof Outcome.Different || !violations.isEmpty());
+    var limit = Warning.unfinished("the comparison ran out of time; raise the limit with --time");
+    return outcome instanceof Outcome.Equal && tlcOnly.complete()
+        ? decided
+        : decided.with(List.of(limit));
   }
 
   /// Returns the report, which begins with the size of the state graph if spec and kernel are

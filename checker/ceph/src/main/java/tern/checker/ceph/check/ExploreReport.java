@@ -20,6 +20,7 @@ import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
+import tern.harness.Judgement;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.harness.Result;
@@ -67,12 +68,16 @@ public final class ExploreReport implements CommandResult {
                 Comparator.comparingInt(Counterexample::steps)
                     .thenComparing(Counterexample::property))
             .toList();
-    this.established = start.sampledOwn(ownNames, Established.BEFORE_LIMIT).searched(properties);
+    this.established =
+        start
+            .sampledOwn(ownNames, Established.BEFORE_LIMIT)
+            .searched(properties)
+            .skipping(result.judgement().skips());
   }
 
   @Override
-  public boolean holds() {
-    return result.violations().isEmpty();
+  public Judgement judgement() {
+    return result.judgement().with(established.doubtsAbout(established.listed()));
   }
 
   @Override
@@ -120,6 +125,7 @@ public final class ExploreReport implements CommandResult {
     }
     lines.addAll(detail == Detail.FULL ? statistics() : verdicts());
     lines.addAll(Summary.of(List.of(established), paper.width()));
+    judgement().skips().line().ifPresent(lines::add);
     return CommandResult.text(lines.stream().map(Plain::of).toList());
   }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import tern.checker.binding.report.PropertyReport;
+import tern.checker.binding.report.ResultJson;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.tlc.ActionCall;
@@ -36,7 +37,7 @@ public final class ReportJson {
       var warnings = json.putArray("tlcWarnings");
       report.tlcWarnings().forEach(warnings::add);
     }
-    return report.established().addTo(json).toString();
+    return ResultJson.addVerdict(report.established().addTo(json), report.judgement()).toString();
   }
 
   static JsonNode counts(Counts counts) {

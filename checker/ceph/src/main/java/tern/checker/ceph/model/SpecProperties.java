@@ -72,6 +72,17 @@ public record SpecProperties(
     constants = List.copyOf(constants);
   }
 
+  /// Returns the names of the temporal properties that `tern liveness` is asked about, or else of
+  /// the others. Without fairness, a `PROPERTY` is taken to be about safety.
+  public List<String> temporalNames(boolean ofLiveness) {
+    boolean isFair =
+        behaviours instanceof Behaviours.Specification(var formula) && !formula.equals("Spec");
+    return all.stream()
+        .filter(it -> !it.invariant() && isFair == ofLiveness)
+        .map(Named::name)
+        .toList();
+  }
+
   public boolean has(String name) {
     return all.stream().anyMatch(property -> property.name().equals(name));
   }

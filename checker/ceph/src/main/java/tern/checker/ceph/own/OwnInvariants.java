@@ -17,6 +17,7 @@ import tern.checker.ceph.model.SpecProperties;
 import tern.checker.ceph.verdict.Vacuity;
 import tern.checker.engine.Question;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.checker.explore.Member;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
@@ -175,8 +176,8 @@ public final class OwnInvariants {
 
   /// Returns those invariants that TLC can load, and evaluate in every state of a behaviour.
   ///
-  /// @param warnings receives the reason for leaving out any other
-  public OwnInvariants evaluableIn(ValuePath behaviour, Consumer<String> warnings) {
+  /// @param doubts receives the reason for leaving out any other
+  public OwnInvariants evaluableIn(ValuePath behaviour, Consumer<Warning> doubts) {
     var kept = new ArrayList<OwnInvariant>();
     for (var invariant : all) {
       try {
@@ -184,18 +185,19 @@ public final class OwnInvariants {
         kept.add(invariant);
       } catch (UserError e) {
         if (!(e.getCause() instanceof UnevaluableException)) { // TLC would fail on each of them
-          warnings.accept(notChecking(names(), e));
+          doubts.accept(notChecking(names(), e));
           return NONE;
         }
-        warnings.accept(notChecking(List.of(invariant.named().name()), e));
+        doubts.accept(notChecking(List.of(invariant.named().name()), e));
       }
     }
     return new OwnInvariants(factory, kept);
   }
 
-  /// Returns the warning of a command that leaves out some invariants because of an error.
-  public static String notChecking(List<String> names, UserError cause) {
-    return "warning: not checking %s: %s".formatted(String.join(", ", names), cause.getMessage());
+  /// Returns the doubt of a command that leaves out some invariants because of an error.
+  public static Warning notChecking(List<String> names, UserError cause) {
+    return Warning.unfinished(
+        "not checking %s: %s".formatted(String.join(", ", names), cause.getMessage()));
   }
 
   private static String stateAfter(ValuePath behaviour, int steps) {

@@ -43,7 +43,7 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
   private final LoggedSteps lines;
   private final PropertyCheck properties;
   private Corrections corrections;
-  private final List<String> warnings = new ArrayList<>();
+  private final List<Warning> doubts = new ArrayList<>();
 
   /// The use that is made of a validation.
   public enum Mode {
@@ -96,14 +96,14 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
     }
     var claim = "the header names a violation of " + name;
     if (!isChecked(name)) {
-      return Optional.of(Warning.of(claim + ", which validate does not check").line());
+      return Optional.of(Warning.note(claim + ", which validate does not check").line());
     }
     if (header.head().revision() >= FIRST_STRICT_REVISION
         && corrections.explain(claim, name).isEmpty()) {
       throw refusal(header.line(), claim + ", but the log has none");
     }
     return Optional.of(
-        Warning.of(claim + ", but the log has none; it may predate a correction of the model")
+        Warning.note(claim + ", but the log has none; it may predate a correction of the model")
             .line());
   }
 
@@ -252,10 +252,10 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
             step == 0
                 ? "the initial state"
                 : "the state after step %s, on line %s of the log".formatted(step, line);
-        warnings.add(OwnInvariants.notChecking(List.of(invariant.name()), e.in(state)));
+        doubts.add(OwnInvariants.notChecking(List.of(invariant.name()), e.in(state)));
         own.remove(invariant);
       } catch (UserError e) { // TLC would fail on each of them
-        warnings.add(OwnInvariants.notChecking(ownNames(), e));
+        doubts.add(OwnInvariants.notChecking(ownNames(), e));
         own.clear();
         break;
       }
@@ -265,8 +265,8 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
   }
 
   /// Returns the reason for each of the user's invariants that this validator no longer tests.
-  public List<String> warnings() {
-    return List.copyOf(warnings);
+  public List<Warning> doubts() {
+    return List.copyOf(doubts);
   }
 
   /// Returns the names of the user's invariants that this validator tests.

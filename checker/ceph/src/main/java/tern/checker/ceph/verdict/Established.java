@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.binding.Installation;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.ResultJson;
 import tern.checker.ceph.codec.ModelCodec;
@@ -19,6 +20,8 @@ import tern.checker.ceph.model.SpecProperties;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.verdict.PropertyStatus.Origin;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
+import tern.checker.engine.Warning;
+import tern.harness.Skips;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Guarantee;
 import tern.kernel.invariant.Invariants;
@@ -199,6 +202,25 @@ public record Established(
       result = result.with(name, Status.SAMPLED, where);
     }
     return result;
+  }
+
+  /// Returns a copy in which the skipped properties are left out.
+  public Established skipping(Skips skips) {
+    var result = this;
+    for (var name : byName.keySet().filter(skips::covers)) {
+      result = result.with(name, Status.LEFT_OUT, /* note= */ "");
+    }
+    return result;
+  }
+
+  /// Returns a doubt for each property of the model's file that was asked about, but left out.
+  public List<Warning> doubtsAbout(List<String> asked) {
+    var text = "%s was not checked; check it with %s check %s";
+    return asked.stream()
+        .filter(it -> status(it) == Status.LEFT_OUT)
+        .map(it ->
+            Warning.doubtAbout(List.of(it), text.formatted(it, Installation.COMMAND, head.words())))
+        .toList();
   }
 
   /// Returns a copy in which the named properties or assertions are violated.

@@ -142,7 +142,7 @@ public final class Summary {
         .flatMap(it -> {
           var names = it.getValue();
           var where = names.size() < runs.size() ? " (" + String.join(", ", names) + ")" : "";
-          return wrap(Warning.of(it.getKey() + where).sentence());
+          return wrap(Warning.note(it.getKey() + where).sentence());
         });
   }
 

@@ -12,6 +12,7 @@ import tern.checker.cli.command.SpecOption;
 import tern.checker.cli.command.TimeOption;
 import tern.checker.cli.command.TlcOption;
 import tern.checker.engine.Limits;
+import tern.harness.Verdict;
 
 /// The command `tern conform`, which compares the state graphs of spec and kernel.
 @Command(
@@ -45,7 +46,7 @@ public final class ConformCommand extends BindingCommand {
   @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     if (!isClass(name)) {
       formats.checkClassOnly(this);
     }
@@ -53,6 +54,7 @@ public final class ConformCommand extends BindingCommand {
     var result =
         bind(models, name)
             .conform(tlc.jar(), time.limits(Limits.NONE).time(), module.file, module.options());
-    return new ResultPrinter(this, formats).print(result);
+    new ResultPrinter(this, formats).print(result);
+    return conclude(result.judgement());
   }
 }

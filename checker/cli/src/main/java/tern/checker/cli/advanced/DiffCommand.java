@@ -27,6 +27,7 @@ import tern.checker.cli.command.TimeOption;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.diff.GraphDiff;
+import tern.harness.Verdict;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHeader;
 
@@ -78,11 +79,11 @@ public final class DiffCommand extends BindingCommand {
   @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     formats.check();
     deadline = time.deadline();
     if (words.stream().anyMatch(this::isClass)) {
-      return compareClasses().diff().equal();
+      return Verdict.of(compareClasses().diff().equal());
     }
     refuseClassOptions();
     if (words.size() < 2) {
@@ -94,11 +95,12 @@ public final class DiffCommand extends BindingCommand {
     var labels = words.stream().skip(words.size() - 2L).map(Protocol::withoutAlias).toList();
     var heads = labels.stream().map(this::head).toList();
     if (words.size() == 2) {
-      return compareSmallModels(heads, labels);
+      return Verdict.of(compareSmallModels(heads, labels));
     }
     var left = models.choose(words.getFirst(), heads.getFirst());
     var right = models.choose(words.getFirst(), heads.getLast());
-    return compareInDetail(left.name(), left, right, explored(labels, left, right)).diff().equal();
+    return Verdict.of(
+        compareInDetail(left.name(), left, right, explored(labels, left, right)).diff().equal());
   }
 
   /// Returns the names of the two variants in force. They differ from the requested ones if the

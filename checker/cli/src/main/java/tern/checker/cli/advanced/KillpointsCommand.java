@@ -17,6 +17,7 @@ import tern.checker.cli.command.Subcommand;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
 import tern.checker.engine.Text;
+import tern.harness.Verdict;
 import tern.kernel.cluster.Model;
 import tern.tla.UserError;
 import tern.tla.support.StatusLine;
@@ -77,7 +78,7 @@ public final class KillpointsCommand extends Subcommand {
   @Mixin private ModelOptions models = new ModelOptions();
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     var pairs = pairs();
     var chosen = models.choose(name);
     requireSuitableModel(chosen);
@@ -85,7 +86,7 @@ public final class KillpointsCommand extends Subcommand {
     var expected = expectedResults(chosen);
     var text = new MatrixText(name, chosen.established(), chosen.model(), matrix, expected);
     (json ? List.of(text.json()) : text.lines()).forEach(out()::println);
-    return text.isAsExpected();
+    return Verdict.of(text.isAsExpected());
   }
 
   private List<KillPointPair> pairs() {

@@ -8,7 +8,7 @@ public final class ExitCodes {
   /// A violation or a difference was found.
   public static final int VIOLATED = 1;
 
-  /// The input is bad, or the environment is broken.
+  /// The input is bad, the environment is broken, or the result is not decided.
   public static final int BROKEN = 2;
 
   private ExitCodes() {}

@@ -25,6 +25,8 @@ import tern.checker.ceph.own.InvariantEvaluator;
 import tern.checker.ceph.own.OwnInvariants;
 import tern.checker.cli.command.AppliesTo.ProtocolKind;
 import tern.checker.cli.command.Topic.Heading;
+import tern.checker.engine.Warning;
+import tern.harness.Judgement;
 import tern.harness.Plain;
 import tern.kernel.Repair;
 import tern.tla.UserError;
@@ -69,6 +71,7 @@ public final class ModelOptions {
   private @Nullable CommandSpec command;
 
   private final InvariantEvaluator evaluator = new InvariantEvaluator(it -> note(Plain.of(it)));
+  private boolean hasDoubt;
   private boolean skipsOwnInvariants;
   private boolean toleratesFaultyModule;
 
@@ -116,6 +119,19 @@ public final class ModelOptions {
     err.flush();
   }
 
+  /// Warns at once that some properties of a model's file are left out because of an error.
+  public void noteDoubt(Warning doubt) {
+    hasDoubt |= doubt.isDoubt();
+    evaluator.noteOnce("warning: " + doubt.text());
+  }
+
+  /// Returns the judgement of a command that tests traces, and so asks about those properties.
+  public Judgement judgement(boolean isViolated) {
+    var summary =
+        Warning.unfinished("a property of the model's file could not be checked; correct it");
+    return Judgement.decided(isViolated).with(hasDoubt ? List.of(summary) : List.of());
+  }
+
   /// Prefixes `./` to a file name that begins with a dash, so that it is not mistaken for an
   /// option.
   private static String escapeLeadingDash(String name) {
@@ -140,7 +156,8 @@ public final class ModelOptions {
         throw e;
       }
       var file = ModelFile.findUnresolved(Installation.models(), name);
-      evaluator.noteOnce(OwnInvariants.notChecking(List.of("the file's properties"), e));
+      var doubt = OwnInvariants.notChecking(List.of("the file's properties"), e);
+      noteDoubt(file.properties().all().isEmpty() ? doubt.asNote() : doubt);
       skipOwnInvariants();
       return file;
     }

@@ -89,7 +89,7 @@ public abstract class ProtocolCommand extends BindingCommand {
     if (warnsOfConstantsAtOnce()) {
       evaluator.constantDoubts().stream()
           .filter(warned::add)
-          .forEach(it -> err().println(Plain.of(Warning.of(it).line())));
+          .forEach(it -> err().println(Plain.of(Warning.note(it).line())));
       err().flush();
     }
     return new SpecBinding(name, evaluator, constants, givenSpecOptions());

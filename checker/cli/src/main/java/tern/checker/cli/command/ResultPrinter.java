@@ -4,25 +4,26 @@ import java.util.function.BiFunction;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
+import tern.checker.binding.report.ResultJson;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
 import tern.harness.Paper;
 
 /// Prints a command's result as JSON, as text, or as its counterexample in the chosen format.
 public record ResultPrinter(BindingCommand command, FormatOptions formats) {
-  /// Prints a result, and returns whether no property is violated.
-  public boolean print(CommandResult result) {
-    return print(result, result::text);
+  /// Prints a result.
+  public void print(CommandResult result) {
+    print(result, result::text);
   }
 
   /// Like [#print], after a search that has printed its violations if the output is text.
-  public boolean printRest(CommandResult result) {
-    return print(result, formats.printsDiagram() ? result::summary : result::text);
+  public void printRest(CommandResult result) {
+    print(result, formats.printsDiagram() ? result::summary : result::text);
   }
 
-  private boolean print(CommandResult result, BiFunction<Paper, Detail, String> text) {
+  private void print(CommandResult result, BiFunction<Paper, Detail, String> text) {
     if (command.json) {
-      command.print(result.json().toString());
+      command.print(ResultJson.addVerdict(result.json(), result.judgement()).toString());
     } else if (formats.printsDiagram()) {
       printText(result, text);
     } else {
@@ -31,7 +32,6 @@ public record ResultPrinter(BindingCommand command, FormatOptions formats) {
           .ifPresentOrElse(trace -> printTrace(trace, result), () -> printText(result, text));
     }
     command.out().flush();
-    return result.holds();
   }
 
   private void printTrace(TraceView trace, CommandResult result) {

@@ -10,6 +10,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 import tern.checker.binding.Detail;
+import tern.harness.Judgement;
+import tern.harness.OneLine;
+import tern.harness.Verdict;
 import tern.tla.UserError;
 
 /// A command of `tern`, with its output streams and the options that the user gave.
@@ -23,16 +26,29 @@ public abstract class Subcommand implements Callable<Integer> {
 
   @Spec public CommandSpec spec;
 
-  /// Runs the command. Returns true for the exit code [ExitCodes#HOLDS] and false for
-  /// [ExitCodes#VIOLATED].
+  /// Runs the command, and returns the answer to its own question, which decides the exit code.
   ///
   /// @throws UserError if the input is bad
-  protected abstract boolean run();
+  protected abstract Verdict run();
+
+  /// Returns the verdict of a result that has been printed. If it is not decided, also prints the
+  /// reason on standard error.
+  public Verdict conclude(Judgement judgement) {
+    if (judgement.verdict() == Verdict.NOT_DECIDED) {
+      out().flush();
+      note(OneLine.of(judgement.reasonOfCommand()));
+    }
+    return judgement.verdict();
+  }
 
   @Override
   public Integer call() {
     try {
-      return run() ? ExitCodes.HOLDS : ExitCodes.VIOLATED;
+      return switch (run()) {
+        case PASSED -> ExitCodes.HOLDS;
+        case VIOLATED -> ExitCodes.VIOLATED;
+        case NOT_DECIDED -> ExitCodes.BROKEN;
+      };
     } finally {
       out().flush();
       for (var mixin : spec.mixins().values()) {

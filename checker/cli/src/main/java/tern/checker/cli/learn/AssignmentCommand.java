@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import tern.checker.cli.command.Subcommand;
+import tern.harness.Verdict;
 import tern.tla.UserError;
 import tern.tla.support.Suggestions;
 import tern.tla.support.TextFiles;
@@ -38,7 +39,7 @@ public final class AssignmentCommand extends Subcommand {
   private @Nullable Path directory;
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     try {
       var titles = AssignmentTemplates.titles();
       if (name == null) {
@@ -54,7 +55,7 @@ public final class AssignmentCommand extends Subcommand {
     } catch (IOException e) {
       throw TextFiles.unreadable(AssignmentTemplates.directory().toString(), e);
     }
-    return true;
+    return Verdict.PASSED;
   }
 
   private void write(Map<String, byte[]> files, Path project) {

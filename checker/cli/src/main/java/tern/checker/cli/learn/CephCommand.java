@@ -2,6 +2,7 @@ package tern.checker.cli.learn;
 
 import picocli.CommandLine.Command;
 import tern.checker.cli.command.Subcommand;
+import tern.harness.Verdict;
 import tern.tla.UserError;
 
 /// The command `tern ceph`, which groups the commands that work with real Ceph.
@@ -23,7 +24,7 @@ import tern.tla.UserError;
     footer = {"  tern ceph install reef", "  tern ceph reproduce alone-in-doubt --release reef"})
 public final class CephCommand extends Subcommand {
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     throw new UserError(
         "name a command: crash, log, install, reproduce or record (see tern ceph --help)");
   }

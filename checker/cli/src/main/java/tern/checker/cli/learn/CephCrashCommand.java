@@ -23,6 +23,7 @@ import tern.checker.lab.crash.Diagnosis;
 import tern.checker.lab.log.Logs;
 import tern.checker.lab.report.Advice;
 import tern.harness.Plain;
+import tern.harness.Verdict;
 import tern.tla.UserError;
 
 /// The command `tern ceph crash`, which matches crashes of real Ceph to findings.
@@ -57,7 +58,7 @@ final class CephCrashCommand extends Subcommand {
   private boolean json;
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     var findings = Findings.of(Installation.spec());
     // One failure may have different verdicts in different releases or processes.
     var diagnoses = new HashMap<Crash, Diagnosis>();
@@ -79,7 +80,7 @@ final class CephCrashCommand extends Subcommand {
       print(json ? List.of(Advice.json(reports, diagnosis)) : Advice.text(reports, diagnosis));
       known &= diagnosis.verdict() != Diagnosis.Verdict.UNKNOWN;
     }
-    return known;
+    return Verdict.of(known);
   }
 
   private List<CrashReport> read() {

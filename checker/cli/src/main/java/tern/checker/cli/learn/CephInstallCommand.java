@@ -14,6 +14,7 @@ import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
 import tern.checker.engine.Text;
 import tern.checker.lab.host.Installer;
+import tern.harness.Verdict;
 import tern.tla.support.StatusLine;
 
 /// The command `tern ceph install`, which unpacks a Ceph release into the user's cache directory.
@@ -68,7 +69,7 @@ final class CephInstallCommand extends Subcommand {
   }
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     var installer = Installer.forUser();
     if (keyring != null) {
       installer = new Installer(installer.cache(), installer.programs(), keyring.toAbsolutePath());
@@ -87,7 +88,7 @@ final class CephInstallCommand extends Subcommand {
       }
     }
     print("Ceph %s is installed in %s".formatted(release, installer.root(release).directory()));
-    return true;
+    return Verdict.PASSED;
   }
 
   static String bar(double done) {

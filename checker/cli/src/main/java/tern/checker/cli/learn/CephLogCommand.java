@@ -16,6 +16,7 @@ import tern.checker.lab.log.LogReport;
 import tern.checker.lab.log.Logs;
 import tern.checker.lab.validate.LogCheck;
 import tern.harness.Plain;
+import tern.harness.Verdict;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
 import tern.tla.support.StatusLine;
@@ -64,7 +65,7 @@ final class CephLogCommand extends Subcommand {
   private @Nullable Path trace;
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     if (trace != null && !check) {
       throw new UserError("--trace needs --check");
     }
@@ -75,7 +76,7 @@ final class CephLogCommand extends Subcommand {
         var result = check(logs);
         progress.clear();
         logs.notes().forEach(line -> note(Plain.of(line)));
-        return report(result);
+        return Verdict.of(report(result));
       }
       var report =
           new LogReport(
@@ -85,12 +86,13 @@ final class CephLogCommand extends Subcommand {
                 progress.clear();
                 out().println(line);
               });
-      return report.write(
-          logs,
-          line -> {
-            progress.clear();
-            note(Plain.of(line));
-          });
+      return Verdict.of(
+          report.write(
+              logs,
+              line -> {
+                progress.clear();
+                note(Plain.of(line));
+              }));
     }
   }
 

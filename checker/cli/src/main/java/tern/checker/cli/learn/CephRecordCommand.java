@@ -18,6 +18,7 @@ import tern.checker.lab.cluster.ClusterSetup;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Scenarios;
 import tern.harness.Plain;
+import tern.harness.Verdict;
 import tern.tla.UserError;
 
 /// The command `tern ceph record`, which runs a scenario on real Ceph and keeps the logs.
@@ -58,7 +59,7 @@ final class CephRecordCommand extends Subcommand {
   private @Nullable Path output;
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     var plan =
         Scenarios.of(scenario, seed)
             .orElseThrow(() ->
@@ -73,6 +74,6 @@ final class CephRecordCommand extends Subcommand {
         Plain.of(
             "%s on Ceph %s: %s; the logs are in %s"
                 .formatted(scenario, run.ceph(), complete ? "recorded" : run.detail(), logs)));
-    return complete;
+    return Verdict.of(complete);
   }
 }

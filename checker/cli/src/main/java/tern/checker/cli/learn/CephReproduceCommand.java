@@ -30,6 +30,7 @@ import tern.checker.lab.plans.Plans;
 import tern.harness.OneLine;
 import tern.harness.Paper;
 import tern.harness.Plain;
+import tern.harness.Verdict;
 import tern.tla.UserError;
 
 /// The command `tern ceph reproduce`, which makes findings happen on real Ceph daemons.
@@ -141,7 +142,7 @@ final class CephReproduceCommand extends Subcommand {
   }
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     Units.within("--jobs", jobs, 1, MAX_JOBS);
     var findings = Findings.of(Installation.spec());
     var plans = plans(findings);
@@ -161,7 +162,7 @@ final class CephReproduceCommand extends Subcommand {
     if (all) {
       reportMissingPlans(findings);
     }
-    return results.stream().allMatch(it -> it.isConfirmed() && it.isMatched(findings));
+    return Verdict.of(results.stream().allMatch(it -> it.isConfirmed() && it.isMatched(findings)));
   }
 
   /// Counts the confirmed plans, and lists those that are not confirmed or not matched.

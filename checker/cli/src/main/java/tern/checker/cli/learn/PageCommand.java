@@ -10,6 +10,7 @@ import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageFile;
+import tern.harness.Verdict;
 import tern.tla.support.OutputFile;
 
 /// The command `tern page`, which writes the browser lessons as one HTML file, or serves them.
@@ -47,7 +48,7 @@ public final class PageCommand extends AbstractPageCommand {
   private boolean serve;
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     if (serve) {
       refuse(List.of("--output"), "--serve cannot be combined with %s");
       serve();
@@ -60,6 +61,6 @@ public final class PageCommand extends AbstractPageCommand {
     } else {
       OutputFile.write(output, page);
     }
-    return true;
+    return Verdict.PASSED;
   }
 }

@@ -31,6 +31,7 @@ import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageServer;
+import tern.harness.Verdict;
 import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.support.Cleanup;
@@ -124,9 +125,9 @@ public final class RunCommand extends Subcommand {
   @Mixin private RunOptions options = new RunOptions();
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     try {
-      return findingToFollow == null ? runWorkload() : runFindings(findingToFollow);
+      return Verdict.of(findingToFollow == null ? runWorkload() : runFindings(findingToFollow));
     } catch (IOException e) {
       var fallback =
           directory == null ? System.getProperty("java.io.tmpdir") : directory.toString();

@@ -16,6 +16,7 @@ import tern.checker.cli.html.PageServer;
 import tern.checker.cli.html.SavedTrace;
 import tern.checker.cli.traces.TraceOpener;
 import tern.checker.cli.traces.TraceOrigin;
+import tern.harness.Verdict;
 import tern.tla.UserError;
 import tern.tla.trace.TraceReader;
 import tools.jackson.databind.node.ObjectNode;
@@ -49,9 +50,9 @@ public final class ServeCommand extends AbstractPageCommand {
   private @Nullable String model;
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     serve();
-    return true;
+    return Verdict.PASSED;
   }
 
   @Override

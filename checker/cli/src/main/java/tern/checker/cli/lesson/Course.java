@@ -75,7 +75,7 @@ public final class Course {
 
   /// Returns the reasons to doubt the checks since the last call.
   public List<Warning> takeWarnings() {
-    var taken = Warning.all(warnings);
+    var taken = Warning.notes(warnings);
     warnings.clear();
     return taken;
   }

@@ -23,6 +23,7 @@ import tern.checker.lab.report.BugReport;
 import tern.checker.lab.report.FindingsList;
 import tern.checker.lab.report.FindingsText;
 import tern.harness.Paper;
+import tern.harness.Verdict;
 import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.support.StatusLine;
@@ -83,21 +84,21 @@ public final class FindingsCommand extends Subcommand {
   @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     checkOptions();
     var findings = Findings.of(Installation.spec());
     if (write) {
       regenerate(name == null ? findings.all() : List.of(findings.named(name, this::note)));
-      return true;
+      return Verdict.PASSED;
     }
     if (name != null) {
       lookUp(findings, name);
-      return true;
+      return Verdict.PASSED;
     }
     if (!json) {
       printList(findings);
     }
-    return checkRepairs(findings, replayAll(findings));
+    return Verdict.of(checkRepairs(findings, replayAll(findings)));
   }
 
   private void checkOptions() {

@@ -10,6 +10,7 @@ import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
 import tern.harness.Paper;
 import tern.harness.Plain;
+import tern.harness.Verdict;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /// A command that prints a list of names, each with a description.
@@ -30,9 +31,9 @@ abstract class ListCommand extends Subcommand {
   abstract Stream<Entry> entries();
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     list(entries());
-    return true;
+    return Verdict.PASSED;
   }
 
   /// Prints entries, with their descriptions aligned.

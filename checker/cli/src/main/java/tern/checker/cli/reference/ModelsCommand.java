@@ -9,6 +9,7 @@ import tern.checker.binding.userclass.Examples;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.cli.command.KnownModels;
 import tern.harness.Paper;
+import tern.harness.Verdict;
 
 /// The command `tern models`, which lists the examples and the models of Ceph.
 @Command(
@@ -21,7 +22,7 @@ import tern.harness.Paper;
     footer = {"  tern models", "  tern models --verbose | grep stop"})
 public final class ModelsCommand extends ListCommand {
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     if (json) {
       return super.run();
     }
@@ -47,7 +48,7 @@ public final class ModelsCommand extends ListCommand {
           "--verbose describes all %s models of Ceph, and the examples' constants."
               .formatted(entries().count()));
     }
-    return true;
+    return Verdict.PASSED;
   }
 
   private static Entry entry(String name, String sentence) {

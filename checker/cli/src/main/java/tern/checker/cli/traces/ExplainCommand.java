@@ -31,6 +31,7 @@ import tern.checker.cli.command.ProtocolCommand;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
 import tern.checker.cli.command.WaitingOptions;
+import tern.harness.Verdict;
 import tern.tla.UserError;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceFormatException;
@@ -113,7 +114,7 @@ public final class ExplainCommand extends ProtocolCommand {
   }
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     formats.check();
     waiting.check(formats, json);
     if (json && !waiting.wanted()) {
@@ -124,11 +125,13 @@ public final class ExplainCommand extends ProtocolCommand {
       throw new UserError(
           "--fewest-faults cannot be combined with --waiting; remove one of the two options");
     }
-    return switch (new TraceOpener(this, models, model).open(file)) {
-      case OpenTrace.Foreign(var view) -> explainForeign(view);
-      case OpenTrace.WithoutModel(var trace) -> withFileInErrors(() -> explainWithoutModel(trace));
-      case OpenTrace.Bound bound -> withFileInErrors(() -> explain(bound));
-    };
+    return Verdict.of(
+        switch (new TraceOpener(this, models, model).open(file)) {
+          case OpenTrace.Foreign(var view) -> explainForeign(view);
+          case OpenTrace.WithoutModel(var trace) ->
+              withFileInErrors(() -> explainWithoutModel(trace));
+          case OpenTrace.Bound bound -> withFileInErrors(() -> explain(bound));
+        });
   }
 
   /// Runs `explanation`, and makes sure that an error in the trace's format names the file.

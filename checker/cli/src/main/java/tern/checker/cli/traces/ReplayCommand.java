@@ -18,6 +18,7 @@ import tern.checker.cli.command.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
 import tern.harness.Plain;
+import tern.harness.Verdict;
 import tern.tla.trace.TraceReplay;
 
 /// The command `tern replay`, which checks that the kernel (Tern's Java version of the protocol)
@@ -28,7 +29,7 @@ import tern.tla.trace.TraceReplay;
       "Tests that every step of a complete trace is possible.",
       "Shows the first difference between the trace and the protocol. For a model of Ceph, also names each violated safety property; tern explain draws the trace. Reads traces in "
           + "Tern's NDJSON format, in Apalache's ITF format, and in TLC's text or JSON output.",
-      "Exit code: 0 the protocol allows every step, even if a property is violated; 1 a step differs; 2 bad input.",
+      "Exit code: 0 the protocol allows every step, even if a property is violated; 1 a step differs; 2 bad input, or TLC cannot evaluate an invariant of the model's file.",
     },
     footer = {
       "  tern replay cancel.ndjson",
@@ -71,7 +72,7 @@ public final class ReplayCommand extends ProtocolCommand {
   }
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     formats.check();
     if (files.size() > 1) {
       formats.checkTable("name one file");
@@ -88,7 +89,7 @@ public final class ReplayCommand extends ProtocolCommand {
     if (files.size() > 1 && !json) {
       out().println(agreeing + " of " + files.size() + " traces are allowed");
     }
-    return agreeing == files.size();
+    return conclude(models.judgement(/* isViolated= */ agreeing < files.size()));
   }
 
   /// Replays one file, prints the result, and returns whether every step is allowed.

@@ -26,7 +26,7 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
     var warnings = new ArrayList<String>();
     if (outcome instanceof TraceReplay.Agreement(var behaviour) && behaviour.moves().isEmpty()) {
       warnings.add(
-          Warning.of("the trace has no step, so only its initial state was checked").line());
+          Warning.note("the trace has no step, so only its initial state was checked").line());
     }
     var first = trace.steps().getFirst().call();
     if (trace.format() == Trace.Format.NDJSON
@@ -34,7 +34,7 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
         && first != null
         && !first.action().equals(NamedCall.INIT)) {
       warnings.add(
-          Warning.of(
+          Warning.note(
                   "the first step was read as the initial state, so %s was not checked"
                       .formatted(first))
               .line());
@@ -51,7 +51,7 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
   }
 
   static String uncheckedViolationWarning(String violated, String subject) {
-    return Warning.of(
+    return Warning.note(
             "the header names a violation of %s, which is not checked for %s"
                 .formatted(violated, subject))
         .line();

@@ -11,7 +11,6 @@ import tern.checker.ceph.model.ModelPath;
 import tern.checker.cli.command.BindingCommand;
 import tern.checker.cli.command.ModelOptions;
 import tern.checker.cli.command.StepsFile;
-import tern.harness.Plain;
 import tern.tla.UserError;
 import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
@@ -75,6 +74,6 @@ public record TraceOpener(BindingCommand command, ModelOptions models, @Nullable
       return new OpenTrace.WithoutModel(trace);
     }
     var ceph = new TraceModel(models).bestFitting(name, trace);
-    return new OpenTrace.Bound(trace, ceph.evaluableIn(trace, it -> models.note(Plain.of(it))));
+    return new OpenTrace.Bound(trace, ceph.evaluableIn(trace, models::noteDoubt));
   }
 }

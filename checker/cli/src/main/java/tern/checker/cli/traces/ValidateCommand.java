@@ -14,6 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Installation;
+import tern.checker.binding.report.ResultJson;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.format.TraceFile;
@@ -35,7 +36,9 @@ import tern.checker.engine.Warning;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
+import tern.harness.Judgement;
 import tern.harness.Plain;
+import tern.harness.Verdict;
 import tern.spec.LogResult;
 import tern.tla.UserError;
 import tern.tla.log.LogOptions;
@@ -61,8 +64,8 @@ import tern.tla.trace.Trace;
           + " states of the model are consistent with the log.",
       "With --spec, checks the log against that TLA+ spec and its invariants instead.",
       "Exit code: 0 every step is allowed; 1 a step is not allowed, or a property is violated, "
-          + "unless the header of a log of Ceph's model names it; 2 bad input, or undecided "
-          + "because too many states are consistent with the log.",
+          + "unless the header of a log of Ceph's model names it; 2 bad input, or not decided, "
+          + "for example because too many states are consistent with the log.",
     },
     footer = {
       "  tern validate mds.ndjson",
@@ -145,7 +148,7 @@ public final class ValidateCommand extends Subcommand {
   }
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     var jar = tlc.jar();
     if (kernelOnly) {
       ignore("--tlc", "--kernel-only skips TLC");
@@ -160,7 +163,7 @@ public final class ValidateCommand extends Subcommand {
     return file.toString().equals("-");
   }
 
-  private boolean validate(String logName, InputStream in, TlcJar jar) {
+  private Verdict validate(String logName, InputStream in, TlcJar jar) {
     try {
       return module == null
           ? validateAgainstCeph(logName, in, jar)
@@ -170,7 +173,7 @@ public final class ValidateCommand extends Subcommand {
     }
   }
 
-  private boolean validateAgainstModule(Path root, String logName, InputStream in, TlcJar jar) {
+  private Verdict validateAgainstModule(Path root, String logName, InputStream in, TlcJar jar) {
     allowOnly(
         "--spec", List.of("--config", "--library", "--exact", "--ignore-key", "--json", "--tlc"));
     try (var evaluator = SpecEvaluator.of(root, config, library, jar)) {
@@ -185,11 +188,11 @@ public final class ValidateCommand extends Subcommand {
       if (!json) {
         print(result.toString().lines().map(Plain::of).toList());
       }
-      return result.verdict() == LogResult.Verdict.ACCEPTED;
+      return Verdict.of(result.verdict() == LogResult.Verdict.ACCEPTED);
     }
   }
 
-  private boolean validateAgainstCeph(String logName, InputStream in, TlcJar jar) {
+  private Verdict validateAgainstCeph(String logName, InputStream in, TlcJar jar) {
     refuse(List.of("--config", "--library", "--exact"), "%s needs --spec FILE.tla");
     // A file is opened again now, since a log may be rotated while it is read.
     var run =
@@ -200,20 +203,24 @@ public final class ValidateCommand extends Subcommand {
     var chosen = run.chosen;
     var validator = run.validator;
     var rejected = run.rejected;
-    validator.warnings().forEach(it -> note(Plain.of(it)));
+    validator.doubts().forEach(models::noteDoubt);
     var warning =
         rejected.isEmpty()
             ? checkHeader(run.log, chosen, validator)
             : EnabledRepairs.of(chosen.model())
                 .newerThan(header.head())
-                .map(it -> Warning.of(it).line());
+                .map(it -> Warning.note(it).line());
     var report =
         rejected.isEmpty() && validator.mode() == Mode.SPEC
             ? checkWithTlc(logName, validator, chosen, jar)
             : new LogReport(logName, validator, rejected, /* tlc= */ null);
+    var judgement =
+        models.judgement(report.mismatch().isPresent() || validator.hasUnexpectedViolation());
     printValidation(
-        new Validation(modelName(header), chosen.established(), validator, report), warning);
-    return report.mismatch().isEmpty() && !validator.hasUnexpectedViolation();
+        new Validation(modelName(header), chosen.established(), validator, report),
+        warning,
+        judgement);
+    return conclude(judgement);
   }
 
   /// Runs a log on the kernel. If `sound` rejects a log of an earlier release, and the repairs of
@@ -267,11 +274,11 @@ public final class ValidateCommand extends Subcommand {
     return name;
   }
 
-  private void printValidation(Validation result, Optional<String> warning) {
+  private void printValidation(Validation result, Optional<String> warning, Judgement judgement) {
     if (json) {
       var object = result.json();
       warning.ifPresent(it -> object.putArray("warnings").add(it));
-      print(object.toString());
+      print(ResultJson.addVerdict(object, judgement).toString());
     } else {
       print(Stream.concat(result.lines().stream(), warning.stream()).map(Plain::of).toList());
     }
@@ -294,7 +301,7 @@ public final class ValidateCommand extends Subcommand {
             : Optional.ofNullable(claimed)
                 .map(it -> ReplayReport.uncheckedViolationWarning(it, "another model or variant"));
     return violationWarning.isEmpty() && log.loops()
-        ? Optional.of(Warning.of("the log ends in a loop, which only tern replay checks").line())
+        ? Optional.of(Warning.note("the log ends in a loop, which only tern replay checks").line())
         : violationWarning;
   }
 

@@ -20,10 +20,11 @@ import tern.checker.cli.command.Subcommand;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.checker.tlc.TlcJar;
+import tern.harness.Judgement;
 import tern.harness.Paper;
 import tern.harness.Plain;
-import tern.tla.UserError;
 import tern.tla.support.StatusLine;
 
 /// A run of `tern check` on models of Ceph. It checks the cases in parallel, and prints their
@@ -114,19 +115,15 @@ record CaseCheckRun(
     return report.violations().stream().anyMatch(it -> report.known(it).isEmpty());
   }
 
-  /// Whether every case is as expected. Throws a [UserError] if only a lack of time is in the way.
-  static boolean allHold(List<CaseReport> reports) {
-    var verdicts = reports.stream().map(CaseReport::verdict).toList();
-    if (verdicts.contains(CaseVerdict.DIFFERENT)
-        || reports.stream().anyMatch(CaseCheckRun::hasUnknownViolation)) {
-      return false;
-    }
-    long unfinished = verdicts.stream().filter(CaseVerdict.UNFINISHED::equals).count();
-    if (unfinished > 0) {
-      throw new UserError(
-          "%s of %s cases ran out of time; raise the limit with --time, or name fewer models"
-              .formatted(unfinished, verdicts.size()));
-    }
-    return true;
+  /// Returns the judgement of all cases together.
+  static Judgement judgement(List<CaseReport> reports) {
+    var all =
+        reports.stream()
+            .map(CaseReport::judgement)
+            .reduce(Judgement.decided(/* isViolated= */ false), Judgement::and);
+    var limit =
+        "%s of %s cases ran out of time; raise the limit with --time, or name fewer models"
+            .formatted(all.doubts().size(), reports.size());
+    return all.doubts().isEmpty() ? all : all.with(List.of(Warning.unfinished(limit)));
   }
 }

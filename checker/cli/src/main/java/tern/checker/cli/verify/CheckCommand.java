@@ -37,6 +37,7 @@ import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
 import tern.harness.Paper;
 import tern.harness.Result;
+import tern.harness.Verdict;
 import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
@@ -62,7 +63,7 @@ import tern.tla.support.OutputFile;
           + "or the kernel's state graph has changed.",
       "Exit code: 0 spec and kernel are equal wherever they were compared, and every violation is known to "
           + "spec/models/manifest.json; 1 spec and kernel differ, or a count or a violation is "
-          + "unexpected; 2 bad input, or a limit cut the search short.",
+          + "unexpected; 2 bad input, or not decided, for example because a limit cut the search short.",
     },
     footer = {
       "  tern check                              all small models, both variants",
@@ -131,6 +132,7 @@ public final class CheckCommand extends BindingCommand {
               + "repeated. The command tern repairs lists the names (default: none).")
   private List<Repair> repairs = new ArrayList<>();
 
+  @Mixin private SkipOption skip = new SkipOption();
   @Mixin private SymmetryOption symmetry = new SymmetryOption();
   @Mixin private DropStaleOption dropStale = new DropStaleOption();
   @Mixin private SetOption set = new SetOption();
@@ -188,7 +190,7 @@ public final class CheckCommand extends BindingCommand {
   @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     if (fresh && kernelOnly) {
       throw new UserError(
           "--fresh runs TLC, but --kernel-only skips it; remove one of the two options");
@@ -205,11 +207,11 @@ public final class CheckCommand extends BindingCommand {
     return checkModels();
   }
 
-  private boolean checkModels() {
+  private Verdict checkModels() {
     refuseClassOptions();
     formats.checkClassOnly(this);
     refuseIf(
-        OptionFilters.declaredIn(StopOptions.class),
+        OptionFilters.declaredIn(StopOptions.class).or(OptionFilters.declaredIn(SkipOption.class)),
         "%s applies only to a class here; for a model, use tern explore");
     if (!models.isEmpty()) {
       ignore("--all", "only the named models are checked");
@@ -233,7 +235,7 @@ public final class CheckCommand extends BindingCommand {
     if (!json) {
       run.adviseOnChanges(reports, accept, formats.paper());
     }
-    return CaseCheckRun.allHold(accept ? acceptChanges(reports) : reports);
+    return conclude(CaseCheckRun.judgement(accept ? acceptChanges(reports) : reports));
   }
 
   /// Updates the manifest, and returns the reports that it still does not expect.
@@ -248,7 +250,7 @@ public final class CheckCommand extends BindingCommand {
     return reports.stream().filter(it -> !(it.onlyGraphChanged() && update.settles(it))).toList();
   }
 
-  private boolean checkClass(ClassBinding binding) {
+  private Verdict checkClass(ClassBinding binding) {
     formats.check(json);
     ignore("--fresh", "TLC's results for a class are never cached");
     ignore("--large", "a class is compared with TLC whatever its size");
@@ -257,10 +259,19 @@ public final class CheckCommand extends BindingCommand {
     }
     var limits = time.limits(binding.limits());
     var hint = new UntilHint(stop.untilFirst());
-    var printer = new ViolationPrinter<>(this, binding, binding.beginCheck(limits), formats, hint);
+    var printer =
+        new ViolationPrinter<>(
+            this, binding, binding.beginCheck(limits, skip.of(binding)), formats, hint);
     var earlyStop = stop.earlyStop();
     Supplier<Result<Object, Object>> search =
-        () -> printer.run(binding.check().within(limits).threads(CORES).stopping(earlyStop));
+        () ->
+            printer.run(
+                binding
+                    .check()
+                    .skipping(skip.of(binding))
+                    .within(limits)
+                    .threads(CORES)
+                    .stopping(earlyStop));
     var check =
         kernelOnly
             ? ClassCheck.runWithoutTlc(binding, search)
@@ -268,7 +279,8 @@ public final class CheckCommand extends BindingCommand {
     if (junitXml != null) {
       OutputFile.write(junitXml, check.junitXml());
     }
-    return printer.finish(check);
+    printer.finish(check);
+    return conclude(check.judgement());
   }
 
   private TlcUse tlcUse() {

@@ -1,6 +1,7 @@
 package tern.checker.cli.verify;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -14,6 +15,7 @@ import tern.checker.binding.Installation;
 import tern.checker.binding.RunningCheck;
 import tern.checker.binding.report.Units;
 import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.ceph.CephBinding;
 import tern.checker.cli.command.FormatOptions;
 import tern.checker.cli.command.KnownModels;
 import tern.checker.cli.command.ModelOptions;
@@ -27,8 +29,10 @@ import tern.checker.cli.html.PageHint;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.harness.Plain;
 import tern.harness.Result;
+import tern.harness.Verdict;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
 
@@ -42,9 +46,8 @@ import tern.tla.support.OutputFile;
           + "see tern liveness. If a limit stops the search, prints the limit and a command to "
           + "continue. For your own Java class, also checks liveness if the search is complete. For "
           + "FILE.tla, TLC evaluates each state and checks each PROPERTY.",
-      "Exit code: 0 no violation found, even if a limit cut the search of a Ceph model "
-          + "short; 1 a violation found; 2 bad input, interrupted, or a limit cut the search of"
-          + " your own Java class or FILE.tla short, or any search with --require-complete.",
+      "Exit code: 0 every property holds; 1 a violation was found; 2 bad input, interrupted, or not "
+          + "decided, for example because a limit or a reduction has left a property open.",
     },
     footer = {
       "  tern explore paxos --set skipsFirstPhase=true",
@@ -89,14 +92,7 @@ public final class ExploreCommand extends ProtocolCommand {
       description = "Explore with NUMBER threads (default: one per processor).")
   private int threads = CORES;
 
-  @Topic(Heading.LIMITS)
-  @Option(
-      names = "--require-complete",
-      description =
-          "Exit with 2 if a limit stops the search before it has found a violation (default: only "
-              + "for your own Java class or FILE.tla).")
-  private boolean requireComplete;
-
+  @Mixin private SkipOption skip = new SkipOption();
   @Mixin private SymmetryOption symmetry = new SymmetryOption();
   @Mixin private DropStaleOption dropStale = new DropStaleOption();
   @Mixin private ExploreLimits limitOptions = new ExploreLimits();
@@ -109,7 +105,7 @@ public final class ExploreCommand extends ProtocolCommand {
   private boolean onSpark;
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     onSpark = spark.check();
     if (onSpark) {
       refuseIf(OptionFilters.notOnSpark(), "%s cannot be combined with --spark");
@@ -139,14 +135,14 @@ public final class ExploreCommand extends ProtocolCommand {
   }
 
   /// Writes `--dot`, prepares the checkpoint, and then [searches][#search].
-  private <S, N, E> boolean explore(Binding<S, N, E> binding) {
+  private <S, N, E> Verdict explore(Binding<S, N, E> binding) {
     var limits = limitOptions.limits(onSpark ? Limits.NONE : binding.limits());
     if (dot != null) {
       OutputFile.write(dot, binding.dot().orElseThrow(() -> tooLargeToDraw(binding)));
     }
     checkpointOptions.begin(binding, err());
     printExpectedSize(binding);
-    try (var check = binding.beginCheck(limits)) {
+    try (var check = binding.beginCheck(limits, skip.of(binding))) {
       return search(binding, check, limits);
     }
   }
@@ -171,8 +167,8 @@ public final class ExploreCommand extends ProtocolCommand {
     }
   }
 
-  /// Runs the search, prints its result, and returns whether no property is violated.
-  private <S, N, E> boolean search(
+  /// Runs the search, and prints its result.
+  private <S, N, E> Verdict search(
       Binding<S, N, E> binding, RunningCheck<S, E> check, Limits limits) {
     long begin = System.nanoTime();
     var printer =
@@ -181,26 +177,28 @@ public final class ExploreCommand extends ProtocolCommand {
     var searched = runCheck(binding, limits, printer);
     var graph = searched.graph();
     var result = check.finish(searched, (System.nanoTime() - begin) / 1e9);
-    boolean holds = printer.finish(result);
+    printer.finish(result);
+    var judgement = result.judgement();
+    boolean holds = !judgement.isViolated();
     var stop = graph.stopped();
     if (!json && searched.failure().isEmpty()) {
       if (stop.isPresent()) {
         printStop(binding, stop.get(), limits, holds);
         (formats.printsDiagram() ? out() : err()).append(result.results()).flush();
       } else if (holds || formats.printsDiagram()) {
-        printConclusion(binding, result);
+        printConclusion(result);
       } else if (!formats.writesFile()) { // standard output has only the trace
         binding.doubts().forEach(it -> err().println(Plain.of(it.line())));
       }
     }
-    if (requireComplete && holds && stop.isPresent()) {
-      out().flush();
-      throw new UserError(
+    if (stop.isPresent() && binding instanceof CephBinding) { // it has no advice of its own
+      var limit = limitOptions.limitName(stop.get(), limits);
+      var reason =
           Text.format(
-              "--require-complete: the search was stopped by %s after %,d states",
-              limitOptions.limitName(stop.get(), limits), graph.extent().size()));
+              "the search was stopped by %s after %,d states", limit, graph.extent().size());
+      return conclude(judgement.with(List.of(Warning.unfinished(reason))));
     }
-    return holds;
+    return conclude(judgement);
   }
 
   /// Prints which limit has stopped the search, and how to continue.
@@ -219,24 +217,26 @@ public final class ExploreCommand extends ProtocolCommand {
   }
 
   /// Prints the last lines for a complete search.
-  private void printConclusion(Binding<?, ?, ?> binding, CommandResult result) {
-    if (onSpark && binding.evaluatesLiveness()) {
-      print(
-          "The search is complete and found %s violation. Liveness was not checked: see tern liveness."
-              .formatted(result.holds() ? "no" : "a"));
-    }
+  private void printConclusion(CommandResult result) {
     var diagram = result.diagramCommand().filter(_ -> !Browser.isTerminal());
     diagram.map(PageHint::diagram).ifPresent(this::print);
   }
 
   private <S, N, E> Result<S, E> runCheck(
       Binding<S, N, E> binding, Limits limits, ViolationPrinter<S, E> printer) {
-    var check = binding.check().within(limits).threads(threads).stopping(limitOptions.earlyStop());
+    var check =
+        binding
+            .check()
+            .skipping(skip.of(binding))
+            .within(limits)
+            .threads(threads)
+            .stopping(limitOptions.earlyStop());
     if (onSpark) {
+      if (check.space().questions().size() != binding.check().space().questions().size()) {
+        throw new UserError("on Spark, --skip takes only the properties that Spark leaves out");
+      }
       return printer.run(
-          check
-              .only(it -> !it.kind().isLiveness())
-              .searchedBy((_, _, _, _) -> spark.explore(binding, limits, this::note)));
+          check.distributedBy((_, _, _, _) -> spark.explore(binding, limits, this::note)));
     }
     try {
       return printer.run(checkpointOptions.applyTo(check, binding, printer::note));
@@ -254,9 +254,9 @@ public final class ExploreCommand extends ProtocolCommand {
     var raisedLimit = " " + limitOptions.raisedOption(why, limits);
     return checkpointOptions
         .endEarly()
-        .map(command -> why == Stop.MEMORY ? command + raisedLimit : command)
+        .map(command -> command + skip.words() + (why == Stop.MEMORY ? raisedLimit : ""))
         .orElse(
             "To explore further: %s explore %s%s"
-                .formatted(Installation.COMMAND, binding.arguments(), raisedLimit));
+                .formatted(Installation.COMMAND, binding.arguments() + skip.words(), raisedLimit));
   }
 }

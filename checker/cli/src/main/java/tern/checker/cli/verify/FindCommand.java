@@ -29,6 +29,7 @@ import tern.checker.engine.Text;
 import tern.checker.engine.Warning;
 import tern.harness.OneLine;
 import tern.harness.Plain;
+import tern.harness.Verdict;
 import tern.tla.support.OutputFile;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -92,11 +93,11 @@ public final class FindCommand extends ProtocolCommand {
   @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     formats.check(json);
     OutputFile.checkAny(trace);
     waiting.check(formats, json);
-    return find(bind(models, name), String.join(" ", predicate));
+    return Verdict.of(find(bind(models, name), String.join(" ", predicate)));
   }
 
   private <S, N, E> boolean find(Binding<S, N, E> binding, String text) {
@@ -109,7 +110,7 @@ public final class FindCommand extends ProtocolCommand {
             : binding.find(goal);
     if (goal instanceof ClassPredicate predicate) {
       var doubts = predicate.doubts(/* isReached= */ search.path().isPresent());
-      Warning.all(doubts).forEach(it -> err().println(Plain.of(it.line())));
+      Warning.notes(doubts).forEach(it -> err().println(Plain.of(it.line())));
     }
     for (var doubt : binding.doubts()) {
       err().println(Plain.of(doubt.line()));

@@ -38,6 +38,8 @@ import tern.checker.cli.command.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageFile;
 import tern.checker.engine.fuzz.CampaignSettings;
+import tern.harness.Judgement;
+import tern.harness.Verdict;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
 import tern.tla.support.TextFiles;
@@ -50,7 +52,7 @@ import tern.tla.trace.TraceHeader;
     description = {
       "Takes steps in random orders, and shrinks each violation found.",
       "Exit code: 0 nothing was found; 1 a violation was found, or a state that satisfies"
-          + " the given predicate; 2 bad input.",
+          + " the given predicate; 2 bad input, or not decided, for example because no walk reached a sometimes property.",
     },
     footer = {
       "  tern fuzz src/main/java/org/example/Lock.java --set clients=9 --output found",
@@ -169,6 +171,7 @@ public final class FuzzCommand extends ProtocolCommand {
               + "length, and many briefly. --set fixes a constant in all of them (default: off).")
   private boolean swarm;
 
+  @Mixin private SkipOption skip = new SkipOption();
   @Mixin private GeneratedClusterOptions cluster = new GeneratedClusterOptions();
 
   @Mixin FuzzOptions options = new FuzzOptions();
@@ -178,7 +181,7 @@ public final class FuzzCommand extends ProtocolCommand {
   @Mixin private ModelOptions models = new ModelOptions();
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     Units.within("--scale", scale, 1, MAX_SCALE);
     if (spark.wanted()) {
       refuseIf(OptionFilters.notOnSpark(), "%s does not run on Spark");
@@ -186,14 +189,13 @@ public final class FuzzCommand extends ProtocolCommand {
     }
     if (findings) {
       allowOnly("--findings", List.of("--events", "--scheduler", "--json"));
-      return benchmark();
+      return Verdict.of(benchmark());
     }
-    boolean found = swarm ? fuzzSwarm() : fuzzClusterOrModels();
-    return !found;
+    return conclude(swarm ? fuzzSwarm() : fuzzClusterOrModels());
   }
 
-  /// Fuzzes the cluster of `--ranks`, or else the named models. Returns whether anything was found.
-  private boolean fuzzClusterOrModels() {
+  /// Fuzzes the cluster of `--ranks`, or else the named models.
+  private Judgement fuzzClusterOrModels() {
     OutputFile.checkAny(log);
     try {
       return cluster.size().map(this::fuzzCluster).orElseGet(this::fuzzModels);
@@ -235,8 +237,8 @@ public final class FuzzCommand extends ProtocolCommand {
     return report.found() == trials.size();
   }
 
-  /// Fuzzes random models, and returns whether a violation was found.
-  private boolean fuzzSwarm() {
+  /// Fuzzes random models.
+  private Judgement fuzzSwarm() {
     if (!words.isEmpty()) {
       throw new UserError("--swarm draws its own models; remove " + words.getFirst());
     }
@@ -245,8 +247,8 @@ public final class FuzzCommand extends ProtocolCommand {
     return new SwarmRun(models, this).run();
   }
 
-  /// Fuzzes a generated cluster, and returns whether a violation was found.
-  private boolean fuzzCluster(ClusterSize size) {
+  /// Fuzzes a generated cluster.
+  private Judgement fuzzCluster(ClusterSize size) {
     if (!words.isEmpty()) {
       throw new UserError(
           "--ranks generates its own cluster and takes no model; remove " + words.getFirst());
@@ -258,10 +260,10 @@ public final class FuzzCommand extends ProtocolCommand {
         .run(log);
   }
 
-  /// Fuzzes the named models, or replays a file. Returns whether anything was found.
-  private boolean fuzzModels() {
+  /// Fuzzes the named models, or replays a file.
+  private Judgement fuzzModels() {
     if (replay != null) {
-      return replaySteps(replay);
+      return Judgement.decided(/* isViolated= */ replaySteps(replay));
     }
     var names = modelNames();
     requireSingleClass(names);
@@ -278,7 +280,9 @@ public final class FuzzCommand extends ProtocolCommand {
     var runs = new ArrayDeque<Supplier<FuzzRun>>();
     for (var name : new LinkedHashSet<>(names)) {
       var binding = scaled(bind(models, name));
-      var task = new FuzzTask(binding, predicate, options.faults(), /* maxFaults= */ scale);
+      var task =
+          new FuzzTask(
+              binding, predicate, options.faults(), /* maxFaults= */ scale, skip.of(binding));
       var target = task.newTarget();
       runs.add(() -> new FuzzRun(task, target, settings, this));
     }
@@ -290,9 +294,9 @@ public final class FuzzCommand extends ProtocolCommand {
     return runInTurn(runs);
   }
 
-  /// Starts one run after another, and returns whether any found something. Each run leaves the
-  /// queue when it starts, so that its memory is free for the next.
-  private boolean runInTurn(Queue<Supplier<FuzzRun>> runs) {
+  /// Starts one run after another. Each run leaves the queue when it starts, so that its memory is
+  /// free for the next.
+  private Judgement runInTurn(Queue<Supplier<FuzzRun>> runs) {
     var standardOutput = out();
     if (options.wantsPage()) {
       refuse(List.of("--json"), "%s cannot be combined with --format");
@@ -300,16 +304,16 @@ public final class FuzzCommand extends ProtocolCommand {
       // Without a file, the page takes standard output, so the report goes to standard error.
       spec.commandLine().setOut(options.page() == null ? err() : standardOutput);
     }
-    boolean found = false;
-    while (!runs.isEmpty() && !(found && options.untilFirst())) {
+    var all = Judgement.decided(/* isViolated= */ false);
+    while (!runs.isEmpty() && !(all.isViolated() && options.untilFirst())) {
       var run = runs.remove().get();
-      found |= run.run(log);
+      all = all.and(run.run(log));
       if (options.wantsPage()) {
         run.firstTrace()
             .ifPresent(it -> Browser.deliver(PageFile.of(it), options.page(), standardOutput));
       }
     }
-    return found;
+    return all;
   }
 
   private Binding<?, ?, ?> scaled(Binding<?, ?, ?> binding) {
@@ -351,7 +355,8 @@ public final class FuzzCommand extends ProtocolCommand {
             saved.hasHeader() ? binding : scaled(binding), // a header has the scaled budgets
             words.size() > 1 ? wordsFrom(1) : saved.predicate(),
             options.faults().isEmpty() ? saved.network() : options.faults(),
-            /* maxFaults= */ Math.max(scale, saved.faults()));
+            /* maxFaults= */ Math.max(scale, saved.faults()),
+            skip.of(binding));
     return new FuzzReplay(file, saved, task, this);
   }
 

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
 import tern.checker.binding.Detail;
+import tern.checker.binding.report.ResultJson;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.verdict.Established;
 import tern.checker.ceph.verdict.Summary;
@@ -20,6 +21,8 @@ import tern.checker.cli.command.FormatOptions;
 import tern.checker.cli.verify.ViolationFiles.TraceText;
 import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.CampaignSettings;
+import tern.checker.engine.fuzz.WalkSummary;
+import tern.harness.Judgement;
 import tern.harness.OneLine;
 import tern.harness.Paper;
 import tern.harness.Plain;
@@ -195,12 +198,19 @@ final class FuzzReport {
     established = sampled.violating(seen);
   }
 
-  /// Prints the summary of the run, and returns whether a violation was found.
+  /// Returns the judgement of a run on Ceph's kernel alone, which can have no other doubt.
+  Judgement ownJudgement() {
+    var walks = new WalkSummary(events.getAsLong() > 0, List.of(), Set.of(), /* isRemote= */ false);
+    return Judgement.decided(!violations.isEmpty()).with(walks.warning().stream().toList());
+  }
+
+  /// Prints the summary of the run.
   ///
   /// @param totalsSuffix the text that follows the number of random walks in the line of totals
   /// @param notes the lines to print at the end
   /// @param fields the JSON fields that are specific to the kind of run
-  boolean finish(long walks, String totalsSuffix, List<String> notes, ObjectNode fields) {
+  void finish(
+      long walks, String totalsSuffix, List<String> notes, ObjectNode fields, Judgement judgement) {
     json.setAll(fields)
         .put("events", events.getAsLong())
         .put("walks", walks)
@@ -221,8 +231,9 @@ final class FuzzReport {
       established.addTo(json);
     }
     lines.addAll(notes);
+    lines.addAll(judgement.lines());
+    ResultJson.addVerdict(json, judgement);
     (output.json ? List.of(json.toString()) : lines).forEach(output.out::println);
     output.out.flush();
-    return !violations.isEmpty();
   }
 }

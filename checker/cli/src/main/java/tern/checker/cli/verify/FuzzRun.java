@@ -24,6 +24,7 @@ import tern.harness.Fuzz;
 import tern.harness.FuzzFinding;
 import tern.harness.FuzzListener;
 import tern.harness.FuzzOutcome;
+import tern.harness.Judgement;
 import tern.harness.Plain;
 import tern.tla.support.Cleanup;
 import tern.tla.support.OutputFile;
@@ -75,11 +76,11 @@ final class FuzzRun implements FuzzListener<Object, Object> {
     return !task.seeksViolations() || options.untilFirst();
   }
 
-  /// Runs the fuzzer and prints its report. Returns whether it found a violation, or a state that
-  /// satisfies the user's predicate.
+  /// Runs the fuzzer and prints its report. A state that satisfies the user's predicate counts as a
+  /// violation.
   ///
   /// @param log the file for the longest walk, or null
-  boolean run(@Nullable Path log) {
+  Judgement run(@Nullable Path log) {
     FuzzOutcome<Object, Object> outcome;
     try {
       outcome = fuzz.run(this);
@@ -98,7 +99,7 @@ final class FuzzRun implements FuzzListener<Object, Object> {
     if (firstConfirmed().isPresent() && printsDiagrams() && target.hasPageForEveryTrace()) {
       PageHint.printRerun(command.spec, "--random-seed", String.valueOf(outcome.seed()));
     }
-    return !outcome.holds();
+    return outcome.judgement();
   }
 
   /// Returns the trace of the first violation that the run has confirmed, if any.

@@ -51,19 +51,15 @@ record FuzzSummary(
     var coverage = target.coverage(outcome, /* early= */ stopsAtFirst && !shown.isEmpty());
     fields.setAll(coverage.json());
     var notes = new ArrayList<>(coverage.lines());
-    if (outcome.holds()) {
+    if (!outcome.judgement().isViolated()) {
       var unused = target.unused(outcome);
       notes.addAll(unused.lines());
       fields.setAll(unused.json());
       statistics.walks().line("--steps").ifPresent(notes::add);
       fields.put("walksCutOff", statistics.walks().cutOff());
     }
-    for (var warning : outcome.warnings()) {
-      notes.add(warning.sentence());
-      fields.withArray("warnings").add(warning.text());
-    }
     var novel = Text.format(", %,d novel states", statistics.corpus());
-    report.finish(statistics.walks().walks(), novel, notes, fields);
+    report.finish(statistics.walks().walks(), novel, notes, fields, outcome.judgement());
   }
 
   private void establish(CephBinding ceph) {
@@ -75,6 +71,7 @@ record FuzzSummary(
             .within(new Bounds(ceph.model(), task.faults(), maxFaults))
             .sampled(_ -> task.seeksViolations(), where)
             .sampledOwn(task.seeksViolations() ? ceph.own().names() : List.of(), where)
+            .skipping(task.skips())
             .withVacuities(ceph.own().vacuities()));
   }
 

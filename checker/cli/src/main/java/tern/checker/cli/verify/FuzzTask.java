@@ -5,20 +5,22 @@ import tern.checker.binding.Binding;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.cli.command.StepsFile;
 import tern.harness.Fault;
+import tern.harness.Skips;
 
 /// The protocol that one run of `tern fuzz` works on, with the goal and the faults of that run.
 ///
 /// @param predicate a predicate on states to search for instead of violations; empty for none
 /// @param faults the kinds of network fault to inject
 /// @param maxFaults the maximum number of network faults in a trace
-record FuzzTask(Binding<?, ?, ?> binding, String predicate, List<Fault> faults, int maxFaults) {
+record FuzzTask(
+    Binding<?, ?, ?> binding, String predicate, List<Fault> faults, int maxFaults, Skips skips) {
   /// Whether the run searches for violations, rather than for a state that satisfies a predicate.
   boolean seeksViolations() {
     return predicate.isEmpty();
   }
 
   FuzzTarget newTarget() {
-    return binding.fuzz(predicate, faults, maxFaults);
+    return binding.fuzz(predicate, faults, maxFaults, skips);
   }
 
   /// Returns the file from which `--replay` repeats a schedule.

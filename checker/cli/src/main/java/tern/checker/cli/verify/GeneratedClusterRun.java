@@ -13,6 +13,7 @@ import tern.checker.ceph.fuzz.EventLog;
 import tern.checker.ceph.generated.LargeFuzz;
 import tern.checker.ceph.generated.LargeTrace;
 import tern.checker.engine.Text;
+import tern.harness.Judgement;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.tla.support.OutputFile;
@@ -24,10 +25,10 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param checkEvery the number of steps that a rank (a metadata server) takes between two checks
 ///   of the invariants
 record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command) {
-  /// Runs the fuzzer and prints its report. Returns whether a violation was found.
+  /// Runs the fuzzer and prints its report.
   ///
   /// @param log the file to which the steps of the longest random walk are written, or null
-  boolean run(@Nullable Path log) {
+  Judgement run(@Nullable Path log) {
     var settings = command.options.settings(/* models= */ 1, LargeFuzz.STEPS);
     var initial = Cluster.initial(ceph.model());
     var fuzz = new LargeFuzz(ceph.model(), initial, settings, checkEvery);
@@ -45,11 +46,11 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
     publishNew(fuzz, initial, reported, report);
     fuzz.violations().keySet().forEach(report::see);
     report.establish(fuzz.sampled(ceph.established()));
-    boolean found = report.finish(fuzz.walks(), "", List.of(), FuzzReport.fields());
+    report.finish(fuzz.walks(), "", List.of(), FuzzReport.fields(), report.ownJudgement());
     if (log != null) {
       OutputFile.write(log, EventLog.text(ceph.head(), fuzz.longest()));
     }
-    return found;
+    return report.ownJudgement();
   }
 
   /// Saves, shrinks and reports the violations whose names are not yet in `reported`.

@@ -7,7 +7,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.binding.report.Deadline;
+import tern.checker.binding.userclass.UserBinding;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.CephLiveness;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.cli.command.AppliesTo;
@@ -20,6 +23,7 @@ import tern.checker.cli.command.ResultPrinter;
 import tern.checker.cli.command.TimeOption;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
+import tern.harness.Verdict;
 import tern.tla.trace.TraceHeader;
 
 /// The command `tern liveness`, which checks liveness properties under fairness.
@@ -34,7 +38,7 @@ import tern.tla.trace.TraceHeader;
           + "A counterexample is a trace that ends in a cycle, which repeats forever. For your own "
           + "Java class, checks its liveness properties under the fairness that it declares.",
       "Exit code: 0 all liveness properties hold; 1 a property is violated; 2 bad input, or"
-          + " a limit cut the search short.",
+          + " not decided, for example because a limit cut the search short.",
     },
     footer = {
       "  tern liveness                               all small models, both variants",
@@ -66,12 +70,13 @@ public final class LivenessCommand extends BindingCommand {
               + "(default: every kind is weakly fair).")
   private List<FairSource> without = new ArrayList<>();
 
+  @Mixin private SkipOption skip = new SkipOption();
   @Mixin private TimeOption time = new TimeOption();
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override
-  protected boolean run() {
+  protected Verdict run() {
     formats.check(json && names.size() == 1);
     if (names.size() != 1) {
       return checkSeveral();
@@ -79,20 +84,27 @@ public final class LivenessCommand extends BindingCommand {
     var binding = bind(models, names.getFirst());
     var limits = time.limits(binding.limits());
     var result =
-        without.isEmpty()
-            ? binding.liveness(limits)
-            : binding.analysis().orElseThrow().liveness(FairSource.names(without), limits);
-    return new ResultPrinter(this, formats).print(result);
+        binding instanceof CephBinding ceph
+            ? check(ceph, Deadline.in(limits.time()))
+            : ((UserBinding) binding).liveness(limits, skip.of(binding));
+    new ResultPrinter(this, formats).print(result);
+    return conclude(result.judgement());
+  }
+
+  private CephLiveness check(CephBinding model, Deadline deadline) {
+    var skips = skip.of(model);
+    skips.requireKnown(List.of());
+    return new CephLiveness(model, model.liveness(new TreeSet<>(without), deadline), skips);
   }
 
   /// Checks several of Ceph's models, and prints a line for each.
-  private boolean checkSeveral() {
+  private Verdict checkSeveral() {
     formats.checkTable("name one model");
     requireSingleClass(names);
     refuseClassOptions();
     var deadline = time.deadline();
-    return new LivenessTable(without, json, out(), this::note)
-        .check(chosen(), model -> model.liveness(new TreeSet<>(without), deadline));
+    var table = new LivenessTable(without, json, out(), this::note);
+    return conclude(table.check(chosen(), model -> check(model, deadline)));
   }
 
   /// Returns the models named on the command line, or the small built-in models if none is named.

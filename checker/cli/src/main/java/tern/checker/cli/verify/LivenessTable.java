@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import tern.checker.binding.CommandResult;
+import tern.checker.binding.report.ResultJson;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.CephLiveness;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.liveness.LivenessReport;
 import tern.checker.cli.html.PageHint;
+import tern.harness.Judgement;
 import tern.tla.UserError;
 import tern.tla.support.FoundSoFar;
 
@@ -22,26 +25,29 @@ import tern.tla.support.FoundSoFar;
 /// @param note prints a line on standard error
 record LivenessTable(
     List<FairSource> without, boolean json, PrintWriter out, Consumer<String> note) {
-  /// Checks the models in turn, and returns whether all properties hold. If `checker` throws, as it
-  /// does when time runs out, the earlier models are still reported, and a violation among them
-  /// decides the result.
-  boolean check(List<CephBinding> models, Function<CephBinding, LivenessReport> checker) {
+  /// Checks the models in turn, and returns their joint judgement. If `checker` throws, as it does
+  /// when time runs out, the earlier models are still reported, and a violation among them decides
+  /// the result.
+  Judgement check(List<CephBinding> models, Function<CephBinding, CephLiveness> checker) {
+    var all = Judgement.decided(/* isViolated= */ false);
     var reports = new ArrayList<LivenessReport>();
     var violating = new ArrayList<CephBinding>();
     var found = new FoundSoFar();
     try {
       for (var model : models) {
-        var report = checker.apply(model);
+        var result = checker.apply(model);
+        var report = result.report();
+        all = all.and(result.judgement());
         reports.add(report);
         if (json) {
-          print(List.of(report.json().toString()));
+          print(List.of(ResultJson.addVerdict(result.json(), result.judgement()).toString()));
         } else if (!report.holds()) {
           found.add(CommandResult.text(report.lines()));
           violating.add(model);
         }
       }
     } catch (UserError e) {
-      if (reports.stream().allMatch(LivenessReport::holds)) {
+      if (!all.isViolated()) {
         throw e;
       }
       note.accept(String.valueOf(e.getMessage()));
@@ -51,7 +57,7 @@ record LivenessTable(
         violating.stream().findFirst().ifPresent(this::suggestPage);
       }
     }
-    return reports.stream().allMatch(LivenessReport::holds);
+    return all;
   }
 
   private void suggestPage(CephBinding model) {

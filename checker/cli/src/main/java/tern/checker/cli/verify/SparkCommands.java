@@ -7,6 +7,7 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.fuzz.RemoteBatch;
 import tern.harness.Fault;
+import tern.harness.Skips;
 import tern.tla.support.StatusLine;
 
 /// The parts of commands that run on Apache Spark. The optional module `spark` provides them
@@ -14,7 +15,12 @@ import tern.tla.support.StatusLine;
 public interface SparkCommands {
   /// Returns the executors of `master`, prepared as by [Binding#fuzz].
   RemoteBatch.Workers fuzz(
-      String master, Binding<?, ?, ?> binding, String situation, List<Fault> faults, int times);
+      String master,
+      Binding<?, ?, ?> binding,
+      String situation,
+      List<Fault> faults,
+      int times,
+      Skips skips);
 
   /// Explores a protocol on the executors of `master`, and returns an
   /// [excerpt][StateGraph#isExcerpt] of its graph.

@@ -34,7 +34,13 @@ final class SparkOption {
   /// Returns the executors that fuzz a task.
   RemoteBatch.Workers workers(FuzzTask task) {
     return commands()
-        .fuzz(master(), task.binding(), task.predicate(), task.faults(), task.maxFaults());
+        .fuzz(
+            master(),
+            task.binding(),
+            task.predicate(),
+            task.faults(),
+            task.maxFaults(),
+            task.skips());
   }
 
   SparkCommands commands() {

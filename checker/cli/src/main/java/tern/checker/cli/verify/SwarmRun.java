@@ -19,6 +19,7 @@ import tern.checker.engine.fuzz.CampaignStatistics;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.harness.Fuzz;
 import tern.harness.FuzzListener;
+import tern.harness.Judgement;
 import tern.kernel.cluster.Cluster;
 import tern.tla.trace.TraceHeader;
 
@@ -74,8 +75,8 @@ final class SwarmRun {
     this.wideSeeds = deepSeeds.split();
   }
 
-  /// Runs the fuzzer and prints its report. Returns whether a violation was found.
-  boolean run() {
+  /// Runs the fuzzer and prints its report.
+  Judgement run() {
     long deepLimit = settings.events() / (WIDE_PER_DEEP + 1);
     while (deep.events < deepLimit && !isOver()) {
       fuzzDeep(Math.min(STEPS_OF_DEEP_MODEL, deepLimit - deep.events), deepLimit);
@@ -100,8 +101,13 @@ final class SwarmRun {
             .within(/* other= */ null)
             .sampled(_ -> true, where)
             .sampled(Established.NO_ASSERTION::equals, "at every step"));
-    return report.finish(
-        deep.walks + wide.walks, " on " + Text.count(count, "model"), List.of(), fields);
+    report.finish(
+        deep.walks + wide.walks,
+        " on " + Text.count(count, "model"),
+        List.of(),
+        fields,
+        report.ownJudgement());
+    return report.ownJudgement();
   }
 
   private long events() {

@@ -17,6 +17,7 @@ import tern.checker.ceph.fuzz.RandomModel;
 import tern.checker.ceph.fuzz.WideSearch;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Shrinker;
+import tern.harness.Skips;
 
 /// Shrinks the violations that `tern fuzz --swarm` finds, and reports those of a new kind.
 final class SwarmViolations {
@@ -75,7 +76,7 @@ final class SwarmViolations {
       String name, String repair, List<String> schedule, CephBinding ceph, ClusterTarget target) {
     var needs = optionalActions(target.subject(), schedule);
     if (found.add(new Signature(name, repair, repair.isEmpty() ? needs : new TreeSet<>()))) {
-      var trace = ceph.fuzz("", List.of(), 1).view(name, repair, schedule);
+      var trace = ceph.fuzz("", List.of(), 1, Skips.NONE).view(name, repair, schedule);
       var text = new ViolationFiles.TraceText(".ndjson", file -> trace.storedIn(file).ndjson());
       var file =
           report.publish(name, "swarm " + name + " " + repair, trace::diagram, text, trace::steps);

@@ -90,9 +90,9 @@ final class ViolationPrinter<S, E> implements CheckListener<S, E> {
     }
   }
 
-  /// Prints the rest of the result, and returns whether no property is violated.
-  boolean finish(CommandResult result) {
+  /// Prints the rest of the result.
+  void finish(CommandResult result) {
     printOtherViolations();
-    return new ResultPrinter(command, formats).printRest(result);
+    new ResultPrinter(command, formats).printRest(result);
   }
 }

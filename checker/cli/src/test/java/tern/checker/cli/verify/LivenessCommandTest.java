@@ -2,7 +2,6 @@ package tern.checker.cli.verify;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,10 +15,11 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import tern.checker.binding.report.Deadline;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.CephLiveness;
 import tern.checker.ceph.liveness.FairSource;
-import tern.checker.ceph.liveness.LivenessReport;
 import tern.checker.cli.MainTest;
 import tern.checker.cli.command.ModelOptions;
+import tern.harness.Skips;
 import tern.tla.UserError;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -88,14 +88,17 @@ class LivenessCommandTest {
     var late = new ModelOptions().choose("waits");
     var times = Map.of(inTime.name(), Duration.ofDays(1), late.name(), Duration.ZERO);
     var unfair = List.of(FairSource.CHANNELS);
-    Function<CephBinding, LivenessReport> checker =
+    Function<CephBinding, CephLiveness> checker =
         model ->
-            model.liveness(
-                new TreeSet<>(unfair), Deadline.in(requireNonNull(times.get(model.name()))));
+            new CephLiveness(
+                model,
+                model.liveness(
+                    new TreeSet<>(unfair), Deadline.in(requireNonNull(times.get(model.name())))),
+                Skips.NONE);
     var out = new StringWriter();
     var table = new LivenessTable(unfair, /* json= */ false, new PrintWriter(out), out::write);
 
-    assertFalse(table.check(List.of(inTime, late), checker));
+    assertTrue(table.check(List.of(inTime, late), checker).isViolated());
 
     assertTrue(out.toString().contains("waits ran out of time"), out.toString());
     assertTrue(out.toString().contains("VIOLATED"), out.toString());

@@ -81,6 +81,6 @@ final class InitialStates {
   /// Returns a warning with the number of states that are left, if there are any.
   Optional<Warning> warning() {
     var text = Text.format("%,d of %,d initial states were not checked", unchecked, total);
-    return areChecked() ? Optional.empty() : Optional.of(Warning.lasting(text));
+    return areChecked() ? Optional.empty() : Optional.of(Warning.note(text).lasting());
   }
 }

@@ -3,6 +3,7 @@ package tern.checker.engine.fuzz;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tern.checker.engine.Doubt;
 import tern.checker.engine.Warning;
 
 /// The facts about a series of random walks on which its summary and its warnings depend.
@@ -12,10 +13,14 @@ import tern.checker.engine.Warning;
 /// @param isRemote whether other JVMs have taken the walks
 public record WalkSummary(
     boolean hasSteps, List<String> longest, Set<String> actions, boolean isRemote) {
-  /// Returns a warning if no walk has taken a step.
+  /// Returns a doubt if no walk has taken a step.
   public Optional<Warning> warning() {
     return hasSteps
         ? Optional.empty()
-        : Optional.of(Warning.ofAbsence("no walk took a step, so only the start was checked"));
+        : Optional.of(
+            Warning.doubt(
+                    Doubt.NO_STEP,
+                    "no walk took a step, so only the start was checked; make sure that a step is enabled there")
+                .ofAbsence());
   }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
 /// Runs work that a verdict does not need, such as a failing part, the advice at a limit, a page or
-/// the probe for a warning. It begins once the search has reported its violations.
+/// the probe for a note. It begins once the search has reported its violations.
 ///
 /// Such work runs on a thread of its own, since neither TLC nor a user's code obeys a limit. If it
 /// hangs, throws or exhausts the memory, it has no result, and the caller leaves out its lines.
@@ -33,18 +33,6 @@ public final class OptionalWork {
     } catch (ExecutionException ignored) {
       return Optional.empty();
     }
-  }
-
-  /// Like [#attempt(Supplier)], for a job that only repeats calls of a user's code that have
-  /// returned. If those ran without a time limit, it stays on the caller's thread as they did, with
-  /// that thread's locks and `ThreadLocal`s.
-  public static <T> Optional<T> attemptRepeat(Supplier<T> job) {
-    if (Watchdog.isWatching()) {
-      return attempt(job);
-    }
-    var task = new FutureTask<>(job::get);
-    task.run();
-    return task.state() == Future.State.SUCCESS ? Optional.of(task.resultNow()) : Optional.empty();
   }
 
   /// Returns the data of a page. The job has a minute, whether or not it reports its progress.

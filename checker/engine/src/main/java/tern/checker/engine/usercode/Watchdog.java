@@ -160,11 +160,6 @@ public final class Watchdog {
     }
   }
 
-  /// Whether a watchdog watches the current thread.
-  static boolean isWatching() {
-    return CURRENT.get() != null;
-  }
-
   /// Whether the current thread should leave its work unfinished, as the limit and a short grace
   /// period have passed.
   public static boolean isOverdue() {

@@ -159,7 +159,10 @@ class CorpusTest {
     assertEquals(
         List.of("The run ended with 2,001 of 2,001 corpus entries not yet replayed."),
         result.notes());
-    assertEquals(List.of("no walk took a step, so only the start was checked"), result.warnings());
+    assertEquals(
+        List.of(
+            "no walk took a step, so only the start was checked; make sure that a step is enabled there"),
+        result.warnings());
   }
 
   @Test

@@ -10,5 +10,5 @@ import java.util.OptionalInt;
 ///   a state if it allows every step from that state.
 /// @param witness the number of the first state that violates an invariant, has a violating step,
 ///   or satisfies a reachability goal
-public record Verdict(
+public record QuestionResult(
     String name, Question.Kind kind, boolean holds, long states, OptionalInt witness) {}

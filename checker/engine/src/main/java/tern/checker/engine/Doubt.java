@@ -1,0 +1,34 @@
+package tern.checker.engine;
+
+import java.util.Locale;
+
+/// The kinds of doubt that concern no single property. A user can skip each by its name.
+@Internal
+public enum Doubt {
+  /// An exhaustive search had no property to check.
+  NO_PROPERTY,
+  /// No random walk took a step.
+  NO_STEP,
+  /// Two replays of the same steps differed.
+  NONDETERMINISM,
+  /// A faulty network has left out some orders of messages that its number of faults allows.
+  REORDERING,
+  /// Simulated code has used a real thread.
+  THREADS,
+  /// Simulated code has waited for something that could not happen meanwhile.
+  BLOCKING,
+  /// The simulator could not delay tasks as far as the budgets allow.
+  DELAYS,
+  /// The timeout of a wait had no chance to expire.
+  TIMEOUTS,
+  /// A task has thrown an exception that nobody read.
+  UNREAD_EXCEPTIONS,
+  /// A calm phase has ended without a result, or none has begun.
+  CALM;
+
+  /// Returns the name by which a user skips the doubt, such as `no-step`.
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}
