@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.CurrentViolations;
+import tern.checker.engine.Doubt;
 import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
@@ -366,14 +367,14 @@ public final class Fuzz<S, E> {
     if (system.lacksResults() && !walks.isRemote()) {
       warnings.add(Warning.note(History.NO_RESULT).ofAbsence());
     }
-    boolean hasCalmGoals = !asked(calmProperties()).isEmpty();
-    system
-        .calmPhase()
-        .flatMap(CalmPhase::takeWarning)
-        .filter(unused -> hasCalmGoals)
-        .ifPresent(warnings::add);
+    takeCalmWarning().ifPresent(warnings::add);
     walks.warning().ifPresent(warnings::add);
     return warnings;
+  }
+
+  private Optional<Warning> takeCalmWarning() {
+    boolean hasGoals = !asked(calmProperties()).isEmpty();
+    return system.calmPhase().flatMap(CalmPhase::takeWarning).filter(unused -> hasGoals);
   }
 
   private boolean isPrepared() {
@@ -392,8 +393,8 @@ public final class Fuzz<S, E> {
         liveness.isEmpty()
             ? Warning.note(
                 "the fuzzer has no property to check, so it finds only exceptions and failures")
-            : Warning.doubtAbout(
-                liveness,
+            : Warning.doubt(
+                Doubt.ONLY_LIVENESS,
                 "the fuzzer has only liveness properties, which walks cannot prove: %s; search exhaustively, or add an invariant"
                     .formatted(String.join(", ", liveness))));
   }
@@ -439,9 +440,14 @@ public final class Fuzz<S, E> {
   ///
   /// @throws IllegalArgumentException if a step is not enabled
   public Schedule<S, E> replay(List<String> steps) {
-    return plainReplayer()
-        .replayToFirstViolation(steps)
-        .whenItHolds(() -> system.lastingWarnings().forEach(it -> FuzzResult.print(it.asNote())));
+    requireKnownSkips();
+    var schedule = plainReplayer().replayToFirstViolation(steps);
+    var ofCalm = takeCalmWarning().filter(it -> !it.isOfAbsence());
+    var warnings = Stream.concat(system.lastingWarnings().stream(), ofCalm.stream()).toList();
+    var judgement = new Judgement(/* isViolated= */ false, warnings, plan.skips);
+    return schedule
+        .judgedBy(judgement)
+        .whenItHolds(() -> judgement.warnings().forEach(FuzzResult::print));
   }
 
   /// Like [#replay(List)], but reports only the violations of the last state.

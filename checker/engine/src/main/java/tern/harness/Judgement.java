@@ -1,7 +1,10 @@
 package tern.harness;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -62,7 +65,13 @@ public record Judgement(boolean isViolated, List<Warning> warnings, Skips skips)
   /// @param skip turns a name into the text with which the caller skips it
   private String reason(UnaryOperator<String> skip) {
     var doubt = doubts().getFirst();
-    var calls = doubt.names().stream().map(Skips::family).distinct().map(skip).collect(joining());
+    var families =
+        doubt.names().stream().collect(groupingBy(Skips::family, LinkedHashMap::new, toList()));
+    var calls =
+        families.entrySet().stream()
+            .map(it -> it.getValue().size() == 1 ? it.getValue().getFirst() : it.getKey())
+            .map(skip)
+            .collect(joining());
     return doubt.text() + (calls.isEmpty() ? "" : ". To accept this, add " + calls.strip());
   }
 

@@ -33,6 +33,9 @@ public final class Schedule<S, E> {
 
   private boolean hasDiagramAsCause;
 
+  /// The doubts about these steps, which count only if nothing is violated.
+  private Judgement judgement = Judgement.decided(/* isViolated= */ false);
+
   /// False if the violations are only those that a walk has seen, and no replay has shown them.
   boolean isConfirmed = true;
 
@@ -57,6 +60,12 @@ public final class Schedule<S, E> {
     var shortened =
         new Replayer.Run<>(prefix.run.length(), events(), states(), run.diagram(), run.save());
     return new Schedule<>(steps, shortened, prefix.violations, prefix.remarks);
+  }
+
+  /// Sets the doubts about these steps.
+  Schedule<S, E> judgedBy(Judgement judgement) {
+    this.judgement = judgement;
+    return this;
   }
 
   /// Makes [#requireHolds] run an action if it passes.
@@ -115,10 +124,10 @@ public final class Schedule<S, E> {
     return violations.stream().map(ThrowSite::without).toList();
   }
 
-  /// Whether nothing is [violated][#violated].
+  /// Whether nothing is [violated][#violated], and a replay has raised no doubt.
   public boolean holds() {
     onRead.run();
-    return violations.isEmpty();
+    return violations.isEmpty() && judgement.passes();
   }
 
   /// Checks that nothing is [violated][#violated]. Intended for tests.
@@ -129,6 +138,8 @@ public final class Schedule<S, E> {
     if (holds()) {
       onSuccess.run();
       return;
+    } else if (violations.isEmpty()) {
+      throw judgement.failure(String.join("\n", judgement.lines()));
     }
     hasFailed = true;
     onFailure.run();

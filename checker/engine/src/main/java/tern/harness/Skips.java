@@ -1,5 +1,7 @@
 package tern.harness;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.Serializable;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +36,11 @@ public record Skips(List<String> names, List<String> otherProperties) implements
 
   /// Whether a property or a doubt is skipped.
   public boolean covers(String name) {
-    return names.contains(name) || names.contains(family(name));
+    return names.stream().anyMatch(it -> name.equals(it) || isMember(name, it));
+  }
+
+  private static boolean isMember(String name, String family) {
+    return name.startsWith(family + "(") && name.endsWith(")");
   }
 
   /// Returns the name of a property without the member for which it stands.
@@ -57,18 +63,23 @@ public record Skips(List<String> names, List<String> otherProperties) implements
     return isSkipped ? warning.asNote() : warning;
   }
 
-  /// Throws an `InvalidProtocolException` if a name is that of no property and no doubt.
+  /// Throws an `InvalidProtocolException` unless each name is that of exactly one property, family
+  /// or doubt.
   public void requireKnown(List<String> properties) {
     var all = knowing(properties).otherProperties;
-    var families = all.stream().map(Skips::family).distinct().sorted().toList();
     var doubts = Stream.of(Doubt.values()).map(Doubt::toString).toList();
     for (var name : names) {
-      if (!all.contains(name) && !families.contains(name) && !doubts.contains(name)) {
-        throw new InvalidProtocolException(
-            "cannot skip " + Plain.of(name),
-            Plain.of(
-                "name a property (%s) or a doubt (%s)"
-                    .formatted(String.join(", ", families), String.join(", ", doubts))));
+      boolean isFamily = all.stream().anyMatch(it -> isMember(it, name));
+      long meanings =
+          Stream.of(all.contains(name), isFamily, doubts.contains(name)).filter(it -> it).count();
+      if (meanings != 1) {
+        var families = all.stream().map(Skips::family).distinct().sorted().collect(joining(", "));
+        var remedy =
+            meanings == 0
+                ? "name a property (%s) or a doubt (%s)"
+                    .formatted(families, String.join(", ", doubts))
+                : "rename the property, since a doubt or a family has the same name";
+        throw new InvalidProtocolException("cannot skip " + Plain.of(name), Plain.of(remedy));
       }
     }
   }

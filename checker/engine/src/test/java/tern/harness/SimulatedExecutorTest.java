@@ -411,7 +411,9 @@ final class SimulatedExecutorTest {
             .calmSteps(100);
     assertEquals(
         List.of("work"), fuzz.replay("Wait(90000 ms)", "Request at a", "Calm").states().getLast());
-    assertTrue(fuzz.replay("Wait(900000 ms)", "Request at a", "Calm").holds());
+    var undecided = fuzz.replay("Wait(900000 ms)", "Request at a", "Calm");
+    assertEquals(List.of(), undecided.violated());
+    assertFalse(undecided.holds());
     assertFalse(fuzz.replay("Wait(90000 ms)", "Calm").holds());
   }
 

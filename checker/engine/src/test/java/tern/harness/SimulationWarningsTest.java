@@ -130,13 +130,14 @@ final class SimulationWarningsTest {
   }
 
   @Test
-  void aCaughtRefusalIsPrintedByAReplayToo() {
+  void aCaughtRefusalIsADoubtOfAReplayToo() {
     var fuzz =
         simulate((sim, it) -> {
           var pool = sim.node("b").newExecutor(sim.budget("delays", 0));
           once(sim, () -> assertThrows(Exception.class, () -> pool.submit(() -> 1).get()));
         });
-    var text = printedBy(() -> fuzz.replay("Go at a").requireHolds());
+    assertFalse(fuzz.replay("Go at a").holds());
+    var text = printedBy(() -> fuzz.skip("blocking").replay("Go at a").requireHolds());
     assertTrue(text.contains("a successful wait was never tried"), text);
   }
 

@@ -135,6 +135,43 @@ final class VerdictTest {
   }
 
   @Test
+  void aNameWithTwoMeaningsCannotBeSkipped() {
+    var check = Check.of(countingTo(3)).always("Safe", n -> true).always("Safe(all)", n -> n < 2);
+    var ofDoubt = Check.of(countingTo(3)).always("timeouts", n -> n < 2);
+    for (var it : List.of(check.skip("Safe"), ofDoubt.skip("timeouts"))) {
+      var error = assertThrows(InvalidProtocolException.class, it::run);
+      assertTrue(error.toString().contains("rename the property"), error::toString);
+    }
+  }
+
+  @Test
+  void theAdviceSkipsNoMoreThanTheDoubtNames() {
+    var fuzz = Fuzz.of(countingTo(3)).always("Quorum", n -> n < 9).events(100);
+    assertNotDecided("Quorum(full)", fuzz.sometimes("Quorum(full)", n -> n == 7)::requireHolds);
+  }
+
+  @Test
+  void acceptingThatWalksCannotProveLivenessKeepsItsCheck() {
+    Property<Integer> done = Property.inevitably("Done", n -> n == 3);
+    var fuzz = Fuzz.of(countingTo(3)).check(done).events(100);
+    assertNotDecided("only-liveness", fuzz::requireHolds);
+    assertTrue(fuzz.skip("only-liveness").run().holds());
+    var stuck = Fuzz.of(countingTo(2)).check(done).skip("only-liveness").events(100);
+    assertEquals(Verdict.VIOLATED, stuck.run().verdict());
+  }
+
+  @Test
+  void aReplayThatCreatesAThreadIsNotDecided() {
+    var fuzz =
+        Fuzz.simulate(
+                simulator -> simulator.node("a").step("Go", () -> new Thread(() -> {}).start()))
+            .always("True", unused -> true);
+    assertFalse(fuzz.replay("Go at a").holds());
+    assertNotDecided("threads", fuzz.replay("Go at a")::requireHolds);
+    assertTrue(fuzz.skip("threads").replay("Go at a").holds());
+  }
+
+  @Test
   void aSkipHidesNoViolation() {
     var check = Check.of(countingTo(3)).always("Small", n -> n < 3);
     Stream.of(Doubt.values()).forEach(it -> check.skip(it.toString()));
@@ -154,7 +191,7 @@ final class VerdictTest {
   void declaredLivenessFailsARandomSearchOnlyIfThereIsNothingElse() {
     Fuzz.of(desk(2, /* withInvariant= */ true)).events(500).requireHolds();
     assertNotDecided(
-        "AllServed", Fuzz.of(desk(2, /* withInvariant= */ false)).events(500)::requireHolds);
+        "only-liveness", Fuzz.of(desk(2, /* withInvariant= */ false)).events(500)::requireHolds);
     sample(Fuzz.of(desk(2, /* withInvariant= */ false)));
   }
 

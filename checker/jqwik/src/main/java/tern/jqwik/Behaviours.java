@@ -49,9 +49,12 @@ public final class Behaviours {
   }
 
   private static Traces begin(Spec spec) {
+    var series = spec.series();
+    if (CurrentProperty.exists()) {
+      UnreadViolations.finalChecks().add(series::requireComparison);
+    }
     return new Traces(
-        CurrentProperty.exists() ? spec.series() : spec.series().warningAtOnce(),
-        new ShrinkingThread());
+        CurrentProperty.exists() ? series : series.warningAtOnce(), new ShrinkingThread());
   }
 
   /// The traces of one property.

@@ -1,10 +1,14 @@
 package tern.jqwik;
 
+import java.util.ArrayList;
+import java.util.List;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
+import net.jqwik.api.lifecycle.Lifespan;
 import net.jqwik.api.lifecycle.PropagationMode;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
+import net.jqwik.api.lifecycle.Store;
 import tern.checker.engine.Internal;
 import tern.checker.engine.InvalidProtocolException;
 import tern.harness.JqwikSummary;
@@ -26,11 +30,19 @@ public final class UnreadViolations implements AroundPropertyHook {
     try {
       if (result.status() == PropertyExecutionResult.Status.SUCCESSFUL) {
         Schedules.currentRun().ifPresent(JqwikSummary::requirePass);
+        finalChecks().forEach(Runnable::run);
       }
       return result;
     } catch (AssertionError | InvalidProtocolException e) {
       return result.mapToFailed(e);
     }
+  }
+
+  /// Returns the further checks that run once all tries of the current property have passed.
+  static List<Runnable> finalChecks() {
+    return Store.<List<Runnable>>getOrCreate(
+            UnreadViolations.class, Lifespan.PROPERTY, ArrayList::new)
+        .get();
   }
 
   @Override

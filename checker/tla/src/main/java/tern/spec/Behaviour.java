@@ -26,6 +26,10 @@ public final class Behaviour {
   /// Several actions may satisfy such a step, and only the driver shows which is meant.
   final List<WantedStep> recorded;
 
+  /// Whether the steps come from a trace file, which may be a counterexample to the spec's
+  /// properties.
+  boolean isOfFile;
+
   /// The last failure of [#replayOn].
   private volatile @Nullable Divergence failure;
 

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -24,10 +25,6 @@ final class DriverUse {
   /// The actions that `perform` has received.
   private final Set<String> passedToPerform = new TreeSet<>();
 
-  /// The names that `observe` has returned so far, and those that it has left out since.
-  private final Set<String> observed = new HashSet<>();
-
-  private final Set<String> omitted = new TreeSet<>();
   private final Set<String> otherWarnings = new TreeSet<>();
 
   /// The actions whose offered edges each method would perform.
@@ -39,7 +36,6 @@ final class DriverUse {
   private boolean hasOtherStart;
   private boolean hasCalls;
   private boolean hasCompared;
-  private boolean hasIgnoredResults;
   private long uncertainSteps;
   private long disabledSteps;
 
@@ -62,7 +58,6 @@ final class DriverUse {
     hasCompared |= command.hasInformativeResult();
     if (command.isGeneral()) {
       passedToPerform.add(command.call().name());
-      hasIgnoredResults |= command.method().getReturnType() != void.class;
     } else {
       performed.add(DriverMethods.methodName(command.call().name()));
       if (command.result() == null && command.method().getReturnType() != void.class) {
@@ -73,13 +68,17 @@ final class DriverUse {
     }
   }
 
+  /// Counts the names that `observe` returns throughout a trace.
   synchronized void countObservation(Set<String> names, Predicate<String> isConstant) {
-    if (observed.addAll(names)) {
-      hasCompared |= !names.stream().allMatch(isConstant);
-    }
-    if (names.size() < observed.size()) {
-      observed.stream().filter(it -> !names.contains(it)).forEach(omitted::add);
-    }
+    hasCompared = hasCompared || !names.stream().allMatch(isConstant);
+  }
+
+  /// Returns a sentence if calls were made, but nothing of the code was compared with the spec.
+  synchronized Optional<String> lackOfComparison() {
+    return hasCalls && !hasCompared
+        ? Optional.of(
+            "nothing was compared, because observe() returns no variable and no method returns a result of its action.")
+        : Optional.empty();
   }
 
   /// Counts a trace in which the code has begun in another initial state than the intended one.
@@ -111,20 +110,8 @@ final class DriverUse {
   /// Returns each reason to doubt the traces that have run.
   synchronized List<Caveat> warnings() {
     var warnings = new ArrayList<>(otherStart().toList());
-    if (hasCalls && !hasCompared) {
-      warnings.add(
-          "nothing was compared, because observe() returns no variable and no method returns a result of its action.");
-    }
-    if (!omitted.isEmpty()) {
-      warnings.add(
-          "observe() sometimes leaves out %s, which is then not compared."
-              .formatted(String.join(", ", omitted)));
-    }
+    lackOfComparison().ifPresent(warnings::add);
     warnings.addAll(otherWarnings);
-    if (hasIgnoredResults) {
-      warnings.add(
-          "the result of perform is ignored: make it void, and give each action with a result a method of its own.");
-    }
     var all = new ArrayList<>(warnings.stream().map(Caveat::new).toList());
     if (uncertainSteps > 0) {
       all.add(

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.Warning;
@@ -11,6 +12,7 @@ import tern.checker.tlc.NamedStep;
 import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.TraceStep;
 import tern.checker.tlc.wire.ActionSignature;
+import tern.checker.tlc.wire.PropertyShape;
 import tern.checker.tlc.wire.StepDetail;
 import tern.checker.value.Value;
 
@@ -170,7 +172,11 @@ sealed interface GraphSource {
 
     @Override
     public List<Warning> doubts() {
-      return tlc.doubts().warnings();
+      var liveness =
+          tlc.shapes().stream()
+              .filter(PropertyShape::hasLiveness)
+              .map(it -> Warning.note("a test cannot check the liveness of " + it.name()));
+      return Stream.concat(tlc.remarks().warnings().stream(), liveness).toList();
     }
   }
 }

@@ -5,17 +5,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Text;
 import tern.checker.engine.Warning;
+import tern.checker.tlc.TlcException;
+import tern.checker.tlc.wire.PropertyShape;
+import tern.checker.tlc.wire.Remark;
+import tern.harness.Copy;
+import tern.harness.Judgement;
 import tern.tla.UserError;
 import tern.tla.log.LogOptions;
+import tern.tla.log.LogOptions.Matching;
 import tern.tla.log.LogReport;
 import tern.tla.log.LogSearch;
 import tern.tla.log.RejectedLine;
 import tern.tla.log.SpecSearch;
 import tern.tla.support.TextFiles;
+import tern.tla.trace.TraceFormatException;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -32,15 +40,19 @@ public final class LogResult {
 
   private final ObjectNode json;
 
+  /// The reason why the result is undecided; empty otherwise.
+  private String doubt = "";
+
   /// The answer to whether a spec allows a log.
   public enum Verdict {
-    /// A behaviour of the spec matches the log, and satisfies the invariants.
+    /// A behaviour of the spec matches the log, and satisfies the safety properties.
     ACCEPTED,
     /// No behaviour of the spec matches the log.
     REJECTED,
-    /// Each behaviour that matches the log violates an invariant.
+    /// Each behaviour that matches the log violates a safety property.
     VIOLATED,
-    /// Too many states match the log.
+    /// Too many states match the log, it matches only if its values are read as partial, or there
+    /// is a doubt about the spec.
     UNDECIDED
   }
 
@@ -54,29 +66,90 @@ public final class LogResult {
             .put("verdict", verdict.name().toLowerCase(Locale.ROOT));
   }
 
+  /// The end of a search that has accepted a log, or has dropped no state.
+  private record Searched(SpecSearch search, Optional<RejectedLine> mismatch) {
+    Verdict verdict() {
+      if (mismatch.isPresent()) {
+        return Verdict.REJECTED;
+      }
+      return search.violations().isEmpty() ? Verdict.ACCEPTED : Verdict.VIOLATED;
+    }
+  }
+
+  /// Thrown if too many states match a log.
+  private static final class Ambiguous extends RuntimeException {
+    private static final long serialVersionUID = 1;
+    final int steps;
+
+    Ambiguous(String message, int steps) {
+      super(message);
+      this.steps = steps;
+    }
+  }
+
   /// Checks the log that `in` holds, and whose name is `file`.
   @Internal
   public static LogResult of(SpecEvaluator spec, String file, InputStream in, LogOptions options) {
     var log = read(file, in);
+    try {
+      var searched = search(spec, file, log, options);
+      var warnings =
+          searched.verdict() == Verdict.REJECTED
+              ? spec.remarks().warnings()
+              : spec.remarks().warningsOfSample();
+      var doubt = warnings.stream().filter(Warning::isDoubt).map(Warning::text).findFirst();
+      if (searched.verdict() == Verdict.REJECTED
+          && options.matching() == Matching.WHOLE
+          && matchesPartially(spec, file, log, options)) {
+        doubt =
+            Optional.of(
+                file
+                    + " matches only if its values are read as partial; if the code logs only parts of them, add --partial, or call validatePartially");
+      }
+      return describe(
+          spec, file, searched, doubt.filter(unused -> searched.verdict() != Verdict.VIOLATED));
+    } catch (Ambiguous e) {
+      var result = new LogResult(file, Verdict.UNDECIDED, List.of());
+      result.json.put("steps", e.steps);
+      return result.doubting(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static Searched search(SpecEvaluator spec, String file, byte[] log, LogOptions options) {
     var suspicion = ""; // the finding of the last search that has dropped states
     for (int pass = 0; ; pass++) {
       var search = SpecSearch.of(spec, file, log, options, WIDTHS.get(pass));
       try {
-        var mismatch = search.run(steps -> {});
-        var verdict = verdictOf(search, mismatch);
-        if (verdict == Verdict.ACCEPTED || search.isExhaustive()) {
-          return decided(spec, file, search, mismatch);
+        var searched = new Searched(search, search.run(steps -> {}));
+        if (searched.verdict() == Verdict.ACCEPTED || search.isExhaustive()) {
+          return searched;
         }
         suspicion =
-            mismatch
+            searched
+                .mismatch
                 .map(it -> "; the behaviours that were tried end before line " + it.line())
-                .orElse("; each matching behaviour that was found violates an invariant");
+                .orElse("; each matching behaviour that was found violates a property");
       } catch (SpecSearch.Undecided e) {
-        var result = new LogResult(file, Verdict.UNDECIDED, List.of(e.getMessage() + suspicion));
-        result.json.put("steps", search.steps()).put("what", result.toString());
-        return result;
+        throw new Ambiguous(e.getMessage() + suspicion, search.steps());
       }
     }
+  }
+
+  private static boolean matchesPartially(
+      SpecEvaluator spec, String file, byte[] log, LogOptions options) {
+    try {
+      return search(spec, file, log, new LogOptions(options.ignored(), Matching.PARTIAL))
+          .mismatch
+          .isEmpty();
+    } catch (Ambiguous | TraceFormatException | TlcException ignored) {
+      return false; // the first difference stands
+    }
+  }
+
+  private LogResult doubting(String reason) {
+    doubt = reason;
+    json.put("what", reason);
+    return this;
   }
 
   private static byte[] read(String file, InputStream in) {
@@ -96,23 +169,25 @@ public final class LogResult {
     json.withArrayProperty("warnings").add(warning);
   }
 
-  private static Verdict verdictOf(SpecSearch search, Optional<RejectedLine> mismatch) {
-    if (mismatch.isPresent()) {
-      return Verdict.REJECTED;
+  private static LogResult describe(
+      SpecEvaluator spec, String file, Searched searched, Optional<String> doubt) {
+    var search = searched.search;
+    var verdict = doubt.isPresent() ? Verdict.UNDECIDED : searched.verdict();
+    var tlc =
+        new LogReport.Tlc(spec.tlc().version(), spec.remarks().texts(Remark.Kind.TLC_WARNING));
+    var result = ofReport(spec, verdict, new LogReport(file, search, searched.mismatch, tlc));
+    doubt.ifPresent(result::doubting);
+    spec.remarks().all().stream()
+        .filter(it -> it.kind() != Remark.Kind.TLC_WARNING)
+        .map(Remark::text)
+        .filter(it -> !it.equals(result.doubt))
+        .forEach(result::warn);
+    if (!search.skippedVariables().isEmpty()) {
+      result.warn(
+          "not compared, since their keys are ignored: "
+              + String.join(", ", search.skippedVariables()));
+      search.skippedVariables().forEach(result.json.putArray("notCompared")::add);
     }
-    return search.violations().isEmpty() ? Verdict.ACCEPTED : Verdict.VIOLATED;
-  }
-
-  /// Returns the result of a search that has accepted the log, or has dropped no state.
-  private static LogResult decided(
-      SpecEvaluator spec, String file, SpecSearch search, Optional<RejectedLine> mismatch) {
-    var verdict = verdictOf(search, mismatch);
-    var doubts = spec.doubts();
-    var warnings = doubts.knownBugs().stream().map(Object::toString).toList();
-    var tlc = new LogReport.Tlc(spec.tlc().version(), warnings);
-    var result = ofReport(spec, verdict, new LogReport(file, search, mismatch, tlc));
-    doubts.others().forEach(it -> result.warn(it.text()));
-    search.warning().ifPresent(result::warn);
     if (verdict == Verdict.ACCEPTED && search.checkedSteps() < search.steps()) {
       result.warn(file + ": a line without an action or a state matches any step");
     } else if (verdict == Verdict.ACCEPTED && search.fewestSteps() == 0) {
@@ -129,12 +204,15 @@ public final class LogResult {
                 spec.module().getFileName(),
                 spec.tlc().version());
     var notes = new ArrayList<String>();
-    if (verdict == Verdict.ACCEPTED && !spec.invariants().isEmpty()) {
+    var checked =
+        Stream.concat(spec.invariants().stream(), spec.safetyProperties().stream()).toList();
+    if (verdict == Verdict.ACCEPTED && !checked.isEmpty()) {
       notes.add(
-          "invariants that hold in a matching behaviour: " + String.join(", ", spec.invariants()));
+          "safety properties that hold in a matching behaviour: " + String.join(", ", checked));
     }
-    var properties = spec.properties();
-    properties.forEach(it -> notes.add("not checked: PROPERTY " + it));
+    var properties =
+        spec.shapes().stream().filter(PropertyShape::hasLiveness).map(PropertyShape::name).toList();
+    properties.forEach(it -> notes.add("not checked: the liveness of " + it));
     var result = new LogResult(report.file(), verdict, report.lines(summary, notes));
     result.warningLines.addAll(report.warningLines());
     report.addCounts(result.json.put("agrees", report.mismatch().isEmpty()));
@@ -144,6 +222,21 @@ public final class LogResult {
 
   public Verdict verdict() {
     return verdict;
+  }
+
+  /// Returns the facts behind the exit code of `tern validate`.
+  @Internal
+  public Judgement judgement() {
+    var decided = Judgement.decided(verdict == Verdict.REJECTED || verdict == Verdict.VIOLATED);
+    return verdict == Verdict.UNDECIDED
+        ? decided.with(List.of(Warning.unfinished(doubt)))
+        : decided;
+  }
+
+  /// Returns the report, without the reason why it is undecided.
+  @Internal
+  public List<String> lines() {
+    return List.copyOf(lines);
   }
 
   /// Throws an [AssertionError] with the report unless the verdict is [Verdict#ACCEPTED]. Prints
@@ -157,11 +250,11 @@ public final class LogResult {
 
   /// Returns the output of `tern validate --json`.
   public String json() {
-    return json.toString();
+    return json.put("result", judgement().verdict().toString()).toString();
   }
 
   @Override
   public String toString() {
-    return String.join("\n", lines);
+    return String.join("\n", doubt.isEmpty() ? lines : Copy.with(lines, doubt));
   }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -40,8 +41,10 @@ final class Run {
   /// A path to each state that the code may be in.
   private List<SpecPath> paths;
 
-  /// The names of the last observation.
-  private Set<String> observed = Set.of();
+  /// The names that `observe` returns; null before its first call.
+  private @Nullable Set<String> observed;
+
+  private final boolean checksProperties;
 
   /// The steps up to the call that is running, for a driver that throws or hangs.
   private SpecPath current;
@@ -78,7 +81,8 @@ final class Run {
     T invoke() throws InvocationTargetException;
   }
 
-  private Run(TraceSeries series, Node start, Object driver) {
+  private Run(TraceSeries series, Node start, Object driver, boolean checksProperties) {
+    this.checksProperties = checksProperties;
     this.series = series;
     this.graph = series.spec.graph;
     this.driver = driver;
@@ -92,7 +96,18 @@ final class Run {
   ///
   /// @throws Divergence if the code differs from the spec
   static void execute(TraceSeries series, Node start, Object driver, Consumer<Run> script) {
-    var run = new Run(series, start, driver);
+    execute(series, start, driver, /* checksProperties= */ true, script);
+  }
+
+  /// Like [#execute(TraceSeries, Node, Object, Consumer)], but may leave out the spec's properties,
+  /// which a stored counterexample is meant to violate.
+  static void execute(
+      TraceSeries series,
+      Node start,
+      Object driver,
+      boolean checksProperties,
+      Consumer<Run> script) {
+    var run = new Run(series, start, driver, checksProperties);
     Closer closer = run::close;
     try (closer) {
       run.callWithoutFailure("init", () -> run.driverClass.init(driver, start));
@@ -150,7 +165,9 @@ final class Run {
 
   /// Prepares the values that the code will be compared with, if it takes these edges.
   void prefetch(List<Edge> edges) {
-    graph.prefetch(edges.stream().map(it -> it.to).toList(), observed);
+    var names = new HashSet<>(graph.invariants());
+    names.addAll(Objects.requireNonNull(observed));
+    graph.prefetch(edges.stream().map(it -> it.to).toList(), names);
   }
 
   /// Returns the calls that are enabled in all of [#states].
@@ -280,14 +297,34 @@ final class Run {
     }
     if (matching.isEmpty()) {
       throw nearestMismatch(allowed, result, observation);
+    } else if (checksProperties && matching.stream().noneMatch(it -> violated(it).isEmpty())) {
+      var path = matching.getFirst();
+      var names = String.join(", ", violated(path));
+      throw failure(
+          path,
+          names,
+          List.of("the code follows the spec, but both violate " + names),
+          /* cause= */ null);
     }
     return matching;
   }
 
+  /// Returns the invariants and safety properties that the last step of a path violates.
+  private List<String> violated(SpecPath path) {
+    return graph.violated(path.edge, path.end);
+  }
+
   private Map<String, ?> observe() {
     var observation = callWithoutFailure("observe", () -> driverClass.observe(driver));
-    observed = observation.keySet();
-    use.countObservation(observed, graph::isConstant);
+    if (observed == null) {
+      observed = observation.keySet();
+      use.countObservation(observed, graph::isConstant);
+    } else if (!observed.equals(observation.keySet())) {
+      var problem =
+          "observe() returns %s, after it has returned %s"
+              .formatted(new TreeSet<>(observation.keySet()), new TreeSet<>(observed));
+      throw failure(current, "observe", List.of(problem), /* cause= */ null);
+    }
     return observation;
   }
 

@@ -118,8 +118,8 @@ public final class Spec {
   /// Makes every call of the spec in every state that the code reaches, in an order that `seed`
   /// decides. Prints and returns the coverage.
   ///
-  /// @throws AssertionError if the code differs from the spec, with a shrunk trace, or if no step
-  ///   could be taken
+  /// @throws AssertionError if the code differs from the spec, or violates a safety property of its
+  ///   configuration, with a shrunk trace. Also if no step could be taken, or nothing was compared.
   /// @throws UserError if the code reaches more than 100,000 states, or more than fit into a
   ///   quarter of the heap
   public SpecCoverage cover(Supplier<?> drivers, long seed) {
@@ -187,6 +187,7 @@ public final class Spec {
             "No step of %s was taken: check that its constants and constraints enable an action, and that observe() tells its initial states apart"
                 .formatted(graph.name()));
       }
+      series.requireComparison();
       var coverage = series.coverage();
       coverage.print(" Random seed: " + seed);
       return coverage;
@@ -209,18 +210,19 @@ public final class Spec {
     return StoredBehaviours.follow(this, trace);
   }
 
-  /// Checks a log of actions and partial states, as `tern validate --spec` does.
+  /// Checks a log, as `tern validate --spec` does. A line may omit variables, but each logged value
+  /// is compared whole.
   ///
   /// @param ignoredKeys the keys to skip, such as that of a timestamp
   /// @throws tern.tla.trace.TraceFormatException if a line is malformed, or has an unknown name
   public LogResult validate(Path log, String... ignoredKeys) {
-    return validate(log, new LogOptions(Set.copyOf(List.of(ignoredKeys)), Matching.PARTIAL));
+    return validate(log, new LogOptions(Set.copyOf(List.of(ignoredKeys)), Matching.WHOLE));
   }
 
-  /// Like [#validate(Path, String...)], but compares each logged variable and parameter as a whole
-  /// value, and reads `null` as `[null |-> TRUE]`, as `tern validate --exact` does.
-  public LogResult validateExactly(Path log, String... ignoredKeys) {
-    return validate(log, new LogOptions(Set.copyOf(List.of(ignoredKeys)), Matching.EXACT));
+  /// Like [#validate(Path, String...)], but an object may omit keys, and `null` matches any value,
+  /// as with `tern validate --partial`.
+  public LogResult validatePartially(Path log, String... ignoredKeys) {
+    return validate(log, new LogOptions(Set.copyOf(List.of(ignoredKeys)), Matching.PARTIAL));
   }
 
   private LogResult validate(Path log, LogOptions options) {

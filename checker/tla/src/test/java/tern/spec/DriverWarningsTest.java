@@ -195,19 +195,6 @@ final class DriverWarningsTest {
   }
 
   @Test
-  @Tag("exhaustive")
-  void aKnownBugOfTlcIsReportedByACoverAndByAnAcceptedLog(@TempDir Path directory)
-      throws IOException {
-    var unused = SmallSpecs.of(directory, Bit.SPEC + "Spec == Init /\\ [][Flip]_n /\\ [](n = 0)\n");
-    Files.writeString(directory.resolve("Small.cfg"), "SPECIFICATION Spec");
-    var spec = Spec.of(directory.resolve("Small.tla"));
-    var log = Files.writeString(directory.resolve("log"), "{\"action\":\"Flip\"}");
-    assertWarns(List.of("Small.tla:6: this TLC can be wrong"), () -> spec.cover(Bit::new, 1));
-    var printed = warnings(() -> spec.validate(log).requireAccepted());
-    assertTrue(printed.toString().contains("this TLC can be wrong"), printed::toString);
-  }
-
-  @Test
   void aResultThatATraceOfQuintLacksIsReported(@TempDir Path directory) throws IOException {
     class Returning {
       int flip() {
@@ -333,7 +320,7 @@ final class DriverWarningsTest {
   }
 
   @Test
-  void aDriverThatObservesNothingIsReportedWithTheStepsThatItMisses() {
+  void aDriverThatObservesNothingFails() {
     class Blind extends Coin {
       Blind() {
         super("heads");
@@ -344,30 +331,7 @@ final class DriverWarningsTest {
         return Map.of();
       }
     }
-    assertWarns(
-        List.of(
-            "nothing was compared",
-            "skipped 2 steps that only some",
-            "the driver cannot tell which outcome of Toss"),
-        () -> COIN.cover(Blind::new, 1));
-  }
-
-  @Test
-  void anIgnoredResultOfPerformIsReported() {
-    class Returning {
-      final Coin coin = new Coin("tails");
-
-      String perform(ActionCall call) {
-        coin.toss();
-        return "junk";
-      }
-
-      Map<String, ?> observe() {
-        return coin.observe();
-      }
-    }
-    assertWarns(
-        List.of("the result of perform is ignored", NEVER_TOOK + "Toss"),
-        () -> COIN.cover(Returning::new, 1));
+    var failure = assertThrows(AssertionError.class, () -> COIN.cover(Blind::new, 1)).toString();
+    assertTrue(failure.contains("nothing was compared"), failure);
   }
 }

@@ -89,8 +89,8 @@ final class LogResultTest {
           ACCEPTED | {'tern':1};{'action':'Init','state':{'dial':0}};{'action':'Send'}
           ACCEPTED | \uFEFF{'time':1,'action':'Send','params':{'tags':['b','a']},'state':{'time':2}}
           ACCEPTED | {'state':{'net':[{'to':1,'tags':['b','a']}]}};{'state':{'dial':0}}
-          ACCEPTED | {'action':'Send'};{'action':'Receive','params':{'m':{'to':0}},'state':{'got':{'0':[['a','b']]}}}
-          ACCEPTED | {};{'action':'Receive','state':{'got':[null,[{'#set':['a','b']}]]}}
+          UNDECIDED | {'action':'Send'};{'action':'Receive','params':{'m':{'to':0}},'state':{'got':{'0':[['a','b']]}}}
+          UNDECIDED | {};{'action':'Receive','state':{'got':[null,[{'#set':['a','b']}]]}}
           ACCEPTED | {'action':'Turn'};{'action':'Reset'}
           ACCEPTED | {'action':'Turn'};{'action':'Read','params':{'d':20}}
           REJECTED | {'action':'Init','state':{'dial':3}}
@@ -117,30 +117,28 @@ final class LogResultTest {
         "{'action':'Send','state':{'got':{'0':null,'1':[]}}}",
         "{'action':'Send','state':{'got':[null,[]]}}"
       })
-  void nullAndAnEmptyObjectGiveAWarningOrAreComparedExactly(String line) throws IOException {
+  void nullAndAnEmptyObjectMatchOnlyAsPartialValues(String line) throws IOException {
     var log = write("{'action':'Turn','time':null};" + line + ";" + line);
-    var lenient = spec.validate(log, "time");
-    assertEquals(Verdict.ACCEPTED, lenient.verdict(), lenient::toString);
-    assertTrue(
-        lenient.toString().contains("\nWarning: " + log + ":2: null and {}"), lenient::toString);
-    assertTrue(lenient.json().contains("\"warnings\":[\""), lenient::json);
-    assertEquals(Verdict.REJECTED, spec.validateExactly(log, "time").verdict());
+    assertOnlyPartial(log, "time");
+  }
+
+  private void assertOnlyPartial(Path log, String... ignored) {
+    var whole = spec.validate(log, ignored);
+    assertEquals(Verdict.UNDECIDED, whole.verdict(), whole::toString);
+    assertTrue(whole.toString().contains("add --partial"), whole::toString);
+    assertEquals(Verdict.ACCEPTED, spec.validatePartially(log, ignored).verdict());
   }
 
   @Test
-  void onlyAnExactComparisonNoticesALostKey() throws IOException {
-    var lost = write("{'action':'Send','state':{'got':{'1':[]}}}");
-    assertEquals(Verdict.ACCEPTED, spec.validate(lost).verdict());
-    assertEquals(Verdict.REJECTED, spec.validateExactly(lost).verdict());
+  void aLostKeyIsNoticed() throws IOException {
+    assertOnlyPartial(write("{'action':'Send','state':{'got':{'1':[]}}}"));
     var whole = write("{'action':'Send','state':{'got':{'0':[],'1':[],'time':null}}}");
-    assertEquals(Verdict.ACCEPTED, spec.validateExactly(whole, "time").verdict());
+    assertEquals(Verdict.ACCEPTED, spec.validate(whole, "time").verdict());
   }
 
   @Test
-  void onlyAnExactComparisonNoticesADuplicateInASet() throws IOException {
-    var log = write("{'action':'Send','params':{'tags':['a','b','a']}}");
-    assertEquals(Verdict.ACCEPTED, spec.validate(log).verdict());
-    assertEquals(Verdict.REJECTED, spec.validateExactly(log).verdict());
+  void aDuplicateInASetIsNoticed() throws IOException {
+    assertOnlyPartial(write("{'action':'Send','params':{'tags':['a','b','a']}}"));
   }
 
   @Test
@@ -219,7 +217,7 @@ final class LogResultTest {
   void aViolationNamesItsLineAndTheResultWhatWasNotChecked() throws IOException {
     var result = validate("{'action':'Send'};{'state':{'dial':2}};{'action':'Reset'}");
     assertEquals(
-        List.of("  not checked: PROPERTY Done", "✗ step 2, on line 2, violates NotTwo"),
+        List.of("  not checked: the liveness of Done", "✗ step 2, on line 2, violates NotTwo"),
         result.toString().lines().skip(1).limit(2).toList());
     var violation = "{\"property\":\"NotTwo\",\"line\":2,\"step\":2,\"failingPart\":";
     assertTrue(result.json().contains(violation), result::json);
@@ -235,7 +233,6 @@ final class LogResultTest {
           {'action':'Send','params':{'from':0}} | Send has no parameter from; valid names: to, tags
           {'state':{'dail':0}}                | the spec has no variable dail, did you mean dial?
           {'state':{'dial':0.5}}              | not a TLA+ value: 0.5
-          {'state':{'net':[null]}}            | not a TLA+ value: null
           {'state':7}                         | expected an object for state, found 7
           {'state':{                          | the JSON is cut off in the middle of an object
           """)

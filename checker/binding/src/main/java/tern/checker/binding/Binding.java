@@ -85,8 +85,9 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
     return GoalSearch.find(name(), system(), goal, limits());
   }
 
-  /// Returns the doubts about a TLA+ spec, including those that its evaluation has raised so far.
-  default List<Warning> doubts() {
+  /// Returns the doubts and notes on a TLA+ spec, including those that its evaluation has raised so
+  /// far.
+  default List<Warning> warnings() {
     return List.of();
   }
 

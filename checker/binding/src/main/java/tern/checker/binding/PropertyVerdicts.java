@@ -80,14 +80,16 @@ public record PropertyVerdicts<S, E>(
     return violations(paper) + summary(paper, detail);
   }
 
+  /// The results follow the totals if there are several, so that a later trace hides none, or if
+  /// the only violation has a failing part.
   @Override
   public String summary(Paper paper, Detail detail) {
-    return totals() + resultsAfterSummary(List.of());
+    return totals() + (resultLines(List.of()).count() > 1 ? resultsUnlessStopped() : "");
   }
 
   @Override
   public String verdict(Paper paper) {
-    return totals() + resultsUnlessStopped(List.of());
+    return totals() + resultsUnlessStopped();
   }
 
   @Override
@@ -103,15 +105,9 @@ public record PropertyVerdicts<S, E>(
         .toList();
   }
 
-  /// Returns the [#results(List)] if there are several, so that a later trace hides none, or if the
-  /// only violation has a failing part.
-  public String resultsAfterSummary(List<String> further) {
-    return resultLines(further).count() > 1 ? resultsUnlessStopped(further) : "";
-  }
-
-  /// Returns the [#results(List)], unless a command must first say why the search has stopped.
-  public String resultsUnlessStopped(List<String> further) {
-    return result.graph().stopped().isPresent() ? "" : results(further);
+  /// Returns the [#results()], unless a command must first say why the search has stopped.
+  private String resultsUnlessStopped() {
+    return result.graph().stopped().isPresent() ? "" : results();
   }
 
   /// Returns a list of each violation with its failing part, and then of each further result.

@@ -30,6 +30,7 @@ record CephCheck(CephBinding ceph, Skips skips) implements RunningCheck<Cluster,
         result,
         start,
         ceph.own().names().stream().filter(it -> !skips.covers(it)).toList(),
+        ceph.own().doubts(),
         seconds);
   }
 

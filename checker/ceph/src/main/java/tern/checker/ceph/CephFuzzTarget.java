@@ -109,13 +109,15 @@ final class CephFuzzTarget implements FuzzTarget {
             .warnedBy(this::doubts);
   }
 
-  /// Returns a doubt for each safety property of the model's file that walks do not check.
+  /// Returns a doubt for each safety property of the model's file that walks do not check, and the
+  /// doubts about its invariants.
   private List<Warning> doubts() {
     var declared = ceph.file().properties();
     var asked = new ArrayList<>(declared.invariantNames());
     asked.removeAll(ceph.own().names());
     asked.addAll(declared.temporalNames(/* ofLiveness= */ false));
-    return situation.isEmpty() ? ceph.established().doubtsAbout(asked) : List.of();
+    var unchecked = ceph.established().doubtsAbout(situation.isEmpty() ? asked : List.of());
+    return Stream.concat(unchecked.stream(), ceph.own().doubts().stream()).toList();
   }
 
   @Override

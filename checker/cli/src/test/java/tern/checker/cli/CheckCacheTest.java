@@ -92,11 +92,9 @@ final class CheckCacheTest {
 
   @Test
   @Tag("exhaustive")
-  void aResultWithAWarningIsNotCached() {
+  void theCheckUsesTheRepairedTlc() {
     addInvariant("OddInv", "Tail([[i \\in 1..2 |-> budget.exports] EXCEPT ![2] = -1])[1] >= 0");
-    var warning = json(check(0, "--json")).at("/tlcWarnings/0").stringValue();
-    assertTrue(warning.matches("Reachability.tla:\\d+: .*issue 1145.*"), warning);
-    assertFalse(Files.exists(home.file("cache")));
+    assertSays("tiny seed: OddInv, in 0 steps", check(1));
   }
 
   @Test

@@ -57,7 +57,9 @@ final class FuzzSpecTest {
 
   private MainTest.Outcome fuzz(int status, String config, String options) throws IOException {
     Files.writeString(directory.resolve("Work.tla"), SPEC);
-    Files.writeString(directory.resolve("Work.cfg"), config);
+    Files.writeString(
+        directory.resolve("Work.cfg"),
+        config.contains("CHECK_DEADLOCK") ? config : config + " CHECK_DEADLOCK FALSE");
     return MainTest.tern(status, "fuzz TMP/Work.tla --random-seed 1 " + options, directory);
   }
 

@@ -101,6 +101,25 @@ final class NotDecidedTest {
   }
 
   @Test
+  void aCheckpointIsResumedOnlyWithItsSkips() {
+    var start = "explore cancel --skip AttemptsInv --checkpoint TMP/c.ckpt --max-states 20";
+    assertTrue(tern(2, start).out().contains("c.ckpt --skip AttemptsInv\n"));
+    for (var other : List.of("", " --skip StoppedReplicasInv")) {
+      var error = tern(2, "explore --resume TMP/c.ckpt" + other).err();
+      assertTrue(error.contains("resume it with --skip AttemptsInv"), error);
+    }
+    var out = tern(1, "explore --resume TMP/c.ckpt --skip AttemptsInv").out();
+    assertTrue(out.contains("✗ StoppedReplicasInv"), out);
+  }
+
+  @Test
+  void thePredicateOfASearchCannotBeSkipped() {
+    var error =
+        tern(2, "fuzz two-phase-commit 'AllCommitted holds' --skip 'AllCommitted holds'").err();
+    assertTrue(error.contains("--skip names the predicate"), error);
+  }
+
+  @Test
   void aBuiltInPropertyCanBeSkipped() {
     for (var command : List.of("explore cancel", "fuzz cancel --events 20000 --random-seed 1")) {
       assertTrue(tern(1, command).out().contains("✗ StoppedReplicasInv"));

@@ -10,11 +10,9 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,32 +22,26 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tern.checker.conform.SameGraph;
 import tern.checker.engine.Step;
 import tern.checker.tlc.TlcException;
-import tern.checker.tlc.wire.Doubt.Kind;
+import tern.checker.tlc.wire.Remark.Kind;
 import tern.harness.StateMachine;
 import tern.jqwik.Behaviours;
 import tern.spec.Spec;
 
-/// Tests that each doubt about a spec reaches the user, by each way of using the spec.
+/// Tests that each remark on a spec reaches the user, by each way of using the spec.
 @Isolated // reads standard error
 final class SpecDoubtsTest {
-  /// A spec that raises every doubt but one. Its translation is older than its algorithm.
+  /// A spec with every note that does not depend on the jar or on an empty set.
   private static final String DOUBTFUL =
       """
       ---- MODULE Doubtful ----
-      EXTENDS Naturals, Sequences, TLC
-      (* --algorithm Doubtful
-      begin Loop: skip; end algorithm; *)
-      \\* BEGIN TRANSLATION (chksum(pcal) = "1" /\\ chksum(tla) = "2")
+      EXTENDS Naturals, TLC
       VARIABLES n, k
-      Init == n = 0 /\\ k = 0
-      \\* END TRANSLATION
       Twice(i) == i
-      Lazy == LET f[i \\in 1..2] == IF i = 1 THEN n ELSE f[i - 1] IN Head([f EXCEPT ![2] = 9])
-      Forced == [TLCEval(<<n, n>>) EXCEPT ![1] = n][1]
-      Flip == n' = 1 - Twice(Lazy + Forced - RandomElement({n})) /\\ k' = CHOOSE i \\in {k} : TRUE
+      Lazy == 0
+      Flip == n' = 1 - Twice(n) /\\ k' = CHOOSE i \\in {k} : TRUE
       Slip == n' = n + 2 /\\ UNCHANGED <<n, k>>
-      Spec == Init /\\ [][Flip \\/ Slip]_<<n, k>> /\\ WF_n(Flip)
-      Bound == n < 2
+      Spec == n = 0 /\\ k = 0 /\\ [][Flip \\/ Slip]_<<n, k>> /\\ WF_n(Flip)
+      Bound == n < RandomElement({2})
       Returns == []<>(n = 0)
       CONSTANT Range
       ====
@@ -66,10 +58,8 @@ final class SpecDoubtsTest {
 
   private static final List<Row> ROWS =
       List.of(
-          new Row(Kind.KNOWN_BUG, "Doubtful", "Doubtful.tla:10: this TLC can be wrong about"),
-          new Row(Kind.FORCED_UPDATE, "Doubtful", "Doubtful.tla:11: EXCEPT can update the wrong"),
-          new Row(Kind.RANDOM, "Doubtful", "Doubtful.tla:12: TLC tries only some results"),
-          new Row(Kind.FIXED_CHOICE, "Doubtful", "Doubtful.tla:12: CHOOSE always takes the same"),
+          new Row(Kind.RANDOM_VALUE, "Doubtful", "Doubtful.tla:9: TLC"),
+          new Row(Kind.FIXED_CHOICE, "Doubtful", "Doubtful.tla:6: CHOOSE always takes the same"),
           new Row(Kind.DROPPED_OVERRIDE, "Doubtful", "the library's Java override of Twice"),
           new Row(Kind.CONSTRAINED_LIVENESS, "Doubtful", "Returns may hold merely because"),
           new Row(Kind.STATE_PROPERTY, "Doubtful", "Bound is a state predicate"),
@@ -77,7 +67,6 @@ final class SpecDoubtsTest {
           new Row(Kind.CONSTANT, "Doubtful", "Range is assigned twice, in line 1"),
           new Row(Kind.CONSTANT, "Doubtful", "Lazy is a model value, and not the spec's Lazy"),
           new Row(Kind.TLC_WARNING, "Doubtful", "n was changed while it is specified as UNCHANGED"),
-          new Row(Kind.TLC_WARNING, "Doubtful", "TLC warns: The PlusCal algorithm"),
           new Row(Kind.NO_ACTION, "Empty", "the constants leave no action"));
 
   @TempDir private Path directory;
@@ -127,22 +116,21 @@ final class SpecDoubtsTest {
   }
 
   @Test
-  void eachKindOfDoubtHasARow() {
-    assertEquals(
-        EnumSet.allOf(Kind.class), ROWS.stream().map(Row::kind).collect(Collectors.toSet()));
-  }
-
-  @Test
   @Tag("exhaustive")
-  void exploreReportsTheDoubts() throws IOException {
+  void anOverrideThatIsNotLoadedIsADoubtIfItsDefinitionIsAPlaceholder() throws IOException {
     writeSpecs();
-    requireWarnings(Way.EXPLORE, "Doubtful");
+    var module = directory.resolve("Doubtful.tla");
+    MainTest.tern(0, "explore TMP/Doubtful.tla", directory);
+    Files.writeString(module, DOUBTFUL.replace("Twice(i) == i", "Twice(i) == 0"));
+    Files.writeString(directory.resolve("Doubtful.cfg"), "SPECIFICATION Spec CONSTANT Range = 1");
+    var error = MainTest.tern(2, "explore TMP/Doubtful.tla", directory).err();
+    assertTrue(error.contains("add --skip override"), error);
   }
 
   @ParameterizedTest
   @EnumSource
   @Tag("exhaustive")
-  void eachWayReportsEachDoubt(Way way) throws IOException {
+  void eachWayReportsEachNote(Way way) throws IOException {
     writeSpecs();
     for (var module : Set.of("Doubtful", "Empty")) {
       requireWarnings(way, module);

@@ -9,6 +9,8 @@ public enum Doubt {
   NO_PROPERTY,
   /// No random walk took a step.
   NO_STEP,
+  /// Random walks had only liveness properties, which they can refute but not prove.
+  ONLY_LIVENESS,
   /// Two replays of the same steps differed.
   NONDETERMINISM,
   /// A faulty network has left out some orders of messages that its number of faults allows.
@@ -24,7 +26,13 @@ public enum Doubt {
   /// A task has thrown an exception that nobody read.
   UNREAD_EXCEPTIONS,
   /// A calm phase has ended without a result, or none has begun.
-  CALM;
+  CALM,
+  /// A TLA+ spec draws its steps or initial states at random, so TLC tries only some.
+  RANDOM,
+  /// TLC has evaluated the placeholder of an operator instead of its Java override.
+  OVERRIDE,
+  /// An `ASSUME` could not be evaluated.
+  ASSUMPTION;
 
   /// Returns the name by which a user skips the doubt, such as `no-step`.
   @Override

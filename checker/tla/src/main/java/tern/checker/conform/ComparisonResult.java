@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Path;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
+import tern.harness.Judgement;
 import tern.harness.Plain;
 
 /// The result of a [SpecComparison].
@@ -22,6 +24,8 @@ import tern.harness.Plain;
 /// @param actions the names that the spec's steps can have
 /// @param violation the spec's violation of a property in its configuration; null if TLC found none
 /// @param failingPart the part of a violated invariant that is false, or null
+/// @param doubts the reasons why TLC's graph may not be that of the spec, or was not checked in
+///   full
 /// @param approach the protocol's path to the state in which the graphs differ, or null
 @Internal
 public record ComparisonResult(
@@ -32,6 +36,7 @@ public record ComparisonResult(
     Mismatch.@Nullable Violation violation,
     @Nullable String failingPart,
     ComparisonScope scope,
+    List<Warning> doubts,
     @Nullable Path<?, ?> approach) {
 
   /// Returns the outcome of comparing the graphs, or the violation if the graphs show no
@@ -40,6 +45,16 @@ public record ComparisonResult(
     return violation == null || graphs instanceof Outcome.Different
         ? graphs
         : new Outcome.Different(violation, Math.toIntExact(states()));
+  }
+
+  /// Returns the facts behind the verdict. A doubt leaves a difference undecided too.
+  public Judgement judgement() {
+    boolean differs = graphs instanceof Outcome.Different && doubts.isEmpty();
+    var limit =
+        graphs instanceof Outcome.Unfinished
+            ? List.of(Warning.unfinished("the comparison reached a limit"))
+            : List.<Warning>of();
+    return Judgement.decided(violation != null || differs).with(doubts).with(limit);
   }
 
   /// Returns the number of states that were compared and found equal.

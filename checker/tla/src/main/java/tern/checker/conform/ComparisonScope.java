@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Warning;
-import tern.checker.tlc.TlcWarning;
 import tern.harness.Plain;
 
 /// The scope of a comparison: the properties that it covered or left out, and the TLC that
@@ -20,9 +19,8 @@ import tern.harness.Plain;
 /// @param checkedByTlc the properties of the configuration that TLC found to hold in the spec
 /// @param notes one line for each entry of the configuration that was left out or that changes the
 ///   spec, for each other limit of the comparison, and for each inferred tuple or tag
-/// @param warnings the constructs of the spec that this TLC is known to evaluate wrongly
-/// @param otherWarnings the other reasons to doubt the result, each a sentence without its full
-///   stop
+/// @param warnings the warnings that TLC has printed
+/// @param otherWarnings all doubts and notes, each a sentence without its full stop
 public record ComparisonScope(
     String tlcVersion,
     List<String> compared,
@@ -31,7 +29,7 @@ public record ComparisonScope(
     List<String> temporal,
     List<String> checkedByTlc,
     List<String> notes,
-    List<TlcWarning> warnings,
+    List<String> warnings,
     List<String> otherWarnings) {
 
   /// The note on a comparison that ignores the names of steps.
@@ -107,7 +105,6 @@ public record ComparisonScope(
     if (!tlcVersion.equals(UNKNOWN_VERSION)) {
       lines.add("TLC " + tlcVersion);
     }
-    warnings.forEach(warning -> lines.add("warning: " + warning));
     return lines;
   }
 

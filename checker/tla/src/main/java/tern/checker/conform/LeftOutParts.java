@@ -10,7 +10,6 @@ import tern.checker.engine.Internal;
 import tern.checker.engine.usercode.OptionalWork;
 import tern.checker.tlc.Levels;
 import tern.checker.tlc.SpecOutline;
-import tern.checker.tlc.wire.Doubt;
 import tern.tla.config.ConfigFile;
 import tern.tla.syntax.Declaration;
 import tern.tla.syntax.ParsedSpec;
@@ -20,14 +19,11 @@ import tern.tla.syntax.ParsedSpec;
 public record LeftOutParts(SpecEvaluator spec) {
   /// Returns the parts that random walks miss.
   public List<String> ofWalks() {
-    var parts = new ArrayList<>(entries(ConfigFile.PROPERTIES));
+    var parts = new ArrayList<String>();
     if (namesInBehaviour(spec.parsed()).stream().anyMatch(it -> it.matches("[WS]F_.*"))) {
       parts.add("fairness");
     }
     parts.addAll(ofSearch());
-    if (spec.isSilentOnDeadlock()) {
-      parts.add("deadlock (add CHECK_DEADLOCK TRUE)");
-    }
     return parts;
   }
 
@@ -35,9 +31,6 @@ public record LeftOutParts(SpecEvaluator spec) {
   public List<String> ofSearch() {
     var parts = new ArrayList<>(entries(ConfigFile.IGNORED));
     spec.service().skippedAssumptions().forEach(it -> parts.add("the ASSUME at " + it));
-    spec.doubts().others().stream()
-        .filter(it -> it.kind() == Doubt.Kind.RANDOM)
-        .forEach(it -> parts.add("the other results of " + it.subject()));
     spec.config()
         .names(Set.of("ACTION_CONSTRAINT", "ACTION_CONSTRAINTS"))
         .forEach(it -> parts.add("the steps that violate " + it));

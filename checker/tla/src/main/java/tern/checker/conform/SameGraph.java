@@ -25,8 +25,8 @@ import tern.harness.TraceFiles;
 /// ```
 ///
 /// States and events are translated as [ByName] describes. The protocol's own properties are
-/// compared if the spec has state predicates of the same names. If the spec uses a construct that
-/// the chosen TLC is known to evaluate wrongly, a warning is printed on standard error.
+/// compared if the spec has state predicates of the same names. Notes on the spec are printed on
+/// standard error.
 ///
 /// An instance is immutable: each option returns a copy.
 ///
@@ -122,13 +122,17 @@ public final class SameGraph<S, E> {
   /// Explores the protocol and its spec, and asserts that their state graphs are equal.
   ///
   /// @throws AssertionError if the graphs differ, or the spec violates a property that its `.cfg`
-  ///   file names; the message shows the steps that lead there
+  ///   file names; the message shows the steps that lead there. Also if the result is not decided,
+  ///   for example because the spec uses `RandomElement`.
   public Certificate require() {
     var comparison = comparison();
     var result = runAndWarn(comparison);
     var name =
         protocol.getClass().isHidden() ? "The protocol" : protocol.getClass().getSimpleName();
     var sides = name + " and " + module.getFileName();
+    if (!result.judgement().isViolated() && !result.doubts().isEmpty()) {
+      throw new AssertionError(result.doubts().getFirst().line());
+    }
     return switch (result.outcome()) {
       case Outcome.Equal(var certificate) -> certificate;
       case Outcome.Different unused ->
@@ -173,7 +177,6 @@ public final class SameGraph<S, E> {
         new Limits(Limits.NONE.states(), Limits.NONE.time(), Runtime.getRuntime().maxMemory());
     var result = comparison.run(tlc == null ? TlcJar.bundled() : tlc, limits, ConformProgress.NONE);
     // A test that passes shows nothing of its certificate.
-    result.scope().warnings().forEach(warning -> System.err.println("tern: warning: " + warning));
     result.warnings().forEach(it -> System.err.println(Warning.note(it).line()));
     return result;
   }

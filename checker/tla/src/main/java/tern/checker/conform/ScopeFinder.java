@@ -9,11 +9,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import tern.checker.tlc.Levels;
-import tern.checker.tlc.SpecDoubts;
 import tern.checker.tlc.SpecOutline;
+import tern.checker.tlc.SpecRemarks;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.Verdict;
+import tern.checker.tlc.wire.Remark;
 import tern.harness.Assumes;
 import tern.harness.Fairness;
 import tern.harness.Property;
@@ -53,7 +54,7 @@ record ScopeFinder(
       Outcome graphs,
       TlcJar tlc,
       TlcResult run,
-      SpecDoubts doubts) {
+      SpecRemarks remarks) {
     var names = properties.stream().map(Property::name).distinct().toList();
     var compared = new ArrayList<String>();
     var temporal = new ArrayList<String>();
@@ -75,7 +76,7 @@ record ScopeFinder(
     var notes = new ArrayList<>(configNotes());
     notes.addAll(sideNotes);
     var warnings = new ArrayList<>(sideWarnings);
-    doubts.others().forEach(it -> warnings.add(it.text()));
+    remarks.all().forEach(it -> warnings.add(it.text()));
     if (graphs instanceof Outcome.Equal) {
       fairnessNote(properties).ifPresent(notes::add);
     }
@@ -87,7 +88,7 @@ record ScopeFinder(
         temporal,
         run.verdict() instanceof Verdict.Holds ? checks() : List.of(),
         notes,
-        doubts.knownBugs(),
+        remarks.texts(Remark.Kind.TLC_WARNING),
         warnings);
   }
 

@@ -15,8 +15,9 @@ import tern.checker.conform.ClassTranslation.Mapping;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Warning;
 import tern.checker.tlc.GraphListener;
-import tern.checker.tlc.SpecDoubts;
+import tern.checker.tlc.SpecRemarks;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcResult;
@@ -113,7 +114,7 @@ public final class SpecComparison<S, E> {
               new ClassExplorer<>(
                   protocol, mapping, unconstrained, properties, required, left, progress);
       var explorer = explorers.get();
-      var runs = new Runs(tlc, input, new SpecDoubts(tlc));
+      var runs = new Runs(tlc, input, SpecRemarks.of(tlc));
       var checking = runs.run(used, explorer, left.get().time());
       var comparing = checking;
       var violation = violation(checking.verdict());
@@ -137,8 +138,8 @@ public final class SpecComparison<S, E> {
     var graphs = compared.outcome();
     var notes = Stream.concat(compared.notes().stream(), modules.notes().stream()).toList();
     var parsed = new ParsedSpec(module, modules.places());
-    runs.doubts().add(Constants.doubts(config, module, modules.places()));
-    runs.doubts().add(Constants.compareWithComponents(config, protocol));
+    runs.remarks().add(Constants.doubts(config, module, modules.places()));
+    runs.remarks().add(Constants.compareWithComponents(config, protocol));
     var scope =
         new ScopeFinder(protocol, module, parsed, config, compared.outline())
             .scope(
@@ -148,7 +149,7 @@ public final class SpecComparison<S, E> {
                 graphs,
                 runs.tlc(),
                 checking,
-                runs.doubts());
+                runs.remarks());
     var finding = compared.finding();
     return new ComparisonResult(
         graphs instanceof Outcome.Equal(var it) ? new Outcome.Equal(it.with(scope)) : graphs,
@@ -158,6 +159,11 @@ public final class SpecComparison<S, E> {
         violation(checking.verdict()),
         failingPart(checking, runs.tlc()).orElse(null),
         scope,
+        Stream.concat(
+                runs.remarks().warnings().stream().filter(Warning::isDoubt),
+                config.postconditions().stream())
+            .map(it -> Warning.unfinished(it.text()))
+            .toList(),
         finding == null ? null : finding.approach());
   }
 
@@ -175,8 +181,8 @@ public final class SpecComparison<S, E> {
     }
   }
 
-  /// The runs of TLC on one spec, with the doubts that they have raised.
-  private record Runs(TlcJar tlc, TlcInput input, SpecDoubts doubts) {
+  /// The runs of TLC on one spec, with the remarks that they have raised.
+  private record Runs(TlcJar tlc, TlcInput input, SpecRemarks remarks) {
     /// Runs TLC with the configuration `entries`, and cancels it after `time`.
     TlcResult run(ConfigFile entries, GraphListener listener, Duration time) {
       var timer = new CompletableFuture<Boolean>();
@@ -187,7 +193,7 @@ public final class SpecComparison<S, E> {
                 .completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS)
                 .thenRun(run::cancel);
         var result = run.await();
-        doubts.addAll(run.doubts());
+        remarks.addAll(run.remarks());
         return result;
       } catch (CompletionException e) {
         switch (e.getCause()) {

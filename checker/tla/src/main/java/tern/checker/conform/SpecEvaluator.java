@@ -13,7 +13,7 @@ import tern.checker.engine.Internal;
 import tern.checker.tlc.FailingParts;
 import tern.checker.tlc.NamedStep;
 import tern.checker.tlc.Progress;
-import tern.checker.tlc.SpecDoubts;
+import tern.checker.tlc.SpecRemarks;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.SpecStep;
 import tern.checker.tlc.TlcException;
@@ -21,6 +21,7 @@ import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcOptions;
 import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.TlcSpec;
+import tern.checker.tlc.wire.PropertyShape;
 import tern.checker.value.Value;
 import tern.tla.UserError;
 import tern.tla.config.ConfigFile;
@@ -39,8 +40,10 @@ public final class SpecEvaluator implements AutoCloseable {
   private final FailingParts failingParts = new FailingParts(this::service);
   private @Nullable Running running;
 
-  /// The doubts of all runs of TLC so far; null before the first.
-  private @Nullable SpecDoubts doubts;
+  /// The remarks of all runs of TLC so far; null before the first.
+  private @Nullable SpecRemarks remarks;
+
+  private @Nullable List<PropertyShape> shapes;
 
   private record Running(TlcInput input, SpecService service) {}
 
@@ -125,9 +128,23 @@ public final class SpecEvaluator implements AutoCloseable {
     return config.names(ConfigFile.PROPERTIES).stream().distinct().toList();
   }
 
-  /// Whether the configuration lacks `CHECK_DEADLOCK`. TLC then checks for one, but Tern does not.
-  public boolean isSilentOnDeadlock() {
-    return config.entries(ConfigFile.CHECK_DEADLOCK).isEmpty();
+  /// Returns the shape of each of the [#properties].
+  public synchronized List<PropertyShape> shapes() {
+    if (shapes == null) {
+      shapes = properties().isEmpty() ? List.of() : service().shapes(properties());
+    }
+    return shapes;
+  }
+
+  /// Returns the names of the [#properties] that a single state or step can violate.
+  public List<String> safetyProperties() {
+    return shapes().stream().filter(PropertyShape::hasSafety).map(PropertyShape::name).toList();
+  }
+
+  /// Returns the [#safetyProperties] that a step violates, or without `from` an initial state.
+  public List<String> violatedBy(@Nullable Value from, Value to) {
+    var names = safetyProperties();
+    return names.isEmpty() ? names : service().violatedBy(names, from, to);
   }
 
   /// Starts a run of TLC that checks these temporal properties, and nothing else. It must end
@@ -164,20 +181,20 @@ public final class SpecEvaluator implements AutoCloseable {
     return service().namedSteps(List.of(state)).getFirst();
   }
 
-  /// Returns the doubts about the spec, including those that any evaluation so far has raised.
-  public synchronized SpecDoubts doubts() {
-    if (doubts == null) {
-      var first = service().doubts();
-      doubts = new SpecDoubts(tlc);
-      doubts.addAll(first);
-      doubts.add(constantDoubts());
+  /// Returns the remarks on the spec, including those that any evaluation so far has raised.
+  public synchronized SpecRemarks remarks() {
+    if (remarks == null) {
+      var first = service().remarks();
+      remarks = SpecRemarks.of(tlc);
+      remarks.addAll(first);
+      remarks.add(constantDoubts());
     } else if (running != null) {
-      doubts.addAll(running.service().doubts());
+      remarks.addAll(running.service().remarks());
     }
-    return doubts;
+    return remarks;
   }
 
-  /// Returns the sentences of those [#doubts] that concern the constants, without starting TLC.
+  /// Returns the sentences of those [#remarks] that concern the constants, without starting TLC.
   public List<String> constantDoubts() {
     return Constants.doubts(config, module, library);
   }
@@ -218,7 +235,7 @@ public final class SpecEvaluator implements AutoCloseable {
   @Override
   public synchronized void close() {
     if (running != null) {
-      var unused = doubts(); // keeps them
+      var unused = remarks(); // keeps them
       running.service().close();
       running.input().close();
       running = null;

@@ -40,7 +40,7 @@ public final class TemporalCheck implements AutoCloseable {
   /// Matches the words that precede the cause of an error.
   private static final Pattern PREAMBLE =
       Pattern.compile(
-          "TLC read the spec but did not start to check it: |TLC threw an unexpected exception.*?The exception was a \\S+ ?: ?");
+          "(?s)TLC read the spec but did not start to check it: |TLC threw an unexpected exception.*?The exception was a \\S+\\s*:\\s*");
 
   private final SpecEvaluator spec;
   private final List<String> properties;
@@ -66,7 +66,7 @@ public final class TemporalCheck implements AutoCloseable {
   public enum Obstacle {
     /// A limit on time, states, memory or disk space has ended TLC's search.
     LIMIT,
-    /// TLC does not support the property's form, or one of its known bugs applies.
+    /// TLC does not support the property's form.
     UNSUPPORTED,
     /// TLC has failed.
     ERROR
@@ -163,23 +163,14 @@ public final class TemporalCheck implements AutoCloseable {
   }
 
   private static Answer answer(TlcResult result) {
-    var answer =
-        switch (result.verdict()) {
-          case Verdict.Holds unused -> new Answer.Holds();
-          case Verdict.InvariantViolated it -> new Answer.Violated(it.behaviour());
-          case Verdict.StepPropertyViolated it -> new Answer.Violated(it.behaviour());
-          case Verdict.TemporalViolated it -> new Answer.Violated(it.behaviour());
-          case Verdict.Failed it -> undecided(it.fault(), obstacle(it.fault()));
-          default -> undecided("TLC gave no verdict", Obstacle.ERROR);
-        };
-    if (result.warnings().isEmpty() || answer instanceof Answer.Undecided) {
-      return answer;
-    }
-    var finding = answer instanceof Answer.Holds ? "no violation" : "a violation";
-    return undecided(
-        "TLC finds %s, but its issue %s applies"
-            .formatted(finding, result.warnings().getFirst().issue()),
-        Obstacle.UNSUPPORTED);
+    return switch (result.verdict()) {
+      case Verdict.Holds unused -> new Answer.Holds();
+      case Verdict.InvariantViolated it -> new Answer.Violated(it.behaviour());
+      case Verdict.StepPropertyViolated it -> new Answer.Violated(it.behaviour());
+      case Verdict.TemporalViolated it -> new Answer.Violated(it.behaviour());
+      case Verdict.Failed it -> undecided(it.fault(), obstacle(it.fault()));
+      default -> undecided("TLC gave no verdict", Obstacle.ERROR);
+    };
   }
 
   private static Obstacle obstacle(Fault fault) {
@@ -192,7 +183,7 @@ public final class TemporalCheck implements AutoCloseable {
   }
 
   private static Answer undecided(@Nullable Object reason, Obstacle obstacle) {
-    var text = PREAMBLE.matcher(String.valueOf(reason)).replaceFirst("");
+    var text = PREAMBLE.matcher(String.valueOf(reason)).replaceAll("");
     return new Answer.Undecided(Excerpt.of(text, MAX_ERROR).replaceFirst("\\.$", ""), obstacle);
   }
 

@@ -96,6 +96,9 @@ final class ChildProcess implements AutoCloseable {
             .map(Path::toString)
             .collect(Collectors.joining(File.pathSeparator)));
     command.add(ChildMain.class.getName());
+    if (jar.isBundledVersion()) {
+      command.add(ChildMain.REPAIR);
+    }
     return command;
   }
 

@@ -17,7 +17,7 @@ import tern.checker.value.Value;
 /// Sends numbered requests to a child JVM and matches its replies, which arrive in any order.
 final class Connection {
   private final ChildProcess child;
-  private final SpecDoubts doubts;
+  private final SpecRemarks remarks;
   private final Map<Long, Question> open = new ConcurrentHashMap<>();
   private final AtomicLong lastNumber = new AtomicLong();
   private volatile @Nullable TlcException end;
@@ -30,10 +30,10 @@ final class Connection {
   /// @param states the states in the request; an error reply refers to one by its index
   private record Question(CompletableFuture<ByteReader> answer, List<Value> states) {}
 
-  /// Begins to receive the child's replies, and adds the doubts that it sends to `doubts`.
-  Connection(ChildProcess child, SpecDoubts doubts) {
+  /// Begins to receive the child's replies, and adds the remarks that it sends to `remarks`.
+  Connection(ChildProcess child, SpecRemarks remarks) {
     this.child = child;
-    this.doubts = doubts;
+    this.remarks = remarks;
     Thread.ofPlatform().daemon().name("tlc-answers").start(this::receive);
   }
 
@@ -62,8 +62,8 @@ final class Connection {
           next != null;
           next = child.frames().receive()) {
         int kind = next.readByte();
-        if (kind == ReplyKind.DOUBTS) {
-          doubts.read(next);
+        if (kind == ReplyKind.REMARKS) {
+          remarks.read(next);
           continue;
         }
         Question question = open.remove(next.readLongCount());

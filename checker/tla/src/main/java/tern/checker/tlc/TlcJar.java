@@ -10,9 +10,13 @@ import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.CRC32;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import org.apache.commons.io.input.BOMInputStream;
+import org.objectweb.asm.ClassReader;
 import tern.tla.UserError;
 import tern.tla.support.TextFiles;
 
@@ -20,10 +24,10 @@ import tern.tla.support.TextFiles;
 public record TlcJar(Path path) {
   private static final String MAIN = "tlc2/TLC.class";
 
-  /// Holds a fact that takes a class loader to find out.
-  private static final class OnClassPath {
-    static final boolean HAS_BUNDLED_VERSION = bundled().version().equals("2.18 of 20 March 2023");
-  }
+  /// The CRC-32 of the jar that Tern was built with.
+  private static final long BUNDLED_CHECKSUM = 0x595184f6L;
+
+  private static final Map<Path, Boolean> IS_BUNDLED = new ConcurrentHashMap<>();
 
   /// Returns the jar on the class path. That is the one that Tern was built with, unless a program
   /// has replaced it.
@@ -76,9 +80,19 @@ public record TlcJar(Path path) {
     }
   }
 
-  /// Whether this is the TLC that Tern was built with, whose bugs are known without a test.
-  boolean isBundledVersion() {
-    return equals(bundled()) && OnClassPath.HAS_BUNDLED_VERSION;
+  /// Whether this is the TLC that Tern was built with, or a copy of it. Only that one is repaired.
+  public boolean isBundledVersion() {
+    return IS_BUNDLED.computeIfAbsent(path, it -> checksum(it) == BUNDLED_CHECKSUM);
+  }
+
+  private static long checksum(Path file) {
+    try {
+      var checksum = new CRC32();
+      checksum.update(Files.readAllBytes(file));
+      return checksum.getValue();
+    } catch (IOException failure) {
+      throw TextFiles.unreadable(file.toString(), failure);
+    }
   }
 
   private static Object version(ClassLoader tlc) throws ReflectiveOperationException {
@@ -90,9 +104,10 @@ public record TlcJar(Path path) {
   }
 
   /// Returns the class path of the process that runs this TLC, without a spec's own jars. That
-  /// process reads modules with [TextFiles], and so needs Commons IO.
+  /// process reads modules with [TextFiles], and so needs Commons IO. It repairs TLC with ASM.
   public List<Path> childClassPath() {
-    return List.of(path, origin(TlcJar.class), origin(BOMInputStream.class));
+    return List.of(
+        path, origin(TlcJar.class), origin(BOMInputStream.class), origin(ClassReader.class));
   }
 
   private static Path origin(Class<?> type) {

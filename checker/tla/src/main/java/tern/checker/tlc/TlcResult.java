@@ -1,7 +1,5 @@
 package tern.checker.tlc;
 
-import java.util.List;
-
 /// The result of a TLC run. If the run ended early, the numbers describe the part that was
 /// searched.
 ///
@@ -10,25 +8,8 @@ import java.util.List;
 /// @param initial the number of initial states
 /// @param depth the number of levels of the breadth-first search, counting the initial states as
 ///   one
-/// @param warnings the constructs of the spec on which this TLC has known bugs
 public record TlcResult(
-    Verdict verdict,
-    long distinct,
-    long generated,
-    long initial,
-    int depth,
-    double seconds,
-    List<TlcWarning> warnings) {
-  public TlcResult {
-    warnings = List.copyOf(warnings);
-  }
-
-  /// Creates a result without warnings.
-  public TlcResult(
-      Verdict verdict, long distinct, long generated, long initial, int depth, double seconds) {
-    this(verdict, distinct, generated, initial, depth, seconds, List.of());
-  }
-
+    Verdict verdict, long distinct, long generated, long initial, int depth, double seconds) {
   /// Returns the number of transitions. A transition is a state, an action with its parameters, and
   /// a successor.
   public long transitions() {

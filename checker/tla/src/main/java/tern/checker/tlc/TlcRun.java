@@ -24,7 +24,7 @@ public final class TlcRun implements AutoCloseable {
   private final Consumer<Progress> listener;
   private final @Nullable GraphListener graph;
   private final CompletableFuture<TlcResult> result = new CompletableFuture<>();
-  private final SpecDoubts doubts;
+  private final SpecRemarks remarks;
   private volatile boolean cancelled;
 
   /// Whether the child has been passed to `release`, so that this run must no longer close it.
@@ -41,7 +41,7 @@ public final class TlcRun implements AutoCloseable {
     this.release = release;
     this.listener = listener;
     this.graph = graph;
-    this.doubts = new SpecDoubts(child.jar());
+    this.remarks = new SpecRemarks();
   }
 
   /// Starts TLC and returns without waiting.
@@ -96,26 +96,13 @@ public final class TlcRun implements AutoCloseable {
 
   /// Waits for the run to end and returns its result.
   public TlcResult await() {
-    TlcResult it = result.join();
-    return new TlcResult(
-        it.verdict(),
-        it.distinct(),
-        it.generated(),
-        it.initial(),
-        it.depth(),
-        it.seconds(),
-        doubts.knownBugs());
+    return result.join();
   }
 
-  /// Returns the doubts about the spec that the run has raised so far.
+  /// Returns the remarks on the spec that the run has raised so far.
   @Internal
-  public SpecDoubts doubts() {
-    return doubts;
-  }
-
-  /// Waits for the run to end and returns its verdict, without probing TLC for known bugs.
-  Verdict awaitVerdict() {
-    return result.join().verdict();
+  public SpecRemarks remarks() {
+    return remarks;
   }
 
   /// Stops TLC. The verdict is [Verdict.Cancelled] unless the run already has one.
@@ -192,8 +179,8 @@ public final class TlcRun implements AutoCloseable {
         if (kind == ReplyKind.PROGRESS) {
           lastProgress = CheckReplies.readProgress(next);
           listener.accept(lastProgress);
-        } else if (kind == ReplyKind.DOUBTS) {
-          doubts.read(next);
+        } else if (kind == ReplyKind.REMARKS) {
+          remarks.read(next);
         } else if (reader != null && !reader.read(kind, next)) {
           return partialResult(new Verdict.Cancelled());
         }

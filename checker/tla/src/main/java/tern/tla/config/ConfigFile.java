@@ -10,6 +10,7 @@ import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tern.checker.engine.Warning;
 import tern.checker.value.Value;
 import tern.tla.UserError;
 import tern.tla.config.ConfigToken.Kind;
@@ -187,6 +188,22 @@ public final class ConfigFile {
   /// protocols have a last state.
   public boolean checksDeadlock() {
     return names(CHECK_DEADLOCK).contains("TRUE");
+  }
+
+  /// Whether the file has `CHECK_DEADLOCK FALSE`.
+  public boolean allowsDeadlock() {
+    return names(CHECK_DEADLOCK).contains("FALSE");
+  }
+
+  /// Returns a doubt for each `POSTCONDITION`, which only TLC's own search could decide.
+  public List<Warning> postconditions() {
+    return names(Set.of("POSTCONDITION", "POSTCONDITIONS")).stream()
+        .map(it ->
+            Warning.doubtAbout(
+                List.of(it),
+                "Tern cannot check the POSTCONDITION %s; remove it, or run TLC itself"
+                    .formatted(it)))
+        .toList();
   }
 
   /// Returns a copy for TLC, without the entries that have one of these keywords. The other entries

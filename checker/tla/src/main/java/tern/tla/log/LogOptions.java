@@ -8,9 +8,9 @@ import java.util.Set;
 public record LogOptions(Set<String> ignored, Matching matching) {
   /// The meaning of a logged variable or parameter.
   public enum Matching {
-    /// An object gives only some keys of a function, and `null` matches any value.
-    PARTIAL,
     /// The value is whole, and `null` is `[null |-> TRUE]`, as it is in a driver.
-    EXACT
+    WHOLE,
+    /// An object gives only some keys of a function, and `null` matches any value.
+    PARTIAL
   }
 }

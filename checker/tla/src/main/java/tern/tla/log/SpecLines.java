@@ -6,9 +6,6 @@ import java.io.InputStream;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -36,33 +33,22 @@ final class SpecLines {
   private final ParsedSpec parsed;
   private final List<String> variables;
   private final Set<String> actions = new TreeSet<>(Set.of(NamedCall.INIT));
-  private final boolean exact;
+  private final boolean isWhole;
   private final PartialValue values;
-
-  /// The first line with a `null` or `{}` that has been taken to match any value.
-  private OptionalInt firstAmbiguous = OptionalInt.empty();
 
   SpecLines(SpecEvaluator spec, String file, InputStream in, LogOptions options) {
     this.file = file;
-    exact = options.matching() == LogOptions.Matching.EXACT;
+    isWhole = options.matching() == LogOptions.Matching.WHOLE;
     parsed = spec.parsed();
     variables = spec.service().variables();
     actions.addAll(spec.service().outline().actions());
     var schemas =
         variables.stream().collect(toMap(it -> it, it -> (ValueSchema) ValueSchema.Atom.OTHER));
     var known = new TraceSpec(schemas, actions::contains, this::parameters);
-    log = new LogReader(file, in, known, options.ignored(), LogReader.Header.OPTIONAL);
+    log = new LogReader(file, in, known, options.ignored(), LogReader.Rules.OF_ANY_SPEC);
     values =
-        new PartialValue(options.ignored(), exact ? PartialValue.Keys.ALL : PartialValue.Keys.SOME);
-  }
-
-  /// Returns a warning if a line so far has a value that may not mean what it has been taken for.
-  Optional<String> warning() {
-    return firstAmbiguous.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "%s:%s: null and {} match any value; to compare them as values, use --exact or validateExactly"
-                .formatted(file, firstAmbiguous.getAsInt()));
+        new PartialValue(
+            options.ignored(), isWhole ? PartialValue.Keys.ALL : PartialValue.Keys.SOME);
   }
 
   private List<String> parameters(String action) {
@@ -106,12 +92,9 @@ final class SpecLines {
     var parameters = call == null ? List.<String>of() : parametersFor(call);
     requireKnownNames(line, parameters);
     var nulls = parameters.stream().filter(line.nullParameters()::contains).toList();
-    if (exact) {
+    if (isWhole) {
       call = call == null ? null : withNullParameters(call, parameters, nulls);
       state = state == null ? null : withNulls(state);
-    } else if (firstAmbiguous.isEmpty()
-        && (!nulls.isEmpty() || (state != null && hasWildcard(state)))) {
-      firstAmbiguous = OptionalInt.of(line.number());
     }
     return new SpecLine(file, line.number(), call, parameters, fitsInstances(call), state, values);
   }
@@ -151,18 +134,6 @@ final class SpecLines {
             .anyMatch(it ->
                 call.hasPositionalParameters()
                     || it.parameterNames().containsAll(call.parameters().keySet()));
-  }
-
-  /// Whether a part of the JSON is `null` or `{}`.
-  private boolean hasWildcard(JsonNode json) {
-    var parts =
-        json.isArray()
-            ? json.valueStream()
-            : json.propertyStream()
-                .filter(
-                    it -> variables.contains(it.getKey()) || !log.ignored().contains(it.getKey()))
-                .map(Map.Entry::getValue);
-    return parts.anyMatch(it -> it.isNull() || (it.isObject() && it.isEmpty()) || hasWildcard(it));
   }
 
   /// Returns a call in which the parameters `nulls` have the value of `null`.

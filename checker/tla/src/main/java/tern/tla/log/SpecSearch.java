@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +17,8 @@ import tern.checker.value.Value;
 import tern.tla.UserError;
 import tern.tla.trace.TraceFormatException;
 
-/// Checks a log against any spec and the invariants of its configuration. Constraints are not
-/// applied, because they bound a model and not an implementation.
+/// Checks a log against any spec and the safety properties of its configuration. Constraints are
+/// not applied, because they bound a model and not an implementation.
 public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
   private final SpecEvaluator spec;
   private final SpecLines lines;
@@ -59,9 +60,9 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
     }
   }
 
-  /// Returns a warning if the log so far has an ambiguous value.
-  public Optional<String> warning() {
-    return lines.warning();
+  /// Returns the variables that the log has had so far, but that were not compared.
+  public Set<String> skippedVariables() {
+    return lines.log.skippedVariables();
   }
 
   /// Whether the search has dropped no state.
@@ -110,7 +111,13 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
   @Override
   protected Candidate<Value, ActionCall> checked(
       Candidate<Value, ActionCall> candidate, int line, int step) {
-    var found = violated.computeIfAbsent(candidate.state(), this::violatedIn).stream();
+    var before = candidate.unchecked();
+    var ofStep =
+        before == null && step > 0 ? List.<String>of() : spec.violatedBy(before, candidate.state());
+    var found =
+        Stream.concat(
+            violated.computeIfAbsent(candidate.state(), this::violatedIn).stream(),
+            ofStep.stream());
     return candidate.violating(
         found.filter(it -> !candidate.violated().contains(it)).toList(), line, step);
   }
@@ -147,6 +154,6 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
 
   @Override
   protected Optional<String> failingPart(String property, Value state) {
-    return spec.failingPart(property, state);
+    return invariants.contains(property) ? spec.failingPart(property, state) : Optional.empty();
   }
 }

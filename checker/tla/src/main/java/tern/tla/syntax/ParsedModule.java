@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import tern.tla.support.FilesInUse;
 import tern.tla.support.TextFiles;
 import tla2sany.configuration.Configuration;
+import tla2sany.parser.Operators;
 import tla2sany.parser.SimpleCharStream;
 import tla2sany.parser.TLAplusParser;
 import tla2sany.parser.TLAplusParserConstants;
@@ -27,6 +28,7 @@ import tla2sany.semantic.AbortException;
 import tla2sany.semantic.Errors;
 import tla2sany.st.TreeNode;
 import util.ToolIO;
+import util.UniqueString;
 
 /// The syntax tree of one file.
 ///
@@ -43,7 +45,10 @@ record ParsedModule(String text, @Nullable TreeNode tree, @Nullable String error
 
   static {
     try {
-      Configuration.load(new Errors()); // the table of operators
+      // In TLC's own process, SANY has loaded the table of operators already.
+      if (!Operators.existsOperator(UniqueString.uniqueStringOf("="))) {
+        Configuration.load(new Errors());
+      }
     } catch (AbortException e) {
       throw new IllegalStateException(e);
     } catch (NoClassDefFoundError ignored) {

@@ -85,6 +85,7 @@ final class ItfReader {
           file, 1, "this JSON is not a trace: expected an object with \"states\" (ITF)");
     }
     if (head.equals(TraceHeader.UNKNOWN)) {
+      steps.replaceAll(ToolVariables::withModelValues);
       steps.replaceAll(ToolVariables::withAction);
       steps.replaceAll(it ->
           it.call() == null || spec.isAction(it.call().action())

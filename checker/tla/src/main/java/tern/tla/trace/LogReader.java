@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,8 @@ import tern.tla.json.JacksonTokens;
 import tern.tla.support.TextFiles;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Reads a log step by step. A log is a trace whose steps may omit their action, their parameters
 /// or any part of their state. A log in NDJSON is streamed, and may have any size; a log in another
@@ -26,7 +29,9 @@ public final class LogReader {
   private final BufferedInputStream in;
   private final TraceSpec spec;
   private final Set<String> ignored;
+  private final Rules rules;
   private final Contents contents;
+  private final Set<String> skippedVariables = new TreeSet<>();
 
   /// A step of a log.
   ///
@@ -36,10 +41,12 @@ public final class LogReader {
   public record Line(
       int number, @Nullable NamedCall call, @Nullable JsonNode state, Set<String> nullParameters) {}
 
-  /// Whether a log in NDJSON must begin with a header.
-  public enum Header {
-    REQUIRED,
-    OPTIONAL
+  /// The rules for a log in NDJSON.
+  public enum Rules {
+    /// The log must begin with a header.
+    OF_CEPH,
+    /// The header is optional, and a variable may stand beside the action.
+    OF_ANY_SPEC
   }
 
   /// The header of the log, and the source of its remaining steps.
@@ -51,17 +58,17 @@ public final class LogReader {
   /// @param ignored the keys to skip in the header, in a step and among its parameters, unless the
   ///   format or the action has them
   public LogReader(String file, InputStream in, TraceSpec spec, Set<String> ignored) {
-    this(file, in, spec, ignored, Header.REQUIRED);
+    this(file, in, spec, ignored, Rules.OF_CEPH);
   }
 
   /// Reads the header of a log, if it has one.
-  public LogReader(
-      String file, InputStream in, TraceSpec spec, Set<String> ignored, Header header) {
+  public LogReader(String file, InputStream in, TraceSpec spec, Set<String> ignored, Rules rules) {
     this.file = file;
     this.in = new BufferedInputStream(in);
     this.spec = spec;
     this.ignored = Set.copyOf(ignored);
-    this.contents = begin(header);
+    this.rules = rules;
+    this.contents = begin();
   }
 
   /// Returns the log's name and header, as a trace without steps.
@@ -79,13 +86,18 @@ public final class LogReader {
     return ignored;
   }
 
+  /// Returns the variables that lines so far have had beside their action, under an ignored key.
+  public Set<String> skippedVariables() {
+    return skippedVariables;
+  }
+
   /// Returns the next step, or null at the end of the log.
   public @Nullable Line next() {
     return contents.lines.get();
   }
 
   /// Detects the log's format from its beginning, and then reads it again from the start.
-  private Contents begin(Header header) {
+  private Contents begin() {
     in.mark(LOOKAHEAD);
     TraceFormatException problem = null;
     boolean ndjson = false;
@@ -101,7 +113,7 @@ public final class LogReader {
       throw new TraceFormatException(file, 1, "the file is empty");
     }
     in.mark(0); // lets the stream drop what it has read
-    if (header == Header.OPTIONAL && problem instanceof JsonTrace.NoHeader) {
+    if (rules == Rules.OF_ANY_SPEC && problem instanceof JsonTrace.NoHeader) {
       var empty = new Trace(file, 1, TraceHeader.UNKNOWN, List.of());
       return streamed(unused -> new NdjsonReader.Header(empty, /* repeated= */ null));
     }
@@ -121,11 +133,30 @@ public final class LogReader {
         () -> json.<@Nullable Line>read(() -> nextLine(reader, json.parser)));
   }
 
-  private static @Nullable Line nextLine(NdjsonReader reader, JsonParser parser) {
-    NdjsonReader.Step<JsonNode> step = reader.next(parser::readValueAsTree);
+  private @Nullable Line nextLine(NdjsonReader reader, JsonParser parser) {
+    var flat = rules == Rules.OF_ANY_SPEC ? spec.variables().keySet() : Set.<String>of();
+    NdjsonReader.Step<JsonNode> step = reader.next(parser::readValueAsTree, flat);
     return step == null
         ? null
-        : new Line(step.line(), step.call(), step.state(), Set.copyOf(step.nullParameters()));
+        : new Line(step.line(), step.call(), wholeState(step), Set.copyOf(step.nullParameters()));
+  }
+
+  /// Returns the state of a step, with the variables that stand beside its action.
+  private @Nullable JsonNode wholeState(NdjsonReader.Step<JsonNode> step) {
+    var state = step.state();
+    for (var it : step.variables().entrySet()) {
+      if (ignored.contains(it.getKey())) {
+        skippedVariables.add(it.getKey());
+        continue;
+      }
+      state = state == null ? JsonNodeFactory.instance.objectNode() : state;
+      if (state instanceof ObjectNode object
+          && object.replace(it.getKey(), it.getValue()) != null) {
+        throw new TraceFormatException(
+            file, step.line(), it.getKey() + " stands both in the state and beside it");
+      }
+    }
+    return state;
   }
 
   /// Reads a log in another format than NDJSON.

@@ -43,8 +43,13 @@ final class NdjsonReader {
   /// A step, whose state has the type `S`.
   ///
   /// @param nullParameters the parameters that are given as `null`, which `call` leaves out
+  /// @param variables the variables that stand beside the action, instead of in the state
   record Step<S>(
-      int line, @Nullable NamedCall call, @Nullable S state, Set<String> nullParameters) {}
+      int line,
+      @Nullable NamedCall call,
+      @Nullable S state,
+      Set<String> nullParameters,
+      Map<String, S> variables) {}
 
   /// The parameters of a step, as the file gives them.
   ///
@@ -75,7 +80,7 @@ final class NdjsonReader {
     ValueSchema schema = new ValueSchema.RecordOf(new TreeMap<>(spec.variables()));
     Supplier<Value> state = () -> ValueCoercion.fit(schema, ValueJson.fromTokens(json));
     List<RecordedStep> steps = new ArrayList<>();
-    for (Step<Value> step = next(state); step != null; step = next(state)) {
+    for (Step<Value> step = next(state, Set.of()); step != null; step = next(state, Set.of())) {
       steps.add(new RecordedStep(step.line(), step.call(), step.state()));
     }
     if (!steps.isEmpty() && isBareInit(steps.getFirst())) {
@@ -139,7 +144,8 @@ final class NdjsonReader {
   /// Reads the next step, or returns null at the end of the trace.
   ///
   /// @param states reads the state that begins at the current token
-  <S> @Nullable Step<S> next(Supplier<S> states) {
+  /// @param flat the variables that may stand beside the action
+  <S> @Nullable Step<S> next(Supplier<S> states, Set<String> flat) {
     if (!nextObject()) {
       return null;
     }
@@ -147,8 +153,14 @@ final class NdjsonReader {
     String action = null;
     Parameters parameters = Parameters.NONE;
     S state = null;
+    Map<String, S> variables = new LinkedHashMap<>();
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.text();
+      if (flat.contains(name) && !STEP_KEYS.contains(name)) {
+        json.nextToken();
+        variables.put(name, states.get());
+        continue;
+      }
       if (!STEP_KEYS.contains(name) && !isIgnored(name)) {
         // A key of the header at the start of a line means that another trace begins there.
         throw action == null && state == null && HeadJson.KEYS.contains(name)
@@ -168,7 +180,7 @@ final class NdjsonReader {
       throw new TraceFormatException(file, line, "this step has parameters but no action");
     }
     NamedCall call = action == null ? null : call(action, parameters);
-    return new Step<>(line, call, state, parameters.nulls());
+    return new Step<>(line, call, state, parameters.nulls(), variables);
   }
 
   /// Returns a call whose parameters are in the order in which the action declares them. A declared

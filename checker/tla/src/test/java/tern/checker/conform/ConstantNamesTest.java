@@ -198,7 +198,7 @@ final class ConstantNamesTest {
   @Tag("exhaustive")
   void aWarningNamesTheUsersModule() throws IOException {
     try (var spec = spec("Idle", "N = 3; Range = 1..0")) {
-      var text = spec.doubts().others().getFirst().text();
+      var text = spec.remarks().all().getFirst().text();
       assertTrue(text.startsWith("Dial.tla: the constants leave no action"), text);
     }
   }

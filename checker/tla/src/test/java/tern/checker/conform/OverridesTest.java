@@ -26,7 +26,7 @@ import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.child.CommunityOperators;
-import tern.checker.tlc.wire.Doubt;
+import tern.checker.tlc.wire.Remark;
 import tern.checker.value.Value;
 import tern.tla.trace.Fields;
 
@@ -123,7 +123,7 @@ final class OverridesTest {
             + "NoBag == FoldBag(Mix, 0, <<0>>)";
     try (var spec = spec(head, cases.collect(joining(", ", "{", "}")), jarForANewerTlc())) {
       assertEquals("{<<TRUE, TRUE, TRUE, TRUE, TRUE>>}", start(spec));
-      assertEquals(List.of(), spec.doubts().others());
+      assertEquals(List.of(), spec.remarks().all());
       assertThrows(TlcException.class, () -> spec.service().constant("NoBag"));
     }
   }
@@ -135,7 +135,7 @@ final class OverridesTest {
       throws IOException {
     try (var spec = spec(head, call, jarForANewerTlc())) {
       assertEquals("0", start(spec));
-      assertEquals(List.of("Twice"), spec.doubts().others().stream().map(Doubt::subject).toList());
+      assertEquals(List.of("Twice"), spec.remarks().all().stream().map(Remark::subject).toList());
     }
   }
 
@@ -158,7 +158,7 @@ final class OverridesTest {
     assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-cp", tlc, source));
     try (var spec = spec("EXTENDS Sum", "Valid(3)")) {
       assertEquals(Value.of(false).toString(), start(spec));
-      assertEquals(List.of(), spec.doubts().others());
+      assertEquals(List.of(), spec.remarks().all());
     }
   }
 }

@@ -149,16 +149,6 @@ final class GraphListenerTest {
     assertEquals(List.of(false), recorder.expansions.getFirst().truths());
   }
 
-  @Test
-  @Tag("exhaustive")
-  void aSearchThatTheListenerEndsStillHasItsWarnings(@TempDir Path directory) throws IOException {
-    String definitions =
-        "Spec == x = 0 /\\ [][x' = SubSeq([[n \\in 1..3 |-> 1] EXCEPT ![1] = 2], 1, 2)[1]]_x";
-    TlcResult result = run(Specs.own(directory, definitions, ""), new Recorder(1));
-    assertEquals(new Verdict.Cancelled(), result.verdict());
-    assertEquals(List.of(1145), result.warnings().stream().map(TlcWarning::issue).toList());
-  }
-
   private static Object counted(List<TraceStep> steps) {
     return steps.stream().collect(Collectors.groupingBy(step -> step, Collectors.counting()));
   }

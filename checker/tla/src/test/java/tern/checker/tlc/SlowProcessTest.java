@@ -73,6 +73,7 @@ final class SlowProcessTest {
             seed,
             /* length= */ 100,
             List.of("CanCatchUp"),
+            /* properties= */ List.of(),
             /* checksDeadlock= */ false);
     for (int left = STEPS; left > 0; ) {
       var batch = service.walk(series, left, Set.of());

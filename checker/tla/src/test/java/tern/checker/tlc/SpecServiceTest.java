@@ -217,14 +217,15 @@ final class SpecServiceTest {
         Specs.own(directory, definitions, "CONSTANTS Max = 1 First = 0 PROPERTIES Small Grows");
     try (var service = SpecService.open(Specs.TLC, spec, 1)) {
       assertEquals(1, service.namedSteps(List.of(x(0))).getFirst().size());
-      assertEquals(List.of(false, true), service.stepPropertiesAllow(x(0), x(3)));
+      var properties = List.of("Small", "Grows");
+      assertEquals(List.of("Small"), service.violatedBy(properties, x(0), x(3)));
 
       service.setConstants(Map.of("Max", Value.of(3), "First", Value.of(5)));
 
       assertEquals(List.of(x(5)), service.initialStates());
       assertEquals(3, service.namedSteps(List.of(x(0))).getFirst().size());
-      assertEquals(List.of(true, true), service.stepPropertiesAllow(x(0), x(3)));
-      assertEquals(List.of(false, false), service.stepPropertiesAllow(x(3), x(0)));
+      assertEquals(List.of(), service.violatedBy(properties, x(0), x(3)));
+      assertEquals(properties, service.violatedBy(properties, x(3), x(0)));
       assertEquals(Kind.ASSUMPTION, refusal(service, "Max"));
       assertEquals(Kind.CONFIG, refusal(service, "Steps"));
     }

@@ -43,6 +43,6 @@ public final class ResultJson {
     }
     json.put("tlcVersion", scope.tlcVersion());
     var warnings = json.putArray("tlcWarnings");
-    scope.warnings().forEach(warning -> warnings.add(warning.toString()));
+    scope.warnings().forEach(warnings::add);
   }
 }

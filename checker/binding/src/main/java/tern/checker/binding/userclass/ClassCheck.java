@@ -186,7 +186,12 @@ public final class ClassCheck implements CommandResult {
     var cases = new ArrayList<>(explored.cases());
     var outcome =
         switch (comparison) {
-          case Done(var result) -> result.judgement().passes() ? Outcome.PASSED : Outcome.FAILURE;
+          case Done(var result) ->
+              switch (result.judgement().verdict()) {
+                case PASSED -> Outcome.PASSED;
+                case VIOLATED -> Outcome.FAILURE;
+                case NOT_DECIDED -> Outcome.SKIPPED;
+              };
           case Skipped _ -> Outcome.SKIPPED;
         };
     var message = OneLine.of(comparisonText(Detail.FULL));

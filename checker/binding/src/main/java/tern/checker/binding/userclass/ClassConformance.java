@@ -107,7 +107,7 @@ final class ClassConformance {
 
     @Override
     public Judgement judgement() {
-      return Judgement.decided(/* isViolated= */ !(result.outcome() instanceof Outcome.Equal));
+      return result.judgement();
     }
 
     boolean differs() {

@@ -64,12 +64,7 @@ sealed class ClassFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
     this.beyondFaults =
         faults.isEmpty() ? Optional.empty() : Optional.of(beyond(faults, maxFaults));
     this.testSource = new ClassTestSource(binding, faults, maxFaults);
-    this.fuzz =
-        withFaults
-            .trial()
-            .fuzz()
-            .skipping(skips.knowing(binding.otherProperties()))
-            .warnedBy(binding::doubts);
+    this.fuzz = withFaults.trial().fuzz().skipping(skips.knowing(binding.otherProperties()));
     if (searchesPredicate) {
       // The fuzzer checks only invariants, so reaching the predicate must violate one.
       fuzz.check(Property.always(situation, refusingErrors(binding.situation(situation)).negate()));

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Path;
 import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.PrintableText;
+import tern.checker.tlc.wire.ActionSignature;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.harness.SpecMapping;
@@ -169,9 +170,21 @@ record ClassTraceFile(UserBinding binding) {
     }
     var steps =
         trace.steps().stream()
-            .map(it -> new RecordedStep(it.line(), unescaped(it.call()), it.state()));
+            .map(it -> new RecordedStep(it.line(), unescaped(callOf(it)), it.state()));
     return new Trace(
         file, trace.line(), trace.head(), steps.toList(), trace.repeated(), trace.format());
+  }
+
+  private @Nullable NamedCall callOf(RecordedStep step) {
+    return binding instanceof SpecBinding it
+        ? step.callWith(action ->
+            it.machine()
+                .spec()
+                .service()
+                .signatures()
+                .getOrDefault(action, ActionSignature.UNKNOWN)
+                .parameters())
+        : step.call();
   }
 
   private void requireVariables(String file, int line, Value state, StateTranslation translation) {

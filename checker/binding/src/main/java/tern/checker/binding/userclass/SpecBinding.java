@@ -89,13 +89,15 @@ public final class SpecBinding extends UserBinding {
   }
 
   @Override
-  public List<Warning> doubts() {
-    return machine.spec().doubts().warnings();
+  public List<Warning> warnings() {
+    return machine.spec().remarks().warnings();
   }
 
   @Override
   public List<String> otherProperties() {
-    return machine.spec().properties();
+    var postconditions =
+        machine.spec().config().postconditions().stream().flatMap(it -> it.names().stream());
+    return Stream.concat(machine.spec().properties().stream(), postconditions).toList();
   }
 
   @Override

@@ -17,9 +17,8 @@ import tern.checker.conform.TemporalCheck.Answer;
 import tern.checker.conform.TemporalCheck.Obstacle;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Stop;
-import tern.checker.engine.Text;
 import tern.checker.engine.Warning;
-import tern.checker.tlc.wire.Doubt;
+import tern.checker.tlc.wire.Remark;
 import tern.harness.Decisions;
 import tern.harness.DeclaredActions;
 import tern.harness.Judgement;
@@ -82,19 +81,18 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     }
     long maxStates = graph.complete() ? Long.MAX_VALUE : graph.size();
     var answers = temporal.await(maxStates);
-    var deadlock =
-        machine
-            .deadlocks()
-            .firstIn(graph)
-            .map(it ->
-                binding.explainPath(
-                    graph.path(it), deadlockLine(graph.path(it).length()), List.of()));
-    var result = merge(searched, answers, deadlock.isPresent(), /* beside= */ List.of());
+    var result = merge(searched, answers, /* beside= */ List.of());
+    if (result.holds() && !asked.isEmpty()) {
+      result =
+          result.with(
+              result.decisions(),
+              Warning.notes(new IdlePremises(machine.spec(), graph).notes(asked)));
+    }
     var leftOut = binding.leftOutParts();
     List<String> unused = result.holds() ? leftOut.unusedFormulas() : List.of();
     var advice = result.advice(LimitAdvice.Caller.COMMAND, leftOut.reductions());
     var verdicts = new PropertyVerdicts<>(binding, result, this::view, advice);
-    return new Verdicts(verdicts, answers, deadlock, unused);
+    return new Verdicts(verdicts, answers, unused);
   }
 
   private CommandResult afterError(Result<Object, Object> searched, Result.Failure failure) {
@@ -107,7 +105,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     }
     var graph = searched.graph();
     var beside = FailedSearch.violationsBeside(binding, graph, failure.state());
-    var result = merge(searched, answers, /* deadlocks= */ false, beside);
+    var result = merge(searched, answers, beside);
     return new FailedSearch(
         new PropertyVerdicts<>(binding, result, this::view, /* advice= */ Optional.empty()),
         binding.viewOfError(graph.path(failure.state())).orElseThrow(failure::error),
@@ -132,12 +130,8 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     var text =
         answer.obstacle() == Obstacle.LIMIT
             ? "TLC's check of PROPERTY %s is incomplete: %s; raise that limit, or use smaller constants"
-            : "PROPERTY %s is not decided: %s";
+            : "TLC cannot check PROPERTY %s: %s";
     return Warning.doubtAbout(List.of(property), text.formatted(property, answer.reason()));
-  }
-
-  private static String deadlockLine(int steps) {
-    return "No step is enabled after %s.".formatted(Text.count(steps, "step"));
   }
 
   /// Adds TLC's answers and the warnings to the verdicts of the search.
@@ -146,7 +140,6 @@ final class SpecCheck implements RunningCheck<Object, Object> {
   private Result<Object, Object> merge(
       Result<Object, Object> result,
       Map<String, Answer> answers,
-      boolean deadlocks,
       List<Violation<Object, Object>> beside) {
     var checked = new ArrayList<>(result.decisions().checked());
     var unchecked = new ArrayList<>(result.decisions().unchecked());
@@ -172,17 +165,13 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     if (violations.isEmpty()) {
       answers.forEach(SpecCheck::requireNoError);
     }
-    warnings.addAll(binding.doubts());
-    for (var doubt : machine.spec().doubts().others()) {
-      if (doubt.kind() == Doubt.Kind.CONSTRAINED_LIVENESS
+    warnings.addAll(binding.warnings());
+    warnings.addAll(machine.spec().config().postconditions());
+    for (var doubt : machine.spec().remarks().all()) {
+      if (doubt.kind() == Remark.Kind.CONSTRAINED_LIVENESS
           && answers.get(doubt.subject()) instanceof Answer.Violated) {
         warnings.removeIf(it -> it.text().equals(doubt.text()));
       }
-    }
-    if (deadlocks) {
-      warnings.add(
-          Warning.note(
-              "TLC would fail with this deadlock; say CHECK_DEADLOCK TRUE or FALSE in the .cfg file"));
     }
     return result.with(
         new Decisions<>(checked, unchecked, checked.size(), violations, undecided), warnings);
@@ -193,12 +182,9 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     temporal.close();
   }
 
-  /// The verdicts, with the trace to a deadlock of which they warn, and the unused formulas.
+  /// The verdicts, with TLC's answers and the unused formulas.
   private record Verdicts(
-      PropertyVerdicts<Object, Object> verdicts,
-      Map<String, Answer> answers,
-      Optional<TraceView> deadlock,
-      List<String> unused)
+      PropertyVerdicts<Object, Object> verdicts, Map<String, Answer> answers, List<String> unused)
       implements CommandResult {
     @Override
     public Judgement judgement() {
@@ -212,26 +198,18 @@ final class SpecCheck implements RunningCheck<Object, Object> {
 
     @Override
     public String summary(Paper paper, Detail detail) {
-      return deadlock.map(it -> it.diagram(paper, detail)).orElse("")
-          + DeclaredActions.lineOfUnused(unused).map(it -> it + "\n").orElse("")
-          + verdicts.totals()
-          + verdicts.resultsAfterSummary(deadlockResult());
+      return DeclaredActions.lineOfUnused(unused).map(it -> it + "\n").orElse("")
+          + verdicts.summary(paper, detail);
     }
 
     @Override
     public String verdict(Paper paper) {
-      return verdicts.totals() + verdicts.resultsUnlessStopped(deadlockResult());
+      return verdicts.verdict(paper);
     }
 
     @Override
     public String results() {
-      return verdicts.results(deadlockResult());
-    }
-
-    private List<String> deadlockResult() {
-      return deadlock.stream()
-          .map(it -> Warning.note("a deadlock after " + Text.count(it.length(), "step")).line())
-          .toList();
+      return verdicts.results();
     }
 
     @Override
@@ -248,11 +226,6 @@ final class SpecCheck implements RunningCheck<Object, Object> {
           .forEach(it -> ((ObjectNode) it).put("kind", "temporal"));
       json.put("livenessChecked", !answers.isEmpty() && !json.has("notChecked"));
       ResultJson.addIfAny(json, "unused", unused);
-      deadlock.ifPresent(it ->
-          json.putObject("deadlock")
-              .put("steps", it.length())
-              .putArray("trace")
-              .addAll(it.steps()));
       return json;
     }
   }

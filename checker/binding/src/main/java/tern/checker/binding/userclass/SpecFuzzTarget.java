@@ -1,13 +1,16 @@
 package tern.checker.binding.userclass;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.binding.TraceView;
+import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.Triage;
 import tern.harness.Fault;
 import tern.harness.FuzzFinding;
+import tern.harness.Property;
 import tern.harness.Skips;
 import tern.tla.UserError;
 
@@ -19,9 +22,24 @@ final class SpecFuzzTarget extends ClassFuzzTarget {
       SpecBinding spec, String situation, List<Fault> faults, int maxFaults, Skips skips) {
     super(spec, situation, faults, maxFaults, skips);
     this.spec = spec;
+    if (situation.isEmpty()) {
+      @SuppressWarnings("unchecked") // with faults, too, a state is one of the spec
+      var properties = (List<Property<Object>>) (List<?>) spec.machine().safety().properties();
+      var _ = fuzz().check(properties);
+    }
+    var _ = fuzz().warnedBy(() -> warnings(/* seeksViolations= */ situation.isEmpty()));
     long work = spec.machine().shrinkingWork();
     var _ =
         fuzz().triagedBy(it -> new Triage(it, Causes.NONE, Shrinker.DEFAULT_STATES).within(work));
+  }
+
+  private List<Warning> warnings(boolean seeksViolations) {
+    var evaluator = spec.machine().spec();
+    var warnings = new ArrayList<>(evaluator.remarks().warningsOfSample());
+    if (seeksViolations) {
+      warnings.addAll(evaluator.config().postconditions());
+    }
+    return warnings;
   }
 
   @Override

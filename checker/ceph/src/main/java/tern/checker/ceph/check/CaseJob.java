@@ -183,7 +183,7 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
         && compared.tlc().verdict() instanceof Verdict.Holds
         && tlcOnly.complete()
         && tlcOnly.violations().isEmpty()
-        && spec.warningTexts().isEmpty()) {
+        && spec.warnings().isEmpty()) {
       cache.accept(TlcCache.Entry.of(compared.tlc(), certificate.repeated(), compared.digest()));
     }
     return SpecResults.of(compared.tlc(), outcome, tlcOnly);

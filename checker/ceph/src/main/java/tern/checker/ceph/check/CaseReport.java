@@ -32,7 +32,7 @@ import tern.harness.Skips;
 /// @param mismatch the first difference between spec and kernel; null if they are equal or were not
 ///   compared
 /// @param tlcVersion the version of the TLC that produced the results; null if TLC was not used
-/// @param tlcWarnings the constructs of the spec on which that TLC has known bugs, and its warnings
+/// @param tlcWarnings the warnings that TLC has printed
 /// @param established the claims that this check supports
 public record CaseReport(
     Case work,

@@ -75,7 +75,7 @@ public record Checker(
         try {
           var job = new CaseJob(work, spec, threads(left.get()), deadline, progressLine);
           var found = job.withViolationOfSpec(job.run(use, inputs));
-          return new Done(number, found, spec.warningTexts());
+          return new Done(number, found, spec.warnings());
         } finally {
           left.decrementAndGet();
         }

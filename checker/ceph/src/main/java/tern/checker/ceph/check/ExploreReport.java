@@ -20,6 +20,7 @@ import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
+import tern.checker.engine.Warning;
 import tern.harness.Judgement;
 import tern.harness.Paper;
 import tern.harness.Plain;
@@ -43,16 +44,19 @@ public final class ExploreReport implements CommandResult {
   private final List<Counterexample> violations;
 
   private final Established established;
+  private final Judgement judgement;
 
   /// Evaluates an exploration.
   ///
   /// @param start the verdict to which the results are added
   /// @param ownNames the invariants of the model's file that the search has evaluated
+  /// @param ownDoubts the doubts about those evaluations
   public ExploreReport(
       Binding<Cluster, ?, Event> binding,
       Result<Cluster, Event> result,
       Established start,
       List<String> ownNames,
+      List<Warning> ownDoubts,
       double seconds) {
     this.binding = binding;
     this.ownNames = ownNames;
@@ -73,11 +77,13 @@ public final class ExploreReport implements CommandResult {
             .sampledOwn(ownNames, Established.BEFORE_LIMIT)
             .searched(properties)
             .skipping(result.judgement().skips());
+    this.judgement =
+        result.judgement().with(established.doubtsAbout(established.listed())).with(ownDoubts);
   }
 
   @Override
   public Judgement judgement() {
-    return result.judgement().with(established.doubtsAbout(established.listed()));
+    return judgement;
   }
 
   @Override

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.ceph.model.Manifest;
@@ -22,9 +21,8 @@ import tern.checker.tlc.TlcPool;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.TlcSpec;
-import tern.checker.tlc.TlcWarning;
 import tern.checker.tlc.Verdict;
-import tern.checker.tlc.wire.Doubt;
+import tern.checker.tlc.wire.Remark;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.invariant.Property.Kind;
@@ -34,14 +32,13 @@ import tern.tla.config.Config.Behaviours.Specification;
 /// Runs TLC on the spec for one case. TLC counts the states, streams its graph to a listener, and
 /// checks the properties that are expected to hold.
 ///
-/// @param remarks the warnings so far that do not concern a known bug of TLC
+/// @param remarks the warnings that TLC has printed so far, in this job and its copies
 record SpecJob(
     Case work,
     TlcPool tlc,
     Deadline deadline,
     RootModule root,
     Config config,
-    Set<TlcWarning> warned,
     Set<String> remarks) {
   /// The specification with fairness, against which temporal properties are checked.
   static final Specification FAIR = new Specification("FairSpec");
@@ -58,14 +55,13 @@ record SpecJob(
   /// Creates a job that checks the properties that are expected to hold.
   static SpecJob checking(Case work, TlcPool tlc, Deadline deadline) {
     var root = RootModule.of(work.spec(), work.properties().module(), work.config().definitions());
-    return new SpecJob(
-        work, tlc, deadline, root, checked(work), new LinkedHashSet<>(), new LinkedHashSet<>());
+    return new SpecJob(work, tlc, deadline, root, checked(work), new LinkedHashSet<>());
   }
 
   /// Returns a copy of this job that checks no properties.
   SpecJob withoutProperties() {
     return new SpecJob(
-        work, tlc, deadline, root, work.config().checking(List.of(), List.of()), warned, remarks);
+        work, tlc, deadline, root, work.config().checking(List.of(), List.of()), remarks);
   }
 
   /// Returns the inputs of the TLC runs that this case needs, assuming that no property is
@@ -136,14 +132,8 @@ record SpecJob(
         .toList();
   }
 
-  /// Returns the warnings of all runs so far, of this job and its copies.
-  List<TlcWarning> warnings() {
-    return List.copyOf(warned);
-  }
-
-  /// Returns the [#warnings] and the `remarks`, as text.
-  List<String> warningTexts() {
-    return Stream.concat(warned.stream().map(TlcWarning::toString), remarks.stream()).toList();
+  List<String> warnings() {
+    return List.copyOf(remarks);
   }
 
   private TlcResult await(TlcRun started) {
@@ -151,10 +141,7 @@ record SpecJob(
       var watch = deadline.watch(run::cancel);
       var result = run.await();
       watch.interrupt();
-      warned.addAll(result.warnings());
-      run.doubts().others().stream()
-          .filter(it -> it.kind() == Doubt.Kind.TLC_WARNING)
-          .forEach(it -> remarks.add(it.text()));
+      remarks.addAll(run.remarks().texts(Remark.Kind.TLC_WARNING));
       return result;
     }
   }

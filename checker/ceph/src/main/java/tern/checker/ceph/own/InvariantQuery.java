@@ -93,7 +93,9 @@ final class InvariantQuery {
       var service = tlc.get();
       var answer = conditions.probe(service, state).orElseGet(() -> withoutProbe(service, state));
       countEvaluation(answer.overrides());
-      service.doubts().others().forEach(it -> notes.accept("warning: " + it.text()));
+      service.remarks().warnings().stream()
+          .filter(it -> !it.isDoubt())
+          .forEach(it -> notes.accept("warning: " + it.text()));
       return answer.value();
     } catch (TlcException e) {
       var fault = e.fault();

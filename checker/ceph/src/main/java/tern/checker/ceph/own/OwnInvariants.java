@@ -9,6 +9,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.describe.ExplainedTest;
@@ -33,14 +34,19 @@ import tern.tla.trace.ValuePath;
 /// [#requireEvaluable] on a trace before it reports the trace.
 public final class OwnInvariants {
   /// The value for a command that leaves such invariants out.
-  public static final OwnInvariants NONE = new OwnInvariants(_ -> List.of(), List.of());
+  public static final OwnInvariants NONE = new OwnInvariants(_ -> List.of(), List.of(), List::of);
 
   private final Function<Config, List<OwnInvariant>> factory;
   private final List<OwnInvariant> all;
+  private final Supplier<List<Warning>> doubts;
 
-  private OwnInvariants(Function<Config, List<OwnInvariant>> factory, List<OwnInvariant> all) {
+  private OwnInvariants(
+      Function<Config, List<OwnInvariant>> factory,
+      List<OwnInvariant> all,
+      Supplier<List<Warning>> doubts) {
     this.factory = factory;
     this.all = all;
+    this.doubts = doubts;
   }
 
   /// Returns the invariants among a model's properties, without starting TLC.
@@ -57,18 +63,18 @@ public final class OwnInvariants {
                         tlc::noteOnce,
                         OwnInvariant.Tuning.DEFAULT))
                 .toList();
-    return new OwnInvariants(factory, factory.apply(config));
+    return new OwnInvariants(factory, factory.apply(config), tlc::doubts);
   }
 
   /// Returns the same invariants for other constants.
   public OwnInvariants with(Config changed) {
-    return new OwnInvariants(factory, factory.apply(changed));
+    return new OwnInvariants(factory, factory.apply(changed), doubts);
   }
 
   /// Returns those of the invariants that have one of these names.
   public OwnInvariants only(List<String> names) {
     return new OwnInvariants(
-        factory, all.stream().filter(it -> names.contains(it.named().name())).toList());
+        factory, all.stream().filter(it -> names.contains(it.named().name())).toList(), doubts);
   }
 
   public List<String> names() {
@@ -95,6 +101,11 @@ public final class OwnInvariants {
             var _ = it.test(state);
           });
     }
+  }
+
+  /// Returns the doubts about the values that TLC has computed so far.
+  public List<Warning> doubts() {
+    return doubts.get();
   }
 
   /// Returns the conditions that have not arisen in any state that has been tested.
@@ -176,22 +187,22 @@ public final class OwnInvariants {
 
   /// Returns those invariants that TLC can load, and evaluate in every state of a behaviour.
   ///
-  /// @param doubts receives the reason for leaving out any other
-  public OwnInvariants evaluableIn(ValuePath behaviour, Consumer<Warning> doubts) {
+  /// @param reasons receives the reason for leaving out any other
+  public OwnInvariants evaluableIn(ValuePath behaviour, Consumer<Warning> reasons) {
     var kept = new ArrayList<OwnInvariant>();
     for (var invariant : all) {
       try {
-        new OwnInvariants(factory, List.of(invariant)).requireEvaluable(behaviour);
+        new OwnInvariants(factory, List.of(invariant), doubts).requireEvaluable(behaviour);
         kept.add(invariant);
       } catch (UserError e) {
         if (!(e.getCause() instanceof UnevaluableException)) { // TLC would fail on each of them
-          doubts.accept(notChecking(names(), e));
+          reasons.accept(notChecking(names(), e));
           return NONE;
         }
-        doubts.accept(notChecking(List.of(invariant.named().name()), e));
+        reasons.accept(notChecking(List.of(invariant.named().name()), e));
       }
     }
-    return new OwnInvariants(factory, kept);
+    return new OwnInvariants(factory, kept, doubts);
   }
 
   /// Returns the doubt of a command that leaves out some invariants because of an error.

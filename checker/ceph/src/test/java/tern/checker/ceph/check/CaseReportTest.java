@@ -21,7 +21,6 @@ import tern.checker.ceph.verdict.Established;
 import tern.checker.ceph.verdict.Sides;
 import tern.checker.conform.Mismatch;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.TlcWarning;
 import tern.checker.value.Value;
 import tern.harness.Paper;
 import tern.kernel.Repair;
@@ -123,7 +122,7 @@ class CaseReportTest {
         new Mismatch.Truth(List.of(EXPORT), Value.tuple(), "AuditInv", true, false),
         CaseVerdict.DIFFERENT,
         "2.18",
-        List.of(new TlcWarning("Own", 9, "EXCEPT", 1145).toString()),
+        List.of("TLC warns: x was changed while it is specified as UNCHANGED"),
         established("sound", Sides.DIFFERENT).deciding("NoAssertionInv", true));
   }
 
@@ -281,7 +280,7 @@ class CaseReportTest {
             AuditInv is true in the spec and false in the kernel.
 
         Warnings
-          Own.tla:9: this TLC can be wrong about EXCEPT (tlaplus issue 1145): use a TLC that has the fix, with --tlc or SameGraph.tlc
+          TLC warns: x was changed while it is specified as UNCHANGED
 
         The TLA+ spec and the Java code agree in every state and step (1 of 2 cases).
         The TLA+ spec and the Java code differ, in a step or in a property (1 of 2 cases).

@@ -21,7 +21,6 @@ final class SharedTlc {
   static final String LOCK = "SharedTlc";
   static final SharedTlc TLC = new SharedTlc();
 
-  /// The properties about which [SpecService#stepPropertiesAllow] answers, in that order.
   static final List<Property> STEP_PROPERTIES =
       Invariants.all().filter(it -> it.kind() == Property.Kind.PROP).toJavaList();
 
@@ -34,6 +33,13 @@ final class SharedTlc {
       new IdentityHashMap<>();
 
   private SharedTlc() {}
+
+  /// Returns for each of the [#STEP_PROPERTIES] whether it allows a step.
+  static List<Boolean> stepPropertiesAllow(SpecService spec, Value from, Value to) {
+    var names = STEP_PROPERTIES.stream().map(Property::name).toList();
+    var violated = spec.violatedBy(names, from, to);
+    return names.stream().map(it -> !violated.contains(it)).toList();
+  }
 
   /// Returns TLC with the constants of this model.
   SpecService on(ReplayModel model) {

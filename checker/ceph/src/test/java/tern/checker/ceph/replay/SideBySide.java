@@ -205,7 +205,8 @@ final class SideBySide {
     int previous = inSpec.size() - 2;
     if (previous >= 0) {
       var before = inSpec.get(previous).state();
-      var allowed = ask(() -> TLC.on(model).stepPropertiesAllow(before, state())).iterator();
+      var allowed =
+          ask(() -> SharedTlc.stepPropertiesAllow(TLC.on(model), before, state())).iterator();
       for (var property : SharedTlc.STEP_PROPERTIES) {
         compareTruth(
             property,

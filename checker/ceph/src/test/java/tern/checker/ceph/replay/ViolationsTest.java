@@ -65,7 +65,8 @@ final class ViolationsTest {
 
   private void compare(SpecService spec, BrokenStep step) {
     var truths =
-        spec.stepPropertiesAllow(CLUSTERS.encode(step.before()), CLUSTERS.encode(step.after()));
+        SharedTlc.stepPropertiesAllow(
+            spec, CLUSTERS.encode(step.before()), CLUSTERS.encode(step.after()));
     var violated =
         compare(
             SharedTlc.STEP_PROPERTIES,

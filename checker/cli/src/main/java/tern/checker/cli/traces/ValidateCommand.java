@@ -36,6 +36,7 @@ import tern.checker.engine.Warning;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
+import tern.checker.tlc.wire.Remark;
 import tern.harness.Judgement;
 import tern.harness.Plain;
 import tern.harness.Verdict;
@@ -62,7 +63,7 @@ import tern.tla.trace.Trace;
           + "that no more than "
           + Validator.MAX_CANDIDATES
           + " states of the model are consistent with the log.",
-      "With --spec, checks the log against that TLA+ spec and its invariants instead.",
+      "With --spec, checks the log against that TLA+ spec and its safety properties instead.",
       "Exit code: 0 every step is allowed; 1 a step is not allowed, or a property is violated, "
           + "unless the header of a log of Ceph's model names it; 2 bad input, or not decided, "
           + "for example because too many states are consistent with the log.",
@@ -108,11 +109,11 @@ public final class ValidateCommand extends Subcommand {
   private List<Path> library = List.of();
 
   @Option(
-      names = "--exact",
+      names = "--partial",
       description =
-          "With --spec: compare each logged variable and parameter as a whole value, and null as "
-              + "[null |-> TRUE] (default: an object may omit keys, and null matches any value).")
-  private boolean exact;
+          "With --spec: let a logged object omit keys, and null match any value (default: compare "
+              + "each logged variable and parameter as a whole value).")
+  private boolean partial;
 
   @Topic(Heading.TLC)
   @Option(
@@ -175,25 +176,21 @@ public final class ValidateCommand extends Subcommand {
 
   private Verdict validateAgainstModule(Path root, String logName, InputStream in, TlcJar jar) {
     allowOnly(
-        "--spec", List.of("--config", "--library", "--exact", "--ignore-key", "--json", "--tlc"));
+        "--spec", List.of("--config", "--library", "--partial", "--ignore-key", "--json", "--tlc"));
     try (var evaluator = SpecEvaluator.of(root, config, library, jar)) {
-      var options = new LogOptions(Set.copyOf(ignored), exact ? Matching.EXACT : Matching.PARTIAL);
+      var options =
+          new LogOptions(Set.copyOf(ignored), partial ? Matching.PARTIAL : Matching.WHOLE);
       var result = LogResult.of(evaluator, logName, in, options);
-      if (json) {
-        print(result.json());
-      }
-      if (result.verdict() == LogResult.Verdict.UNDECIDED) {
-        throw new UserError(result.toString());
-      }
-      if (!json) {
-        print(result.toString().lines().map(Plain::of).toList());
-      }
-      return Verdict.of(result.verdict() == LogResult.Verdict.ACCEPTED);
+      print(
+          json
+              ? List.of(result.json())
+              : result.lines().stream().flatMap(String::lines).map(Plain::of).toList());
+      return conclude(result.judgement());
     }
   }
 
   private Verdict validateAgainstCeph(String logName, InputStream in, TlcJar jar) {
-    refuse(List.of("--config", "--library", "--exact"), "%s needs --spec FILE.tla");
+    refuse(List.of("--config", "--library", "--partial"), "%s needs --spec FILE.tla");
     // A file is opened again now, since a log may be rotated while it is read.
     var run =
         isStandardInput() || !Files.isRegularFile(file)
@@ -318,7 +315,7 @@ public final class ValidateCommand extends Subcommand {
     var config = chosen.config();
     var root = RootModule.of(Installation.spec(), /* beside= */ null, config.definitions());
     try (var service = SpecService.open(jar, root.with(config.text()), CORES)) {
-      var warnings = service.warnings().stream().map(Object::toString).toList();
+      var warnings = service.remarks().texts(Remark.Kind.TLC_WARNING);
       var mismatch = SpecValidator.run(service, chosen.model(), validator.explanation());
       return new LogReport(file, validator, mismatch, new LogReport.Tlc(jar.version(), warnings));
     }

@@ -72,6 +72,9 @@ final class CheckpointOptions {
               + " from the initial state).")
   private @Nullable Path resumeFile;
 
+  /// The [words][SkipOption#words] of `--skip`, which a resumed exploration must repeat.
+  private String skips = "";
+
   /// The note that an outdated checkpoint was set aside; null if none was.
   private @Nullable String restartNote;
 
@@ -84,7 +87,8 @@ final class CheckpointOptions {
   /// Validates the checkpoint options, and returns the file to resume from, if any.
   ///
   /// @param name the model on the command line; empty if there is none
-  Optional<Path> check(String name) {
+  Optional<Path> check(String name, SkipOption skip) {
+    skips = skip.words();
     if (resumeFile != null && checkpoint != null) {
       throw new UserError(
           "--resume keeps saving to the checkpoint that it reads; remove --checkpoint");
@@ -112,7 +116,7 @@ final class CheckpointOptions {
     var saved = CheckpointFile.open(path);
     SavedModel model;
     try {
-      model = SavedModel.choose(models, name, path, saved.identity());
+      model = SavedModel.choose(models, name, path, skips, saved.identity());
     } catch (UserError e) {
       saved.close();
       throw e;
@@ -139,7 +143,7 @@ final class CheckpointOptions {
       err.println("tern: " + restartNote);
     }
     if (checkpoint != null) {
-      file = CheckpointFile.create(checkpoint, SavedModel.identity(binding, checkpoint));
+      file = CheckpointFile.create(checkpoint, SavedModel.identity(binding, checkpoint, skips));
     }
     Cleanup.onInterrupt(() -> {
       if (checkpoints != null) {
@@ -188,7 +192,8 @@ final class CheckpointOptions {
             path()
                 + describeContents(saved.states())
                 + ". To continue: %s explore --resume ".formatted(Installation.COMMAND)
-                + Shell.quoted(path().toString()));
+                + Shell.quoted(path().toString())
+                + skips);
   }
 
   private static String describeContents(int states) {

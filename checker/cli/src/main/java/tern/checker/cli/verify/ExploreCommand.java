@@ -120,7 +120,7 @@ public final class ExploreCommand extends ProtocolCommand {
           "--dot draws every state, so it cannot be combined with "
               + (symmetry.wanted ? "--symmetry" : "--drop-stale"));
     }
-    var resumeFile = checkpointOptions.check(name);
+    var resumeFile = checkpointOptions.check(name, skip);
     if (isClass(name)) {
       var binding = load(name, models.set.over(Map.of()));
       return explore(
@@ -188,7 +188,7 @@ public final class ExploreCommand extends ProtocolCommand {
       } else if (holds || formats.printsDiagram()) {
         printConclusion(result);
       } else if (!formats.writesFile()) { // standard output has only the trace
-        binding.doubts().forEach(it -> err().println(Plain.of(it.line())));
+        binding.warnings().forEach(it -> err().println(Plain.of(it.line())));
       }
     }
     if (stop.isPresent() && binding instanceof CephBinding) { // it has no advice of its own
@@ -254,7 +254,7 @@ public final class ExploreCommand extends ProtocolCommand {
     var raisedLimit = " " + limitOptions.raisedOption(why, limits);
     return checkpointOptions
         .endEarly()
-        .map(command -> command + skip.words() + (why == Stop.MEMORY ? raisedLimit : ""))
+        .map(command -> command + (why == Stop.MEMORY ? raisedLimit : ""))
         .orElse(
             "To explore further: %s explore %s%s"
                 .formatted(Installation.COMMAND, binding.arguments() + skip.words(), raisedLimit));

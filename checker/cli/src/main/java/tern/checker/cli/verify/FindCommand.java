@@ -30,6 +30,7 @@ import tern.checker.engine.Warning;
 import tern.harness.OneLine;
 import tern.harness.Plain;
 import tern.harness.Verdict;
+import tern.tla.UserError;
 import tern.tla.support.OutputFile;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -97,10 +98,10 @@ public final class FindCommand extends ProtocolCommand {
     formats.check(json);
     OutputFile.checkAny(trace);
     waiting.check(formats, json);
-    return Verdict.of(find(bind(models, name), String.join(" ", predicate)));
+    return find(bind(models, name), String.join(" ", predicate));
   }
 
-  private <S, N, E> boolean find(Binding<S, N, E> binding, String text) {
+  private <S, N, E> Verdict find(Binding<S, N, E> binding, String text) {
     var result = binding.identify(JsonNodeFactory.instance.objectNode());
     var goal = binding.situation(text);
     var notes = new ArrayList<String>();
@@ -112,9 +113,14 @@ public final class FindCommand extends ProtocolCommand {
       var doubts = predicate.doubts(/* isReached= */ search.path().isPresent());
       Warning.notes(doubts).forEach(it -> err().println(Plain.of(it.line())));
     }
-    for (var doubt : binding.doubts()) {
-      err().println(Plain.of(doubt.line()));
-      result.withArrayProperty("warnings").add(doubt.text());
+    var doubt = binding.warnings().stream().filter(Warning::isDoubt).findFirst();
+    if (doubt.isPresent() && search.path().isEmpty()) {
+      throw new UserError(
+          Text.format("not found in %,d states, but %s", search.states(), doubt.get().text()));
+    }
+    for (var warning : binding.warnings()) {
+      err().println(Plain.of(warning.asNote().line()));
+      result.withArrayProperty("warnings").add(warning.text());
     }
     result.put("found", search.path().isPresent()).put("states", search.states());
     notes.forEach(it -> result.put("faults", it));
@@ -137,7 +143,7 @@ public final class FindCommand extends ProtocolCommand {
       if (!json && !established.isEmpty()) {
         print(Summary.ofSearch(established, formats.paper().width()));
       }
-      return false;
+      return Verdict.VIOLATED;
     }
     var path = search.path().get();
     var view = binding.explainPath(path, headline(path.length(), text), notes);
@@ -152,7 +158,7 @@ public final class FindCommand extends ProtocolCommand {
     } else {
       formats.print(view, out());
     }
-    return true;
+    return Verdict.PASSED;
   }
 
   private static String headline(int steps, String situation) {

@@ -6,6 +6,7 @@ import tern.checker.binding.FuzzTarget;
 import tern.checker.cli.command.StepsFile;
 import tern.harness.Fault;
 import tern.harness.Skips;
+import tern.tla.UserError;
 
 /// The protocol that one run of `tern fuzz` works on, with the goal and the faults of that run.
 ///
@@ -14,6 +15,12 @@ import tern.harness.Skips;
 /// @param maxFaults the maximum number of network faults in a trace
 record FuzzTask(
     Binding<?, ?, ?> binding, String predicate, List<Fault> faults, int maxFaults, Skips skips) {
+  FuzzTask {
+    if (skips.covers(predicate)) {
+      throw new UserError("--skip names the predicate to search for; remove one of the two");
+    }
+  }
+
   /// Whether the run searches for violations, rather than for a state that satisfies a predicate.
   boolean seeksViolations() {
     return predicate.isEmpty();

@@ -35,12 +35,14 @@ record SavedModel(CephBinding chosen, boolean current) {
   private static final String PROTOCOL = "protocol";
   private static final String REPAIRS = "repairs";
   private static final String SET = "set";
+  private static final String SKIPS = "skips";
 
   /// Returns the metadata to store in a checkpoint. It identifies the model `chosen` and the code
   /// of the running version of Tern.
   ///
   /// @param path the checkpoint file
-  static SortedMap<String, String> identity(Binding<?, ?, ?> chosen, Path path) {
+  /// @param skips the [words][SkipOption#words] of `--skip`, which decide what is asked of a state
+  static SortedMap<String, String> identity(Binding<?, ?, ?> chosen, Path path, String skips) {
     var head = ModelPath.stored(chosen.head(), path);
     var identity = new TreeMap<String, String>();
     identity.put(CODE, Code.hash());
@@ -49,6 +51,9 @@ record SavedModel(CephBinding chosen, boolean current) {
     identity.put(PROTOCOL, String.valueOf(head.protocol()));
     identity.put(REPAIRS, String.join("\n", head.repairs()));
     identity.put(SET, lines(head.set()));
+    if (!skips.isEmpty()) {
+      identity.put(SKIPS, skips);
+    }
     if (chosen instanceof CephBinding ceph) {
       identity.putAll(invariants(ceph));
     }
@@ -90,7 +95,7 @@ record SavedModel(CephBinding chosen, boolean current) {
   /// @param path the checkpoint file
   /// @param saved the checkpoint's metadata
   static SavedModel choose(
-      ModelOptions models, String name, Path path, SortedMap<String, String> saved) {
+      ModelOptions models, String name, Path path, String skips, SortedMap<String, String> saved) {
     var head =
         new TraceHeader(
             saved.get(MODEL),
@@ -111,8 +116,17 @@ record SavedModel(CephBinding chosen, boolean current) {
     requireSame(path, before, now);
     if (current) {
       requireSameInvariants(path, saved, invariants(chosen));
+      requireSameSkips(path, saved.getOrDefault(SKIPS, ""), skips);
     }
     return new SavedModel(chosen, current);
+  }
+
+  private static void requireSameSkips(Path path, String saved, String now) {
+    if (!saved.equals(now)) {
+      throw new UserError(
+          "%s belongs to a search of other properties; resume it %s, or start a new search"
+              .formatted(path, saved.isEmpty() ? "without --skip" : "with" + saved));
+    }
   }
 
   private static void requireSameInvariants(

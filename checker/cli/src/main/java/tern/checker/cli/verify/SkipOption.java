@@ -28,6 +28,10 @@ final class SkipOption {
 
   /// Returns the words that repeat the option on a command line, each after a space.
   String words() {
-    return names.stream().map(it -> " --skip " + Shell.quoted(it)).collect(joining());
+    return names.stream()
+        .sorted()
+        .distinct()
+        .map(it -> " --skip " + Shell.quoted(it))
+        .collect(joining());
   }
 }

@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Compares the verdicts of `Spec.validate` and `validateExactly` with those of a brute-force
+/// Compares the verdicts of `Spec.validate` and `validatePartially` with those of a brute-force
 /// search of a random machine.
 @Tag("larger-when-exhaustive")
 class LogOracleProperties {
@@ -63,23 +63,21 @@ class LogOracleProperties {
             Machine.pick(changes(machine, files, log, random), random).run();
           }
           var expected = new Reference(machine, forbidden, exact).verdict(log);
+          if (expected == Verdict.REJECTED
+              && new Reference(machine, forbidden, false).verdict(log) != expected) {
+            expected = Verdict.UNDECIDED;
+          }
           var text = String.join("\n", log.stream().map(JsonNode::toString).toList());
           var file = Files.writeString(files.module().resolveSibling("log.ndjson"), text);
-          var result = exact ? spec.validateExactly(file) : spec.validate(file);
+          var result = exact ? spec.validate(file) : spec.validatePartially(file);
           var context = "%s\n%s\n%s".formatted(result, text, files);
           assertEquals(expected, result.verdict(), context);
           if (i < 2 * LOGS && !machine.states().contains(forbidden)) {
             assertEquals(Verdict.ACCEPTED, result.verdict(), context);
           }
           if (expected == Verdict.ACCEPTED) {
-            boolean isAmbiguous =
-                !exact
-                    && text.matches(
-                        "(?s).*(null|\"(at|box|tags|slots|trail|a|b)\":\\{}|[\\[,]\\{}).*");
             boolean showsNothing = log.stream().anyMatch(LogOracleProperties::isBlank);
-            assertEquals(isAmbiguous, result.toString().contains(": null and {}"), context);
-            assertEquals(
-                isAmbiguous || showsNothing, result.json().contains("\"warnings\""), context);
+            assertEquals(showsNothing, result.json().contains("\"warnings\""), context);
           }
         }
       }

@@ -21,12 +21,12 @@ final class SavedModelTest {
   private static final ModelOptions MODELS = new ModelOptions();
 
   private static SavedModel choose(SortedMap<String, String> saved) {
-    return SavedModel.choose(MODELS, "", Path.of("a.ckpt"), saved);
+    return SavedModel.choose(MODELS, "", Path.of("a.ckpt"), "", saved);
   }
 
   @Test
   void aBoundMissingFromACheckpointHasItsDefault() {
-    var saved = SavedModel.identity(MODELS.choose("cancel"), Path.of("a.ckpt"));
+    var saved = SavedModel.identity(MODELS.choose("cancel"), Path.of("a.ckpt"), "");
     saved.computeIfPresent("constants", (_, lines) -> lines.replace("MaxPins=0\n", ""));
     assertTrue(choose(saved).current());
     saved.computeIfPresent("constants", (_, lines) -> lines.replace("MaxLocks=1\n", ""));
@@ -39,7 +39,7 @@ final class SavedModelTest {
 
   private static SortedMap<String, String> savedWith(String protocol, List<String> repairs) {
     var head = new TraceHeader(null, protocol, List.of(), new TreeMap<>(), null);
-    var saved = SavedModel.identity(MODELS.choose("cancel", head), Path.of("a.ckpt"));
+    var saved = SavedModel.identity(MODELS.choose("cancel", head), Path.of("a.ckpt"), "");
     var names = Value.set(repairs.stream().map(Value::of).toList());
     saved.computeIfPresent(
         "constants", (_, lines) -> lines.replaceFirst("Repairs=.*", "Repairs=" + names));

@@ -156,9 +156,9 @@ final class CheckJob {
       throw unreadable();
     }
     if (writer == null || !writer.hasBegun()) {
-      frames.send(DoubtFinder.frame(tool, location, List.of()));
+      frames.send(RemarkFinder.frame(tool, location, List.of()));
     }
-    var warnings = DoubtFinder.frameOfNewWarnings();
+    var warnings = RemarkFinder.frameOfNewWarnings();
     if (warnings.isPresent()) {
       frames.send(warnings.get());
     }

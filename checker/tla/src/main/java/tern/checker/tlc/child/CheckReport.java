@@ -80,7 +80,7 @@ record CheckReport(int code, ITool tool, boolean nestsActions) {
     int about = code == EC.NO_ERROR ? EC.TLC_FEATURE_UNSUPPORTED_LIVENESS_SYMMETRY : code;
     String text =
         about == EC.TLC_STATES_AND_NO_NEXT_ACTION
-            ? DoubtFinder.NO_ACTION
+            ? RemarkFinder.NO_ACTION
             : TlcErrors.simplify(Messages.text(about));
     Kind faultKind =
         switch (about) {

@@ -23,9 +23,15 @@ import tern.tla.support.Cleanup;
 /// The main class of the child JVM that runs TLC. It reads jobs from standard input and runs them
 /// in turn.
 public final class ChildMain {
+  /// The argument which says that TLC is the bundled one, and so needs its repairs.
+  public static final String REPAIR = "repair";
+
   private ChildMain() {}
 
-  public static void main(String[] args) throws IOException {
+  public static void main(String[] args) throws IOException, ReflectiveOperationException {
+    if (List.of(args).contains(REPAIR)) {
+      TlcPatches.install();
+    }
     Locale.setDefault(Locale.ROOT); // for the numbers in TLC's messages
     FrameStream frames =
         new FrameStream(

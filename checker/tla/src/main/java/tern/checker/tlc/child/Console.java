@@ -11,9 +11,10 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.wire.Doubt;
+import tern.checker.tlc.wire.Remark;
 import tlc2.output.EC;
 
 /// TLC's standard output. It discards everything except the warnings, and the last errors, which
@@ -27,9 +28,13 @@ final class Console extends PrintStream {
   private static final Pattern WARNING =
       Pattern.compile("(?s)(?:Warning|!! WARNING): (.*?)\\.?\\s*(?:\\(Use the -nowarning.*)?");
 
-  /// The warnings about Tern's own options, or that [DoubtFinder] words better.
+  /// The warnings about Tern's own options, or that [RemarkFinder] words better.
   private static final Set<Integer> IGNORED =
       Set.of(EC.TLC_ENVIRONMENT_JVM_GC, EC.TLC_FEATURE_LIVENESS_CONSTRAINTS);
+
+  /// Matches the warning that a PlusCal algorithm does not match its checksum.
+  private static final Pattern OUTDATED =
+      Pattern.compile("The PlusCal algorithm .*?in module (\\S+) .*");
 
   private static final Queue<String> WARNINGS = new ConcurrentLinkedQueue<>();
 
@@ -49,26 +54,28 @@ final class Console extends PrintStream {
     var warning = WARNING.matcher(String.valueOf(message));
     if (warning.matches() && !IGNORED.contains(Messages.takeLastCode())) {
       String text = warning.group(1).replaceAll("\\s+", " ");
-      WARNINGS.add(reword(text));
+      WARNINGS.add(text);
     }
   }
 
-  /// Corrects TLC's claim that an algorithm has changed: later translators compute other checksums.
-  private static String reword(String warning) {
-    return warning
-        .replaceFirst(
-            "(algorithm in module \\S+) has changed since its last translation",
-            "$1 does not match its checksum, so its translation is outdated, or comes from a newer translator")
-        .replaceFirst(
-            "filename since the last translation",
-            "do not match their checksums, so both were edited, or come from a newer translator");
+  /// Removes the warnings about outdated PlusCal checksums, and returns the names of their modules.
+  static List<String> takeOutdatedModules() {
+    var modules =
+        WARNINGS.stream()
+            .map(OUTDATED::matcher)
+            .filter(Matcher::matches)
+            .map(it -> it.group(1))
+            .distinct()
+            .toList();
+    WARNINGS.removeIf(OUTDATED.asMatchPredicate());
+    return modules;
   }
 
   /// Returns the warnings since the last call. TLC prints each only once.
-  static List<Doubt> takeWarnings() {
-    List<Doubt> taken = new ArrayList<>();
+  static List<Remark> takeWarnings() {
+    List<Remark> taken = new ArrayList<>();
     for (String text = WARNINGS.poll(); text != null; text = WARNINGS.poll()) {
-      taken.add(new Doubt(Doubt.Kind.TLC_WARNING, /* subject= */ "", "TLC warns: " + text));
+      taken.add(new Remark(Remark.Kind.TLC_WARNING, /* subject= */ "", "TLC warns: " + text));
     }
     return taken;
   }

@@ -13,6 +13,7 @@ import static tlc2.tool.ToolGlobals.OPCODE_lnot;
 import static tlc2.tool.ToolGlobals.OPCODE_lor;
 import static tlc2.tool.ToolGlobals.OPCODE_subseteq;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tern.checker.tlc.wire.Fault;
@@ -36,8 +37,13 @@ final class FailingPart {
   private FailingPart() {}
 
   /// Returns a line that describes the part, or the `Assert` that fails. Empty if the invariant is
-  /// true, or if TLC cannot evaluate it.
+  /// true, if TLC cannot evaluate it, or if it reads the clock, which may have given another value.
   static Optional<String> of(ITool tool, SemanticNode invariant, TLCState state) {
+    if (new SpecTree(tool, List.of(invariant))
+        .calls().stream()
+            .anyMatch(it -> it.getOperator().getName().toString().endsWith("JavaTime"))) {
+      return Optional.empty();
+    }
     try {
       return find(invariant, /* wanted= */ true, PartScope.outermost(tool, state));
     } catch (RuntimeException | StackOverflowError failure) {

@@ -176,7 +176,7 @@ final class GraphWriter implements InvocationHandler {
     return Objects.requireNonNull(specInfo, "the graph has not begun");
   }
 
-  /// Whether the spec's sites of known bugs and initial states have been sent.
+  /// Whether the spec's remarks and initial states have been sent.
   boolean hasBegun() {
     return specInfo != null;
   }
@@ -188,7 +188,7 @@ final class GraphWriter implements InvocationHandler {
     }
     specInfo = SpecInfo.of(TLCGlobals.mainChecker.tool, request);
     LoadedSpec spec = specInfo.spec();
-    send(DoubtFinder.frame(spec.tool(), location, request.predicates()));
+    send(RemarkFinder.frame(spec.tool(), location, request.predicates()));
     beginFrame(ReplyKind.BEGINNING);
     spec.writeSignature(frame);
     spec.writeOutline(frame);

@@ -48,6 +48,8 @@ final class WalkSeries {
   /// The indices of the invariants to check. TLC's list also has some temporal properties.
   private final int[] invariants;
 
+  private final TemporalProperties properties;
+
   /// The actions that may call `Assert`. They are evaluated in every state, since no step may leave
   /// a state in which one fails.
   private final List<Action> asserting;
@@ -118,6 +120,7 @@ final class WalkSeries {
         IntStream.range(0, tool.getInvariants().length)
             .filter(i -> settings.invariants().contains(tool.getInvNames()[i]))
             .toArray();
+    this.properties = new TemporalProperties(spec, settings.properties());
     var asserts = new IdentityHashMap<SemanticNode, Boolean>();
     this.asserting =
         spec.actions().stream()
@@ -186,7 +189,11 @@ final class WalkSeries {
     batch.steps += starts.size() > 1 || longest == null ? 1 : 0;
     var state = starts.elementAt(random.nextInt(starts.size()));
     var start = new WalkPrefix(/* before= */ null, /* action= */ "", state);
-    return check(start) != Verdict.ENDS_WALK && isInModel(start) ? start : null;
+    return check(start) != Verdict.ENDS_WALK
+            && !endsByProperty(/* from= */ null, start)
+            && isInModel(start)
+        ? start
+        : null;
   }
 
   private boolean isInModel(WalkPrefix start) {
@@ -227,7 +234,8 @@ final class WalkSeries {
     boolean isAllowed = isInModel && tool.isInActions(from.state, to);
     boolean isNew = !visited.contains(next.fingerprint);
     var verdict = isNew || !isAllowed ? check(next) : Verdict.HOLDS;
-    if (verdict == Verdict.ENDS_WALK) {
+    if (verdict == Verdict.ENDS_WALK
+        || ((isAllowed || !isInModel) && endsByProperty(from.state, next))) {
       batch.steps++;
       return Answer.ACCEPTED;
     }
@@ -275,6 +283,17 @@ final class WalkSeries {
       batch.suspect = end;
     }
     return Verdict.ENDS_WALK;
+  }
+
+  /// Checks the temporal properties in the last step of a walk, or in its initial state. Returns
+  /// whether that ends the walk.
+  private boolean endsByProperty(@Nullable TLCState from, WalkPrefix end) {
+    try {
+      properties.violatedBy(tool, from, end.state).forEach(name -> suspect(end, name));
+    } catch (RuntimeException | StackOverflowError failure) {
+      suspect(end, "a property", failure);
+    }
+    return batch.suspect != null;
   }
 
   /// Whether an invariant is true, and no `Assert` in it fails.

@@ -6,10 +6,13 @@
 /// ## The classes by job
 ///
 /// - **Running the process:** `ChildMain`, `FrameQueue`, `Console`, `LoopbackSockets`.
+/// - **Repairing the bundled TLC:** `TlcPatches`, `TlcRepairs`.
 /// - **Loading a spec:** `LoadedSpec`, `Sany`, `ModuleFinder`, `LibraryOverrides`, `Proofs`,
-///   `ProofLibraries`, `CommunityOperators`, `ConstantValues`, `StateLevel`.
-/// - **Reading its formulas:** `Formulas`, `SpecTree`, `UsedDefinitions`, `StatePredicate`.
-/// - **Raising doubts about it:** `DoubtFinder`, `KnownBugScanner`, `ValueFlow`, `RandomOperators`.
+///   `ProofLibraries`, `CommunityOperators`, `ConstantValues`, `StateLevel`, `Assumptions`,
+///   `PlusCal`.
+/// - **Reading its formulas:** `Formulas`, `SpecTree`, `UsedDefinitions`, `StatePredicate`,
+///   `Conjuncts`, `TemporalProperties`.
+/// - **Remarking on it:** `RemarkFinder`, `RandomOperators`.
 /// - **Splitting its actions:** `ActionSplitter`, `NamedAction`, `ActionFragments`,
 ///   `ActionNumbers`, `OperatorRoles`, `PieceSplitter`, `Piece`.
 /// - **Naming a step:** `InnerActions`, `Branches`, `Branch`, `Call`, `Chain`, `ChoiceNames`.

@@ -12,6 +12,11 @@ import tern.checker.value.ByteWriter;
 public record ActionSignature(List<String> parameters, List<String> choices) {
   public static final ActionSignature UNKNOWN = new ActionSignature(List.of(), List.of());
 
+  /// Returns the parameters, followed by the choices.
+  public List<String> names() {
+    return Stream.concat(parameters.stream(), choices.stream()).toList();
+  }
+
   /// Returns a signature for two calls of actions that have the same name.
   public ActionSignature merge(ActionSignature other) {
     var more = new ArrayList<>(other.choices);

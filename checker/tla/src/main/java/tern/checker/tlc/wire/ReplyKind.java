@@ -3,7 +3,7 @@ package tern.checker.tlc.wire;
 /// The kinds of frame that the child JVM sends. The kind is the frame's first byte.
 public final class ReplyKind {
   /// The spec was loaded. Contains its variables, its actions with their parameters, the
-  /// assumptions that were skipped, and the content of a [#DOUBTS] frame.
+  /// assumptions that were skipped, and the content of a [#REMARKS] frame.
   public static final int READY = 1;
 
   /// The job failed. Contains a [Fault].
@@ -38,9 +38,8 @@ public final class ReplyKind {
   /// the state in which it failed, and the [Fault].
   public static final int UNEVALUATED = 9;
 
-  /// Some [KnownBugSite]s and other [Doubt]s about the spec. This frame precedes the first result
-  /// that they concern.
-  public static final int DOUBTS = 10;
+  /// Some [Remark]s on the spec. This frame precedes the first result that they concern.
+  public static final int REMARKS = 10;
 
   /// In an [#ERROR] frame, the index that says that none of the request's states is the cause.
   public static final int NO_STATE = -1;

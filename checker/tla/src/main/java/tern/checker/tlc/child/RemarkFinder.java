@@ -8,9 +8,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tern.checker.tlc.wire.Doubt;
-import tern.checker.tlc.wire.Doubt.Kind;
-import tern.checker.tlc.wire.KnownBugSite;
+import tern.checker.tlc.wire.Remark;
+import tern.checker.tlc.wire.Remark.Kind;
 import tern.checker.tlc.wire.ReplyKind;
 import tern.checker.tlc.wire.SpecLocation;
 import tern.checker.value.ByteWriter;
@@ -21,12 +20,13 @@ import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
+import tlc2.tool.Action;
 import tlc2.tool.ITool;
 import tlc2.tool.ToolGlobals;
 
-/// Finds the [Doubt]s that a spec raises before any state is evaluated. It looks at the
+/// Finds the [Remark]s that a spec raises before any state is evaluated. It looks at the
 /// assumptions, and at the definitions that the run uses.
-final class DoubtFinder {
+final class RemarkFinder {
   static final String NO_ACTION =
       "the constants leave no action, so the spec has only its initial states";
 
@@ -39,88 +39,94 @@ final class DoubtFinder {
   private final Optional<ConfigFile> config;
   private final List<OpDefNode> definitions;
   private final SpecTree tree;
-  private final ValueFlow flow;
-  private final List<Doubt> found = new ArrayList<>();
+  private final List<Remark> found = new ArrayList<>();
 
-  private DoubtFinder(ITool tool, SpecLocation location, List<String> predicates) {
+  private RemarkFinder(ITool tool, SpecLocation location, List<String> predicates) {
     this.tool = tool;
     this.location = location;
     var used = UsedDefinitions.of(tool, location);
     this.config = used.config();
     this.definitions = List.of(LoadedSpec.processor(tool).getRootModule().getOpDefs());
     this.tree = used.treeWith(List.of(tool.getAssumptions()), predicates);
-    this.flow = new ValueFlow(tree);
   }
 
-  /// Writes the known bugs and the other doubts, with the warnings that TLC has printed so far.
+  /// Returns the remarks, with the warnings that TLC has printed so far.
   ///
   /// @param predicates the definitions that the run uses besides those of the configuration
-  static void write(ITool tool, SpecLocation location, List<String> predicates, ByteWriter out) {
-    var finder = new DoubtFinder(tool, location, predicates);
-    KnownBugSite.write(new KnownBugScanner(tool, finder.tree, finder.flow).scan(), out);
-    Doubt.write(finder.doubts(), out);
+  /// @throws FaultException if TLC would check another spec than the one that the user wrote
+  static List<Remark> find(ITool tool, SpecLocation location, List<String> predicates) {
+    Conjuncts.refuseInvariantOfSpec(tool);
+    Console.takeOutdatedModules().forEach(it -> PlusCal.requireCurrent(it, location));
+    return new RemarkFinder(tool, location, predicates).remarks();
   }
 
-  /// Returns a [ReplyKind#DOUBTS] frame with the content of [#write].
+  /// Returns a [ReplyKind#REMARKS] frame with the result of [#find].
   static ByteWriter frame(ITool tool, SpecLocation location, List<String> predicates) {
+    return frame(find(tool, location, predicates));
+  }
+
+  private static ByteWriter frame(List<Remark> remarks) {
     ByteWriter out = new ByteWriter();
-    out.writeByte(ReplyKind.DOUBTS);
-    write(tool, location, predicates, out);
+    out.writeByte(ReplyKind.REMARKS);
+    Remark.write(remarks, out);
     return out;
   }
 
-  /// Returns a [ReplyKind#DOUBTS] frame if TLC has printed warnings since the last frame.
+  /// Returns a [ReplyKind#REMARKS] frame if TLC has printed warnings since the last frame.
   static Optional<ByteWriter> frameOfNewWarnings() {
-    List<Doubt> warnings = Console.takeWarnings();
-    if (warnings.isEmpty()) {
-      return Optional.empty();
-    }
-    ByteWriter out = new ByteWriter();
-    out.writeByte(ReplyKind.DOUBTS);
-    KnownBugSite.write(List.of(), out);
-    Doubt.write(warnings, out);
-    return Optional.of(out);
+    List<Remark> warnings = Console.takeWarnings();
+    return warnings.isEmpty() ? Optional.empty() : Optional.of(frame(warnings));
   }
 
-  private List<Doubt> doubts() {
-    findForcedUpdates();
+  private List<Remark> remarks() {
     findRandomOperators();
     findFixedChoices();
     findDroppedOverrides();
     config.ifPresent(this::findWeakProperties);
     if (tool.getNextStateSpec() != null && tool.getActions().length == 0) {
       var text = location.writtenModule() + ".tla: " + NO_ACTION;
-      found.add(new Doubt(Kind.NO_ACTION, /* subject= */ "", text));
+      found.add(new Remark(Kind.NO_ACTION, /* subject= */ "", text));
     }
     found.addAll(Console.takeWarnings());
     return found;
   }
 
-  private void findForcedUpdates() {
-    Set<SemanticNode> forced = flow.from(tree.callsOfNative("TLCEval"));
-    addAtFirst(
-        tree.callsOf(ToolGlobals.OPCODE_exc).filter(it -> forced.contains(it.getArgs()[0])),
-        Kind.FORCED_UPDATE,
-        "TLCEval",
-        "EXCEPT can update the wrong element of a sequence that %s returns: apply %1$s after the update");
+  private void findRandomOperators() {
+    var text =
+        "TLC tries only some results of %s, so the spec may have behaviours that were not checked: use \\E";
+    for (String operator : RandomOperators.NAMES) {
+      if (tree.usesOfNative(operator).findAny().isEmpty()) {
+        continue;
+      }
+      var inSteps = steps().usesOfNative(operator).toList();
+      var init =
+          Stream.iterate(0, i -> i < tool.getInitStateSpec().size(), i -> i + 1)
+              .map(i -> ((Action) tool.getInitStateSpec().elementAt(i)).pred);
+      var atStart = new SpecTree(tool, init.toList()).usesOfNative(operator).toList();
+      if (!inSteps.isEmpty()) {
+        addAtFirst(inSteps.stream(), Kind.RANDOM_STEP, operator, text);
+      } else if (!atStart.isEmpty()) {
+        addAtFirst(atStart.stream(), Kind.RANDOM_START, operator, text);
+      } else {
+        addAtFirst(
+            tree.usesOfNative(operator),
+            Kind.RANDOM_VALUE,
+            operator,
+            "TLC tries only some results of %s");
+      }
+    }
   }
 
-  private void findRandomOperators() {
-    for (String operator : RandomOperators.NAMES) {
-      addAtFirst(
-          tree.usesOfNative(operator),
-          Kind.RANDOM,
-          operator,
-          "TLC tries only some results of %s, so the spec may have steps that were not checked: use \\E");
-    }
+  private SpecTree steps() {
+    return new SpecTree(
+        tool, Stream.ofNullable(tool.getNextStateSpec()).map(it -> it.pred).toList());
   }
 
   /// Looks for `CHOOSE x \in S : TRUE` in an action, where `S` names a variable. That leaves out a
   /// helper such as a sum, whose set is a parameter.
   private void findFixedChoices() {
-    var next = Stream.ofNullable(tool.getNextStateSpec()).map(it -> it.pred).toList();
     addAtFirst(
-        new SpecTree(tool, next)
+        steps()
             .callsOf(ToolGlobals.OPCODE_bc)
             .filter(it ->
                 it.getLevel() > LevelConstants.ConstantLevel
@@ -148,9 +154,21 @@ final class DoubtFinder {
     uses.forEach((operator, nodes) ->
         addAtFirst(
             nodes.stream(),
-            Kind.DROPPED_OVERRIDE,
+            isPlaceholder(operatorIn(nodes.getFirst()).orElseThrow().getSource())
+                ? Kind.PLACEHOLDER
+                : Kind.DROPPED_OVERRIDE,
             operator,
             "TLC has not loaded the library's Java override of %s, and its TLA+ definition may give another result: use a current TLC, with the override's jar first in the library"));
+  }
+
+  /// Whether a definition uses none of its parameters, and so cannot mean what its override does.
+  private boolean isPlaceholder(OpDefNode operator) {
+    var parameters = List.of(operator.getParams());
+    return new SpecTree(tool, List.of(operator.getBody()))
+        .nodes()
+        .noneMatch(it ->
+            (it instanceof OpApplNode call && parameters.contains(call.getOperator()))
+                || (it instanceof OpArgNode argument && parameters.contains(argument.getOp())));
   }
 
   /// Whether TLC evaluates an operator in TLA+, and the definition is more than a call of an
@@ -207,12 +225,12 @@ final class DoubtFinder {
         .isPresent();
   }
 
-  /// Adds a doubt at the first of some places, if there is one. `%s` in `text` is the subject.
+  /// Adds a remark at the first of some places, if there is one. `%s` in `text` is the subject.
   private void addAtFirst(
       Stream<? extends SemanticNode> places, Kind kind, String subject, String text) {
     places
         .min(BY_POSITION)
         .map(it -> it.getLocation().source() + ".tla:" + it.getLocation().beginLine() + ": ")
-        .ifPresent(place -> found.add(new Doubt(kind, subject, place + text.formatted(subject))));
+        .ifPresent(place -> found.add(new Remark(kind, subject, place + text.formatted(subject))));
   }
 }
