@@ -63,22 +63,19 @@ public record Skips(List<String> names, List<String> otherProperties) implements
     return isSkipped ? warning.asNote() : warning;
   }
 
-  /// Throws an `InvalidProtocolException` unless each name is that of exactly one property, family
-  /// or doubt.
+  /// Throws an `InvalidProtocolException` unless each name is either a property's or a doubt's.
   public void requireKnown(List<String> properties) {
     var all = knowing(properties).otherProperties;
     var doubts = Stream.of(Doubt.values()).map(Doubt::toString).toList();
     for (var name : names) {
-      boolean isFamily = all.stream().anyMatch(it -> isMember(it, name));
-      long meanings =
-          Stream.of(all.contains(name), isFamily, doubts.contains(name)).filter(it -> it).count();
-      if (meanings != 1) {
+      boolean isProperty = all.stream().anyMatch(it -> it.equals(name) || isMember(it, name));
+      if (isProperty == doubts.contains(name)) {
         var families = all.stream().map(Skips::family).distinct().sorted().collect(joining(", "));
         var remedy =
-            meanings == 0
+            !isProperty
                 ? "name a property (%s) or a doubt (%s)"
                     .formatted(families, String.join(", ", doubts))
-                : "rename the property, since a doubt or a family has the same name";
+                : "rename the property, since a doubt has the same name";
         throw new InvalidProtocolException("cannot skip " + Plain.of(name), Plain.of(remedy));
       }
     }

@@ -22,8 +22,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests correct code that waits for a task which the simulator delays.
 @SuppressWarnings("FutureReturnValueIgnored") // some tasks are observed by their effects
@@ -151,15 +149,21 @@ final class SimulatedWaitsTest {
     });
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
+  @Test
   @Tag("exhaustive")
-  void aWaitThatNoDelayedTaskHasCausedSwitchesNoDelayOff(boolean isTaskDelayed) {
-    var result = slowLoads(8, isTaskDelayed).run();
+  void aWaitWhileNoTaskIsDelayedSwitchesNoDelayOff() {
+    var result = slowLoads(8, /* loadsFirst= */ false).run();
     assertEquals(Set.of("Right"), result.violations().keySet());
     assertFalse(result.toString().contains("later walks"), result::toString);
-    var replay = slowLoads(8, isTaskDelayed).replay("Busy at a", "Load at a", "Request at a");
+    var replay =
+        slowLoads(8, /* loadsFirst= */ false).replay("Busy at a", "Load at a", "Request at a");
     assertEquals(List.of("Right"), replay.violated());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aBugBehindAWaitWhileATaskIsDelayedDoesNotPass() {
+    assertFalse(slowLoads(8, /* loadsFirst= */ true).run().holds());
   }
 
   @Test

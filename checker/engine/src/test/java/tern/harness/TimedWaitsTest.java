@@ -180,7 +180,7 @@ final class TimedWaitsTest {
                       }
                     });
     var fuzz = server(start).events(400);
-    assertTrue(fuzz.replay("Read at a").holds());
+    assertEquals(List.of(), fuzz.replay("Read at a").violated());
     assertGoesOnWithFewerDelays(fuzz);
   }
 

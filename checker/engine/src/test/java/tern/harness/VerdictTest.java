@@ -135,13 +135,10 @@ final class VerdictTest {
   }
 
   @Test
-  void aNameWithTwoMeaningsCannotBeSkipped() {
-    var check = Check.of(countingTo(3)).always("Safe", n -> true).always("Safe(all)", n -> n < 2);
-    var ofDoubt = Check.of(countingTo(3)).always("timeouts", n -> n < 2);
-    for (var it : List.of(check.skip("Safe"), ofDoubt.skip("timeouts"))) {
-      var error = assertThrows(InvalidProtocolException.class, it::run);
-      assertTrue(error.toString().contains("rename the property"), error::toString);
-    }
+  void aPropertyWithTheNameOfADoubtCannotBeSkipped() {
+    var check = Check.of(countingTo(3)).always("timeouts", n -> n < 2).skip("timeouts");
+    var error = assertThrows(InvalidProtocolException.class, check::run);
+    assertTrue(error.toString().contains("rename the property"), error::toString);
   }
 
   @Test

@@ -129,7 +129,8 @@ class CheckCommandTest {
             "cached",
             "tlcVersion",
             "tlcWarnings",
-            "established"),
+            "established",
+            "result"),
         List.copyOf(report.propertyNames()));
     assertEquals(report.at("/spec/distinct"), report.at("/kernel/distinct"));
     assertEquals("holds", report.at("/verdict").stringValue());

@@ -51,7 +51,8 @@ final class ExplainedFailureTest {
   private MainTest.Outcome tern(int status, String entries, String command) throws IOException {
     var constants = entries.contains("CONSTANT") ? "" : " CONSTANTS Low = 0 Plan = 0 Range = 0";
     Files.writeString(directory.resolve("Bank.tla"), SPEC);
-    Files.writeString(directory.resolve("Bank.cfg"), "INIT Init " + entries + constants);
+    Files.writeString(
+        directory.resolve("Bank.cfg"), "INIT Init CHECK_DEADLOCK FALSE " + entries + constants);
     return MainTest.tern(status, command, directory);
   }
 
@@ -68,7 +69,7 @@ final class ExplainedFailureTest {
     var out = tern(1, "NEXT Pay INVARIANT TypeOK", "explore TMP/Bank.tla").out();
     assertHas("\n✗ TypeOK does not hold after 2 steps\n\n", out);
     var violation = ": 1 violated\n  ✗ TypeOK does not hold after 2 steps\n    " + PART;
-    assertTrue(out.endsWith(violation + "\n  Warning: a deadlock after 3 steps\n"), out);
+    assertTrue(out.endsWith(violation + "\n"), out);
     var stopped = tern(1, "NEXT Pay INVARIANT TypeOK", "explore TMP/Bank.tla --until first").out();
     assertTrue(stopped.matches("(?s).*Stopped by.*") && stopped.endsWith(PART + "\n"), stopped);
   }

@@ -221,9 +221,9 @@ class ExploreCheckpointTest {
     try (var out = run.inputReader();
         var err = run.errorReader()) {
       var text = out.readAllAsString();
-      assertEquals("", err.readAllAsString());
+      assertTrue(err.readAllAsString().startsWith("tern: the search was stopped by a full heap"));
       assertTrue(run.waitFor(60, SECONDS));
-      assertEquals(0, run.exitValue());
+      assertEquals(2, run.exitValue());
       assertTrue(
           text.matches(
               "(?s)bound-all sound: [\\d,]+ states.* stopped: complete to depth \\d+, .*\n"

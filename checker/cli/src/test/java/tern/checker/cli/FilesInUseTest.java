@@ -143,7 +143,7 @@ final class FilesInUseTest {
   void aCheckpointIsNotOverwrittenByTheDotFile() throws IOException {
     var explored =
         MainTest.tern("explore", at("my.cfg"), "--max-states", "50", "--checkpoint", at("x.ckpt"));
-    assertEquals(0, explored.status(), explored.toString());
+    assertEquals(2, explored.status(), explored.toString());
     var before = Files.readAllBytes(directory.resolve("x.ckpt"));
     assertEquals(
         new Outcome(

@@ -203,7 +203,7 @@ final class OwnInvariantTest {
 
   @ParameterizedTest
   @CsvSource({
-    "replay, 0, Not checked: FaultyInv., after 2 steps: ExportDir",
+    "replay, 2, Not checked: FaultyInv., after 2 steps: ExportDir",
     "explain, 0, FaultyInv was not checked., after 2 steps: ExportDir",
     "validate, 1, Not checked: FaultyInv., 'after step 2, on line 3'"
   })
@@ -222,17 +222,18 @@ final class OwnInvariantTest {
 
   @ParameterizedTest
   @CsvSource({
-    "explain --format ndjson, HandleExportCancel",
-    "validate, 'Not checked: PairedInv, OneExportInv, EndsProp.'"
+    "explain --format ndjson, 0, HandleExportCancel",
+    "validate, 2, 'Not checked: PairedInv, OneExportInv, EndsProp.'"
   })
   @Tag("exhaustive")
-  void aTraceIsShownIfTlcCannotLoadItsModule(String command, String result) throws IOException {
+  void aTraceIsShownIfTlcCannotLoadItsModule(String command, int status, String result)
+      throws IOException {
     Files.writeString(
         directory.resolve("Guarantees.tla"), MODULE.replace("Limit", "AnnouncedToBystander"));
-    var outcome = tern(0, command + " TMP/t.ndjson");
+    var outcome = tern(status, command + " TMP/t.ndjson");
     assertContains(outcome.out(), result);
     assertContains(outcome.err(), "not checking PairedInv, OneExportInv: ", "AnnouncedToBystander");
-    assertEquals(1, outcome.err().lines().count(), outcome.err());
+    assertEquals(1, outcome.err().split("not checking", -1).length - 1, outcome.err());
   }
 
   @Test
@@ -253,11 +254,10 @@ final class OwnInvariantTest {
     checking("CONSTANT Limit = 1 INVARIANTS PairedInv OneExportInv");
     Files.writeString(
         directory.resolve("Guarantees.tla"), MODULE.replace("Limit == 1", "(* Limit"));
-    var outcome = tern(0, "replay TMP/t.ndjson");
+    var outcome = tern(2, "replay TMP/t.ndjson");
     assertContains(outcome.out(), "6 steps, all allowed", "Not checked: PairedInv, OneExportInv");
     assertContains(
         outcome.err(), "warning: not checking the file's properties: ", "Guarantees.tla");
-    assertEquals(1, outcome.err().lines().count(), outcome.err());
     tern(2, "explore " + MODEL);
   }
 
@@ -271,7 +271,7 @@ final class OwnInvariantTest {
   @Sharded(3)
   void aConditionThatDoesNotAriseIsNamed(String command, String words) throws IOException {
     checking("INVARIANTS TypoInv FirstInv FieldInv");
-    var outcome = tern(0, command + " " + MODEL);
+    var outcome = tern(command.contains("--max-states") ? 2 : 0, command + " " + MODEL);
     assertContains(
         outcome.out(),
         "Warning: Guarantees.tla:9:45: a part of TypoInv ",
@@ -285,7 +285,7 @@ final class OwnInvariantTest {
   @Tag("exhaustive")
   void aResumedSearchKnowsTheConditionsThatAroseBeforeItsCheckpoint() throws IOException {
     checking("INVARIANTS TypoInv FirstInv");
-    tern(0, "explore " + MODEL + " --max-states 10 --checkpoint TMP/c.ckpt");
+    tern(2, "explore " + MODEL + " --max-states 10 --checkpoint TMP/c.ckpt");
     var json = JsonMapper.shared().readTree(tern(0, "explore --resume TMP/c.ckpt --json").out());
     var vacuous = json.required("established").required("vacuous");
     assertEquals(List.of("TypoInv"), vacuous.findValuesAsString("invariant"));
@@ -318,7 +318,7 @@ final class OwnInvariantTest {
   @Tag("exhaustive")
   void aCheckpointIsResumedOnlyWithItsInvariants() throws IOException {
     checking("INVARIANT OneExportInv");
-    tern(0, "explore " + MODEL + " --max-states 10 --checkpoint TMP/c.ckpt");
+    tern(2, "explore " + MODEL + " --max-states 10 --checkpoint TMP/c.ckpt");
     var module = directory.resolve("Guarantees.tla");
     Files.writeString(module, MODULE.replace("Limit == 1", "Limit == 0"));
     var resume = "explore --resume TMP/c.ckpt";

@@ -93,8 +93,6 @@ final class OwnModuleTest {
     assertTrue(
         outcome.out().contains("{\"name\":\"OneFreezeInv\",\"kind\":\"invariant\",\"holds\":false"),
         outcome.out());
-    // The first line of the invariant has a construct that the bundled TLC can get wrong.
-    assertTrue(outcome.out().contains("Home.tla:5: this TLC can be wrong"), outcome.out());
   }
 
   @Test

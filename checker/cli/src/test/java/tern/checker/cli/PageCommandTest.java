@@ -124,7 +124,7 @@ final class PageCommandTest {
         "check --kernel-only",
         "explore",
         "fuzz --random-seed 1",
-        "fuzz --random-seed 1 --network loss"
+        "fuzz --random-seed 1 --network loss --skip NobodyWaits"
       })
   @Tag("exhaustive")
   void aCounterexampleHasOnlyItsOwnStates(String command) {

@@ -51,7 +51,7 @@ final class ProtocolReefTest {
   @Test
   @Tag("exhaustive")
   void aCheckpointResumesUnderReef() {
-    tern(0, "explore pinned-empty --protocol reef --max-states 20 --checkpoint TMP/c");
+    tern(2, "explore pinned-empty --protocol reef --max-states 20 --checkpoint TMP/c");
     tern(2, "explore --resume TMP/c --protocol seed");
     var resumed = tern(0, "explore --resume TMP/c").out();
     assertTrue(resumed.contains("pinned-empty reef: "), resumed);

@@ -106,7 +106,9 @@ class RefereeProperties {
   private static void follow(List<String> advice, RefereeCase drawn) {
     var message = "advice " + advice;
     var outcome = drawn.tern(advice);
-    assertTrue(outcome.status() < 2, message + ": " + outcome);
+    assertTrue(
+        outcome.status() < 2 || outcome.err().contains("stopped by --max-states"),
+        message + ": " + outcome);
     var result = parse(drawn.tern(with(advice, "--json")));
     var explored = drawn.json("explore");
     assertEquals(explored.get("protocol"), result.get("protocol"), message);

@@ -85,7 +85,7 @@ final class SpecAsProtocolTest {
     configure("SPECIFICATION Spec CONSTRAINT Small INVARIANT Small PROPERTY Ends VIEW Twice");
     assertPrints(
         1,
-        "Small does not hold after 3 steps.*\n5 states.*left out: VIEW Twice, the ASSUME at Sum.tla:\\d+:8\n",
+        "Small does not hold after 3 steps.*\n5 states.*left out: VIEW Twice\n",
         "explore",
         spec,
         "--set",
@@ -94,12 +94,11 @@ final class SpecAsProtocolTest {
 
   @Test
   @Tag("exhaustive")
-  void eachPropertyIsCheckedAndADeadlockIsAWarning() throws IOException {
+  void eachPropertyIsCheckedBesideADeadlock() throws IOException {
     configure("SPECIFICATION Spec PROPERTIES Ends Stays Returns");
     assertPrints(
         1,
-        "✗ Stays does not hold after 4 steps.*✗ Returns does not hold if the behaviour stops"
-            + ".*x = 8\nNo step is enabled after 4 steps.\nWarning: TLC would fail.*: 2 violated",
+        ": 3 violated\n  ✗ NoDeadlock does not.*✗ Stays does not hold after 4 steps.*✗ Returns does not hold",
         "explore",
         spec);
   }
@@ -116,12 +115,11 @@ final class SpecAsProtocolTest {
 
   @Test
   @Tag("exhaustive")
-  void aPropertyThatTlcCannotDecideGivesAWarningAndHidesNoOther() throws IOException {
+  void aPropertyThatTlcCannotDecideIsADoubtAndHidesNoOther() throws IOException {
     configure("SPECIFICATION Spec PROPERTIES Obvious Unsupported Ends CHECK_DEADLOCK FALSE");
     assertPrints(
-        0,
-        "Warning: PROPERTY Obvious is not decided.*Warning: PROPERTY Unsupported is not decided"
-            + ".*Ends holds; not checked: Obvious, Unsupported",
+        2,
+        "TLC cannot check PROPERTY Unsupported.*Obvious and Ends hold; not decided: Unsupported",
         "explore",
         spec);
   }
@@ -132,7 +130,7 @@ final class SpecAsProtocolTest {
     configure("SPECIFICATION Spec PROPERTY Costly CHECK_DEADLOCK FALSE");
     assertPrints(
         2,
-        "not checked: Costly.*tern: TLC's check of PROPERTY Costly is incomplete: a limit was reached",
+        "not decided: Costly.*tern: TLC's check of PROPERTY Costly is incomplete: a limit was reached",
         "explore",
         spec,
         "--time",
@@ -149,7 +147,7 @@ final class SpecAsProtocolTest {
       assertPrints(2, "TLC cannot evaluate PROPERTY " + name, "explore", spec);
     }
     configure("SPECIFICATION Spec PROPERTY Endless CHECK_DEADLOCK FALSE");
-    assertPrints(0, "Warning: PROPERTY Endless is not decided", "explore", spec);
+    assertPrints(2, "TLC cannot check PROPERTY Endless", "explore", spec);
   }
 
   @Test

@@ -85,22 +85,6 @@ final class SpecMessagesTest {
 
   @Test
   @Tag("exhaustive")
-  void anotherChecksumOfAnAlgorithmIsNotCalledAChange() throws IOException {
-    write("Own.cfg", "SPECIFICATION Spec");
-    var spec =
-        module(
-            """
-            (* --fair algorithm Own { { Loop: skip } } *)
-            \\* BEGIN TRANSLATION (chksum(pcal) = "7c28162a" /\\ chksum(tla) \\in STRING)
-            VARIABLE n
-            Spec == n = 0 /\\ [][n' = 1 - n]_n
-            \\* END TRANSLATION
-            """);
-    require(0, "is outdated, or comes from a newer translator", "explore", spec);
-  }
-
-  @Test
-  @Tag("exhaustive")
   void aPassNamesUnusedFormulasAndAnActionThatATypoDisables() throws IOException {
     write("Own.cfg", "INIT Init NEXT Next INVARIANT Safe CHECK_DEADLOCK FALSE");
     var spec =

@@ -95,6 +95,8 @@ final class SpecVerdictTest {
           Stops INVARIANT TypeOK                    | explore SPEC                   | 1 | ✗ NoDeadlock
           Stops INVARIANT TypeOK                    | fuzz SPEC                      | 1 | ✗ NoDeadlock
           Stops INVARIANT TypeOK                    | explore SPEC --skip NoDeadlock | 0 | Skipped: NoDeadlock
+          Stops INVARIANT TypeOK                    | fuzz SPEC --skip NoDeadlock    | 0 | Skipped: NoDeadlock
+          Spec INVARIANT TypeOK Zero                | fuzz SPEC --skip Zero          | 0 | Skipped: Zero
           Stops INVARIANT TypeOK CHECK_DEADLOCK FALSE | fuzz SPEC                    | 0 | Nothing found
           Spec PROPERTY Grows                       | fuzz SPEC                      | 1 | ✗ Grows
           Spec PROPERTY Grows AlwaysLow             | fuzz SPEC --skip Grows         | 1 | ✗ AlwaysLow

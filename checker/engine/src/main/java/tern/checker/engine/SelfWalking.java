@@ -20,7 +20,9 @@ public interface SelfWalking<S> {
 
   /// Begins an endless series of walks of at most `length` steps each. Equal arguments give equal
   /// walks, however these are divided into batches.
-  Series<S> walks(long seed, int length);
+  ///
+  /// @param properties the names of the properties to check
+  Series<S> walks(long seed, int length, List<String> properties);
 
   /// A series of walks. Not thread-safe.
   interface Series<T> {

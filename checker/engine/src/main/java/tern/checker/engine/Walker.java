@@ -260,9 +260,14 @@ public final class Walker<S, N, M, E> implements Subject {
   /// Returns the system's own random walks, or null unless it has some that check every property.
   public @Nullable SelfWalking<?> ownWalks() {
     return transitions().system instanceof SelfWalking<?> system
-            && shared.questions.stream().map(Question::name).allMatch(system::checks)
+            && properties().stream().allMatch(system::checks)
         ? system
         : null;
+  }
+
+  /// Returns the names of the properties that this walker checks in each state or step.
+  public List<String> properties() {
+    return shared.questions.stream().map(Question::name).toList();
   }
 
   /// Whether the current state is this state of one of the [#ownWalks].

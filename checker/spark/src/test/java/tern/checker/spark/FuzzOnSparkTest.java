@@ -21,6 +21,7 @@ import tern.checker.engine.Strategy;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.RemoteBatch;
+import tern.harness.Skips;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -112,7 +113,7 @@ final class FuzzOnSparkTest {
   @Test
   void eachRoundKnowsTheCoverageOfAllEarlierBatches() {
     var binding = ModelOptions.with("cancel", new TreeMap<>());
-    var spark = new Commands().fuzz("local[2]", binding, "", List.of(), 1);
+    var spark = new Commands().fuzz("local[2]", binding, "", List.of(), 1, Skips.NONE);
     Set<Long> merged = new TreeSet<>();
     var starts = new ArrayList<Boolean>();
     var watched =
@@ -141,7 +142,8 @@ final class FuzzOnSparkTest {
         new CampaignSettings(
             1, 10_000, Limits.NONE.time(), 2, CampaignSettings.DEFAULT_STEPS, Strategy.GUIDED);
     var campaign =
-        new Campaign(binding.fuzz("", List.of(), 1).fuzz().subject(), plan, null, watched);
+        new Campaign(
+            binding.fuzz("", List.of(), 1, Skips.NONE).fuzz().subject(), plan, null, watched);
     campaign.run(_ -> false);
     assertEquals(List.of(false, false, true, true), starts);
     assertEquals(merged.size(), campaign.statistics().corpus());

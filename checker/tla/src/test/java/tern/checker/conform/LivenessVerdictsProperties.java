@@ -95,7 +95,7 @@ class LivenessVerdictsProperties {
 
   private record Checked(RandomCase spec, Result<Integer, RandomCase.Label> result) {
     String tla() {
-      if (result.holds()) {
+      if (result.violations().isEmpty()) {
         return "[" + spec.tla() + "]";
       }
       var violation = result.violations().getFirst();
@@ -116,9 +116,9 @@ class LivenessVerdictsProperties {
             .limit(CASES)
             .map(it -> new Checked(it, Check.of(it).threads(1).run()))
             .toList();
-    var holding = all.stream().filter(it -> it.result().holds()).toList();
-    var violated = all.stream().filter(it -> !it.result().holds()).toList();
-    all.forEach(it -> Statistics.collect(it.spec().kind(), it.result().holds()));
+    var holding = all.stream().filter(it -> it.result().violations().isEmpty()).toList();
+    var violated = all.stream().filter(it -> !it.result().violations().isEmpty()).toList();
+    all.forEach(it -> Statistics.collect(it.spec().kind(), it.result().violations().isEmpty()));
     assertTrue(Math.min(holding.size(), violated.size()) > CASES / 5, "both verdicts are frequent");
 
     var together = tlc(holding, CHECK);

@@ -1,7 +1,6 @@
 package tern.checker.conform;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,9 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static tern.harness.Property.always;
 import static tern.harness.Property.eventually;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -175,7 +172,7 @@ final class SpecComparisonTest {
 
   @Test
   @Tag("exhaustive")
-  void aConstructThatTlcGetsWrongIsWarnedOfThoughTheTestPasses() throws IOException {
+  void aComparisonUsesTheRepairedTlc() throws IOException {
     var module =
         spec(
             """
@@ -183,18 +180,8 @@ final class SpecComparisonTest {
             Spec == x = 0 /\\ [][Inc]_x
             """,
             "");
-    var printed = new ByteArrayOutputStream();
-    var err = System.err;
-    System.setErr(new PrintStream(printed, true, UTF_8));
-    Certificate certificate;
-    try {
-      certificate = SameGraph.of(count(1), module).tlc(TlcJar.bundled().path()).require();
-    } finally {
-      System.setErr(err);
-    }
-    var warning = "warning: Count.tla:4: this TLC can be wrong about ";
-    assertTrue(certificate.toString().contains("TLC 2.18 of 20 March 2023\n" + warning));
-    assertTrue(printed.toString(UTF_8).startsWith("tern: " + warning));
+    var failure = assertThrows(AssertionError.class, SameGraph.of(count(1), module)::require);
+    assertTrue(failure.toString().contains("x: spec 2, class 1"), failure::toString);
   }
 
   @Test
@@ -358,7 +345,7 @@ final class SpecComparisonTest {
 
   @Test
   @Tag("exhaustive")
-  void theCertificateWarnsOfFatalFailuresAndRandomChoices() throws IOException {
+  void theCertificateWarnsOfFatalFailures() throws IOException {
     var failing =
         new StateMachine<State, Record>() {
           @Override
@@ -376,12 +363,19 @@ final class SpecComparisonTest {
             return now.x() == 3 ? Optional.of("Overflow") : Optional.empty();
           }
         };
-    var module = spec("INSTANCE TLC\n" + UP_TO_THREE.replace("+ 1", "+ RandomElement({1})"), "");
     assertEquals(
-        List.of(
-            "the class can fail fatally (Overflow), and the spec merely has no step there",
-            "Count.tla:5: TLC tries only some results of RandomElement, so the spec may have steps that were not checked: use \\E"),
-        SameGraph.require(failing, module).scope().otherWarnings());
+        List.of("the class can fail fatally (Overflow), and the spec merely has no step there"),
+        SameGraph.require(failing, spec(UP_TO_THREE, "")).scope().otherWarnings());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aComparisonWithRandomStepsIsNotDecided() throws IOException {
+    var module = spec("INSTANCE TLC\n" + UP_TO_THREE.replace("+ 1", "+ RandomElement({1})"), "");
+    var failure = assertThrows(AssertionError.class, () -> SameGraph.require(count(3), module));
+    assertTrue(
+        failure.toString().contains("Not decided: Count.tla:5: TLC tries only some"),
+        failure::toString);
   }
 
   @Test

@@ -52,7 +52,9 @@ final class LibraryTest {
     try (var out = new ZipOutputStream(Files.newOutputStream(jar));
         var in = Objects.requireNonNull(LibraryTest.class.getResourceAsStream("/" + overrides))) {
       out.putNextEntry(new ZipEntry("Packed.tla"));
-      out.write(text("Packed", "Twice(n) == 0\nTHEOREM TRUE BY Zenon").getBytes(UTF_8));
+      out.write(
+          text("Packed", "Twice(n) == IF n = 0 THEN 1 ELSE 0\nTHEOREM TRUE BY Zenon")
+              .getBytes(UTF_8));
       out.putNextEntry(new ZipEntry(overrides));
       String code = new String(in.readAllBytes(), ISO_8859_1);
       out.write(code.replace("IntValue", needed).getBytes(ISO_8859_1));

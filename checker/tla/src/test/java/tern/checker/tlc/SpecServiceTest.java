@@ -165,7 +165,7 @@ final class SpecServiceTest {
     }
   }
 
-  /// The action meets TLC's issue 1302.
+  /// The action meets TLC's issue 1302, unless that is repaired.
   @Test
   @Tag("exhaustive")
   void anExceptionInsideTlcNamesTheActionAndTheState(@TempDir Path directory) throws IOException {
@@ -175,7 +175,8 @@ final class SpecServiceTest {
         Move(n) == x' = Read([[s \\in SUBSET {x} |-> 0] EXCEPT ![{}] = n])
         Spec == x = 0 /\\ [][\\E n \\in {7} : Move(n)]_x
         """;
-    try (var service = SpecService.open(Specs.TLC, Specs.own(directory, definitions, ""), 1)) {
+    try (var service =
+        SpecService.open(Specs.unrepaired(directory), Specs.own(directory, definitions, ""), 1)) {
       var start = service.initialStates();
       var failure = assertThrows(TlcException.class, () -> service.expand(start));
       assertEquals(start.getFirst(), failure.state());

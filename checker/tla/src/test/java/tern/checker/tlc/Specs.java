@@ -3,6 +3,7 @@ package tern.checker.tlc;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -11,6 +12,15 @@ final class Specs {
   static final TlcJar TLC = TlcJar.bundled();
 
   private Specs() {}
+
+  /// Returns the bundled TLC in a jar that Tern does not recognise, and so does not repair.
+  static TlcJar unrepaired(Path directory) throws IOException {
+    var copy = Files.copy(TLC.path(), directory.resolve("other.jar"));
+    try (var entries = FileSystems.newFileSystem(copy)) {
+      Files.writeString(entries.getPath("mark"), "");
+    }
+    return TlcJar.at(copy);
+  }
 
   /// Returns the spec of two couriers and a parcel. `lines` is appended to its configuration.
   static TlcSpec couriers(boolean careful, String lines) {

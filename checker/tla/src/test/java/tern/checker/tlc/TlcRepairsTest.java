@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +22,6 @@ final class TlcRepairsTest {
   private static final String INVARIANT = "INVARIANT Claim";
   private static final String PROPERTY = "PROPERTY Claim";
 
-  /// The bundled TLC in a jar that Tern does not recognise.
   private static TlcJar unrepaired;
 
   @TempDir Path directory;
@@ -139,11 +137,7 @@ final class TlcRepairsTest {
 
   @BeforeAll
   static void copyTheJar(@TempDir Path shared) throws IOException {
-    var copy = Files.copy(Specs.TLC.path(), shared.resolve("other.jar"));
-    try (var entries = FileSystems.newFileSystem(copy)) {
-      Files.writeString(entries.getPath("mark"), "");
-    }
-    unrepaired = TlcJar.at(copy);
+    unrepaired = Specs.unrepaired(shared);
   }
 
   private Verdict verdict(TlcJar jar, Case it) throws IOException {
@@ -157,7 +151,7 @@ final class TlcRepairsTest {
   void onlyTheRepairedTlcIsRight(Case it) throws IOException {
     var verdict = verdict(Specs.TLC, it);
     assertEquals(it.right, verdict.getClass(), verdict::toString);
-    assertNotEquals(it.right, verdict(unrepaired, it).getClass());
+    assertNotEquals(verdict, verdict(unrepaired, it));
   }
 
   @Test

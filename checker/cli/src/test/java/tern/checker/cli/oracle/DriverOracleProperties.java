@@ -105,11 +105,11 @@ class DriverOracleProperties {
     var edges = machine.reachable();
     assertEquals(
         edges.stream().anyMatch(it -> machine.outcome(it).to() != 0),
-        spec.cover(Forgetful::new, 1).toString().contains("sometimes leaves out"),
+        failure(() -> spec.cover(Forgetful::new, 1)).contains("after it has returned"),
         files::toString);
     assertEquals(
         edges.stream().noneMatch(it -> it.action().hasResult),
-        spec.cover(Constant::new, 1).toString().contains("nothing was compared"),
+        failure(() -> spec.cover(Constant::new, 1)).contains("nothing was compared"),
         files::toString);
     if (edges.stream().anyMatch(it -> it.action() == Machine.Action.Offer)) {
       var failure =
@@ -120,6 +120,16 @@ class DriverOracleProperties {
       assertTrue(
           failure.toString().matches("(?s).*(no method for|in the same way).*"),
           failure + "\n" + files);
+    }
+  }
+
+  /// Returns the message with which a test fails, or an empty text if it passes.
+  private static String failure(Runnable test) {
+    try {
+      test.run();
+      return "";
+    } catch (AssertionError e) {
+      return e.toString();
     }
   }
 

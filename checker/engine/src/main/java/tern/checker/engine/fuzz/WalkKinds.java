@@ -101,7 +101,9 @@ final class WalkKinds {
         if (system != null) {
           own =
               new EvaluatorWalks(
-                  stepper, walker, system.walks(random.nextLong(), settings.steps()));
+                  stepper,
+                  walker,
+                  system.walks(random.nextLong(), settings.steps(), walker.properties()));
         }
       }
     }
