@@ -82,6 +82,12 @@
         <artifactId>vavr</artifactId>
         <version>1.0.1</version>
       </dependency>
+      <!-- Collections of which the tests and the benchmarks build states. -->
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>33.5.0-jre</version>
+      </dependency>
       <!-- @NullMarked and @Nullable, which NullAway checks at compile time. -->
       <dependency>
         <groupId>org.jspecify</groupId>

@@ -26,6 +26,12 @@
       <artifactId>checker</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- One style of the benchmarks. It stays off Tern's class path, which users' classes share. -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- StabilityTest resolves the studies' uses of it. -->
     <dependency>
       <groupId>${project.groupId}</groupId>
@@ -34,4 +40,24 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.9.0</version>
+        <executions>
+          <execution>
+            <id>guava</id>
+            <phase>compile</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeGroupIds>com.google.guava</includeGroupIds>
+              <outputDirectory>${project.basedir}/../target/guava</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -24,9 +25,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.reflect.Details;
-import tern.checker.engine.reflect.ForeignCollections;
 import tern.checker.engine.reflect.PerClass;
 import tern.checker.engine.reflect.RecordType;
+import tern.checker.engine.reflect.ValueType;
 
 /// Finds the addresses inside a value that is made of records and of the JDK's lists, sets, maps
 /// and optionals, in order to rename them or to hash the value without their names.
@@ -92,11 +93,13 @@ final class AddressRenaming {
                   Arrays.asList(it.getKey(), it.getValue()),
                   renaming,
                   all -> Map.entry(all.get(0), all.get(1)));
-          case Collection<?> it -> renameParts(it, it, renaming, all -> collectionLike(it, all));
+          case Collection<?> it ->
+              renameParts(it, it, renaming, all -> asGuava(it, collectionLike(it, all)));
           case Map<?, ?> map -> {
             var parts = new ArrayList<Object>(map.keySet());
             parts.addAll(map.values());
-            yield renameParts(map, parts, renaming, all -> mapLike((Map<Object, Object>) map, all));
+            yield renameParts(
+                map, parts, renaming, all -> asGuava(map, mapLike((Map<Object, Object>) map, all)));
           }
           default -> requireNoAddress(value);
         };
@@ -122,11 +125,27 @@ final class AddressRenaming {
   private static <T> T orRefuse(Record record, Supplier<T> call) {
     try {
       return call.get();
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException | IllegalArgumentException e) {
       throw Mistakes.withoutRemedy(
           "symmetry reduction cannot rename the addresses in a %s: %s"
-              .formatted(record.getClass().getSimpleName(), e.getCause()));
+              .formatted(
+                  record.getClass().getSimpleName(), Objects.requireNonNullElse(e.getCause(), e)));
     }
+  }
+
+  /// Returns a rebuilt collection or map as one of Guava's, if the original was an immutable one.
+  private static Object asGuava(Object original, Object rebuilt) {
+    for (Class<?> type = original.getClass(); type != null; type = type.getSuperclass()) {
+      if (type.getName().matches("com\\.google\\.common\\.collect\\.Immutable(Set|List|Map)")) {
+        try {
+          var parameter = rebuilt instanceof Map ? Map.class : Collection.class;
+          return type.getMethod("copyOf", parameter).invoke(null, rebuilt);
+        } catch (ReflectiveOperationException e) {
+          throw cannotRename(original);
+        }
+      }
+    }
+    return rebuilt;
   }
 
   /// Returns a collection of the same kind as `model`, with other elements.
@@ -165,10 +184,13 @@ final class AddressRenaming {
 
   /// Returns a value that cannot be rebuilt, unless it is seen to hold an address.
   private static Object requireNoAddress(Object value) {
-    var contents = ForeignCollections.toJdk(value);
-    boolean isOpaque = value.equals(contents); // rather than a collection of another library
-    boolean holdsAddress =
-        isOpaque ? DECLARES_ADDRESS.get(value.getClass()) : term(contents).mentions() != 0;
+    var type = ValueType.of(value);
+    boolean holdsAddress = DECLARES_ADDRESS.get(value.getClass());
+    if (!type.byIdentity()) { // the fields of any other object may form a cycle
+      for (var part : type.parts(value)) {
+        holdsAddress |= term(part).mentions() != 0;
+      }
+    }
     if (holdsAddress) {
       throw cannotRename(value);
     }
@@ -178,6 +200,6 @@ final class AddressRenaming {
   private static InvalidProtocolException cannotRename(Object value) {
     return new InvalidProtocolException(
         "symmetry reduction cannot rename the addresses in a " + value.getClass().getName(),
-        "keep addresses in records and in the JDK's lists, sets and maps");
+        "keep addresses in records and in the lists, sets and maps of the JDK or Guava");
   }
 }

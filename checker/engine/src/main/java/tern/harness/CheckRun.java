@@ -3,6 +3,7 @@ package tern.harness;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.EarlyStop;
 import tern.checker.engine.ExploreProgress;
@@ -45,7 +46,11 @@ final class CheckRun<S, E> implements ExploreProgress {
       watchdog.run(
           () -> PurityCheck.requireStartWithinBound(Guard.within(plan.system(), plan.bounds)));
     }
-    var explorer = new Explorer(plan.threads).catching().stopping(stop);
+    var ofLiveness =
+        PropertyLists.liveness(plan.decidable()).stream()
+            .flatMap(it -> Stream.of(it.premise(), it.test()))
+            .toList();
+    var explorer = new Explorer(plan.threads).catching().stopping(stop).exactFor(ofLiveness);
     StateGraph<S, E> graph;
     Result.Failure failure = null;
     try {

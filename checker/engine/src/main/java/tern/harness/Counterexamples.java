@@ -114,8 +114,12 @@ final class Counterexamples<S, E> {
           default -> where + " it stays false forever";
         };
     var name = property.name();
+    var run = graph.real(lasso.stem().then(cycle));
+    int start = lasso.stem().length();
+    var stem = new Path<>(run.initial(), run.steps().subList(0, start));
+    var loop = run.steps().subList(start, run.length());
     return violation(
-        name, name + " does not hold: " + why, lasso.stem(), cycle, TraceEnd.forever(cycle.size()));
+        name, name + " does not hold: " + why, stem, loop, TraceEnd.forever(loop.size()));
   }
 
   private Violation<S, E> finite(String name, String description, Path<S, E> path) {

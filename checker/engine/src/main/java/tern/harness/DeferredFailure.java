@@ -12,7 +12,7 @@ import tern.checker.engine.Internal;
 public final class DeferredFailure {
   private final String description;
 
-  /// Transient, since a search would otherwise report that equal values differ in it.
+  /// Transient, since a search would otherwise have to test equal states that differ in it.
   private final transient Throwable thrown;
 
   DeferredFailure(String description, Throwable thrown) {

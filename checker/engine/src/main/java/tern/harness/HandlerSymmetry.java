@@ -36,7 +36,7 @@ final class HandlerSymmetry<M> {
 
   /// The arguments of calls. Values that are equal but distinguishable are kept apart, as a handler
   /// may depend on a set's order.
-  private final Interner<Object> values = Interner.ofStates().separating();
+  private final Interner<Object> values = Interner.separating();
 
   private final Set<Call> tested = ConcurrentHashMap.newKeySet();
   private volatile boolean cutShort;

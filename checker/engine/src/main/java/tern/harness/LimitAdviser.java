@@ -18,6 +18,7 @@ import tern.harness.LimitAdvice.Caller;
 ///
 /// | if | the reduction is |
 /// |---|---|
+/// | equal states were kept apart | to keep them from differing |
 /// | a spec's `SYMMETRY` or `VIEW` was left out | TLC |
 /// | a state has on average a message that its receiver would ignore | to drop stale messages |
 /// | the protocol is symmetric, or a group has like actors | symmetry |
@@ -66,6 +67,12 @@ final class LimitAdviser<S> {
     var levels = LevelSizes.of(graph);
     var values = OptionalWork.attempt(() -> measureValues(levels)).orElse(Values.NONE);
     var reductions = new ArrayList<String>();
+    graph
+        .keptApartBy()
+        .map(it ->
+            "Keep equal states from differing: they differ in %s, so Tern searches their variants."
+                .formatted(it))
+        .ifPresent(reductions::add);
     if (!reductionsLeftOut.isEmpty()) {
       reductions.add(
           "Use TLC, which applies the %s that Tern leaves out."

@@ -7,6 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.CurrentViolations;
@@ -14,6 +15,8 @@ import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
+import tern.checker.engine.reflect.FieldReader;
+import tern.checker.engine.reflect.ValueType;
 import tern.checker.engine.usercode.Watchdog;
 
 /// A quick test for two mistakes in a protocol that would invalidate every result: values that are
@@ -55,10 +58,44 @@ final class PurityCheck {
 
   private static <S, N, M, E> void runTrial(NodeSystem<S, N, M, E> protocol) {
     var guarded = Guard.of(protocol);
-    requireEqual(
-        protocol, "different initial states", Channels.starts(guarded), Channels.starts(guarded));
+    var starts = Channels.starts(guarded);
+    var again = Channels.starts(guarded);
+    if (!starts.equals(again)) {
+      requireNoIdentity(protocol, starts, again, "the initial state");
+    }
+    requireEqual(protocol, "different initial states", starts, again);
     Walk.all(guarded).forEach(walk -> requireRepeatableSteps(protocol, walk));
     requireStartWithinBound(guarded);
+  }
+
+  /// Throws if two results of a call differ in a part that is compared by identity.
+  ///
+  /// @param place the name of the nearest component around the two values
+  private static void requireNoIdentity(
+      NodeSystem<?, ?, ?, ?> protocol,
+      @Nullable Object first,
+      @Nullable Object second,
+      String place) {
+    if (first == null
+        || second == null
+        || first.equals(second)
+        || first.getClass() != second.getClass()) {
+      return;
+    }
+    var type = ValueType.of(first);
+    if (type.byIdentity() && !(first instanceof Enum)) {
+      throw new InvalidProtocolException(
+          "%s has a %s in %s, which is compared by identity"
+              .formatted(Guard.name(protocol), first.getClass().getSimpleName(), place),
+          "use records and lists, not arrays or classes without equals and hashCode");
+    }
+    var others = type.parts(second).iterator();
+    int index = 0;
+    for (var part : type.parts(first)) {
+      var name =
+          type.fields().isEmpty() ? place : FieldReader.of(type.fields().get(index++)).name(place);
+      requireNoIdentity(protocol, part, others.hasNext() ? others.next() : null, name);
+    }
   }
 
   private static void requireUsedStart(NodeSystem<?, ?, ?, ?> protocol) {

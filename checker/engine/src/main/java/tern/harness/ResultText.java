@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.engine.Internal;
+import tern.checker.engine.MergeCheck;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
 
@@ -18,6 +19,7 @@ public record ResultText<S, E>(Result<S, E> result) {
     result.remarks().lines().forEach(System.err::println);
     DeclaredActions.line(result.neverHappened()).ifPresent(System.err::println);
     keptLine().ifPresent(System.err::println);
+    sampleLine().ifPresent(System.err::println);
   }
 
   /// Saves the traces, and returns the error of a test that does not pass.
@@ -82,6 +84,15 @@ public record ResultText<S, E>(Result<S, E> result) {
                 .formatted(Text.count(cuts, "further state")))
         + graph.staleReport().map(it -> staleLine(it.dropped())).orElse("")
         + keptLine().map(it -> it + "\n").orElse("")
+        + sampleLine().map(it -> it + "\n").orElse("")
+        + graph
+            .keptApartBy()
+            .filter(unused -> graph.equalStatesSample().isEmpty())
+            .map(it ->
+                "Equal states behave differently, so those that differ in "
+                    + it
+                    + " are counted apart.\n")
+            .orElse("")
         + (result.symmetrySample() == 0 ? "" : "States are counted up to symmetry.\n")
         + Text.format(
             "%s, %s, depth %d%s: %s",
@@ -103,6 +114,10 @@ public record ResultText<S, E>(Result<S, E> result) {
         .graph()
         .whyStaleKept()
         .map(it -> "Stale messages were not dropped, as " + it + ".");
+  }
+
+  private Optional<String> sampleLine() {
+    return result.graph().equalStatesSample().stream().mapToObj(MergeCheck::sampleLine).findFirst();
   }
 
   private String verdict(Optional<String> holding) {

@@ -245,7 +245,7 @@ class ChangedInPlaceTest {
             new State<>(0, kept),
             now -> {
               if (now.clock() < LATE) {
-                return go(new State<>(now.clock() + 1, Set.of()));
+                return go(new State<>(now.clock() + 1, Set.of(1)));
               }
               kept.add(0);
               return List.of();

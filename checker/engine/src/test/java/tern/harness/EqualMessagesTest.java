@@ -2,7 +2,6 @@ package tern.harness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
@@ -137,8 +136,10 @@ class EqualMessagesTest {
 
   @Test
   void aFinalFieldNamedHashIsNoCache() {
-    var result = Check.of(neverFirst("c", new Block("a"), new Block("b"))).run();
-    assertTrue(result.toString().contains("equal values differ in"), result::toString);
+    for (var text : List.of("a", "b")) {
+      var system = neverFirst(text, new Block("a"), new Block("b"));
+      assertFound(actors -> system.define(actors.unordered()));
+    }
   }
 
   @Test

@@ -2,6 +2,7 @@ package tern.harness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -19,18 +20,18 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 
-/// Equal values that hold more than `equals` compares hide no violation, or else cause a warning.
+/// Equal values that hold more than `equals` compares hide no violation.
 class InsertionOrderTest {
   private record State<T>(T waiting, int served) {}
 
@@ -113,7 +114,7 @@ class InsertionOrderTest {
     var result = Check.of(members).always("Room", it -> it.size() < 7).maxStates(200).run();
 
     assertEquals(7, result.violations().getFirst().path().length());
-    assertTrue(result.warnings().getFirst().startsWith("equal values differ"), result.toString());
+    assertFalse(result.graph().complete());
   }
 
   private static <T> void assertFound(
@@ -123,16 +124,6 @@ class InsertionOrderTest {
         List.of("Ask16", "Ask0", "Serve"),
         result.violations().getFirst().path().steps().stream().map(Step::event).toList());
     assertEquals(List.of(), result.warnings());
-  }
-
-  private static <T> void assertWarns(
-      String field,
-      Function<List<Integer>, T> build,
-      Function<T, ? extends Collection<Integer>> list) {
-    var result = fuzzAndCheck(new Queue<>(build, list));
-    assertTrue(
-        result.toString().contains("Warning: equal values differ in " + field + ","),
-        result::toString);
   }
 
   private static Set<Integer> linked(List<Integer> clients) {
@@ -248,10 +239,10 @@ class InsertionOrderTest {
   }
 
   @Test
-  void aFieldThatEqualsMayIgnoreIsNamedInAWarning() {
-    assertWarns("Larger.arrivals", Larger::new, it -> it.arrivals);
-    assertWarns("Counted.arrivals", it -> new Counted(it.size(), it), Counted::arrivals);
-    assertWarns("Indirect.clients", it -> new Indirect(it.size(), linked(it)), Indirect::clients);
+  void aFieldThatEqualsMayIgnoreIsPartOfTheStateIfItIsRead() {
+    assertFound(Larger::new, it -> it.arrivals);
+    assertFound(it -> new Counted(it.size(), it), Counted::arrivals);
+    assertFound(it -> new Indirect(it.size(), linked(it)), Indirect::clients);
   }
 
   /// Adds numbers to a set in any order, and never reads that order.
@@ -283,38 +274,10 @@ class InsertionOrderTest {
   }
 
   @Test
-  void tooManyOrdersGiveAWarning() {
-    var result = Check.of(new Subsets(7)).always("Any", it -> true).maxStates(500).run();
-    assertTrue(result.holds());
+  void aLimitOnStatesDoesNotApplyToTheTestOfAllOrders() {
+    var result = Check.of(new Subsets(7)).always("Any", it -> true).maxStates(500).requireHolds();
     assertEquals(128, result.states());
-    assertTrue(result.warnings().getFirst().startsWith("equal values differ in State.waiting,"));
-  }
-
-  @Test
-  void theWarningNamesNoFieldOfTernsOwnWrapperAroundAState() {
-    // The initial state is split into components. The sets are of another class, and are wrapped.
-    var machine =
-        new Machine<Object>(
-            new State<>(0, 0),
-            state -> {
-              var waiting = state instanceof Set<?> set ? set : Set.of();
-              return IntStream.range(0, 7)
-                  .filter(it -> !waiting.contains(it))
-                  .mapToObj(it -> new Step<Object, Object>("Join" + it, appended(waiting, it)))
-                  .toList();
-            });
-
-    var warning =
-        Check.of(machine).always("Any", it -> true).maxStates(500).run().warnings().getFirst();
-
-    assertTrue(warning.startsWith("equal values differ in"), warning);
-    assertFalse(warning.contains("Whole"), warning);
-  }
-
-  private static Set<Object> appended(Set<?> set, int element) {
-    var next = new LinkedHashSet<Object>(set);
-    next.add(element);
-    return next;
+    assertFalse(result.toString().contains("sample"), result::toString);
   }
 
   @Test
@@ -323,7 +286,7 @@ class InsertionOrderTest {
         it -> List.copyOf(it.waiting).equals(List.of(1, 0));
     assertFalse(Check.of(new Subsets(2)).always("Sorted", it -> !reversed.apply(it)).run().holds());
     var live = Check.of(new Subsets(2)).eventually("Sorted", it -> !reversed.apply(it)).run();
-    assertTrue(live.warnings().getFirst().startsWith("equal values differ in State.waiting,"));
+    assertEquals(Verdict.VIOLATED, live.verdict());
   }
 
   /// An actor that sends one of several lists of messages.
@@ -390,9 +353,11 @@ class InsertionOrderTest {
               .violations()
               .isEmpty());
     }
-    var warnings = Check.of(actors(cases.getLast(), true)).run().warnings();
+    assertFalse(Check.of(actors(cases.get(1), true)).run().holds());
+    var refusal =
+        assertThrows(InvalidProtocolException.class, Check.of(actors(cases.getLast(), true))::run);
     assertTrue(
-        warnings.getFirst().startsWith("equal values differ in a message,"), warnings::toString);
+        refusal.toString().contains("a persistent network keeps only one"), refusal::toString);
   }
 
   @Test
@@ -423,6 +388,5 @@ class InsertionOrderTest {
         };
     var result = Check.of(three).always("Any", it -> true).symmetry().run();
     assertEquals(10, result.states());
-    assertFalse(result.toString().contains("equal values"));
   }
 }

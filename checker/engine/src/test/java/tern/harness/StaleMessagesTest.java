@@ -17,10 +17,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StaleReport;
 import tern.checker.engine.Stop;
@@ -567,16 +569,20 @@ class StaleMessagesTest {
 
   @Test
   void equalMessagesOfEqualStatesStillExcludeEachOtherOnAPersistentNetwork() {
-    for (int losses : List.of(1, 0)) {
-      ActorSystem<Set<String>> system =
-          actors -> {
-            var chooser = actors.add("a", new Chooser());
-            actors.persistent().loses(losses).always("Good", it -> it.state(chooser).phase != BAD);
-          };
-      var result = Check.of(system).dropStaleMessages().run();
-      assertEquals(losses == 0, result.holds());
-      assertEquals(Check.of(system).run().violations(), result.violations());
-    }
+    IntFunction<ActorSystem<Set<String>>> losing =
+        losses ->
+            actors -> {
+              var chooser = actors.add("a", new Chooser());
+              actors
+                  .persistent()
+                  .loses(losses)
+                  .always("Good", it -> it.state(chooser).phase != BAD);
+            };
+    var result = Check.of(losing.apply(1)).dropStaleMessages().run();
+    assertEquals(Verdict.VIOLATED, result.verdict());
+    assertEquals(Check.of(losing.apply(1)).run().violations(), result.violations());
+    assertThrows(
+        InvalidProtocolException.class, Check.of(losing.apply(0)).dropStaleMessages()::run);
   }
 
   @Test
@@ -741,12 +747,14 @@ class StaleMessagesTest {
 
   @Test
   void oneLineSaysThatTheRoundsHaveGivenWay() {
-    List<Consumer<Actors<Set<String>>>> networks = List.of(Actors::ordered, Actors::persistent);
+    List<Consumer<Actors<Set<String>>>> networks =
+        List.of(Actors::ordered, it -> it.persistent().loses(1));
     for (var network : networks) {
       ActorSystem<Set<String>> system =
           actors -> {
-            actors.add("a", new Chooser());
+            var chooser = actors.add("a", new Chooser());
             network.accept(actors);
+            actors.always("Good", it -> it.state(chooser).phase != BAD);
           };
       var plain = Check.of(system).run().toString().lines().toList();
       var lines =

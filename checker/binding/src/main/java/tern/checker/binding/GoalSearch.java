@@ -7,12 +7,12 @@ import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
 import tern.checker.engine.Limits;
+import tern.checker.engine.MergeCheck;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
-import tern.checker.engine.Warning;
 import tern.tla.UserError;
 import tern.tla.support.StatusLine;
 
@@ -64,9 +64,9 @@ public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states, boolean a
     return warn(requireComplete(name, exploreWith(explorer(), name, system, questions, limits)));
   }
 
-  /// Prints a warning if the graph has states that are equal but distinguishable, and returns it.
+  /// Says if the graph is exact only by a sample of its equal states, and returns it.
   private static <S, E> StateGraph<S, E> warn(StateGraph<S, E> graph) {
-    graph.mergeWarning(false).ifPresent(it -> System.err.println(Warning.note(it).sentence()));
+    graph.equalStatesSample().ifPresent(it -> System.err.println(MergeCheck.sampleLine(it)));
     return graph;
   }
 

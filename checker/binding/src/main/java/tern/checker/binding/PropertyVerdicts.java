@@ -210,6 +210,7 @@ public record PropertyVerdicts<S, E>(
     if (result.symmetrySample() > 0) {
       json.put("symmetrySample", result.symmetrySample());
     }
+    result.graph().equalStatesSample().ifPresent(it -> json.put("equalStatesSample", it));
     result
         .graph()
         .staleReport()

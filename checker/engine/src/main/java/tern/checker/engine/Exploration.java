@@ -244,9 +244,11 @@ final class Exploration<S, N, M, E> {
   /// protocol may be unable to take its path. The search that keeps them apart then reports it.
   private void reportViolation(String violation) {
     try {
-      progress.found(violation, graph);
+      if (cache.round != null || graph.hasOnlyRealViolations()) {
+        progress.found(violation, graph);
+      }
     } catch (RuntimeException e) {
-      if (cache.mergedValues.fields().isEmpty()) {
+      if (!cache.hasMerged()) {
         throw e;
       }
     }

@@ -96,6 +96,22 @@ final class GlobalIds<N, M> {
 
   /// Returns the local id of a value that [#encode] has encoded in any process.
   int decode(int place, byte[] bytes) {
+    int id = intern(place, bytes);
+    requireNoVariants();
+    return id;
+  }
+
+  /// Throws an [InvalidProtocolException] if this process has seen equal values that differ.
+  void requireNoVariants() {
+    if (cache.hasMerged()) {
+      throw new InvalidProtocolException(
+          "equal states differ in %s, and several processes cannot test that they behave alike"
+              .formatted(cache.mergedValues.names()),
+          "use a List, Set.copyOf or Map.copyOf, and mark a field that is only a cache as transient");
+    }
+  }
+
+  private int intern(int place, byte[] bytes) {
     if (cache.machineCodec != null) {
       return cache.machineCodec.values.get(place).intern(encoding.node(bytes));
     }

@@ -22,15 +22,24 @@ final class IdTables<N, M, E> {
   ///
   /// @param merged the record of a user's equal but distinguishable values that share an id, or
   ///   null to give such values different ids
+  /// @param standIns messages that stand for all equal ones, even if values are otherwise kept
+  ///   apart
   IdTables(
-      NodeSystem<?, N, M, E> system, int nodes, List<Link> links, @Nullable MergedValues merged) {
+      NodeSystem<?, N, M, E> system,
+      int nodes,
+      List<Link> links,
+      @Nullable MergedValues merged,
+      List<M> standIns) {
     if (Guard.runsUserCode(system)) {
-      messages = distinguishing(Interner.watching("a message"), "a message", merged);
-      notes = distinguishing(Interner.watching("a note"), "a note", merged);
+      messages =
+          Interner.ofUser(
+              "a message", "a message", standIns.isEmpty() ? merged : new MergedValues());
+      standIns.forEach(messages::intern);
+      notes = Interner.ofUser("a note", "a note", merged);
       events = Interner.watching("an event");
       for (int node = 0; node < nodes; node++) {
         var name = "the state of " + system.name(node);
-        values.add(distinguishing(Interner.ofStates(), name, merged));
+        values.add(Interner.ofUser("a state", name, merged));
       }
     } else {
       messages = new Interner<>();
@@ -42,11 +51,6 @@ final class IdTables<N, M, E> {
     }
     contents = new LinkContents(links, messages::value);
     linkCount = links.size();
-  }
-
-  private static <T> Interner<T> distinguishing(
-      Interner<T> interner, String name, @Nullable MergedValues merged) {
-    return merged == null ? interner.separating() : interner.merging(name, merged);
   }
 
   int budgetPlace() {

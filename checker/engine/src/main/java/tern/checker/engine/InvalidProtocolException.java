@@ -10,12 +10,9 @@ package tern.checker.engine;
 /// The fuzzer watches only a state machine's latest 20,000 modifiable values.
 ///
 /// Equal values are stored once, so a step may receive an equal value of another class, such as
-/// `Set.of()` for an empty `EnumSet`. If equal collections differ in their order, as two
-/// `LinkedHashSet`s may, Tern explores up to 100,000 states again and keeps them apart if the
-/// protocol distinguishes them. It warns if that search reaches its limit, if liveness is checked,
-/// or if the values differ in a field that a hand-written `equals` may ignore. The page and Spark
-/// do not make this test. Steps whose order differs between JVMs may change the counterexample, but
-/// no verdict.
+/// `Set.of()` for an empty `EnumSet`. Equal states must therefore behave alike; see
+/// `docs/reference/library.md`. Steps whose order differs between JVMs may change the
+/// counterexample, but no verdict.
 public final class InvalidProtocolException extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
 

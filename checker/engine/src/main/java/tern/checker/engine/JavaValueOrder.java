@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.ValueType;
 
@@ -41,11 +42,12 @@ final class JavaValueOrder {
   /// classes, and the name of a hidden class differs between JVMs, so these get fixed keys.
   private static String typeName(Object value) {
     var type = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();
-    return switch (ValueType.of(value).kind()) {
-      case SET, LIST, COLLECTION -> ValueType.of(value).ignoresOrder() ? "{" : "<";
-      case MAP -> "[";
-      default -> type.isHidden() ? "" : type.getName();
-    };
+    if (value instanceof Map) {
+      return "[";
+    } else if (value instanceof Iterable && ValueType.of(value).container() != null) {
+      return ValueType.of(value).ignoresOrder() ? "{" : "<";
+    }
+    return type.isHidden() ? "" : type.getName();
   }
 
   @SuppressWarnings("unchecked") // both values are of one class

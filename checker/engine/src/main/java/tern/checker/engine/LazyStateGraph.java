@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import tern.checker.engine.usercode.Watchdog;
@@ -18,11 +19,7 @@ public final class LazyStateGraph<S, N, E> {
   public LazyStateGraph(
       NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
     // Storage by component may lose the order of a collection, and this search cannot start again.
-    this(TransitionCache.byNode(Guard.of(system), OnException.RETHROW), questions, limits);
-  }
-
-  LazyStateGraph(TransitionCache<S, N, ?, E> cache, List<Question<S, N>> questions, Limits limits) {
-    this.cache = cache;
+    this.cache = TransitionCache.byNode(Guard.of(system), OnException.RETHROW);
     this.questions = questions;
     var evaluator = new PropertyEvaluator<>(questions, cache);
     this.worker = new Worker<>(cache, evaluator);
@@ -61,8 +58,12 @@ public final class LazyStateGraph<S, N, E> {
 
   /// Tests whether the system can tell the states that have been `expanded` from the equal but
   /// distinguishable ones that were merged with them.
-  public MergeCheck<S, E> checkMerges(IntPredicate expanded, Limits limits) {
-    return new MergeCheck<>(cache, questions, graph, expanded, limits);
+  public Optional<MergeCheck<S, E>> checkMerges(IntPredicate expanded, Limits limits) {
+    return cache.hasMerged()
+        ? Optional.of(
+            MergeCheck.run(
+                cache, questions, /* otherPredicates= */ List.of(), graph, expanded, limits))
+        : Optional.empty();
   }
 
   /// Throws an [InvalidProtocolException] if the system has changed a stored value in place.

@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.ConcurrentModificationException;
 import java.util.IdentityHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.HashMixer;
@@ -122,6 +121,9 @@ public final class MutationFingerprint {
     if (ValueType.isAtom(value)) {
       return value instanceof Long number ? number : value.hashCode();
     }
+    if (value instanceof Record && Immutability.isSimple(value)) { // it can only be replaced
+      return HashMixer.mix(value.getClass().hashCode(), value.hashCode());
+    }
     var type = ValueType.of(value);
     if (scope == Scope.DATA && isReference(type, value)) {
       return type.hashCode();
@@ -129,10 +131,8 @@ public final class MutationFingerprint {
     flags |= type.byIdentity() ? BY_IDENTITY : 0;
     return switch (type.kind()) {
       case RECORD -> fields(type, value);
-      case SET, LIST, COLLECTION -> elements(type.parts(value));
+      case CONTAINER -> value instanceof Map<?, ?> map ? entries(map) : elements(type.parts(value));
       case ARRAY -> array(value);
-      case MAP -> entries((Map<?, ?>) value);
-      case OPTIONAL -> HashMixer.mix(1, hash(((Optional<?>) value).orElse(null)));
       case OBJECT -> object(type, value);
       case OPAQUE -> opaque(type, value);
     };
@@ -142,10 +142,23 @@ public final class MutationFingerprint {
   /// `hashCode` visits them as often.
   private long object(ValueType type, Object value) {
     if (scope != Scope.DATA) { // hashCode comes first, since it may fill a lazily computed field
-      return HashMixer.mix(value.hashCode(), visit(value) ? fields(type, value) : 0);
+      return HashMixer.mix(value.hashCode(), visit(value) ? privateFields(type, value) : 0);
     }
     long hash = fields(type, value);
     return partsLeft > 0 ? HashMixer.mix(value.hashCode(), hash) : hash;
+  }
+
+  private long privateFields(ValueType type, Object value) {
+    if (type.hidesContent() && scope == Scope.FIELDS) {
+      throw Unreadable.hidden(value.getClass());
+    }
+    try {
+      return fields(type, value);
+    } catch (ConcurrentModificationException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      throw Unreadable.failed(value, e);
+    }
   }
 
   private long opaque(ValueType type, Object value) {
@@ -177,7 +190,7 @@ public final class MutationFingerprint {
   }
 
   private long elements(Iterable<?> elements) {
-    long hash = 0;
+    long hash = 1;
     for (var element : elements) {
       if (partsLeft <= 0) {
         break;

@@ -37,7 +37,7 @@ final class ProjectionCache<N> {
 
   ProjectionCache(
       Question.View<N, Boolean> view, Question.@Nullable Allows allows, boolean runsUserCode) {
-    this.views = runsUserCode ? new Interner<>().separating() : new Interner<>();
+    this.views = runsUserCode ? Interner.separating() : new Interner<>();
     this.view = view;
     this.allows = allows;
   }

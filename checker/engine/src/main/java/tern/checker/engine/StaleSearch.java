@@ -141,7 +141,7 @@ final class StaleSearch<S, N, M, E> {
 
   /// Whether an id may stand for a value that no run has, in place of an equal, reachable one.
   private boolean hasDoubtfulIds() {
-    return idle.areQueued && !unreduced.mergedValues.fields().isEmpty();
+    return idle.areQueued && unreduced.hasMerged();
   }
 
   private StateGraph<S, E> giveWay(

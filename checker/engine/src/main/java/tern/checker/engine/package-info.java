@@ -20,12 +20,13 @@
 ///   `Prefetching`, `ProjectedTest`, `SelfWalking`, `Renamed`, `NodeSymmetry`.
 /// - **Guarding a user's code:** [InvalidProtocolException], [ExplorationException], `Guard`,
 ///   `PropertyGuard`, `MoveRules`, `StepWatch`, `StepCreationHook`, `ChangeWatch`,
-///   `MutationFingerprint`, `MergeCheck`, `MergedValues`, `OnException`, `Thrown`.
+///   `MutationFingerprint`, `Unreadable`, `MergeCheck`, `MergedValues`, `ApartSearch`,
+///   `OnException`, `Thrown`.
 /// - **Running a search:** [Explorer], [Limits], [Stop], [ExploreProgress], `SearchTask`,
 ///   `EarlyStop`, `Exploration`, `ExplorationTotals`, `LimitMonitor`, `ViolationWatch`, `Worker`,
 ///   `Chunk`, `StateBatch`, `Successors`.
 /// - **Computing successors:** `Expander`, `TransitionCache`, `ThreadCache`, `Trigger`,
-///   `PackedMoves`, `MovePacker`, `IdTables`, `Interner`, `LinkContents`, `Channels`,
+///   `PackedMoves`, `MovePacker`, `IdTables`, `Interner`, `ValueCodes`, `LinkContents`, `Channels`,
 ///   `BudgetTable`.
 /// - **Computing the successors of a state machine:** `StateMachines`, `MachineExpander`,
 ///   `StateVectorCodec`, `CopyCache`.

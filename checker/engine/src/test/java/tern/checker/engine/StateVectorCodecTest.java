@@ -232,7 +232,7 @@ class StateVectorCodecTest {
     var graph = explore(grid, 1);
     assertEquals(
         new PlainSearch<>(grid, 10_000).parents.keySet().toString(),
-        IntStream.range(0, graph.size()).mapToObj(graph::state).toList().toString());
+        IntStream.range(0, graph.size()).mapToObj(it -> graph.path(it).last()).toList().toString());
   }
 
   private record Wide(

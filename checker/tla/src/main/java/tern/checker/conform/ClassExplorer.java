@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.LazyStateGraph;
 import tern.checker.engine.Limits;
+import tern.checker.engine.MergeCheck;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
@@ -55,6 +57,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   private final List<Integer> sharedIndexes = new ArrayList<>();
 
   private SpecOutline outline = SpecOutline.EMPTY;
+  private OptionalInt equalStatesSample = OptionalInt.empty();
 
   // Both are null until TLC has read the spec and called outline(), which precedes all states.
   private @Nullable LazyStateGraph<S, ?, E> search;
@@ -232,11 +235,9 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   private List<String> checkEqualGraph(LazyStateGraph<S, ?, E> explored, Verdict verdict) {
     var failures = fatalFailures(explored.graph());
     var distinguishable = explored.checkMerges(conformance()::isCompared, limits.get());
-    distinguishable.witness().ifPresent(conformance()::compareDistinguishable);
+    distinguishable.flatMap(MergeCheck::witness).ifPresent(conformance()::compareDistinguishable);
     var warnings = new ArrayList<String>();
-    if (conformance().firstFinding(verdict) == null) {
-      distinguishable.warning(/* hasOtherPredicates= */ false).ifPresent(warnings::add);
-    }
+    distinguishable.ifPresent(it -> equalStatesSample = it.sampleSize(/* isWhole= */ true));
     if (!failures.isEmpty()) {
       warnings.add(
           "the class can fail fatally (%s), and the spec merely has no step there"
@@ -276,6 +277,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
     if (!bounds.isEmpty()) {
       notes.add("the class's steps beyond its own bound were not compared");
     }
+    equalStatesSample.ifPresent(it -> notes.add(MergeCheck.sampleNote(it)));
     translation.inferred().forEach(it -> notes.add("in the spec, the record " + it));
     return notes;
   }

@@ -96,9 +96,9 @@ final class OrderedStateTest {
 
   @Test
   @Tag("exhaustive")
-  void aCertificateWarnsOfComparatorsThatMayDiffer() throws IOException {
+  void comparatorsThatSortAlikeAreNoDifference() throws IOException {
     var text = compare(Set::head, true).toString();
-    assertTrue(text.contains("\nWarning: equal values differ in State.waiting,"), text);
+    assertFalse(text.contains("Warning"), text);
   }
 
   record Holder(Object part, boolean moved) {}

@@ -89,6 +89,7 @@ public final class Recompile {
         pom.contains("<annotationProcessorPaths") ? jars("processors") : List.<String>of();
     var path = new ArrayList<>(classPath);
     path.addAll(processors);
+    path.addAll(jars("guava"));
     var options =
         new ArrayList<>(List.of("-g", "-parameters", "-implicit:none", "-encoding", "UTF-8"));
     options.addAll(List.of("--release", release.orElseThrow().group(1)));

@@ -29,7 +29,7 @@ public record FieldReader(MethodHandle getter, Field field, String name) {
     }
   }
 
-  static FieldReader[] of(Stream<Field> fields) {
+  public static FieldReader[] of(Stream<Field> fields) {
     return fields.map(FieldReader::of).toArray(FieldReader[]::new);
   }
 

@@ -51,6 +51,28 @@ public final class InstanceFields {
     return ComparedFields.of(type, candidates.toList());
   }
 
+  /// Whether a class has fields for objects, but all its fields are `transient`.
+  static boolean areAllTransient(Class<?> type) {
+    return instanceFields(type).anyMatch(it -> !it.getType().isPrimitive())
+        && instanceFields(type).allMatch(it -> Modifier.isTransient(it.getModifiers()));
+  }
+
+  /// Whether each field of a class, except a cached hash, is final and is [#content].
+  public static boolean areAllFinalContent(Class<?> type) {
+    var content = content(type);
+    return instanceFields(type)
+        .allMatch(it ->
+            content.contains(it)
+                ? Modifier.isFinal(it.getModifiers())
+                : it.getType().isPrimitive() && isCachedHash(it));
+  }
+
+  private static Stream<Field> instanceFields(Class<?> type) {
+    return lineage(type)
+        .flatMap(it -> Stream.of(it.getDeclaredFields()))
+        .filter(it -> !Modifier.isStatic(it.getModifiers()));
+  }
+
   static boolean isCachedHash(Field field) {
     return field.getName().matches("hash(Code)?");
   }

@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Calls the code that fills a cache, in a way that the JIT compiler cannot inline. Misses are
 /// frequent while a search begins, so the compiler would copy that code into the inner loops, which
@@ -25,7 +26,8 @@ public final class SlowPath {
 
   /// Returns `code.get()`, and throws whatever that throws.
   @SuppressWarnings("unchecked") // X is inferred as RuntimeException, and its cast is erased
-  public static <T, X extends Throwable> T call(Supplier<T> code) throws X {
+  public static <T extends @Nullable Object, X extends Throwable> T call(Supplier<T> code)
+      throws X {
     try {
       return (T) GET[0].invokeExact(code);
     } catch (Throwable e) {

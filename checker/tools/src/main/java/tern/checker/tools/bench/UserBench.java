@@ -55,6 +55,7 @@ public record UserBench(Path home, TlcJar tlc, Consumer<String> print) {
     for (var workload : Workload.values()) {
       timings.add(report(workload.measure()));
     }
+    timings.addAll(StyleBench.run(home.resolve("checker/target/guava"), print));
     return timings;
   }
 

@@ -1,5 +1,6 @@
 package tern.checker.tools.bench;
 
+import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import tern.examples.actors.Paxos;
 import tern.examples.actors.RaftElection;
 import tern.examples.actors.TwoPhase;
 import tern.harness.Check;
+import tern.harness.Copy;
 import tern.harness.Fuzz;
 import tern.tla.support.JavaLauncher;
 
@@ -56,10 +58,19 @@ public enum Workload {
 
   /// Runs this workload in a JVM with the options of this one.
   Timing measure() {
+    return measure(what, /* libraries= */ List.of(), List.of(Workload.class.getName(), name()));
+  }
+
+  /// Like [#measure()], for any main class that prints a count.
+  ///
+  /// @param libraries further entries of the class path
+  /// @param main the class and its arguments
+  static Timing measure(String what, List<String> libraries, List<String> main) {
+    var classPath = Copy.with(libraries, System.getProperty("java.class.path"));
     var command = new ArrayList<>(List.of(JavaLauncher.PATH));
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-    command.addAll(
-        List.of("-cp", System.getProperty("java.class.path"), Workload.class.getName(), name()));
+    command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath)));
+    command.addAll(main);
     var ended = TimedProcess.succeed(Path.of("").toAbsolutePath(), command);
     return new Timing(
         what, Long.parseLong(ended.output().strip()), ended.wall(), ended.processor());

@@ -1,0 +1,124 @@
+package tern.harness;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableSet;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.engine.Step;
+
+/// Tests the rule that equal states must behave alike.
+class EqualStatesTest {
+  private static final String SAMPLE = "equal states behaved alike in a sample of ";
+
+  private record Queue(ImmutableSet<Integer> clients) {
+    List<Integer> order() {
+      return clients.asList();
+    }
+  }
+
+  private static Machine<Queue> arrivals(int clients) {
+    return new Machine<>(
+        new Queue(ImmutableSet.of()),
+        now ->
+            IntStream.rangeClosed(1, clients)
+                .filter(it -> !now.clients.contains(it))
+                .mapToObj(it ->
+                    new Step<Queue, Object>(
+                        "Arrive(" + it + ")",
+                        new Queue(
+                            ImmutableSet.<Integer>builder().addAll(now.clients).add(it).build())))
+                .toList());
+  }
+
+  /// A state whose `equals` forgets its retries.
+  private record Request(boolean isSent, int retries) {
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Request it && isSent == it.isSent;
+    }
+
+    @Override
+    public int hashCode() {
+      return Boolean.hashCode(isSent);
+    }
+  }
+
+  private static final Machine<Request> RETRIES =
+      new Machine<>(
+          new Request(false, 0),
+          now -> List.of(new Step<>("Send", new Request(true, now.isSent ? now.retries + 1 : 0))));
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aLivenessPropertyMayReadTheOrder(int first) {
+    Predicate<Queue> goal = it -> it.order().equals(List.of(first, 3 - first));
+    var result = Check.of(arrivals(2)).check(Property.inevitably("InOrder", goal)).run();
+    assertEquals(List.of(3 - first, first), result.violations().getFirst().path().last().order());
+  }
+
+  @Test
+  void aSmallGraphIsTestedCompletely() {
+    var check = Check.of(arrivals(6)).always("True", it -> true);
+    var result = check.requireHolds();
+    assertEquals(64, result.states());
+    assertFalse(result.toString().contains(SAMPLE), result::toString);
+    var rare = List.of(3, 6, 1, 5, 2, 4);
+    var found = check.always("NotRare", it -> !it.order().equals(rare)).run().violations();
+    assertEquals(rare, found.getFirst().path().last().order());
+  }
+
+  @Test
+  void aFieldThatEqualsIgnoresMayHideNoViolation() {
+    var check = Check.of(RETRIES).always("FewRetries", it -> it.retries < 2);
+    assertEquals(3, check.untilFirst().run().violations().getFirst().path().length());
+  }
+
+  @Test
+  void aFieldThatCountsForeverButIsNotReadPassesOnASample() {
+    var result = Check.of(RETRIES).always("True", it -> true).requireHolds();
+    assertEquals(2, result.states());
+    assertTrue(result.toString().contains(SAMPLE), result::toString);
+    assertEquals(List.of(), result.warnings());
+  }
+
+  @Test
+  void aDifferenceWithoutAViolationIsNotDecidedAtALimit() {
+    var machine =
+        new Machine<>(
+            RETRIES.initial(),
+            now ->
+                List.of(
+                    new Step<>("Send" + now.retries % 2, RETRIES.steps(now).getFirst().next())));
+    var check = Check.of(machine).always("True", it -> true).maxStates(500);
+    var error = assertThrows(UnboundedException.class, check::run);
+    assertTrue(error.toString().contains("they differ in Request.retries"), error::toString);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void theSampleOfALargeGraphDoesNotDependOnTheThreads() {
+    var check = Check.of(arrivals(17)).always("True", it -> true);
+    var alone = check.threads(1).requireHolds().toString();
+    assertTrue(alone.contains(SAMPLE), alone);
+    assertEquals(alone, check.threads(3).requireHolds().toString());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void theSampleFindsAnOrderFarFromTheStart() {
+    var check =
+        Check.of(arrivals(17))
+            .always("Early", it -> it.order().size() < 17 || it.order().getLast() != 1);
+    assertThrows(UnboundedException.class, check.maxStates(200_000).threads(1)::run);
+  }
+}
