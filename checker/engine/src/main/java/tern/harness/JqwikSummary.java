@@ -126,7 +126,8 @@ public final class JqwikSummary {
   ///
   /// @throws AssertionError if the property has never read a violation of its schedules, or if it
   ///   is not decided
-  /// @throws InvalidProtocolException if the protocol has changed one of its fields
+  /// @throws tern.checker.engine.InvalidProtocolException if the protocol has changed one of its
+  ///   fields
   public synchronized void requirePass() {
     try {
       violations.forEach(this::requireRead);

@@ -90,6 +90,7 @@ final class DriverVerdictTest {
   }
 
   @Test
+  @SuppressWarnings("try") // the series only keeps TLC running
   void aDriverMustShowSomethingAndKeepShowingIt() throws IOException {
     class Blind extends Tally {
       @Override
@@ -142,7 +143,7 @@ final class DriverVerdictTest {
 
       void perform(ActionCall call) {
         assertEquals("Add", call.name());
-        n += (int) ((Int) call.parameters().getFirst()).number();
+        n += ((Int) call.parameters().getFirst()).number();
       }
 
       Map<String, ?> observe() {

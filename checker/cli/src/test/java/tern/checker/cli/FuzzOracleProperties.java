@@ -122,7 +122,7 @@ class FuzzOracleProperties {
       var binding = new SpecBinding("Root", spec, new TreeMap<>(), List.of());
       var subject =
           (Walker<?, ?, ?, ?>) binding.fuzz("", List.of(), 0, Skips.NONE).fuzz().subject();
-      var series = Objects.requireNonNull(subject.ownWalks()).walks(seed, 10);
+      var series = Objects.requireNonNull(subject.ownWalks()).walks(seed, 10, subject.properties());
       var actions = new HashSet<String>();
       for (int left = EVENTS; left > 0; ) {
         var batch = series.take(left, Set.of());

@@ -223,7 +223,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
     if (search != null) {
       search.requireUnchanged();
       if (conformance().isEqual(verdict)) {
-        warnings = checkEqualGraph(search, verdict);
+        warnings = checkEqualGraph(search);
       }
     }
     var outcome = conformance().outcome(verdict, this::actionCounts);
@@ -232,7 +232,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
 
   /// Looks for the differences that equal graphs can hide: fatal failures, and states that are
   /// equal but distinguishable. Records a mismatch if such states differ, and returns any warnings.
-  private List<String> checkEqualGraph(LazyStateGraph<S, ?, E> explored, Verdict verdict) {
+  private List<String> checkEqualGraph(LazyStateGraph<S, ?, E> explored) {
     var failures = fatalFailures(explored.graph());
     var distinguishable = explored.checkMerges(conformance()::isCompared, limits.get());
     distinguishable.flatMap(MergeCheck::witness).ifPresent(conformance()::compareDistinguishable);

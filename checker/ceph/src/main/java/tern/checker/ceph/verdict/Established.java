@@ -215,11 +215,13 @@ public record Established(
 
   /// Returns a doubt for each property of the model's file that was asked about, but left out.
   public List<Warning> doubtsAbout(List<String> asked) {
-    var text = "%s was not checked; check it with %s check %s";
     return asked.stream()
         .filter(it -> status(it) == Status.LEFT_OUT)
         .map(it ->
-            Warning.doubtAbout(List.of(it), text.formatted(it, Installation.COMMAND, head.words())))
+            Warning.doubtAbout(
+                List.of(it),
+                "%s was not checked; check it with %s check %s"
+                    .formatted(it, Installation.COMMAND, head.words())))
         .toList();
   }
 

@@ -213,16 +213,20 @@ public final class Container {
   public @Nullable Object settings(Object container) {
     if (isView) {
       var keys = container instanceof Map<?, ?> map ? map.keySet() : container;
-      var elements = keys instanceof Collection<?> it ? it.spliterator() : null;
-      boolean isSorted = elements != null && elements.hasCharacteristics(Spliterator.SORTED);
-      return isSorted ? identity(elements.getComparator()) : null;
+      return keys instanceof Collection<?> it ? identity(comparatorOf(it.spliterator())) : null;
     }
     Object found = classMatters ? container.getClass() : null;
     for (var method : settings) {
       var more = identity(call(method, container));
-      found = found == null || more == null ? (found == null ? more : found) : List.of(found, more);
+      if (more != null) {
+        found = found == null ? more : List.of(found, more);
+      }
     }
     return found;
+  }
+
+  private static @Nullable Object comparatorOf(Spliterator<?> elements) {
+    return elements.hasCharacteristics(Spliterator.SORTED) ? elements.getComparator() : null;
   }
 
   /// A comparator without fields may be a new object in each state, so its class stands for it.

@@ -20,7 +20,6 @@ import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
-import tlc2.tool.Action;
 import tlc2.tool.ITool;
 import tlc2.tool.ToolGlobals;
 
@@ -101,7 +100,7 @@ final class RemarkFinder {
       var inSteps = steps().usesOfNative(operator).toList();
       var init =
           Stream.iterate(0, i -> i < tool.getInitStateSpec().size(), i -> i + 1)
-              .map(i -> ((Action) tool.getInitStateSpec().elementAt(i)).pred);
+              .map(i -> tool.getInitStateSpec().elementAt(i).pred);
       var atStart = new SpecTree(tool, init.toList()).usesOfNative(operator).toList();
       if (!inSteps.isEmpty()) {
         addAtFirst(inSteps.stream(), Kind.RANDOM_STEP, operator, text);

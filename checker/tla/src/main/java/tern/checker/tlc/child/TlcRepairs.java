@@ -60,9 +60,10 @@ public final class TlcRepairs {
     if (areEqual || !(object instanceof SetOfFcnsValue other)) {
       return areEqual;
     }
-    return isEmpty(one.domain) || isEmpty(other.domain)
-        ? isEmpty(one.domain) && isEmpty(other.domain)
-        : isEmpty(one.range) && isEmpty(other.range);
+    if (isEmpty(one.domain) || isEmpty(other.domain)) {
+      return isEmpty(one.domain) && isEmpty(other.domain);
+    }
+    return isEmpty(one.range) && isEmpty(other.range);
   }
 
   /// TLC cannot test `Nat`, `Int`, `STRING` and `Seq(S)`, none of which is empty.
