@@ -85,7 +85,7 @@ final class PurityCheck {
     var type = ValueType.of(first);
     if (type.byIdentity() && !(first instanceof Enum)) {
       throw new InvalidProtocolException(
-          "%s has a %s in %s, which is compared by identity"
+          "%s has a value of the type %s in %s, which is compared by identity"
               .formatted(Guard.name(protocol), first.getClass().getSimpleName(), place),
           "use records and lists, not arrays or classes without equals and hashCode");
     }

@@ -195,9 +195,9 @@ final class ExploreTest {
   @Test
   void saysThatLivenessIsNotChecked() {
     var run = onSpark("two-phase-commit --set managers=2");
-    assertEquals(0, run.status(), run.err());
-    assertTrue(run.out().contains("; not checked: "), run.out());
-    assertTrue(run.out().contains("Liveness was not checked"), run.out());
+    assertEquals(2, run.status(), run.err());
+    assertTrue(run.out().contains("; not decided: NobodyWaits"), run.out());
+    assertEquals(0, onSpark("two-phase-commit --set managers=2 --skip NobodyWaits").status());
   }
 
   @Test
@@ -235,7 +235,7 @@ final class ExploreTest {
   @Test
   void refusesTheDirectoryOfAnotherSearch() throws IOException {
     var directory = " --max-states 1 --work-dir " + temporary;
-    assertEquals(0, onSpark("cancel" + directory).status());
+    assertTrue(onSpark("cancel" + directory).err().contains("stopped by --max-states"));
     assertRefused(onSpark("handover" + directory), "the model is cancel (seed) there");
     assertRefused(onSpark("cancel --set MaxPins=7" + directory), "MaxPins is");
     Files.delete(temporary.resolve("search"));
