@@ -18,9 +18,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Tests that a command exits with 0 only if it has decided all that was asked.
 final class NotDecidedTest {
-  private static final String MODEL =
-      "SPECIFICATION %s\nCONSTANTS Shape = \"one\" MaxExports = 1\n%s\n";
-
   @TempDir private Path directory = Path.of("");
 
   /// A protocol without properties.
@@ -57,7 +54,10 @@ final class NotDecidedTest {
 
   private void writeModel(String name, String specification, String entry, String definition)
       throws IOException {
-    Files.writeString(directory.resolve(name + ".cfg"), MODEL.formatted(specification, entry));
+    Files.writeString(
+        directory.resolve(name + ".cfg"),
+        "SPECIFICATION %s\nCONSTANTS Shape = \"one\" MaxExports = 1\n%s\n"
+            .formatted(specification, entry));
     Files.writeString(
         directory.resolve(name + ".tla"),
         "---- MODULE %s ----\nEXTENDS Tern\n%s\n====\n".formatted(name, definition));
