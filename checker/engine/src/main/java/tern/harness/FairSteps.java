@@ -132,7 +132,7 @@ final class FairSteps<E> implements LivenessProblem.Conditions<E> {
   /// Suggests the fairness that excludes a counterexample: weak if it ends, strong if it loops.
   private String suggestion(String property, E event, Lasso<?, E> lasso) {
     boolean ends = lasso.cycle().isEmpty();
-    return "in the counterexample to %s, \"%s\" is enabled but not %s; if it must happen, declare Fairness.%s(\"%s\").each()%s"
+    return "in the counterexample to %s, \"%s\" is enabled but not %s; if it must happen, declare Fairness.%s(\"%s\").each()%s, in fairness() of Assumes or with fair(...)"
         .formatted(
             property,
             ValueFormat.text(event),

@@ -5,22 +5,31 @@ import static java.util.Collections.nCopies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import tern.checker.engine.Mail;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.reflect.RecordType;
+import tern.checker.engine.reflect.ValueType;
 import tern.harness.ActorState.Status;
 
 /// Describes a whole state in a diagram: a line for each message in flight, node and history
-/// variable. The messages come first, so that the nodes stand next to the verdict. Long lines are
-/// cut short.
+/// variable. The messages come first, so that the nodes stand next to the verdict. Most long lines
+/// are cut short.
 final class StateLines {
   private StateLines() {}
 
-  /// Describes a state under a title. A state machine gets a single line.
+  /// Describes a state under a title. A state machine gets a single line if that is enough.
   ///
+  /// @param initial the state at the start
   /// @param shown the nodes that have a lifeline
   static <N, M> List<String> of(
-      String title, NodeSystem<?, N, M, ?> system, Snapshot<N, M> state, List<Integer> shown) {
+      String title,
+      NodeSystem<?, N, M, ?> system,
+      Snapshot<N, M> state,
+      Object initial,
+      List<Integer> shown) {
     var first = state.nodes().getFirst();
     if (first instanceof SelfDescribing it) {
       var lines = new ArrayList<>(List.of(title + ":"));
@@ -28,7 +37,7 @@ final class StateLines {
       return lines;
     }
     if (state.nodes().size() == 1 && state.links().isEmpty() && !(first instanceof ActorState)) {
-      return List.of(title + ": " + ValueFormat.brief(ValueFormat.components(first)));
+      return ofMachine(title, first, initial);
     }
     var lines = new ArrayList<String>();
     for (var value : state.nodes()) {
@@ -56,6 +65,29 @@ final class StateLines {
       }
     }
     return titled(title, lines);
+  }
+
+  /// Describes the state of a state machine. Only a value that has not changed is cut short.
+  private static List<String> ofMachine(String title, Object state, Object initial) {
+    var text = Plain.of(ValueFormat.components(state));
+    var brief = ValueFormat.brief(text);
+    if (brief.equals(text) || state.equals(initial)) {
+      return List.of(title + ": " + brief);
+    } else if (!ValueType.of(state).isPlainRecord()) {
+      return List.of(title + ": " + text);
+    }
+    var before = initial instanceof Record it ? RecordType.components(it) : Map.of();
+    var lines = new ArrayList<>(List.of(title + ":"));
+    RecordType.components((Record) state)
+        .forEach((name, value) -> {
+          var line = name + ": " + ValueFormat.labelled(value);
+          lines.add(
+              "• "
+                  + (Objects.equals(value, before.get(name))
+                      ? ValueFormat.brief(line)
+                      : Plain.of(line)));
+        });
+    return lines;
   }
 
   private static String inFlight(NodeSystem<?, ?, ?, ?> system, int link, Object message) {

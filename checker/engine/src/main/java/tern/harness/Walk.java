@@ -154,11 +154,11 @@ public final class Walk<S, N, M, E> {
     if (shownStart != null) {
       beginning.addAll(new ChosenValues(system).atStart(shownStart.nodes(), shownStart.messages()));
       if (last != null) {
-        beginning.addAll(StateLines.of("Initial state", system, shownStart, text.shown()));
+        beginning.addAll(StateLines.of("Initial state", system, shownStart, initial, text.shown()));
       }
     }
     var title = last == null ? "Initial state" : "Final state";
-    var ending = StateLines.of(title, system, current, text.shown());
+    var ending = StateLines.of(title, system, current, initial, text.shown());
     var history = historyFailure();
     return text.write(beginning, ending) + history.orElse("");
   }

@@ -1,4 +1,4 @@
-/// Generates random schedules of a protocol, and random behaviours of a TLA+ spec, as parameters of
+/// Generates random seeds, schedules of a protocol, and behaviours of a TLA+ spec, as parameters of
 /// jqwik properties.
 ///
 /// Only the types that `docs/reference/library.md` lists under "Stability" are stable.

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import tern.checker.conform.MismatchLine;
 import tern.spec.LazyGraph.Edge;
 import tern.spec.LazyGraph.Node;
 import tern.tla.UserError;
@@ -74,6 +75,19 @@ final class BehaviourSearch {
   }
 
   private static UserError notAStep(LazyGraph graph, WantedStep step, List<Edge> edges) {
+    var closest =
+        edges.stream()
+            .filter(it -> !step.inTlcJson() && step.namesCallOf(it))
+            .min(Comparator.comparingInt(it -> step.differences(it.to).size()));
+    if (closest.isPresent() && !step.differences(closest.get().to).isEmpty()) {
+      return new UserError(
+          "%s is not a step of %s: after %s, %s"
+              .formatted(
+                  step.place(),
+                  graph.name(),
+                  closest.get().callWithChoices(),
+                  MismatchLine.of(step.differences(closest.get().to).getFirst(), "trace", "spec")));
+    }
     var enabled =
         edges.stream()
             .map(it -> it.callWithChoices().toString())

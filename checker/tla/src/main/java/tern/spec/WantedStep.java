@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Choice;
+import tern.checker.value.Diff;
+import tern.checker.value.Difference;
 import tern.checker.value.Value;
 import tern.spec.LazyGraph.Edge;
 import tern.spec.LazyGraph.Node;
@@ -34,7 +36,17 @@ record WantedStep(String place, @Nullable NamedCall call, Value state, boolean i
   }
 
   boolean matches(Edge edge) {
-    return (call == null || names(edge)) && reaches(edge.to);
+    return namesCallOf(edge) && reaches(edge.to);
+  }
+
+  /// Whether an edge has the action of this step, or that is unknown.
+  boolean namesCallOf(Edge edge) {
+    return call == null || names(edge);
+  }
+
+  /// Returns the differences between the variables that this step gives (left) and a node's.
+  List<Difference> differences(Node node) {
+    return Diff.between(state, node.state).stream().filter(it -> it.left() != null).toList();
   }
 
   /// Whether this step names a call of an edge. Its leading choices may follow the parameters.

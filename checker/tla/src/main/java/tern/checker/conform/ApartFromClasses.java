@@ -40,6 +40,21 @@ public record ApartFromClasses(Path module, @Nullable Path copies) implements Au
     }
   }
 
+  /// Whether a module in a directory has Java overrides beside it.
+  static boolean hasOverride(Path directory) {
+    try (var files = Files.newDirectoryStream(directory, "*.class")) {
+      for (var file : files) {
+        if (ClassFileText.of(Files.readAllBytes(file)).usesTlcValues()) {
+          return true;
+        }
+      }
+      return false;
+    } catch (IOException e) {
+      throw new UserError(
+          "cannot read the modules in " + directory + ": " + TextFiles.reason(e), e);
+    }
+  }
+
   private static boolean isMistakenForOverride(Path file) throws IOException {
     var name = String.valueOf(file.getFileName());
     return name.endsWith(".class")

@@ -2,18 +2,15 @@ package tern.checker.conform;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.vavr.Tuple;
-import io.vavr.collection.Traversable;
-import io.vavr.control.Option;
+import io.vavr.collection.Multimap;
+import java.lang.reflect.Method;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
@@ -23,6 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.reflect.RecordType;
+import tern.checker.engine.reflect.ValueType;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Fn;
 import tern.checker.value.SetOf;
@@ -42,15 +40,14 @@ import tern.tla.trace.Fields;
 /// | enum constant, string | string |
 /// | int, boolean | integer, boolean |
 /// | long, short, byte, `BigInteger` | integer, if the value fits in TLC's 32 bits |
-/// | map, set, list (of the JDK or of vavr) | function, set, sequence |
-/// | `Optional`, vavr's `Option` | set of at most one element |
+/// | a container of the JDK or of vavr | function, set or sequence; see [ContainerKind] |
 ///
 /// A state must be a record with one component for each variable of the spec, or a map from their
 /// names. An event must be a record with the name and the parameters of an action, or an enum
 /// constant for an action without parameters.
 ///
-/// [SameGraph] also infers from the spec's values that a record is a tuple there, or that its tag
-/// has another field or text.
+/// [SameGraph] also infers from the spec's values that a record is a tuple there, that it stands
+/// for its one component, or that its tag has another field or text.
 ///
 /// Traces, `--json` and predicates also accept the values that a spec cannot have:
 ///
@@ -70,6 +67,9 @@ public final class ByName<S, E> implements Translation<S, E> {
 
   /// The layout of each record class that has been translated.
   private final Map<Class<?>, RecordLayout> layouts;
+
+  /// The record with a plain layout that each component has held, if its type allows several.
+  private final Map<Method, Class<?>> plainClasses = new ConcurrentHashMap<>();
 
   /// The kinds of part in which the translations so far have lost information; see [#merged].
   private final Set<String> merged = ConcurrentHashMap.newKeySet();
@@ -269,16 +269,42 @@ public final class ByName<S, E> implements Translation<S, E> {
       case Address address -> Value.of(address.toString());
       case World<?> world -> function(world.variables(), samples);
       case Record record -> record(record, samples);
-      case Map<?, ?> map -> function(map, samples);
-      case Set<?> set -> set(set, samples);
-      case Optional<?> optional -> set(optional.stream().toList(), samples);
-      case Option<?> option -> set(option, samples);
-      case Collection<?> list -> Value.tuple(values(list, samples));
-      case io.vavr.collection.Map<?, ?> map -> function(map.toJavaMap(), samples);
-      case io.vavr.collection.Set<?> set -> set(set, samples);
-      case Traversable<?> list -> Value.tuple(values(list, samples));
-      case null, default -> withoutTlaValue(object);
+      case null -> withoutTlaValue(null);
+      default -> container(object, samples);
     };
+  }
+
+  /// Translates an object as its row in the table of containers says.
+  private Value container(Object object, SpecSamples samples) {
+    var kind = ContainerKind.of(object.getClass());
+    var type = ValueType.of(object);
+    boolean isForSpec = !mode.isTotal() || mode == Mode.TOTAL_INFERRING;
+    return switch (kind) {
+      case OPTION, SET -> set(type.parts(object), samples);
+      case FUNCTION ->
+          function(
+              object instanceof Map<?, ?> map
+                  ? map
+                  : ((io.vavr.collection.Map<?, ?>) object).toJavaMap(),
+              samples);
+      case MULTIMAP ->
+          isForSpec
+              ? container(((Multimap<?, ?>) object).asMap(), samples)
+              : sequence(object, samples);
+      case HEAP -> mode.isTotal() ? sequence(object, samples) : withoutTlaValue(object);
+      case TUPLE, SEQUENCE -> sequence(object, samples);
+      case NONE -> withoutTlaValue(object);
+    };
+  }
+
+  private Value sequence(Object object, SpecSamples samples) {
+    var elements = new ArrayList<Value>();
+    boolean isTuple = ContainerKind.of(object.getClass()) == ContainerKind.TUPLE;
+    var all = samples.elements();
+    for (var part : ValueType.of(object).parts(object)) {
+      elements.add(value(part, isTuple ? samples.at(Value.of(elements.size() + 1)) : all));
+    }
+    return Value.tuple(elements);
   }
 
   /// Translates an enum constant, which Quint writes as a variant without a value.
@@ -300,21 +326,18 @@ public final class ByName<S, E> implements Translation<S, E> {
   /// Translates a value that TLA+ does not have.
   private Value withoutTlaValue(@Nullable Object object) {
     if (!mode.isTotal()) {
-      throw new IllegalArgumentException(
+      throw new Untranslatable(
           isOtherInteger(object)
               ? "cannot translate %s to a TLA+ value: TLC's integers have 32 bits".formatted(object)
               : "cannot translate " + typeName(object) + " to a TLA+ value");
     }
-    return switch (object) {
-      case null -> ValueJson.NULL;
-      case Tuple tuple -> Value.tuple(values(tuple.toSeq(), SpecSamples.NONE));
-      default -> {
-        if (!object.getClass().getName().startsWith("java.")) {
-          takenAsText.add(object.getClass().getSimpleName());
-        }
-        yield encodable(object.toString());
-      }
-    };
+    if (object == null) {
+      return ValueJson.NULL;
+    }
+    if (!object.getClass().getName().startsWith("java.")) {
+      takenAsText.add(object.getClass().getSimpleName());
+    }
+    return encodable(object.toString());
   }
 
   /// Returns a string without unpaired surrogates, which a JSON key cannot hold.
@@ -406,8 +429,40 @@ public final class ByName<S, E> implements Translation<S, E> {
     var parts = new ArrayList<Value>();
     for (var accessor : RecordType.of(record.getClass()).accessors()) {
       var part = RecordType.read(accessor, record);
-      parts.add(value(part, samples.of(accessor.getName(), parts.size())));
+      try {
+        parts.add(value(part, samples.of(accessor.getName(), parts.size())));
+      } catch (Untranslatable e) {
+        var field = record.getClass().getSimpleName() + "." + accessor.getName();
+        throw new IllegalArgumentException(field + ": " + e.getMessage(), e);
+      }
+      if (part instanceof Record && part.getClass() != accessor.getReturnType()) {
+        requireOnePlainClass(accessor, part.getClass());
+      }
     }
     return parts;
+  }
+
+  /// Throws if a component has held two records that each stand for their one value, since the spec
+  /// could not tell them apart.
+  private void requireOnePlainClass(Method accessor, Class<?> type) {
+    var layout = layouts.get(type);
+    var first =
+        layout != null && layout.isPlain()
+            ? plainClasses.computeIfAbsent(accessor, it -> type)
+            : type;
+    if (first != type) {
+      throw new IllegalArgumentException(
+          "%s holds both %s and %s, which the spec cannot tell apart: give them tags, with a sealed interface"
+              .formatted(accessor.getName(), first.getSimpleName(), type.getSimpleName()));
+    }
+  }
+
+  /// The error for a value that TLA+ does not have, before its field is known.
+  private static final class Untranslatable extends IllegalArgumentException {
+    private static final long serialVersionUID = 1;
+
+    Untranslatable(String message) {
+      super(message);
+    }
   }
 }

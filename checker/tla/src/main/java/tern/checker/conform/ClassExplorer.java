@@ -1,33 +1,17 @@
 package tern.checker.conform;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Bounded;
-import tern.checker.engine.LazyStateGraph;
 import tern.checker.engine.Limits;
-import tern.checker.engine.MergeCheck;
-import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Question;
-import tern.checker.engine.StateGraph;
-import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Expansion;
 import tern.checker.tlc.GraphListener;
 import tern.checker.tlc.SpecOutline;
-import tern.checker.tlc.SpecStep;
 import tern.checker.tlc.TlcException;
-import tern.checker.tlc.TraceStep;
 import tern.checker.tlc.Verdict;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
@@ -39,28 +23,18 @@ import tern.harness.Property;
 /// defines are evaluated. It expands just the states that TLC has expanded. So the spec's
 /// constraints bound the protocol too, and a protocol with infinitely many states shows its first
 /// difference.
-final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
-  private final NodeSystem<S, ?, ?, E> protocol;
-  private final ClassTranslation<S, E> translation;
-  private final boolean comparesNames;
-  private final List<Predicate<S>> bounds;
+final class ClassExplorer<S, E> implements GraphListener {
+  private final SpecComparison<S, E> comparison;
 
   /// The spec without its constraints; null if it has none.
   private final @Nullable SpecEvaluator unconstrained;
 
-  private final List<Property<S>> properties;
-  private final List<Property<S>> required;
   private final Supplier<Limits> limits;
   private final ConformProgress progress;
-
-  /// The indexes in `properties` of those that the spec defines.
-  private final List<Integer> sharedIndexes = new ArrayList<>();
-
   private SpecOutline outline = SpecOutline.EMPTY;
-  private OptionalInt equalStatesSample = OptionalInt.empty();
 
   // Both are null until TLC has read the spec and called outline(), which precedes all states.
-  private @Nullable LazyStateGraph<S, ?, E> search;
+  private @Nullable ClassSide<S, E> side;
   private @Nullable Conformance<S, E> conformance;
 
   /// The result of one run of TLC.
@@ -80,30 +54,21 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   ///
   /// @param unconstrained computes the steps that a constraint cuts off, which TLC's search does
   ///   not report; null if the spec has no constraints
-  /// @param required those of the `properties` that the spec must define
   /// @param limits returns the limits of the exploration, with the time that is left
   ClassExplorer(
-      NodeSystem<S, ?, ?, E> protocol,
-      ClassTranslation.Mapping<S, E> mapping,
+      SpecComparison<S, E> comparison,
       @Nullable SpecEvaluator unconstrained,
-      List<Property<S>> properties,
-      List<Property<S>> required,
       Supplier<Limits> limits,
       ConformProgress progress) {
-    this.protocol = protocol;
-    this.translation = new ClassTranslation<>(mapping);
-    this.comparesNames = mapping.actions() != null;
-    this.bounds = Bounded.of(protocol);
+    this.comparison = comparison;
     this.unconstrained = unconstrained;
-    this.properties = properties;
-    this.required = required;
     this.limits = limits;
     this.progress = progress;
   }
 
   @Override
   public List<String> predicates() {
-    return properties.stream().map(Property::name).toList();
+    return comparison.properties.stream().map(Property::name).toList();
   }
 
   @Override
@@ -124,80 +89,31 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   @Override
   public void outline(SpecOutline outline) {
     this.outline = outline;
-    for (int i = 0; i < properties.size(); i++) {
-      var property = properties.get(i);
-      if (ScopeFinder.isPredicate(outline, property)) {
-        sharedIndexes.add(i);
-      } else if (required.contains(property)) {
-        var message = "the spec defines no state predicate " + property.name();
-        throw new TlcException(new Fault(Fault.Kind.CONFIG, message, List.of()), /* state= */ null);
-      }
-    }
-    var started = startSearch(protocol);
-    search = started;
-    conformance = new Conformance<>(started.graph(), translation, progress, started::expand, this);
+    var started = new ClassSide<>(comparison, unconstrained, outline, limits.get());
+    side = started;
+    conformance =
+        new Conformance<>(
+            started.comparer, started.search.graph(), progress, started.search::expand);
   }
 
-  private <N> LazyStateGraph<S, N, E> startSearch(NodeSystem<S, N, ?, E> system) {
-    var questions = new ArrayList<Question<S, N>>();
-    var seen = new HashMap<String, Integer>();
-    for (int index : sharedIndexes) {
-      var it = properties.get(index);
-      // A caller may pass its own version of a declared property, but questions need distinct
-      // names.
-      int count = seen.merge(it.name(), 1, Integer::sum);
-      var name = count == 1 ? it.name() : "%s (definition %s)".formatted(it.name(), count);
-      questions.add(Question.ofState(name, Question.Kind.INVARIANT, it.test()));
-    }
-    return new LazyStateGraph<>(system, questions, limits.get());
-  }
-
-  @Override
-  public boolean comparesNames() {
-    return comparesNames;
-  }
-
-  @Override
-  public boolean isOutside(int state) {
-    return !bounds.isEmpty()
-        && Bounded.excludes(bounds, Objects.requireNonNull(search).graph().state(state));
-  }
-
-  @Override
-  public List<Value> unconstrainedStarts() {
-    return unconstrained == null ? List.of() : unconstrained.service().initialStates();
-  }
-
-  @Override
-  public List<TraceStep> unconstrainedSteps(Value state) {
-    return unconstrained == null
-        ? List.of()
-        : unconstrained.steps(state).stream().map(SpecStep::step).toList();
+  private ClassSide<S, E> side() {
+    return Objects.requireNonNull(side, "TLC sent no outline of the spec");
   }
 
   private Conformance<S, E> conformance() {
-    if (conformance == null) {
-      throw new IllegalStateException("TLC sent no outline of the spec");
-    }
-    return conformance;
+    return Objects.requireNonNull(conformance, "TLC sent no outline of the spec");
   }
 
   @Override
   public boolean begin(List<Value> initial) {
-    // The spec's values show the translation how the class's records are written.
-    translation.expect(() -> asInitSteps(unconstrained == null ? initial : unconstrainedStarts()));
+    side().expectStarts(initial);
     return conformance().begin(initial);
-  }
-
-  private static List<TraceStep> asInitSteps(List<Value> states) {
-    return states.stream().map(state -> new TraceStep(ActionCall.INIT, state)).toList();
   }
 
   @Override
   public boolean next(Expansion theirs) {
-    translation.expect(
-        () -> unconstrained == null ? theirs.successors() : unconstrainedSteps(theirs.state()));
-    var truths = sharedIndexes.stream().map(theirs.truths()::get).toList();
+    side().expect(theirs);
+    var truths = side().sharedIndexes.stream().map(theirs.truths()::get).toList();
     return conformance().next(new Expansion(theirs.state(), truths, theirs.successors()));
   }
 
@@ -215,70 +131,29 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
       return new Result<>(
           new Outcome.Unfinished(/* states= */ 0),
           /* finding= */ null,
-          notes(),
+          /* notes= */ List.of(),
           /* warnings= */ List.of(),
           outline);
     }
     List<String> warnings = List.of();
-    if (search != null) {
-      search.requireUnchanged();
-      if (conformance().isEqual(verdict)) {
-        warnings = checkEqualGraph(search);
-      }
+    side().search.requireUnchanged();
+    if (conformance().isEqual(verdict)) {
+      warnings = side().warnings(conformance()::isCompared);
+      side()
+          .compareEqualStates(conformance()::isCompared, limits.get())
+          .ifPresent(conformance()::record);
     }
     var outcome = conformance().outcome(verdict, this::actionCounts);
-    return new Result<>(outcome, conformance().firstFinding(verdict), notes(), warnings, outline);
-  }
-
-  /// Looks for the differences that equal graphs can hide: fatal failures, and states that are
-  /// equal but distinguishable. Records a mismatch if such states differ, and returns any warnings.
-  private List<String> checkEqualGraph(LazyStateGraph<S, ?, E> explored) {
-    var failures = fatalFailures(explored.graph());
-    var distinguishable = explored.checkMerges(conformance()::isCompared, limits.get());
-    distinguishable.flatMap(MergeCheck::witness).ifPresent(conformance()::compareDistinguishable);
-    var warnings = new ArrayList<String>();
-    distinguishable.ifPresent(it -> equalStatesSample = it.sampleSize(/* isWhole= */ true));
-    if (!failures.isEmpty()) {
-      warnings.add(
-          "the class can fail fatally (%s), and the spec merely has no step there"
-              .formatted(String.join(", ", failures)));
-    }
-    return warnings;
-  }
-
-  /// Returns the fatal failures in the compared states.
-  private Set<String> fatalFailures(StateGraph<S, E> graph) {
-    var failures = new TreeSet<String>();
-    var cursor = graph.cursor();
-    for (int number = 0; number < graph.size(); number++) {
-      if (conformance().isCompared(number)) {
-        cursor.go(number);
-        cursor.forEachStep((event, fair, next) -> {}); // a failure shows only in an expansion
-        Optional.ofNullable(cursor.failure()).ifPresent(failures::add);
-      }
-    }
-    return failures;
+    return new Result<>(
+        outcome, conformance().firstFinding(verdict), side().notes(), warnings, outline);
   }
 
   private SortedMap<String, Long> actionCounts() {
     var counts = new TreeMap<String, Long>();
     conformance()
         .events()
-        .forEach((event, count) -> counts.merge(protocol.action(event), count, Long::sum));
+        .forEach(
+            (event, count) -> counts.merge(comparison.protocol.action(event), count, Long::sum));
     return counts;
-  }
-
-  /// Returns the notes on the protocol's side of the comparison.
-  private List<String> notes() {
-    var notes = new ArrayList<String>();
-    if (!comparesNames) {
-      notes.add(ComparisonScope.WITHOUT_NAMES);
-    }
-    if (!bounds.isEmpty()) {
-      notes.add("the class's steps beyond its own bound were not compared");
-    }
-    equalStatesSample.ifPresent(it -> notes.add(MergeCheck.sampleNote(it)));
-    translation.inferred().forEach(it -> notes.add("in the spec, the record " + it));
-    return notes;
   }
 }

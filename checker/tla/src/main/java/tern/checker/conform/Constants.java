@@ -1,5 +1,7 @@
 package tern.checker.conform;
 
+import static java.util.stream.Collectors.joining;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,14 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.RecordType;
 import tern.checker.engine.usercode.OptionalWork;
-import tern.checker.value.Bool;
 import tern.checker.value.Fn;
-import tern.checker.value.Int;
 import tern.checker.value.SetOf;
 import tern.checker.value.Str;
 import tern.checker.value.Tuple;
@@ -26,10 +29,9 @@ import tern.tla.config.ConfigFile;
 import tern.tla.support.TextFiles;
 import tern.tla.syntax.Declaration.Kind;
 import tern.tla.syntax.ParsedSpec;
-import tern.tla.trace.ValueReader;
 
 /// Builds the TLC configuration for the spec of a protocol written in Java.
-public final class Constants {
+final class Constants {
   /// The constant that PlusCal declares for variables without an initial value.
   private static final String UNINITIALISED = "defaultInitValue";
 
@@ -39,28 +41,50 @@ public final class Constants {
 
   private Constants() {}
 
-  /// Returns the TLC configuration for `module`. If a `.cfg` file is beside the module, its text is
-  /// returned.
-  ///
-  /// Otherwise a configuration for the formula `Spec` is generated. Each constant of the module
-  /// then takes its value from the record component of the same name in `protocol`. A constant
-  /// whose value is its own name becomes a model value, unless the spec has that string.
-  public static String config(Path module, Object protocol) {
-    return config(module, null, List.of(), protocol).text();
-  }
-
-  /// Returns the configuration in the file `chosen`, or as [#config(Path, Object)] does if that is
-  /// null.
+  /// Returns the TLC configuration for a protocol's spec: that in the file `chosen`, or else beside
+  /// the module, or else one for the formula `Spec`. Each record component of the protocol sets the
+  /// constant of its name, unless the file has a substitution for that.
   ///
   /// @param library further directories with modules
+  /// @param notes receives a sentence for each value of the file that is replaced
   static ConfigFile config(
-      Path module, @Nullable Path chosen, List<Path> library, Object protocol) {
+      Path module,
+      @Nullable Path chosen,
+      List<Path> library,
+      Object protocol,
+      Consumer<String> notes) {
     var file = chosen == null ? beside(module) : chosen;
-    if (chosen == null && !Files.isRegularFile(file)) {
-      return new ConfigFile(place(file), generated(module, library, file, protocol));
+    boolean isGenerated = chosen == null && !Files.isRegularFile(file);
+    var config = isGenerated ? new ConfigFile(place(file), "SPECIFICATION Spec") : read(file);
+    var inFile = new AssignedConstants(config);
+    if (isGenerated || protocol instanceof Record) {
+      config = withMissing(config, new ParsedSpec(module, library), protocol, isGenerated);
     }
-    var config = read(file);
-    var unused = compareWithComponents(config, protocol); // throws before TLC starts
+    for (var assignment : new AssignedConstants(config).effective()) {
+      var name = assignment.name().text();
+      var own =
+          assignment.sign().is("=") ? translatedComponent(protocol, name) : Optional.<Value>empty();
+      var old = inFile.of(name).flatMap(inFile::value);
+      if (own.isEmpty()
+          || own.equals(old)
+          || (inFile.of(name).isEmpty() && assignment.isLiteral())) {
+        continue;
+      }
+      var place = config.place(assignment.name().line());
+      var owner = protocol.getClass().getSimpleName();
+      if (old.isPresent()) {
+        var values =
+            "%s is %s in this file but %s in %s".formatted(name, old.get(), own.get(), owner);
+        if (old.get().getClass() != own.get().getClass()) {
+          throw new UserError(place + ": " + values + ": give both the same type, or rename one");
+        }
+        notes.accept(place + ": " + values + ", whose value counts");
+      }
+      boolean hasNames = !assignment.names().isEmpty();
+      Predicate<Value> isModelValue =
+          it -> hasNames && assignment.value().stream().noneMatch(token -> token.is(it.toString()));
+      config = config.with(name, text(name, own.get(), isModelValue, place));
+    }
     return config;
   }
 
@@ -90,27 +114,55 @@ public final class Constants {
         line == ConfigFile.WHOLE_FILE ? file.toString() : file.getFileName() + ":" + line;
   }
 
-  private static String generated(Path module, List<Path> library, Path file, Object protocol) {
-    var name = String.valueOf(module.getFileName());
-    var config = new StringBuilder("SPECIFICATION Spec\n");
-    var spec = new ParsedSpec(module, library);
+  /// Adds the spec's constants that a configuration lacks, with the values of the protocol's
+  /// components. A value that is the constant's own name becomes a model value, unless the spec has
+  /// that string.
+  ///
+  /// @param needsAll whether every constant must have a component
+  private static ConfigFile withMissing(
+      ConfigFile config, ParsedSpec spec, Object protocol, boolean needsAll) {
+    var entries = new ArrayList<String>();
     for (var declaration : spec.visible(Kind.CONSTANT)) {
-      var constant = declaration.name();
-      var value =
-          constant.equals(UNINITIALISED) && !hasComponent(protocol, constant)
-              ? Value.of(constant)
-              : requireComponent(
-                  protocol, constant, String.valueOf(declaration.file().getFileName()));
-      if (!isLiteral(value)) {
-        throw new UserError(
-            "%s: TLC cannot read %s = %s in a configuration: define an operator with this value, and write CONSTANT %s <- ItsName in %s"
-                .formatted(name, constant, value, constant, file.getFileName()));
+      var name = declaration.name();
+      var module = String.valueOf(declaration.file().getFileName());
+      boolean isAssigned = config.assignments().stream().anyMatch(it -> it.name().is(name));
+      if (!isAssigned && (needsAll || hasComponent(protocol, name))) {
+        var value =
+            name.equals(UNINITIALISED) && !hasComponent(protocol, name)
+                ? Value.of(name)
+                : requireComponent(protocol, name, module);
+        // No model value would equal a string of the spec.
+        boolean isModelValue =
+            value.equals(Value.of(name)) && !spec.tokens().contains(value.toString());
+        entries.add(
+            "CONSTANT %s = %s".formatted(name, text(name, value, it -> isModelValue, module)));
       }
-      // No model value would equal a string of the spec.
-      boolean model = value.equals(Value.of(constant)) && !spec.tokens().contains(value.toString());
-      config.append("CONSTANT %s = %s\n".formatted(constant, model ? constant : value));
     }
-    return config.toString();
+    return entries.isEmpty() ? config : config.plus(String.join("\n", entries));
+  }
+
+  /// Returns the value of the constant `name` as it is written in a configuration. There, unlike in
+  /// a module, TLC does not decode the backslash escapes of a string.
+  ///
+  /// @param isModelValue whether a string that is a name stands for a model value
+  /// @param place the beginning of the error for a value that cannot be written
+  private static String text(
+      String name, Value value, Predicate<Value> isModelValue, String place) {
+    Function<List<Value>, String> list =
+        all -> all.stream().map(it -> text(name, it, isModelValue, place)).collect(joining(", "));
+    return switch (value) {
+      case Str(var text) when text.matches("\\w*[a-zA-Z]\\w*") && isModelValue.test(value) -> text;
+      case SetOf set -> "{" + list.apply(set.elements()) + "}";
+      case Tuple tuple -> "<<" + list.apply(tuple.elements()) + ">>";
+      default -> {
+        if (value instanceof Fn || value.toString().contains("\\")) {
+          throw new UserError(
+              "%s: TLC cannot read %s in a configuration: define an operator with the value of %s, and write CONSTANT %3$s <- ItsName in the .cfg file"
+                  .formatted(place, value, name));
+        }
+        yield value.toString();
+      }
+    };
   }
 
   /// Returns the warnings about the constants of a spec's configuration.
@@ -137,63 +189,6 @@ public final class Constants {
     return names;
   }
 
-  /// Throws a [UserError] if a constant differs from the record component of its name. For a
-  /// difference that Tern 1.6 has [overlooked][#wasAccepted], returns a warning instead.
-  static List<String> compareWithComponents(ConfigFile config, Object protocol) {
-    var constants = new AssignedConstants(config);
-    var warnings = new ArrayList<String>();
-    for (var assignment : constants.effective()) {
-      Optional<Value> inClass;
-      try {
-        inClass = component(protocol, assignment.name().text());
-      } catch (IllegalArgumentException ignored) {
-        continue; // Tern has no value for some Java types
-      }
-      var inFile = inClass.flatMap(unused -> constants.value(assignment));
-      if (!assignment.sign().is("=") || inFile.isEmpty() || inFile.equals(inClass)) {
-        continue;
-      }
-      var difference =
-          "%s: %s is %s in this file but %s in %s: %s"
-              .formatted(
-                  config.place(assignment.name().line()),
-                  assignment.name().text(),
-                  inFile.get(),
-                  inClass.orElseThrow(),
-                  protocol.getClass().getSimpleName(),
-                  MismatchHints.ofCase(List.of(inFile.get()), List.of(inClass.get())).isEmpty()
-                      ? "give both the same value"
-                      : "the case of a name must match too");
-      if (!wasAccepted(assignment, inClass.get())) {
-        throw new UserError(difference);
-      }
-      warnings.add(difference);
-    }
-    return warnings;
-  }
-
-  /// Whether a value equals a component, or cannot be compared, if each name is read as a string.
-  private static boolean wasAccepted(ConfigFile.Assignment assignment, Value component) {
-    try {
-      return ConfigFile.value(assignment.value()).equals(component);
-    } catch (ValueReader.BadText ignored) {
-      return true; // such as 0..N
-    }
-  }
-
-  /// Whether a value can be written directly in a `.cfg` file. In such a file, unlike in a module,
-  /// TLC rejects a minus sign and does not decode the backslash escapes of a string.
-  private static boolean isLiteral(Value value) {
-    return switch (value) {
-      case Bool unused -> true;
-      case Int integer -> integer.number() >= 0;
-      case Str string -> !string.toString().contains("\\");
-      case SetOf set -> set.elements().stream().allMatch(Constants::isLiteral);
-      case Tuple unused -> false;
-      case Fn unused -> false;
-    };
-  }
-
   private static Value requireComponent(Object protocol, String name, String module) {
     return component(protocol, name)
         .orElseThrow(() ->
@@ -207,9 +202,18 @@ public final class Constants {
   }
 
   /// Returns the value of a record's component; empty if `object` has no such component.
-  static Optional<Value> component(Object object, String name) {
+  private static Optional<Value> component(Object object, String name) {
     return hasComponent(object, name)
         ? Optional.of(new ByName<>().value(RecordType.components((Record) object).get(name)))
         : Optional.empty();
+  }
+
+  /// Like [#component], but also empty if the component has no TLA+ value.
+  private static Optional<Value> translatedComponent(Object object, String name) {
+    try {
+      return component(object, name);
+    } catch (IllegalArgumentException ignored) {
+      return Optional.empty();
+    }
   }
 }

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TraceStep;
+import tern.checker.value.Difference;
 import tern.checker.value.Fn;
 import tern.checker.value.SetOf;
 import tern.checker.value.Str;
@@ -25,7 +26,10 @@ final class MismatchHints {
           "The spec reaches a state outside the class's bound: give the spec the same bound, as a CONSTRAINT in its .cfg file.");
     }
     if (mismatch instanceof Mismatch.Beginning beginning) {
-      return ofCase(beginning.spec(), List.of(beginning.kernel()));
+      return beginning.differences().stream().anyMatch(MismatchHints::isNil)
+          ? List.of(
+              "An Optional or an Option is a set of at most one element. If the spec has a value such as Nil instead, map the state with SameGraph's variables(...), or implement SpecMapping.")
+          : ofCase(beginning.spec(), List.of(beginning.kernel()));
     }
     var hints = new ArrayList<>(ofCase(values(steps.spec()), values(steps.javaSide())));
     if (hints.isEmpty()
@@ -38,6 +42,10 @@ final class MismatchHints {
       hints.addAll(ofOutcomes(difference, steps));
     }
     return hints;
+  }
+
+  private static boolean isNil(Difference it) {
+    return !(it.left() instanceof SetOf) && it.right() instanceof SetOf set && set.size() <= 1;
   }
 
   /// Returns a line if all steps that one side lacks change nothing, or if that side only lacks a
@@ -73,7 +81,7 @@ final class MismatchHints {
   }
 
   /// Returns a line if a string of the spec and one of the class differ only in case.
-  static List<String> ofCase(List<Value> spec, List<Value> java) {
+  private static List<String> ofCase(List<Value> spec, List<Value> java) {
     var theirs = strings(spec);
     var ours = strings(java);
     for (var text : ours) {

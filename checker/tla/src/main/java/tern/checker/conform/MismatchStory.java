@@ -70,6 +70,13 @@ public final class MismatchStory {
     return report.lines.stream().map(Plain::of).toList();
   }
 
+  /// Returns the lines of a path, which begins in `start` unless that is null.
+  static List<String> steps(@Nullable Value start, List<ActionCall> path) {
+    var report = new MismatchStory("class", ActionCall::toString);
+    report.addPath(start, path);
+    return report.lines.stream().map(Plain::of).toList();
+  }
+
   /// Formats a state as its variables with their values, such as `x = 1, y = {}`.
   static String variables(Value state) {
     if (!(state instanceof Fn record) || !record.isRecord()) {

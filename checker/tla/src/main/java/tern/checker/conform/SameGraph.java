@@ -24,6 +24,8 @@ import tern.harness.TraceFiles;
 /// SameGraph.of(new Commit(3), Path.of("Commit.tla")).config(Path.of("Small.cfg")).require();
 /// ```
 ///
+/// If the graph is too large for that, [#replay(int, long)] compares a random part of it.
+///
 /// States and events are translated as [ByName] describes. The protocol's own properties are
 /// compared if the spec has state predicates of the same names. Notes on the spec are printed on
 /// standard error.
@@ -66,9 +68,9 @@ public final class SameGraph<S, E> {
         /* required= */ List.of());
   }
 
-  /// Uses the TLC configuration in `file`. The default is the `.cfg` file beside the module. If
-  /// there is none, each constant takes its value from the protocol's record component of the same
-  /// name.
+  /// Uses the TLC configuration in `file`. The default is the `.cfg` file beside the module, or
+  /// else the formula `Spec`. In each case, a record component of the protocol sets the constant of
+  /// its name.
   public SameGraph<S, E> config(Path file) {
     return withOptions(new ComparisonOptions(file, options.library(), options.names()));
   }
@@ -127,9 +129,7 @@ public final class SameGraph<S, E> {
   public Certificate require() {
     var comparison = comparison();
     var result = runAndWarn(comparison);
-    var name =
-        protocol.getClass().isHidden() ? "The protocol" : protocol.getClass().getSimpleName();
-    var sides = name + " and " + module.getFileName();
+    var sides = comparison.protocolName() + " and " + module.getFileName();
     if (!result.judgement().isViolated() && !result.doubts().isEmpty()) {
       throw new AssertionError(result.doubts().getFirst().line());
     }
@@ -143,6 +143,44 @@ public final class SameGraph<S, E> {
                   "%s fill the heap after %,d equal states: %s",
                   sides, result.states(), comparison.adviceOnLimit()));
     };
+  }
+
+  /// Replays random behaviours of the spec on the protocol, until `states` different states have
+  /// been compared. In each, both sides must have the same steps, and each property that both
+  /// define must have the same value. The model may be of any size, and one with fewer states is
+  /// compared completely. TLC keeps running for the next replay, even if that has other constants.
+  ///
+  /// @throws AssertionError with a shrunk trace, if the sides differ, the protocol throws, or the
+  ///   spec violates a safety property that its `.cfg` file names. Also if the result is not
+  ///   decided.
+  public Replayed replay(int states, long seed) {
+    if (states < 1) {
+      throw new IllegalArgumentException("states must be at least 1: " + states);
+    }
+    return new SpecReplay<>(comparison(), jar()).walk(states, seed);
+  }
+
+  /// Replays a stored trace of the spec for as long as the spec allows its steps, and compares each
+  /// state as [#replay(int, long)] does. A violation is no failure here, but a part of the result.
+  ///
+  /// @throws AssertionError if the sides differ, or the protocol throws
+  /// @throws tern.tla.UserError if the file is no trace, or begins in no initial state of the spec
+  public Replayed replay(Path trace) {
+    return new SpecReplay<>(comparison(), jar()).follow(trace);
+  }
+
+  /// The result of a replay in which the two sides have agreed.
+  ///
+  /// @param states the number of different states that were compared
+  /// @param neverEnabled the spec's actions that none of these states allows
+  /// @param violated the sorted names of the protocol's invariants, and of the safety properties of
+  ///   the `.cfg` file, that do not hold on the way
+  /// @param ending the reason why a stored trace was not followed to its end, or an empty string
+  public record Replayed(
+      int states, List<String> neverEnabled, List<String> violated, String ending) {}
+
+  private TlcJar jar() {
+    return tlc == null ? TlcJar.bundled() : tlc;
   }
 
   /// Explores the protocol and its spec, and returns the result of comparing their state graphs.
@@ -175,7 +213,7 @@ public final class SameGraph<S, E> {
   private ComparisonResult runAndWarn(SpecComparison<S, E> comparison) {
     var limits =
         new Limits(Limits.NONE.states(), Limits.NONE.time(), Runtime.getRuntime().maxMemory());
-    var result = comparison.run(tlc == null ? TlcJar.bundled() : tlc, limits, ConformProgress.NONE);
+    var result = comparison.run(jar(), limits, ConformProgress.NONE);
     // A test that passes shows nothing of its certificate.
     result.warnings().forEach(it -> System.err.println(Warning.note(it).line()));
     return result;

@@ -2,6 +2,7 @@ package tern.checker.conform;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,13 +34,16 @@ import tern.tla.syntax.ParsedSpec;
 /// line.
 @Internal
 public final class SpecComparison<S, E> {
-  private final NodeSystem<S, ?, ?, E> protocol;
-  private final Path module;
-  private final List<Path> library;
-  private final Mapping<S, E> mapping;
-  private final List<Property<S>> required;
+  final NodeSystem<S, ?, ?, E> protocol;
+  final Path module;
+  final List<Path> library;
+  final Mapping<S, E> mapping;
+  final List<Property<S>> required;
   final List<Property<S>> properties;
-  private final ConfigFile config;
+  final ConfigFile config;
+
+  /// A note for each value of the `.cfg` file that a component of the protocol has replaced.
+  private final List<String> replacedValues = new ArrayList<>();
 
   /// Reads the spec's configuration, and tests that the protocol is pure. States and events are
   /// mapped as the protocol declares.
@@ -64,7 +68,8 @@ public final class SpecComparison<S, E> {
     this.mapping = options.names() ? mapping : new Mapping<>(mapping.variables(), null);
     this.required = List.copyOf(required);
     this.properties = Stream.concat(own(protocol).stream(), required.stream()).distinct().toList();
-    this.config = Constants.config(module, options.config(), library, protocol);
+    this.config =
+        Constants.config(module, options.config(), library, protocol, replacedValues::add);
     Constants.requireBehaviour(config);
   }
 
@@ -77,7 +82,12 @@ public final class SpecComparison<S, E> {
   /// Returns the advice for a comparison that has reached a limit.
   public String adviceOnLimit() {
     return "bound every counter and list, for example with a CONSTRAINT"
-        + (config.entries(Set.of("VIEW")).isEmpty() ? "" : " (the comparison leaves out the VIEW)");
+        + (config.entries(Set.of("VIEW")).isEmpty() ? "" : " (the comparison leaves out the VIEW)")
+        + ", or compare a sample of the states in a test with SameGraph's replay";
+  }
+
+  String protocolName() {
+    return protocol.getClass().isHidden() ? "The protocol" : protocol.getClass().getSimpleName();
   }
 
   /// Whether steps must agree in their actions, and not only in their states.
@@ -110,9 +120,7 @@ public final class SpecComparison<S, E> {
                 ? null
                 : new SpecEvaluator(module, config, library, tlc)) {
       Supplier<ClassExplorer<S, E>> explorers =
-          () ->
-              new ClassExplorer<>(
-                  protocol, mapping, unconstrained, properties, required, left, progress);
+          () -> new ClassExplorer<>(this, unconstrained, left, progress);
       var explorer = explorers.get();
       var runs = new Runs(tlc, input, SpecRemarks.of(tlc));
       var checking = runs.run(used, explorer, left.get().time());
@@ -136,10 +144,10 @@ public final class SpecComparison<S, E> {
       ClassExplorer.Result<S, E> compared, TlcResult checking, Runs runs) {
     var modules = runs.input().library;
     var graphs = compared.outcome();
-    var notes = Stream.concat(compared.notes().stream(), modules.notes().stream()).toList();
+    var notes =
+        Stream.of(replacedValues, compared.notes(), modules.notes()).flatMap(List::stream).toList();
     var parsed = new ParsedSpec(module, modules.places());
     runs.remarks().add(Constants.doubts(config, module, modules.places()));
-    runs.remarks().add(Constants.compareWithComponents(config, protocol));
     var scope =
         new ScopeFinder(protocol, module, parsed, config, compared.outline())
             .scope(

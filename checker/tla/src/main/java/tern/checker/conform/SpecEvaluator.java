@@ -34,7 +34,7 @@ import tern.tla.syntax.ParsedSpec;
 @Internal
 public final class SpecEvaluator implements AutoCloseable {
   private final Path module;
-  private final ConfigFile config;
+  private volatile ConfigFile config;
   private final List<Path> library;
   private final TlcJar tlc;
   private final FailingParts failingParts = new FailingParts(this::service);
@@ -84,6 +84,15 @@ public final class SpecEvaluator implements AutoCloseable {
       changed = changed.with(it.getKey(), it.getValue());
     }
     return new SpecEvaluator(module, changed, library, tlc);
+  }
+
+  /// Changes to a configuration that differs only in these values, without starting TLC again.
+  synchronized void change(ConfigFile other, Map<String, Value> constants) {
+    config = other;
+    shapes = null;
+    if (running != null) {
+      running.service().setConstants(constants);
+    }
   }
 
   public Path module() {

@@ -7,6 +7,8 @@
 /// that the other reaches. The result is a [Certificate], or the first [Mismatch] with a shortest
 /// path to it. For a test, start with [SameGraph].
 ///
+/// [SpecReplay] makes the same comparison in the states of random walks, or of a stored trace.
+///
 /// ## Tuples and tags
 ///
 /// Where a record class first occurs, Tern infers how the spec writes it, and keeps to that. A tag

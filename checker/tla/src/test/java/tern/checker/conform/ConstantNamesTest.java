@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,8 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.tlc.TlcJar;
-import tern.tla.UserError;
-import tern.tla.config.ConfigFile;
 
 /// Tests the meaning of names and of repeated assignments in a `.cfg` file. In the tables, a
 /// semicolon separates the assignments, which begin in line 2.
@@ -201,40 +198,5 @@ final class ConstantNamesTest {
       var text = spec.remarks().all().getFirst().text();
       assertTrue(text.startsWith("Dial.tla: the constants leave no action"), text);
     }
-  }
-
-  @Test
-  void aComponentIsComparedWithTheValuesOfTheNames() {
-    record Lift(List<Integer> Stops) {}
-    var config = config("N = 1 N = 2\nStops = <<0, N>>");
-    assertEquals(List.of(), Constants.compareWithComponents(config, new Lift(List.of(0, 2))));
-    assertEquals(
-        "line 2: Stops is <<0, 2>> in this file but <<0, 1>> in Lift: give both the same value",
-        assertThrows(
-                UserError.class,
-                () -> Constants.compareWithComponents(config, new Lift(List.of(0, 1))))
-            .getMessage());
-  }
-
-  @Test
-  void anIntervalWithANamedBoundThatDiffersFromItsComponentIsNotRefused() {
-    record Lift(Set<Integer> Floors) {}
-    var config = config("N = 1 Floors = -N..0");
-    assertEquals(List.of(), Constants.compareWithComponents(config, new Lift(Set.of(-1, 0))));
-    assertEquals(
-        List.of("line 1: Floors is {-1, 0} in this file but {0} in Lift: give both the same value"),
-        Constants.compareWithComponents(config, new Lift(Set.of(0))));
-  }
-
-  @Test
-  void aValueThatOnlyTlcCanComputeIsNotCompared() {
-    record Lift(List<Integer> Stops) {}
-    for (var text : List.of("N <- Top Stops = <<N>>", "Stops = <<Stops>>")) {
-      assertEquals(List.of(), Constants.compareWithComponents(config(text), new Lift(List.of(1))));
-    }
-  }
-
-  private static ConfigFile config(String assignments) {
-    return new ConfigFile(line -> "line " + line, "CONSTANTS " + assignments);
   }
 }

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
 import tern.checker.tlc.TlcJar;
 import tern.harness.StateMachine;
-import tern.tla.UserError;
 
 /// Compares a class with a spec that has model values, tuples, tags of its own, a library and a
 /// configuration elsewhere.
@@ -181,26 +180,6 @@ final class PublishedStyleTest {
     assertTrue(
         message.contains("\"east\" in the spec and \"EAST\" in the class differ only in case"),
         message);
-  }
-
-  @Test
-  void modelValuesAreComparedWithTheConstantsOfTheClass() {
-    record Constant(Set<?> Towns, double unrelated) {}
-    var module = directory.resolve("Post.tla");
-    var unused =
-        Constants.config(module, config, List.of(), new Constant(Set.of(Town.values()), 0));
-    var prefix = config.getFileName() + ":2: Towns is {\"east\", \"west\"} in this file but ";
-    Map.of(
-            Set.of("east"), "{\"east\"} in Constant: give both the same value",
-            Set.of(Capital.values()),
-                "{\"EAST\", \"WEST\"} in Constant: the case of a name must match too")
-        .forEach((towns, rest) ->
-            assertEquals(
-                prefix + rest,
-                assertThrows(
-                        UserError.class,
-                        () -> Constants.config(module, config, List.of(), new Constant(towns, 0)))
-                    .getMessage()));
   }
 
   @Test

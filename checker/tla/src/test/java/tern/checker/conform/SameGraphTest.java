@@ -1,7 +1,6 @@
 package tern.checker.conform;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
 import tern.harness.StateMachine;
-import tern.tla.UserError;
 
 /// Compares a counter in Java with its TLA+ spec, with various files beside the module.
 final class SameGraphTest {
@@ -78,24 +76,13 @@ final class SameGraphTest {
   }
 
   @Test
-  void aValueThatTlcWouldMisreadIsRefused() {
-    record Holder(Object most) {}
+  void aComponentSetsTheConstantOfTheFile() throws IOException {
+    Files.writeString(
+        module.resolveSibling("Counter.cfg"), "SPECIFICATION Spec\nCONSTANT most = 2");
+    var certificate = SameGraph.require(new Counter(3), module);
+    assertEquals(4, certificate.states());
     assertEquals(
-        "Counter.tla: TLC cannot read most = -1 in a configuration: define an operator with this value, and write CONSTANT most <- ItsName in Counter.cfg",
-        assertThrows(UserError.class, () -> Constants.config(module, new Holder(-1))).getMessage());
-    for (var value : List.of("a\"b", List.of(1))) {
-      assertThrows(UserError.class, () -> Constants.config(module, new Holder(value)));
-    }
-  }
-
-  @Test
-  void aConstantHasTheSameValueOnBothSides() throws IOException {
-    var config = directory.resolve("Counter.cfg");
-    Files.writeString(config, "SPECIFICATION Spec\nCONSTANT most = 2\n");
-    assertEquals(3, SameGraph.require(new Counter(2), module).states());
-    var error = assertThrows(UserError.class, () -> SameGraph.require(new Counter(3), module));
-    assertEquals(
-        "Counter.cfg:2: most is 2 in this file but 3 in Counter: give both the same value",
-        error.getMessage());
+        List.of("Counter.cfg:2: most is 2 in this file but 3 in Counter, whose value counts"),
+        certificate.scope().notes());
   }
 }

@@ -309,31 +309,6 @@ final class SpecComparisonTest {
   }
 
   @Test
-  void aConstantIsComparedWhateverElseTheConfigurationHolds() throws IOException {
-    record Holder(int most) {}
-    var module = spec("", "CONSTANTS other <- Op (* most = 3 *) none = none most = 2\nVIEW V");
-    assertEquals(
-        "Count.cfg:2: most is 2 in this file but 3 in Holder: give both the same value",
-        assertThrows(UserError.class, () -> Constants.config(module, new Holder(3))).getMessage());
-  }
-
-  @Test
-  void constantsComeFromTheExtendedModulesAndNotFromNotes() throws IOException {
-    Files.writeString(directory.resolve("Base.tla"), "---- MODULE Base ----\nCONSTANT most\n====");
-    var module = directory.resolve("Top.tla");
-    for (var body : List.of("Two == 2", "Two \u225c 2")) { // only a newer TLC reads the second
-      Files.writeString(
-          module,
-          "CONSTANT old\n---- MODULE Top ----\nEXTENDS Base\n%s\nCONSTANTS a, b\n===="
-              .formatted(body));
-      record Holder(int most, int a, int b) {}
-      assertEquals(
-          "SPECIFICATION Spec\nCONSTANT most = 3\nCONSTANT a = 1\nCONSTANT b = 2\n",
-          Constants.config(module, new Holder(3, 1, 2)));
-    }
-  }
-
-  @Test
   @Tag("exhaustive")
   void noCharacterOfTheConfigurationHidesAnInvariantFromTlc() throws IOException {
     var definitions = UP_TO_THREE + "Any == x < 9\nSmall == x < 2";

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.conform.Constants;
 import tern.checker.conform.SameGraph;
 import tern.checker.engine.Step;
 import tern.checker.value.Value;
@@ -110,26 +109,6 @@ final class ModelValuesTest {
       assertAmbiguous("field", () -> spec.constant("Keys"));
       assertAmbiguous("None", () -> spec.constant("Computed"));
     }
-  }
-
-  record Named(Node ANN, String nil, String idle, String other) {}
-
-  @Test
-  void aConstantWithItsOwnNameAsValueIsAModelValueUnlessTheSpecHasTheString() throws IOException {
-    String definitions =
-        "CONSTANTS ANN, nil, idle, other, defaultInitValue\nRests == x = \"idle\" \\* not \"nil\"";
-    assertEquals(
-        """
-        SPECIFICATION Spec
-        CONSTANT ANN = ANN
-        CONSTANT nil = nil
-        CONSTANT idle = "idle"
-        CONSTANT other = "text"
-        CONSTANT defaultInitValue = defaultInitValue
-        """,
-        Constants.config(
-            Specs.own(directory, definitions, "").module(),
-            new Named(Node.ANN, "nil", "idle", "text")));
   }
 
   private static Value state(String a, String b) {

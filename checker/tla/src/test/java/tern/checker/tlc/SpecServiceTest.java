@@ -7,10 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -88,51 +86,6 @@ final class SpecServiceTest {
         grid.validate(List.of(at(0, 0), at(2, 0), at(0, 2), at(0, 2), at(5, 5))));
     assertEquals(List.of(List.of()), grid.validate(List.of(at(3, 3))));
     assertEquals(List.of(), grid.validate(List.of()));
-  }
-
-  @Test
-  void randomBehavioursAreAllowedAndTheSameForTheSameSeed() {
-    List<List<TraceStep>> behaviours = grid.simulate(10, 7, 42);
-    assertEquals(10, behaviours.size());
-    assertEquals(behaviours, grid.simulate(10, 7, 42));
-    assertTrue(new HashSet<>(behaviours).size() > 1);
-    for (List<TraceStep> behaviour : behaviours) {
-      assertEquals(7, behaviour.size());
-      List<List<ActionCall>> allowed =
-          grid.validate(behaviour.stream().map(TraceStep::state).toList());
-      for (int i = 0; i < behaviour.size(); i++) {
-        assertTrue(allowed.get(i).contains(behaviour.get(i).action()), behaviour::toString);
-      }
-    }
-  }
-
-  @Test
-  @Tag("exhaustive")
-  void randomBehavioursTakeEachEnabledActionEquallyOften(@TempDir Path directory)
-      throws IOException {
-    var module =
-        Files.writeString(
-            directory.resolve("Skew.tla"),
-            """
-            ---- MODULE Skew ----
-            EXTENDS Integers
-            VARIABLE x
-            Init == x = 0
-            Never(i) == x = -i /\\ x' = x
-            Left == x' = 1
-            Right == x' = 2
-            Next == (\\E i \\in 1..50 : Never(i)) \\/ Left \\/ Right
-            ====
-            """);
-    try (var skew =
-        SpecService.open(TlcJar.bundled(), new TlcSpec(module, "INIT Init NEXT Next"), 1)) {
-      long left =
-          skew.simulate(20, 51, 1).stream()
-              .flatMap(List::stream)
-              .filter(it -> it.action().name().equals("Left"))
-              .count();
-      assertEquals(500.0, (double) left, 60);
-    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package tern.checker.binding.userclass;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
@@ -26,6 +27,8 @@ import tern.harness.Result;
 import tern.harness.Skips;
 import tern.harness.Trial;
 import tern.tla.UserError;
+import tern.tla.trace.Trace;
+import tern.tla.trace.TraceReplay;
 
 /// The binding of a protocol in Java: a user's class, or a system that Tern has built itself.
 public final class ClassBinding extends UserBinding {
@@ -152,6 +155,15 @@ public final class ClassBinding extends UserBinding {
   @Override
   public List<String> constants() {
     return ProtocolFactory.constants(system());
+  }
+
+  /// Returns the number of steps after which a trace first violates each safety property of the
+  /// class, by its name. Steps that the class does not allow are left out.
+  public Map<String, Integer> violations(Trace trace) {
+    var target = ClassReplayTarget.of(this, trace);
+    var _ = TraceReplay.run(trace, target);
+    var violations = new FinalViolations(this);
+    return violations.firstIn(target.path(violations::anyIn));
   }
 
   /// Returns the TLA+ module that the user's class names as its specification, if it names one.

@@ -61,7 +61,7 @@ final class ClassConformance {
     if (result.outcome() instanceof Outcome.Unfinished(int states)) {
       throw new UserError(
           Text.format(
-              "%s: the comparison reached a limit after %,d equal states; %s, or raise the limit with --time",
+              "%s: the comparison reached a limit after %,d equal states; raise it with --time, or %s",
               binding.name(), states, comparison.adviceOnLimit()));
     }
     boolean ownNames = comparison.comparesNames() && !(binding.system() instanceof SpecMapping);

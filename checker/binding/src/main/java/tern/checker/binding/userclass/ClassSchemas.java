@@ -2,14 +2,13 @@ package tern.checker.binding.userclass;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import tern.checker.conform.ByName;
+import tern.checker.conform.ContainerKind;
 import tern.checker.value.SetOf;
 import tern.checker.value.SpecState;
 import tern.checker.value.Str;
@@ -79,20 +78,12 @@ final class ClassSchemas {
   }
 
   private ValueSchema generic(Class<?> raw, Type[] arguments) {
-    if (isA(raw, Map.class, io.vavr.collection.Map.class)) {
-      return new ValueSchema.MapOf(schema(arguments[0]), schema(arguments[1]));
-    }
-    if (isA(raw, Set.class, io.vavr.collection.Set.class)) {
-      return new ValueSchema.SetOf(schema(arguments[0]));
-    }
-    if (isA(raw, Collection.class, io.vavr.collection.Traversable.class)) {
-      return new ValueSchema.ListOf(schema(arguments[0]));
-    }
-    return schema(raw);
-  }
-
-  private static boolean isA(Class<?> type, Class<?>... kinds) {
-    return Arrays.stream(kinds).anyMatch(kind -> kind.isAssignableFrom(type));
+    return switch (ContainerKind.of(raw)) {
+      case FUNCTION -> new ValueSchema.MapOf(schema(arguments[0]), schema(arguments[1]));
+      case OPTION, SET -> new ValueSchema.SetOf(schema(arguments[0]));
+      case HEAP, SEQUENCE -> new ValueSchema.ListOf(schema(arguments[0]));
+      case TUPLE, MULTIMAP, NONE -> schema(raw);
+    };
   }
 
   private ValueSchema union(Class<?> type) {

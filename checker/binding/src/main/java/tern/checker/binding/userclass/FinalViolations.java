@@ -1,8 +1,11 @@
 package tern.checker.binding.userclass;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.stream.Stream;
 import tern.checker.engine.Path;
 import tern.checker.engine.Thrown;
+import tern.harness.Property;
 import tern.harness.Property.Kind;
 import tern.harness.Walk;
 
@@ -11,6 +14,36 @@ record FinalViolations(UserBinding binding) {
   /// Returns the violations of a path's last state and last step, and any deadlock after them.
   Stream<String> of(Path<Object, Object> path) {
     return Stream.of(inState(path.last()), inLastStep(path), inNextSteps(path)).flatMap(it -> it);
+  }
+
+  /// Returns the number of steps after which a path first violates each safety property, by its
+  /// name.
+  Map<String, Integer> firstIn(Path<Object, Object> path) {
+    var first = new LinkedHashMap<String, Integer>();
+    var before = path.initial();
+    for (int steps = 0; steps <= path.length(); steps++) {
+      var state = steps == 0 ? before : path.steps().get(steps - 1).next();
+      for (var property : binding.properties()) {
+        if (!allows(property, before, state)) {
+          first.putIfAbsent(property.name(), steps);
+        }
+      }
+      before = state;
+    }
+    return first;
+  }
+
+  private static boolean allows(Property<Object> property, Object before, Object state) {
+    try {
+      return switch (property.kind()) {
+        case ALWAYS -> property.test().test(state);
+        case EVERY_STEP -> before.equals(state) || property.allows(before, state);
+        default -> true;
+      };
+    } catch (RuntimeException | Error e) {
+      var _ = describeThrow(property.name(), e);
+      return false;
+    }
   }
 
   /// Whether a state violates an invariant, or makes a property throw.

@@ -89,7 +89,10 @@ public final class ReportTable {
           violations == 0 ? holding(report) : Text.count(violations, "known violation");
       case HOLDS -> holding(report);
       case VIOLATED -> Text.count(violations, "violation");
-      case DIFFERENT -> report.onlyGraphChanged() ? "changed" : report.verdict().toString();
+      case DIFFERENT ->
+          report.onlyGraphChanged()
+              ? "changed"
+              : report.mismatch() == null ? "unexpected" : report.verdict().toString();
       case UNFINISHED -> report.verdict().toString();
     };
   }

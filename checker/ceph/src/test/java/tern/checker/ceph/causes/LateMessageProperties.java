@@ -4,15 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.Random;
 import java.util.SplittableRandom;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
+import tern.jqwik.Seeds;
 import tern.kernel.Repair;
 
 /// Tests that no late or random message changes what a rank owns, or makes it skip a wait of the
@@ -25,14 +22,9 @@ class LateMessageProperties {
   private static final int WALKS_OF_MODEL = 6;
   private static final int RERUNS_OF_MODEL = 400;
 
-  @Provide
-  Arbitrary<Long> seeds() {
-    return Arbitraries.randomValue(Random::nextLong);
-  }
-
   @Property(tries = TRIES)
   @Tag("exhaustive")
-  void aRankOwnsAndWaitsAsTheProofRequires(@ForAll("seeds") long seed) {
+  void aRankOwnsAndWaitsAsTheProofRequires(@ForAll(supplier = Seeds.class) long seed) {
     check(seed, STEPS / TRIES, List.of());
   }
 

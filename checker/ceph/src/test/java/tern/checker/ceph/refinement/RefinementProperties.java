@@ -4,16 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
+import tern.jqwik.Seeds;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Model;
 import tern.testing.TestSeed;
@@ -28,20 +25,15 @@ class RefinementProperties {
   private static final int TRIES = 5;
   private static final int STEPS_OF_MODEL = 1_000;
 
-  @Provide
-  Arbitrary<Long> seeds() {
-    return Arbitraries.randomValue(Random::nextLong);
-  }
-
   @Property(tries = TRIES)
   @Tag("exhaustive")
-  void walksOfRandomModelsRefine(@ForAll("seeds") long seed) {
+  void walksOfRandomModelsRefine(@ForAll(supplier = Seeds.class) long seed) {
     walk(seed, false);
   }
 
   @Property(tries = TRIES)
   @Tag("exhaustive")
-  void walksOfRandomModelsOfReefRefine(@ForAll("seeds") long seed) {
+  void walksOfRandomModelsOfReefRefine(@ForAll(supplier = Seeds.class) long seed) {
     walk(seed, true);
   }
 

@@ -2,7 +2,6 @@ package tern.checker.ceph.replay;
 
 import static net.jqwik.api.GenerationMode.EXHAUSTIVE;
 import static net.jqwik.api.lifecycle.PropagationMode.ALL_DESCENDANTS;
-import static tern.checker.ceph.replay.SharedTlc.TLC;
 
 import java.util.Random;
 import java.util.stream.LongStream;
@@ -14,13 +13,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
-import tern.checker.ceph.codec.EventCodec;
-import tern.checker.ceph.codec.SmallModel;
 import tern.checker.ceph.model.Manifest.Protocol;
-import tern.checker.ceph.replay.ReplayPath.Kind;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcSpec;
-import tern.spec.Spec;
 import tern.testing.Sharded;
 import tern.testing.TestSeed;
 
@@ -29,8 +22,6 @@ import tern.testing.TestSeed;
 @Tag("exhaustive")
 @AddLifecycleHook(value = Replay.class, propagateTo = ALL_DESCENDANTS)
 class ExhaustiveReplayProperties {
-  private static final EventCodec EVENTS = new EventCodec();
-
   private final Random random = new Random(TestSeed.VALUE);
 
   @Property(generation = EXHAUSTIVE)
@@ -48,19 +39,14 @@ class ExhaustiveReplayProperties {
 
   @Property(generation = EXHAUSTIVE)
   void eachSideReplaysRandomBehavioursOfTheOther(@ForAll("randomModels") ReplayPath start) {
-    var ofSpec = TLC.on(start.model()).simulate(1, 60, random.nextLong()).getFirst();
-    var steps = ofSpec.stream().skip(1).map(it -> EVENTS.decode(it.action())).toList();
-    Replay.compare(start.with(steps, Kind.STRICT));
+    start.model().withSpec().replay(60, random.nextLong());
     Replay.compare(start.continued(random.nextLong(), 200));
     Replay.compare(start.continued(random.nextLong(), 200));
   }
 
-  /// Opens the spec as a user would, with a TLC of its own.
   @Example
   void theKernelTakesEveryEdgeOfALargerModel() {
-    var model = ReplayModel.named("cancel", Protocol.SEED);
-    var module = new TlcSpec(SmallModel.SPEC.resolve("Migration.tla"), model.config().text());
-    Replay.cover(Spec.of(module, TlcJar.bundled()), model);
+    Replay.compareAll(ReplayModel.named("cancel", Protocol.SEED));
   }
 
   @Provide

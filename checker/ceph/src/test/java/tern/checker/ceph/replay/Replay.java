@@ -2,24 +2,15 @@ package tern.checker.ceph.replay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.checker.ceph.replay.SharedTlc.TLC;
 
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import net.jqwik.api.Reporter;
-import net.jqwik.api.lifecycle.AroundContainerHook;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
-import net.jqwik.api.lifecycle.ContainerLifecycleContext;
 import net.jqwik.api.lifecycle.PerProperty;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
@@ -32,25 +23,20 @@ import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Text;
 import tern.checker.explore.ClusterSystem;
-import tern.spec.Spec;
 import tern.testing.TestSeed;
 
 /// Connects the replay to jqwik, which runs one property at a time. As a hook, it prints what a
 /// property has covered, and replaces jqwik's report of a failure.
-final class Replay implements AroundPropertyHook, AroundContainerHook {
+final class Replay implements AroundPropertyHook {
   static final Set<String> ACTIONS = new EventCodec().names().keySet();
 
   /// The number of walked steps between two lines of a long run.
   private static final long PROGRESS_INTERVAL = 10_000_000;
 
-  /// The standard output, which [#beforeContainer] hides from the library.
-  private static final PrintStream OUT = System.out;
-
   private static Run run = new Run();
 
   /// The progress of one property.
   private static final class Run {
-    final Queue<KernelDriver> drivers = new ConcurrentLinkedQueue<>();
     final Set<String> actions = new TreeSet<>();
     final Map<Result, Long> spliced = new EnumMap<>(Result.class);
     long traces;
@@ -94,7 +80,7 @@ final class Replay implements AroundPropertyHook, AroundContainerHook {
               compared, excluded, failed);
       assertTrue(
           compared >= 0.8 * (compared + excluded + failed), "Under 80 % were compared. " + line);
-      OUT.println(line);
+      System.out.println(line);
     }
   }
 
@@ -133,33 +119,17 @@ final class Replay implements AroundPropertyHook, AroundContainerHook {
     }
     run.walked += Walks.STEPS;
     if (run.walked % PROGRESS_INTERVAL == 0) {
-      OUT.println("So far: " + summaryOfWalks());
+      System.out.println("So far: " + summaryOfWalks());
     }
   }
 
-  /// Returns the spec of a model for Tern's public API, evaluated by the shared TLC.
-  static Spec spec(ReplayModel model) {
-    return Spec.of(
-        "Migration.tla",
-        List.of(TLC.initialState(model)),
-        state -> TLC.on(model).expand(List.of(state)).getFirst());
-  }
-
-  static KernelDriver driver(ReplayModel model) {
-    var driver = new KernelDriver(model);
-    run.drivers.add(driver);
-    return driver;
-  }
-
-  /// Has the kernel take every edge of a spec. The explorer's counts show that it has no others.
-  static void cover(Spec spec, ReplayModel model) {
-    var coverage = spec.cover(() -> driver(model), TestSeed.VALUE);
+  /// Compares every state of a model, of which the explorer gives the number.
+  static void compareAll(ReplayModel model) {
     var system = new ClusterSystem(model.kernel());
     var graph = new Explorer(1).explore(system, List.of(), Limits.NONE, ExploreProgress.NONE);
-    assertEquals(coverage.states(), graph.size(), "states of the spec and of the kernel");
-    assertEquals(coverage.edges(), graph.transitions(), "steps of the spec and of the kernel");
-    OUT.println(
-        Text.format("Spec and kernel agree on all %,d steps of one model.", coverage.edges()));
+    assertEquals(graph.size(), model.withSpec().replay(Integer.MAX_VALUE, TestSeed.VALUE).states());
+    System.out.println(
+        Text.format("Spec and kernel agree on all %,d steps of one model.", graph.transitions()));
   }
 
   @Override
@@ -173,23 +143,11 @@ final class Replay implements AroundPropertyHook, AroundContainerHook {
       return result.mapToFailed(report(failure.get(), context));
     }
     if (run.traces > 0) {
-      OUT.println(summary(run.traces, run.steps, run.actions.size()));
+      System.out.println(summary(run.traces, run.steps, run.actions.size()));
     } else if (run.walked > 0) {
-      OUT.println(summaryOfWalks());
+      System.out.println(summaryOfWalks());
     }
     return result;
-  }
-
-  /// Hides the library's lines on coverage. Each counts the actions of one model, and so would seem
-  /// to contradict the line on all actions.
-  @Override
-  public void beforeContainer(ContainerLifecycleContext context) {
-    System.setOut(new PrintStream(OutputStream.nullOutputStream()));
-  }
-
-  @Override
-  public void afterContainer(ContainerLifecycleContext context) {
-    System.setOut(OUT);
   }
 
   static String summary(long traces, long steps, int actions) {
@@ -223,24 +181,13 @@ final class Replay implements AroundPropertyHook, AroundContainerHook {
     var repeat =
         "Repeat it: mvn -Preplay -Dquick test -Dtest='%s' %s%s"
             .formatted(test, TestSeed.OPTION, String.join("", sizes.toList()));
-    var mismatch = failure instanceof Mismatch it ? Optional.of(it) : mismatchOfDrivers();
-    if (mismatch.isEmpty()) {
+    if (!(failure instanceof Mismatch mismatch)) {
       return new AssertionError(failure.getMessage() + "\n" + repeat, failure);
     }
-    var report = new FailureReport(PathShrinker.shrunk(mismatch.get()));
-    OUT.println(report.beginning() + "\n" + report.diagram(method) + repeat);
+    var report = new FailureReport(PathShrinker.shrunk(mismatch));
+    System.out.println(report.beginning() + "\n" + report.diagram(method) + repeat);
     var error = new AssertionError(report.beginning() + "\n" + repeat);
     error.setStackTrace(new StackTraceElement[0]);
     return error;
-  }
-
-  /// Returns the shortest mismatch that a driver has met. The public API calls the kernel "the
-  /// code", and knows no places in it.
-  private static Optional<Mismatch> mismatchOfDrivers() {
-    return run.drivers.stream()
-        .map(KernelDriver::pathOf)
-        .sorted(Comparator.comparingInt(it -> it.steps().size()))
-        .flatMap(it -> PathShrinker.mismatch(it).stream())
-        .findFirst();
   }
 }

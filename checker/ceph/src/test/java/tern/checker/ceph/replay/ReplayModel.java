@@ -3,15 +3,23 @@ package tern.checker.ceph.replay;
 import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
+import tern.checker.ceph.codec.ClusterCodec;
+import tern.checker.ceph.codec.EventCodec;
 import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.codec.SmallModel;
 import tern.checker.ceph.fuzz.LargerModels;
 import tern.checker.ceph.fuzz.RandomModel;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
+import tern.checker.conform.SameGraph;
+import tern.checker.explore.ClusterSystem;
 import tern.checker.value.Value;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.tla.config.Config;
+import tern.tla.support.Cleanup;
+import tern.tla.support.OutputFile;
 
 /// One model, as TLC and the kernel each need it.
 ///
@@ -59,6 +67,19 @@ record ReplayModel(Config config, Model kernel) {
       changed = changed.set(constant.toString());
     }
     return new ReplayModel(changed);
+  }
+
+  /// Returns the comparison of this model's kernel with its spec, through Tern's public API.
+  SameGraph<Cluster, Event> withSpec() {
+    var module = Cleanup.temporaryDirectory().resolve("Model.tla");
+    OutputFile.renew(
+        module, "---- MODULE Model ----\nEXTENDS Reachability\n" + config.definitions() + "====\n");
+    OutputFile.renew(
+        module.resolveSibling("Model.cfg"), config.checking(List.of(), List.of()).text());
+    return SameGraph.of(new ClusterSystem(kernel), module)
+        .library(SmallModel.SPEC)
+        .variables(ClusterCodec.remembering()::encode)
+        .actions(new EventCodec()::encode);
   }
 
   static ModelFile file(String name) {

@@ -1,7 +1,6 @@
 package tern.checker.ceph.replay;
 
 import static net.jqwik.api.GenerationMode.EXHAUSTIVE;
-import static net.jqwik.api.ShrinkingMode.FULL;
 import static net.jqwik.api.ShrinkingMode.OFF;
 import static net.jqwik.api.lifecycle.PropagationMode.ALL_DESCENDANTS;
 
@@ -17,8 +16,8 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.PerProperty;
 import tern.checker.ceph.model.Manifest.Protocol;
-import tern.jqwik.Behaviours;
-import tern.spec.Behaviour;
+import tern.checker.conform.SameGraph;
+import tern.jqwik.Seeds;
 import tern.testing.TestSeed;
 
 /// Replays TLC's traces on the kernel. TLC computes every state from the spec, and the kernel must
@@ -40,7 +39,7 @@ import tern.testing.TestSeed;
 @AddLifecycleHook(value = Replay.class, propagateTo = ALL_DESCENDANTS)
 class TraceReplayProperties {
   private static final List<ReplayPath> CORPUS = PathFile.corpus();
-  private static final ReplayModel RANDOM_MODEL = ReplayModel.random(TestSeed.VALUE);
+  private static final SameGraph<?, ?> RANDOM_MODEL = ReplayModel.random(TestSeed.VALUE).withSpec();
 
   @Property(generation = EXHAUSTIVE)
   @PerProperty(Replay.EveryActionRuns.class)
@@ -62,15 +61,14 @@ class TraceReplayProperties {
     Replay.compare(batch);
   }
 
-  @Property(tries = 10, shrinking = FULL)
-  void theKernelReplaysBehavioursOfARandomModel(@ForAll("behaviours") Behaviour behaviour) {
-    behaviour.replayOn(Replay.driver(RANDOM_MODEL));
+  @Property(tries = 10)
+  void theKernelReplaysBehavioursOfARandomModel(@ForAll(supplier = Seeds.class) long seed) {
+    RANDOM_MODEL.replay(60, seed);
   }
 
   @Example
   void theKernelTakesEveryEdgeOfOneModel() {
-    var model = ReplayModel.named("handover", Protocol.SEED);
-    Replay.cover(Replay.spec(model), model);
+    Replay.compareAll(ReplayModel.named("handover", Protocol.SEED));
   }
 
   @Provide
@@ -90,10 +88,5 @@ class TraceReplayProperties {
 
   private static List<ReplayPath> pathsAndCounterexamples() {
     return Stream.concat(CORPUS.stream(), Counterexamples.all().stream()).toList();
-  }
-
-  @Provide
-  Arbitrary<Behaviour> behaviours() {
-    return Behaviours.of(Replay.spec(RANDOM_MODEL), 60);
   }
 }

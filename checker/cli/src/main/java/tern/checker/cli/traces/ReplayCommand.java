@@ -27,7 +27,7 @@ import tern.tla.trace.TraceReplay;
     name = "replay",
     description = {
       "Tests that every step of a complete trace is possible.",
-      "Shows the first difference between the trace and the protocol. For a model of Ceph, also names each violated safety property; tern explain draws the trace. Reads traces in "
+      "Shows the first difference between the trace and the protocol. For a model of Ceph or a Java class, also names each violated safety property; tern explain draws the trace. Reads traces in "
           + "Tern's NDJSON format, in Apalache's ITF format, and in TLC's text or JSON output.",
       "Exit code: 0 the protocol allows every step, even if a property is violated; 1 a step differs; 2 bad input, or TLC cannot evaluate an invariant of the model's file.",
     },

@@ -2,8 +2,10 @@ package tern.checker.cli.traces;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
+import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.ceph.verdict.Summary;
@@ -18,8 +20,24 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The report of `tern replay` on one trace.
-record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome outcome) {
+///
+/// @param violations for a class, the number of steps after which each property is first violated
+record ReplayReport(
+    Trace trace,
+    Binding<?, ?, ?> binding,
+    TraceReplay.Outcome outcome,
+    Map<String, Integer> violations) {
   private static final int MAX_DIFFERENCES = 20;
+
+  ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome outcome) {
+    this(
+        trace,
+        binding,
+        outcome,
+        binding instanceof ClassBinding it && outcome instanceof TraceReplay.Agreement
+            ? it.violations(trace)
+            : Map.of());
+  }
 
   /// Returns a warning for each part of the trace that the replay has not checked.
   List<String> warnings() {
@@ -41,7 +59,9 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
     }
     var violated = trace.head().violates();
     if (violated != null && !binding.requiresNamedViolation()) {
-      warnings.add(uncheckedViolationWarning(violated, "a class"));
+      if (!violations.containsKey(violated)) {
+        warnings.add(uncheckedViolationWarning(violated, "a class"));
+      }
     } else if (violated != null
         && outcome instanceof TraceReplay.Agreement
         && !binding.isDescribedBy(trace.head())) {
@@ -71,6 +91,8 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
                 Text.count(outcome.behaviour().moves().size(), "step"),
                 binding.implementation(),
                 loopClause(outcome.behaviour())));
+    violations.forEach((name, steps) ->
+        lines.add("✗ %s does not hold after %s".formatted(name, Text.count(steps, "step"))));
     if (binding instanceof CephBinding ceph) {
       var established = ceph.replayed(outcome.behaviour());
       established.properties().stream()
@@ -144,6 +166,8 @@ record ReplayReport(Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome o
             .put("got", text(it.right(), missing));
       }
     }
+    violations.forEach((name, steps) ->
+        json.withArray("violations").addObject().put("property", name).put("steps", steps));
     warnings().forEach(it -> json.withArray("warnings").add(it));
     if (!(binding instanceof CephBinding ceph)) {
       return json;

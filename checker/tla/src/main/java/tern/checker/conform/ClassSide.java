@@ -1,0 +1,160 @@
+package tern.checker.conform;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Bounded;
+import tern.checker.engine.LazyStateGraph;
+import tern.checker.engine.Limits;
+import tern.checker.engine.MergeCheck;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Question;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.Expansion;
+import tern.checker.tlc.SpecOutline;
+import tern.checker.tlc.SpecStep;
+import tern.checker.tlc.TlcException;
+import tern.checker.tlc.TraceStep;
+import tern.checker.tlc.wire.Fault;
+import tern.checker.value.Value;
+import tern.harness.Property;
+
+/// A user's protocol as one side of a comparison: its states as far as they have been expanded, their
+/// translation, and the differences from the spec that its bounds allow.
+final class ClassSide<S, E> implements AllowedDifferences {
+  final LazyStateGraph<S, ?, E> search;
+  final StateComparer<S, E> comparer;
+
+  /// The indexes in `properties` of those that the spec defines.
+  final List<Integer> sharedIndexes = new ArrayList<>();
+
+  private final List<Property<S>> properties;
+  private final ClassTranslation<S, E> translation;
+  private final boolean comparesNames;
+  private final List<Predicate<S>> bounds;
+
+  /// The spec without its constraints; null if it has none.
+  private final @Nullable SpecEvaluator unconstrained;
+
+  private OptionalInt equalStatesSample = OptionalInt.empty();
+
+  /// Begins with the initial states.
+  ///
+  /// @throws TlcException if the spec lacks a predicate that the comparison requires
+  ClassSide(
+      SpecComparison<S, E> comparison, @Nullable SpecEvaluator unconstrained, SpecOutline outline, Limits limits) {
+    this.properties = comparison.properties;
+    this.translation = new ClassTranslation<>(comparison.mapping);
+    this.comparesNames = comparison.comparesNames();
+    this.bounds = Bounded.of(comparison.protocol);
+    this.unconstrained = unconstrained;
+    for (int i = 0; i < properties.size(); i++) {
+      var property = properties.get(i);
+      if (ScopeFinder.isPredicate(outline, property)) {
+        sharedIndexes.add(i);
+      } else if (comparison.required.contains(property)) {
+        var message = "the spec defines no state predicate " + property.name();
+        throw new TlcException(new Fault(Fault.Kind.CONFIG, message, List.of()), /* state= */ null);
+      }
+    }
+    this.search = startSearch(comparison.protocol, limits);
+    this.comparer = new StateComparer<>(search.graph(), translation, this);
+  }
+
+  private <N> LazyStateGraph<S, N, E> startSearch(NodeSystem<S, N, ?, E> system, Limits limits) {
+    var questions = new ArrayList<Question<S, N>>();
+    var seen = new HashMap<String, Integer>();
+    for (int index : sharedIndexes) {
+      var it = properties.get(index);
+      // A caller may pass its own version of a declared property, but questions need distinct
+      // names.
+      int count = seen.merge(it.name(), 1, Integer::sum);
+      var name = count == 1 ? it.name() : "%s (definition %s)".formatted(it.name(), count);
+      questions.add(Question.ofState(name, Question.Kind.INVARIANT, it.test()));
+    }
+    return new LazyStateGraph<>(system, questions, limits);
+  }
+
+  @Override
+  public boolean comparesNames() {
+    return comparesNames;
+  }
+
+  @Override
+  public boolean isOutside(int state) {
+    return !bounds.isEmpty()
+        && Bounded.excludes(bounds, search.graph().state(state));
+  }
+
+  @Override
+  public List<Value> unconstrainedStarts() {
+    return unconstrained == null ? List.of() : unconstrained.service().initialStates();
+  }
+
+  @Override
+  public List<TraceStep> unconstrainedSteps(Value state) {
+    return unconstrained == null
+        ? List.of()
+        : unconstrained.steps(state).stream().map(SpecStep::step).toList();
+  }
+
+  /// Shows the translation how the spec writes the records of its initial states.
+  void expectStarts(List<Value> initial) {
+    translation.expect(() -> asInitSteps(unconstrained == null ? initial : unconstrainedStarts()));
+  }
+
+  private static List<TraceStep> asInitSteps(List<Value> states) {
+    return states.stream().map(state -> new TraceStep(ActionCall.INIT, state)).toList();
+  }
+
+  /// Shows the translation how the spec writes the records of the next steps.
+  void expect(Expansion theirs) {
+    translation.expect(
+        () -> unconstrained == null ? theirs.successors() : unconstrainedSteps(theirs.state()));
+  }
+
+  /// Returns a mismatch in a state that equals one of the `compared` ones, but is distinguishable.
+  Optional<Finding<S, E>> compareEqualStates(IntPredicate compared, Limits limits) {
+    var check = search.checkMerges(compared, limits);
+    check.ifPresent(it -> equalStatesSample = it.sampleSize(/* isWhole= */ true));
+    return check.flatMap(MergeCheck::witness).map(comparer::compareDistinguishable);
+  }
+
+  /// Returns a warning if the protocol can fail fatally in one of the `compared` states.
+  List<String> warnings(IntPredicate compared) {
+    var failures = new TreeSet<String>();
+    var cursor = search.graph().cursor();
+    for (int number = 0; number < search.graph().size(); number++) {
+      if (compared.test(number)) {
+        cursor.go(number);
+        cursor.forEachStep((event, fair, next) -> {}); // a failure shows only in an expansion
+        Optional.ofNullable(cursor.failure()).ifPresent(failures::add);
+      }
+    }
+    return failures.isEmpty()
+        ? List.of()
+        : List.of(
+            "the class can fail fatally (%s), and the spec merely has no step there"
+                .formatted(String.join(", ", failures)));
+  }
+
+  /// Returns the notes on the protocol's side of the comparison.
+  List<String> notes() {
+    var notes = new ArrayList<String>();
+    if (!comparesNames) {
+      notes.add(ComparisonScope.WITHOUT_NAMES);
+    }
+    if (!bounds.isEmpty()) {
+      notes.add("the class's steps beyond its own bound were not compared");
+    }
+    equalStatesSample.ifPresent(it -> notes.add(MergeCheck.sampleNote(it)));
+    translation.inferred().forEach(it -> notes.add("in the spec, the record " + it));
+    return notes;
+  }
+}

@@ -1,0 +1,211 @@
+package tern.checker.conform;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.conform.JavaGraph.Edge;
+import tern.checker.engine.ExplorationException;
+import tern.checker.engine.Limits;
+import tern.checker.tlc.Expansion;
+import tern.checker.tlc.SpecStep;
+import tern.checker.tlc.TlcException;
+import tern.checker.tlc.wire.Fault;
+import tern.checker.value.Value;
+import tern.harness.Property;
+import tern.tla.config.ConfigFile;
+
+/// The states in which a replay has compared a protocol with its spec. It grows only along steps that
+/// TLC has computed and the protocol has matched, so no value is converted from TLA+ to Java.
+final class ComparedGraph<S, E> {
+  final SpecComparison<S, E> comparison;
+  final SpecEvaluator spec;
+  final ClassSide<S, E> side;
+  private final JavaGraph<S, E> javaSide;
+  private final List<Property<S>> ownInvariants;
+
+  /// The predicates that both sides define, and then the invariants of the configuration.
+  private final List<String> predicates = new ArrayList<>();
+
+  private final int sharedCount;
+  private final Map<Integer, Node<S, E>> nodes = new HashMap<>();
+
+  private final SpecAnswers answers;
+
+  /// The states that have been reached but not requested, the oldest first.
+  final SequencedSet<Integer> waiting = new LinkedHashSet<>();
+
+  /// The spec's actions that no compared state allows.
+  private final Set<String> neverEnabled;
+
+  /// A compared state.
+  ///
+  /// @param edges the steps that both sides have
+  /// @param violated the invariants of either side that are false
+  /// @param failure null if the sides agree, and the spec meets its configuration
+  record Node<S, E>(List<Edge<E>> edges, List<String> violated, @Nullable ReplayFailure<S, E> failure) {}
+
+  ComparedGraph(SpecComparison<S, E> comparison, SpecEvaluator spec) {
+    this.comparison = comparison;
+    this.spec = spec;
+    var unconstrained = spec.config().entries(ConfigFile.CONSTRAINTS).isEmpty() ? null : spec;
+    this.side = new ClassSide<>(comparison, unconstrained, spec.service().outline(), Limits.NONE);
+    this.neverEnabled = new TreeSet<>(spec.service().listedActions());
+    this.javaSide = side.comparer.javaSide;
+    this.ownInvariants = comparison.properties.stream().filter(it -> it.kind() == Property.Kind.ALWAYS).toList();
+    side.sharedIndexes.forEach(it -> predicates.add(comparison.properties.get(it).name()));
+    this.sharedCount = predicates.size();
+    predicates.addAll(spec.invariants());
+    this.answers = new SpecAnswers(spec.service(), predicates);
+  }
+
+  /// Compares the initial states, and returns their numbers in an order that every run has.
+  ///
+  /// @throws AssertionError if they differ
+  List<Integer> starts() {
+    var theirs = spec.starts();
+    side.expectStarts(theirs);
+    var finding = side.comparer.compareStarts(theirs);
+    if (finding != null) {
+      throw new ReplayReport<>(comparison).ofFinding(finding, /* origin= */ "");
+    }
+    var numbers = javaSide.initialStates();
+    var starts = theirs.stream().sorted().map(it -> Objects.requireNonNull(numbers.get(it))).toList();
+    waiting.addAll(starts);
+    return starts;
+  }
+
+  int size() {
+    return nodes.size();
+  }
+
+  boolean isCompared(int number) {
+    return nodes.containsKey(number);
+  }
+
+  Value value(int number) {
+    return javaSide.value(number);
+  }
+
+  /// Lets TLC begin with a state that is not yet compared.
+  void request(int number) {
+    waiting.remove(number);
+    answers.request(number, value(number));
+  }
+
+  /// Returns the node of a state that both sides have reached, and compares it if it is new.
+  Node<S, E> at(int number) {
+    return nodes.computeIfAbsent(number, this::compareOrFail);
+  }
+
+  private Node<S, E> compareOrFail(int number) {
+    try {
+      return compare(number);
+    } catch (ExplorationException e) {
+      return failing(new ReplayFailure.Throws<>(Objects.requireNonNull(e.getCause())));
+    } catch (TlcException e) {
+      if (e.fault().kind() == Fault.Kind.SYSTEM) {
+        throw e;
+      }
+      return failing(new ReplayFailure.Differs<>(side.comparer.unevaluated(number, e.fault())));
+    }
+  }
+
+  private Node<S, E> failing(ReplayFailure<S, E> failure) {
+    return new Node<>(List.of(), List.of(), failure);
+  }
+
+  private Node<S, E> compare(int number) {
+    var state = value(number);
+    waiting.remove(number);
+    var facts = answers.take(number, state);
+    var steps = facts.steps();
+    var truths = facts.truths();
+    var unused = side.search.expand(number);
+    var within = steps.stream().filter(SpecStep::withinConstraints).map(SpecStep::step).toList();
+    var theirs = new Expansion(state, truths, within);
+    side.expect(theirs);
+    var result = side.comparer.compare(number, theirs);
+    var edges = List.copyOf(result.shared().values());
+    if (result.all().size() > edges.size()) {
+      result.all().stream().filter(it -> !edges.contains(it)).forEach(javaSide::forget);
+    }
+    if (result.finding() != null) {
+      return failing(new ReplayFailure.Differs<>(result.finding()));
+    }
+    if (!neverEnabled.isEmpty()) {
+      steps.forEach(step -> step.chains().forEach(it -> it.calls().forEach(call -> neverEnabled.remove(call.name()))));
+    }
+    edges.stream().map(Edge::target).filter(it -> it != number && !isCompared(it) && !answers.isRequested(it)).forEach(waiting::add);
+    var inSpec = falseInvariants(truths.subList(sharedCount, truths.size()));
+    var violated = new ArrayList<>(inSpec);
+    var own = side.search.graph().state(number);
+    ownInvariants.stream().filter(it -> !holds(it, own)).forEach(it -> violated.add(it.name()));
+    if (number < side.search.graph().starts()) {
+      inSpec.addAll(spec.violatedBy(/* from= */ null, state));
+    }
+    boolean isDeadlock = steps.isEmpty() && spec.config().checksDeadlock();
+    return new Node<>(
+        edges,
+        violated,
+        isDeadlock || !inSpec.isEmpty()
+            ? new ReplayFailure.Violates<>(inSpec, /* last= */ null)
+            : violationByStep(state, steps));
+  }
+
+  private List<String> falseInvariants(List<Boolean> truths) {
+    var names = new ArrayList<String>();
+    for (int i = 0; i < truths.size(); i++) {
+      if (!truths.get(i)) {
+        names.add(predicates.get(sharedCount + i));
+      }
+    }
+    return names;
+  }
+
+  /// An invariant may say why it fails, by throwing.
+  private static <S> boolean holds(Property<S> invariant, S state) {
+    try {
+      return invariant.test().test(state);
+    } catch (AssertionError ignored) {
+      return false;
+    }
+  }
+
+  private @Nullable ReplayFailure<S, E> violationByStep(Value state, List<SpecStep> steps) {
+    for (var it : steps) {
+      var violated = violatedBy(state, it.step().state(), it.withinConstraints());
+      if (!violated.isEmpty()) {
+        return new ReplayFailure.Violates<>(violated, it.step().innermost());
+      }
+    }
+    return null;
+  }
+
+  /// Returns the configuration's properties that a step violates. As in TLC, the invariants also
+  /// apply to a state that a constraint cuts off.
+  List<String> violatedBy(Value from, Value to, boolean withinConstraints) {
+    var violated = new ArrayList<>(spec.violatedBy(from, to));
+    if (!withinConstraints) {
+      var truths = spec.service().values(spec.invariants(), to);
+      violated.addAll(falseInvariants(SpecAnswers.truths(truths)));
+    }
+    return violated;
+  }
+
+  /// Returns the invariants that are false in a compared state.
+  Stream<String> violated() {
+    return nodes.values().stream().flatMap(it -> it.violated().stream()).distinct().sorted();
+  }
+
+  List<String> neverEnabled() {
+    return List.copyOf(neverEnabled);
+  }
+}

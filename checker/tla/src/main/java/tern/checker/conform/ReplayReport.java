@@ -1,0 +1,95 @@
+package tern.checker.conform;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Path;
+import tern.checker.engine.Step;
+import tern.checker.engine.Thrown;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.Behaviour;
+import tern.checker.tlc.TraceStep;
+import tern.harness.Plain;
+import tern.harness.TraceEnd;
+import tern.harness.TraceFiles;
+import tern.tla.support.Excerpt;
+
+/// Builds the error of a failed replay, and saves its steps for `tern page`.
+record ReplayReport<S, E>(SpecComparison<S, E> comparison) {
+  /// Returns the error for the failure at the end of a route.
+  ///
+  /// @param origin the line that says how to meet the failure again
+  AssertionError ofRoute(ComparedGraph<S, E> graph, Route<E> route, String origin) {
+    var states = graph.side.search.graph();
+    var start = graph.side.comparer.ifSeveralStarts(graph.value(route.start()));
+    var calls = route.edges().stream().map(it -> it.step().action()).toList();
+    var steps = route.edges().stream().map(it -> new Step<>(it.event(), states.state(it.target())));
+    var path = states.real(new Path<>(states.state(route.start()), steps.toList()));
+    return switch (Objects.requireNonNull(graph.at(route.end()).failure())) {
+      case ReplayFailure.Differs<S, E>(var found) ->
+          ofFinding(
+              new Finding<>(after(calls, found.mismatch()), start, path, found.unmatched()),
+              origin);
+      case ReplayFailure.Violates<S, E>(var properties, var last) -> {
+        var behaviour =
+            new ArrayList<>(List.of(new TraceStep(ActionCall.INIT, graph.value(route.start()))));
+        route.edges().forEach(it -> behaviour.add(it.step()));
+        Optional.ofNullable(last).ifPresent(behaviour::add);
+        var violation =
+            new Mismatch.Violation(
+                properties.stream().limit(1).toList(), new Behaviour(behaviour, null));
+        yield ofFinding(new Finding<>(violation, start, path, Unmatched.NONE), origin);
+      }
+      case ReplayFailure.Throws<S, E>(var exception) -> {
+        var headline =
+            MismatchLine.after(calls)
+                + ", the class throws "
+                + Thrown.ofProtocol(exception).description();
+        yield new AssertionError(
+            text(headline, MismatchStory.steps(start, calls), path, origin), exception);
+      }
+    };
+  }
+
+  /// Returns a mismatch with another path to its state.
+  private static Mismatch after(List<ActionCall> path, Mismatch mismatch) {
+    return switch (mismatch) {
+      case Mismatch.Steps it -> new Mismatch.Steps(path, it.state(), it.extra());
+      case Mismatch.Truth it ->
+          new Mismatch.Truth(path, it.state(), it.predicate(), it.spec(), it.kernel());
+      case Mismatch.Unevaluated it -> new Mismatch.Unevaluated(path, it.state(), it.problem());
+      case Mismatch.Beginning it -> it;
+      case Mismatch.Violation it -> it;
+    };
+  }
+
+  AssertionError ofFinding(Finding<S, E> finding, String origin) {
+    var mismatch = finding.mismatch();
+    var story =
+        new ArrayList<>(
+            MismatchStory.tell(mismatch, finding.start(), "class", ActionCall::toString));
+    story.addAll(MismatchHints.of(mismatch, finding.unmatched()));
+    var headline = MismatchLine.of(mismatch, finding.unmatched());
+    return new AssertionError(text(headline, story, finding.approach(), origin));
+  }
+
+  private String text(
+      String headline, List<String> story, @Nullable Path<S, E> path, String origin) {
+    var protocol = comparison.protocol;
+    var name = protocol instanceof Record ? protocol.toString() : comparison.protocolName();
+    var lines = new ArrayList<String>();
+    lines.add(Plain.of(headline));
+    lines.add(
+        Plain.of(
+            "Replay of %s on %s:"
+                .formatted(comparison.module.getFileName(), Excerpt.of(name, 200))));
+    lines.addAll(story);
+    var saved =
+        path == null
+            ? ""
+            : TraceFiles.save(protocol, comparison.properties, path, new TraceEnd.Finite(), lines);
+    return (String.join("\n", lines) + "\n" + origin + "\n" + saved).stripTrailing();
+  }
+}
