@@ -480,7 +480,7 @@
         <page.skip>false</page.skip>
       </properties>
     </profile>
-    <!-- `-Pbrowser` lints the page's scripts and tests the page in a browser. Needs Node.js 20 and Chromium. -->
+    <!-- `-Pbrowser` lints the page's scripts and tests the page in a browser. Needs Node.js 20, Chromium and Firefox. -->
     <profile>
       <id>browser</id>
       <properties>

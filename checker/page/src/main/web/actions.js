@@ -3,10 +3,10 @@
  * @import {Notice, Place, Setting} from 'tern/types.js'
  */
 import { START, write } from 'tern/address.js';
-import { classroom } from 'tern/classroom.js';
 import { data, model, packedOf } from 'tern/data.js';
 import { exerciseOf, findingOf, lessonOf, partsOf, sameRules } from 'tern/exercise.js';
 import { graphOf, unpack } from 'tern/graph.js';
+import { task } from 'tern/hint.js';
 import { catalogue } from 'tern/kernel.js';
 import { finish } from 'tern/progress.js';
 import { begin, follow, holds, look, show } from 'tern/run.js';
@@ -45,10 +45,10 @@ export function open(asked, notice = null) {
   const updated = { ...asked, set: exercise?.set ?? '' };
   // An earlier version of the task may have had other constants.
   if (own && exercise && !packed && asked.set !== updated.set && sameRules(updated, exercise) && allows(updated)) return open(updated, notice);
-  const wrong = begin(setting) || (asked.goal && holds(asked.goal).problem);
+  const wrong = begin(setting) || (asked.goal && holds(asked.goal, 0).problem);
   if (wrong) return refuse(`This address cannot be opened: ${wrong}`);
   const way = own ? asked.steps : exercise?.begin ?? [];
-  const problem = own && exerciseOf(asked) ? followJudging(way) : follow(way);
+  const problem = follow(way);
   const former = problem && own ? formerRepairs(asked) : undefined;
   if (former) {
     return open({ ...asked, repairs: former }, { text: 'These steps need the repairs of an earlier version of Tern, so the newer repairs are switched off.' });
@@ -88,17 +88,6 @@ function busy(value) {
 /** Begins the run of a place, and returns whether all its steps are possible. @param {Place} place */
 const allows = place => !begin(place) && !follow(place.steps);
 
-/** Takes steps as `follow` does, and notes if they pass the goal of the exercise. @param {string[]} steps */
-function followJudging(steps) {
-  const prepared = exerciseOf(state.place)?.begin.length ?? 0;
-  for (const step of steps) {
-    const problem = follow([step]);
-    if (problem) return problem;
-    if (state.place.at > prepared) judge();
-  }
-  return '';
-}
-
 /** Reports a graph that cannot be unpacked. */
 export const damaged = () => refuse('The states of this protocol cannot be read. The file is damaged, or this browser is too old.');
 
@@ -113,8 +102,7 @@ const refuse = text => open(START, { text });
 
 /** Moves to a place, without a run yet. @param {Place} place @param {Notice | null} notice */
 export function enter(place, notice) {
-  Object.assign(state, { place: { ...place, steps: [], at: 0 }, seen: null, guess: null, answer: null, trace: null, solved: false, solution: null, notice });
-  moment();
+  Object.assign(state, { place: { ...place, steps: [], at: 0 }, seen: null, guess: null, answer: null, trace: null, solvedAt: null, hint: false, notice });
   changed();
 }
 
@@ -132,29 +120,23 @@ function formerRepairs(asked) {
   return former;
 }
 
-/** Clears the hint and the other UI state that applied only to the previous step. */
-function moment() {
-  Object.assign(state, { hint: false, replayed: null });
-  classroom.outcome = null;
-}
-
 /** Queries the engine for the current state, checks the exercise, and redraws the page. @param {boolean} [next] whether the run has moved on by one step */
 function arrive(next = false) {
+  state.hint = false;
   look(next);
   judge();
   changed();
 }
 
-/** Sets `state.solved`, and records the exercise as done if the run has reached its goal. */
+/** Finds the step at which the run has reached the goal of the exercise, and records the exercise as done. */
 function judge() {
   const { place } = state;
-  const exercise = exerciseOf(place);
-  state.solved = false;
-  if (!exercise || exercise.part === 'predict' || !sameRules(exercise, place)) return;
-  state.solved = state.solution?.every((step, i) => i < place.at && step === place.steps[i]) ?? false;
-  if (state.solved || place.at < place.steps.length || !holds(exercise.goal).holds) return;
-  Object.assign(state, { solved: true, solution: place.steps });
-  if (place.id) finish(place.id, place.part);
+  const exercise = task();
+  state.solvedAt = null;
+  for (let at = exercise?.begin.length ?? 0; exercise && at <= place.at && state.solvedAt === null; at++) {
+    if (holds(exercise.goal, at).holds) state.solvedAt = at;
+  }
+  if (state.solvedAt !== null && place.id) finish(place.id, place.part);
 }
 
 /** @param {string} step @returns {void} */
@@ -173,9 +155,7 @@ export function choose(step) {
     return changed();
   }
   if (cuts) keep();
-  moment();
   state.place.expect = '';
-  state.notice = null;
   return arrive(true);
 }
 
@@ -188,7 +168,6 @@ export function keep() {
 export function go(at) {
   if (at < 0 || at > state.place.steps.length || state.place.view === 'start') return;
   const next = at === state.place.at + 1 && state.seen !== null;
-  moment();
   state.place.expect = '';
   show(at);
   arrive(next);
@@ -200,7 +179,6 @@ export function restart() {
   const exercise = exerciseOf(place);
   if (place.steps.length) keep();
   if (exercise && !sameRules(exercise, place)) return open({ ...START, view: place.view, id: place.id, part: place.part });
-  moment();
   begin(place);
   if (exercise) follow(exercise.begin);
   return arrive();
@@ -209,7 +187,6 @@ export function restart() {
 /** Takes the steps that a search has found. @param {string[]} steps @param {number} [loop] the number of final steps that repeat forever */
 export function walk(steps, loop = -1) {
   keep();
-  moment();
   follow(steps);
   state.place.loop = loop;
   arrive();
@@ -224,7 +201,6 @@ export function replay(remedy) {
   begin({ ...place, repairs: 'all', rules: '' });
   const problem = follow(steps);
   const stopped = state.place.steps.length;
-  moment();
   arrive();
   const label = seen?.scenes[stopped]?.label;
   const text = problem

@@ -20,7 +20,7 @@ const list = steps => steps.map(tight).map(coded).join(';');
 /** @param {Place} place */
 export function write(place) {
   if (place.view === 'start') return '#';
-  if (place.view === 'trace') return `#trace=plain&at=${place.at}`;
+  if (place.view === 'trace') return `#trace=${place.id || 'plain'}&at=${place.at}`;
   const words = {
     [place.view === 'finding' ? 'finding' : 'lesson']: place.view === 'free' ? 'free' : place.id,
     part: place.view === 'lesson' ? place.part : '',
@@ -54,7 +54,7 @@ export function read(hash, lessons) {
   const count = (/** @type {string} */ name, /** @type {number} */ otherwise) => (/^\d+$/.test(word(name)) ? Math.min(Number(word(name)), words.has('trace') ? Infinity : place.steps.length) : otherwise);
   const place = { ...START, part: PARTS.get(word('part')) ?? 'try', model: word('model') };
   const lesson = word('lesson');
-  if (words.has('trace')) place.view = 'trace';
+  if (words.has('trace')) Object.assign(place, { view: 'trace', id: word('trace').replace(/^plain$/, '') });
   else if (words.has('finding')) Object.assign(place, { view: 'finding', id: word('finding'), part: 'break' });
   else if (lesson === 'free' || (!lesson && place.model)) place.view = 'free';
   else if (lesson) Object.assign(place, { view: 'lesson', id: idOf(lesson, lessons) });

@@ -24,7 +24,7 @@ export function ceph(setting) {
   return {
     take: title => ask('take', title).problem ?? '',
     back: steps => void ask('back', steps),
-    holds: goal => ask('holds', goal),
+    holds: (goal, at) => ask('holds', goal, at),
     look: at => look(at, initial, manyAttempts),
   };
 }
@@ -42,7 +42,7 @@ function look(at, initial, manyAttempts) {
   const monitors = [...offers, ...scenes].some(it => it.at === 'monitor') || letters.some(it => it.from === 'monitor');
   return {
     scenes, ending, shared: [], properties: [],
-    nodes: [...ranks.map((it, i) => server({ ...it, durable: [...initial[i].durable, ...written(it)] })), ...clients.map(name => outsider(name, [['role', 'client']])), ...(monitors ? [outsider('monitor', [['last update', map]])] : [])],
+    nodes: [...ranks.map((it, i) => server({ ...it, durable: [...initial[i].durable, ...written(it)] })), ...clients.map(it => outsider(it.name, [['role', 'client'], ['caps', it.caps.join(', ') || 'none']])), ...(monitors ? [outsider('monitor', [['last update', map]])] : [])],
     letters: letters.map(it => ({ ...it, says: `“${it.says}”`, attempt: manyAttempts || /\bt[2-9]/.test(it.name) ? /\bt\d+/.exec(it.name)?.[0] : undefined })),
     offers: offers.map(it => ({ ...it, mishap: MISHAPS[it.title.split('~')[1]], note: note(it, letters) })),
   };

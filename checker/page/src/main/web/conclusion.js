@@ -11,7 +11,7 @@ import { state } from 'tern/state.js';
 export function conclusion(exercise, buttons) {
   const lesson = lessonOf(state.place);
   const concept = lesson && partsOf(lesson).at(-1) === exercise.part ? lesson.concept : undefined;
-  const steps = state.seen?.scenes.slice(exercise.begin.length, state.solution?.length) ?? [];
+  const steps = state.seen?.scenes.slice(exercise.begin.length, state.solvedAt ?? undefined) ?? [];
   return html`${exercise.done.map(it => (it[0] === 'pre' && steps.length
       ? html`<div class="beside">${prose([it])}<figure><figcaption>Your steps</figcaption><ol class="list">${steps.map(s => html`<li>${line(s.at, false)}: ${s.label}</li>`)}</ol></figure></div>`
       : prose([it])))}

@@ -3,6 +3,7 @@
  * @import {Exercise, Lesson, Part, Place, Setting} from 'tern/types.js'
  */
 import { data } from 'tern/data.js';
+import { tight } from 'tern/words.js';
 
 /** @type {Record<Part, string>} */
 export const PARTS = { try: 'Try it', predict: 'Predict', break: 'Break it' };
@@ -29,6 +30,9 @@ export function exerciseOf(place) {
 
 /** Whether two settings have the same model, constants, repairs and rules. @param {Setting} a @param {Setting} b */
 export const sameRules = (a, b) => a.model === b.model && a.set === b.set && a.repairs === b.repairs && a.rules === b.rules;
+
+/** Whether a run begins with the steps that an exercise has prepared. @param {Exercise} exercise @param {string[]} steps */
+export const isPrepared = (exercise, steps) => exercise.begin.every((step, i) => tight(step) === tight(steps[i]));
 
 /** Returns the link to the exercise that follows this place. @param {Place} place @returns {{text: string, href: string} | undefined} */
 export function after(place) {

@@ -4,9 +4,12 @@
  */
 import { html, nothing } from 'lit-html';
 import { choose } from 'tern/actions.js';
+import { write } from 'tern/address.js';
 import { classroom } from 'tern/classroom.js';
+import { soFar } from 'tern/hint.js';
 import { line } from 'tern/prose.js';
 import { changed, state } from 'tern/state.js';
+import { isHidden } from 'tern/step.js';
 import { capital, node, tight } from 'tern/words.js';
 
 /** The possible outcomes of a step. Exactly one applies. */
@@ -20,9 +23,17 @@ const OUTCOMES = [
 /** @param {string} name */
 const subject = name => capital(node(name || 'the system'));
 
+/** Whether the last step has led to a violation that the page states, and that is new. @param {Look} seen */
+function breaks(seen) {
+  const texts = (/** @type {Look | null} */ it) => (!it?.ending ? [] : it.ending.violated.length ? it.ending.violated : [it.ending.headline, ...it.ending.lines]);
+  const wasHidden = state.solvedAt === state.place.at;
+  return !isHidden(seen) && texts(seen).some(it => wasHidden || !texts(state.before).includes(it));
+}
+
 /** @param {Scene} scene @param {Look} seen */
 function outcome(scene, seen) {
-  if (seen.ending || scene.fate === 'DIED') return 3;
+  if (breaks(seen) || scene.fate === 'DIED') return 3;
+  if (scene.arrival?.fate || scene.title.endsWith('~lost')) return 2;
   if (scene.sent.length || scene.at === 'monitor') return 0;
   return scene.changes[0] === 'nothing changes' ? 2 : 1;
 }
@@ -30,7 +41,7 @@ function outcome(scene, seen) {
 /** @param {Look} seen */
 export function expect(seen) {
   const { place } = state;
-  if (!place.expect) return told();
+  if (!place.expect) return told(seen);
   const offer = seen.offers.find(o => tight(o.title) === tight(place.expect));
   if (!offer) return nothing;
   const who = subject(offer.at);
@@ -43,6 +54,7 @@ export function expect(seen) {
 /** @param {Look} seen @param {Offer} offer */
 function question(seen, offer) {
   const letter = seen.letters[offer.letter ?? -1];
+  if (letter && offer.mishap) return html`${letter.says} from ${line(node(letter.from), false)} to ${line(letter.to, false)}: ${offer.mishap}.`;
   return letter ? html`${line(letter.to, false)} gets ${letter.says} from ${line(node(letter.from), false)}.` : html`${line(node(offer.at), false)}: ${offer.label}.`;
 }
 
@@ -54,16 +66,10 @@ function vote(i) {
 
 /** @param {Offer} offer */
 function reveal(offer) {
-  const { votes } = classroom;
-  choose(offer.title);
-  const { seen, place } = state;
-  const scene = seen?.scenes[place.at - 1];
-  if (!seen || !scene) return;
-  const right = outcome(scene, seen);
-  const all = votes.reduce((sum, n) => sum + (n || 0), 0);
-  const text = OUTCOMES[right](subject(scene.at));
-  classroom.outcome = all ? `${text}. ${votes[right] || 0} of ${all} expected it.` : `${text}.`;
+  const steps = [...soFar(), offer.title];
+  classroom.vote = { votes: classroom.votes, address: write({ ...state.place, steps, at: steps.length, loop: -1, expect: '' }) };
   classroom.votes = [];
+  choose(offer.title);
 }
 
 function dismiss() {
@@ -71,5 +77,12 @@ function dismiss() {
   changed();
 }
 
-/** Renders the result of the last vote while its step is shown. */
-const told = () => (classroom.outcome ? html`<p class="verdict"><b>${classroom.outcome}</b></p>` : nothing);
+/** Renders the result of the last vote while its step is shown. @param {Look} seen */
+function told(seen) {
+  const scene = seen.scenes[state.place.at - 1];
+  if (classroom.vote?.address !== write(state.place) || !scene) return nothing;
+  const { votes } = classroom.vote;
+  const right = outcome(scene, seen);
+  const all = votes.reduce((sum, n) => sum + (n || 0), 0);
+  return html`<p class="verdict"><b>${OUTCOMES[right](subject(scene.at))}.${all ? ` ${votes[right] || 0} of ${all} expected it.` : ''}</b></p>`;
+}

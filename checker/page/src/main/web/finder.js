@@ -1,15 +1,17 @@
 /**
  * The search form: finds a shortest path to one of a graph's goals, or in Ceph's models to a situation in the language of
  * `tern find`, whose words it completes as they are typed.
+ * @import {Found} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
 import { restart, walk } from 'tern/actions.js';
-import { write } from 'tern/address.js';
 import { data } from 'tern/data.js';
 import { currentGraph, goalChoice } from 'tern/goals.js';
+import { isSafety } from 'tern/graph.js';
 import { ask } from 'tern/kernel.js';
 import { search } from 'tern/search.js';
 import { changed, state } from 'tern/state.js';
+import { ofMoment, ofRun } from 'tern/statement.js';
 import { covered, plural } from 'tern/words.js';
 
 const LIMIT = 300000;
@@ -25,26 +27,46 @@ const query = {
   states: 0,
   /** @type {ReturnType<typeof search> | null} */
   job: null,
-  note: '',
-  /** The place that the note is about. */
-  place: state.place,
+  /** @type {{text: string, here?: boolean} | null} the answer, and whether it is about the state shown */
+  note: null,
 };
 
-export const finder = () => html`<form class="find" @submit=${submit}>
+/** Stops a search whose run is no longer shown. */
+export function stopOutdatedSearch() {
+  if (!ofRun(query.job)) stop();
+}
+
+export function finder() {
+  const note = query.note?.here ? ofMoment(query.note) : ofRun(query.note);
+  return html`<form class="find" @submit=${submit}>
   <label for="situation">Find the shortest path to</label>
   ${currentGraph() ? goalChoice('situation', 'any violation') : situation()}
   <div class="row">${query.job
     ? html`<button type="button" class="act" data-key="find" @click=${stop}>Stop</button>`
     : html`<button class="go" data-key="find">Find</button>${state.place.at ? html`<button type="button" class="act" data-key="here" @click=${() => find(true)}>Find from here</button>` : nothing}`}</div>
-  ${query.job ? html`<p class="verdict">Trying every order of events … ${query.states.toLocaleString('en')} states</p>` : nothing}
-  ${query.note && query.place === state.place ? html`<p class="verdict">${query.note}</p>` : nothing}</form>${liveness()}`;
+  ${query.job ? html`<p class="verdict">Trying every order of events …${query.states ? ` ${plural(query.states, 'state')}` : nothing}</p>` : nothing}
+  ${note ? html`<p class="verdict">${note.text}</p>` : nothing}</form>${liveness()}`;
+}
 
 /** Renders the verdict on each liveness property of a graph, with a button that shows its counterexample. */
 const liveness = () => currentGraph()?.properties.filter(it => it.verdict).map(({ name, counterexample: it }) => html`<p class="quiet">${name} ${it ? 'can be put off forever.' : `holds in every fair run${currentGraph()?.bounded || currentGraph()?.facts.some(facts => facts.cut) ? ' within the protocol’s bound' : ''}.`}
   ${it ? html`<button type="button" class="link" data-key="lasso ${name}" @click=${() => show(it)}>Show me</button>` : nothing}</p>`);
 
-/** Whether the current protocol is known to satisfy all its liveness properties. */
-const isLive = () => currentGraph()?.properties.every(it => it.verdict === 'holds' || (it.kind !== 'eventually' && it.kind !== 'leadsTo'));
+/** Returns a sentence about the properties that a search for any violation leaves open, if there are any. */
+function leftOpen() {
+  const open = currentGraph()?.properties.filter(it => !it.verdict && !isSafety(it.kind) && it.kind !== 'sometimes');
+  if (!open) return ' Liveness was not checked.';
+  return open.length ? ` Not checked: ${open.map(it => it.name).join(', ')}. The command tern explore checks more.` : '';
+}
+
+/** Says what a search that has found nothing shows. @param {Found} answer @param {string} goal @param {boolean} here */
+function nothingFound(answer, goal, here) {
+  if (!answer.complete) return `Not found among ${currentGraph() && !data.served ? 'this page’s' : 'the first'} ${plural(answer.states, 'state')}.`;
+  const rest = goal ? '' : leftOpen();
+  const endless = goal ? undefined : currentGraph()?.properties.find(it => it.counterexample);
+  const subject = rest || endless ? 'No invariant is violated' : 'This never happens';
+  return `${subject} ${here ? 'from here' : 'in this model'}: ${covered(answer)}.${rest}${currentGraph() ? '' : ' Try another model, or switch off a rule.'}`;
+}
 
 /** Replaces the run with the counterexample to a liveness property. @param {{steps: string[], loop: number}} lasso */
 function show({ steps, loop }) {
@@ -63,7 +85,7 @@ const situation = () => html`<div class="combo"><input id="situation" data-key="
 function typed(event) {
   query.text = /** @type {HTMLInputElement} */ (event.target).value;
   const { from = 0, words = [] } = ask('complete', query.text);
-  Object.assign(query, { from, words: query.text ? words.slice(0, 8) : [], chosen: -1, note: '' });
+  Object.assign(query, { from, words: query.text ? words.slice(0, 8) : [], chosen: -1, note: null });
   changed();
 }
 
@@ -100,32 +122,34 @@ function submit(event) {
 /** Runs the search; the run changes only if a path is found. @param {boolean} here whether to start from the state shown, not the initial state */
 async function find(here) {
   const { place } = state;
-  const address = write(place);
   const steps = here ? place.steps.slice(0, place.at) : [];
   const text = /** @type {HTMLInputElement} */ (document.getElementById('situation')).value.trim();
   const job = search({ ...place, steps, situation: currentGraph() ? text : text.replace(/^(a )?crash(es)?$/i, 'any aborted'), limit: LIMIT }, states => {
     query.states = states;
     changed();
   });
-  Object.assign(query, { job, place, states: 0, note: '', words: [] });
+  Object.assign(query, { job, states: 0, note: null, words: [] });
+  state.notice = null;
+  const isHere = here ? ofMoment({}) : null;
   changed();
   const answer = await job.answer;
   if (query.job !== job) return;
   query.job = null;
+  changed();
+  if (!ofRun(job) || (here && !ofMoment(isHere))) return;
   const endless = text || here ? undefined : currentGraph()?.properties.find(it => it.counterexample);
-  if (!answer) query.note = 'Stopped.';
-  else if (answer.problem) query.note = `${answer.problem} Your run is still here.`;
+  if (!answer) query.note = { text: 'Stopped.' };
+  else if (answer.problem) query.note = { text: `${answer.problem} Your run is still here.` };
   else if (!answer.found && endless?.counterexample) {
-    query.note = `${endless.name} can be put off forever, as this run shows.`;
+    query.note = { text: `${endless.name} can be put off forever, as this run shows.` };
     show(endless.counterexample);
-  } else if (!answer.found) query.note = answer.complete ? `This never happens ${here ? 'from here' : 'in this model'}: ${covered(answer)}.${text || isLive() ? '' : ' Liveness was not checked.'}${currentGraph() ? '' : ' Try another model, or switch off a rule.'}` : `Not found among ${currentGraph() && !data.served ? 'this page’s' : 'the first'} ${plural(answer.states, 'state')}.`;
-  else if (write(state.place) !== address) query.note = 'The run has changed during the search. Search again.';
+  } else if (!answer.found) query.note = { text: nothingFound(answer, text, here), here };
   else {
-    query.note = answer.way.length ? `${plural(answer.way.length, 'step')}${currentGraph() && !answer.complete ? '. A shorter path may lead through states that this page does not hold.' : ', and there is no shorter path.'}` : 'This is already true.';
+    const shortest = currentGraph() && !answer.complete ? '. A shorter path may lead through states that this page does not hold.' : ', and there is no shorter path.';
+    query.note = answer.way.length ? { text: plural(answer.way.length, 'step') + shortest } : { text: 'This is already true.', here: true };
     if (!here) restart();
     walk(answer.way);
   }
-  changed();
 }
 
 function stop() {

@@ -2,7 +2,7 @@
 import { html, nothing } from 'lit-html';
 import { change, keep, open } from 'tern/actions.js';
 import { START } from 'tern/address.js';
-import { data, model, packedOf } from 'tern/data.js';
+import { configOf, data, model, packedOf } from 'tern/data.js';
 import { finder } from 'tern/finder.js';
 import { graphOf } from 'tern/graph.js';
 import { catalogue } from 'tern/kernel.js';
@@ -72,13 +72,15 @@ function choose(event) {
   return open({ ...START, view: 'free', model: graph.model, set: graph.set });
 }
 
+const isReef = () => configOf(state.place).match(/^Reef=.*/gm)?.pop() === 'Reef=TRUE';
+
 /** Renders the choice of repairs and rules for a model of Ceph. */
 function variants() {
   const { place } = state;
   const { repairs } = catalogue();
   const known = ['', 'all', ...repairs.map(r => `all -${r.name}`)].includes(place.repairs);
   return html`<label>Variant<select data-key="protocol" @change=${(/** @type {Event} */ e) => change({ repairs: chosen(e) })}>
-      ${option('', 'modelled on Ceph 14.2.9', place.repairs)}${option('all', 'with every repair', place.repairs)}
+      ${option('', `modelled on Ceph ${isReef() ? '18' : '14.2.9'}`, place.repairs)}${option('all', 'with every repair', place.repairs)}
       ${known ? nothing : option(place.repairs, `with ${place.repairs}`, place.repairs)}
       <optgroup label="With every repair except">${repairs.map(r => option(`all -${r.name}`, `${r.name}: ${r.sentence}`, place.repairs))}</optgroup></select></label>
     <fieldset><legend>Rules in force</legend>${Object.entries(RULES).map(([rule, text]) => html`<label class="check"><input type="checkbox" data-key=${rule}

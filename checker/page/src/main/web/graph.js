@@ -93,7 +93,7 @@ export function shortest(graph, steps, goal) {
   /** @type {Map<number, {from: number, title: string} | null>} A map is iterated in the order of insertion, so it is also the queue. */
   const reached = new Map([[start, null]]);
   let complete = true;
-  let threw = false;
+  let thrown = 0;
   let beyond = 0;
   for (const state of reached.keys()) {
     const facts = factsOf(graph, state);
@@ -103,9 +103,9 @@ export function shortest(graph, steps, goal) {
       return { found: true, way: way.reverse(), states: reached.size, complete };
     }
     complete &&= !facts.partial;
-    threw ||= facts.violated.some(it => it.startsWith('The protocol throws '));
+    if (facts.violated.some(it => it.startsWith('The protocol throws '))) thrown++;
     if (facts.cut) beyond++;
     for (const { action, to } of stepsOf(graph, state)) if (!reached.has(to)) reached.set(to, { from: state, title: action.title });
   }
-  return { found: false, way: [], states: reached.size - beyond, complete, bounded: beyond > 0, ...(threw && { threw }) };
+  return { found: false, way: [], states: reached.size - beyond - thrown, complete, bounded: beyond > 0, ...(thrown && { threw: true }) };
 }

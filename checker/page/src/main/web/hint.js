@@ -1,13 +1,13 @@
 /** Hints: finds the next step on a shortest path to the goal, when the reader asks for it. */
-import { exerciseOf, sameRules } from 'tern/exercise.js';
+import { exerciseOf, isPrepared, sameRules } from 'tern/exercise.js';
 import { state } from 'tern/state.js';
 import { distance } from 'tern/tutor.js';
 import { tight } from 'tern/words.js';
 
-/** Returns the current exercise, or null if it is a prediction or the run has other settings. */
+/** Returns the current exercise, or null if it is a prediction, or if the steps so far are no attempt at it. */
 export function task() {
   const exercise = exerciseOf(state.place);
-  return exercise && exercise.part !== 'predict' && sameRules(exercise, state.place) ? exercise : null;
+  return exercise && exercise.part !== 'predict' && sameRules(exercise, state.place) && isPrepared(exercise, soFar()) ? exercise : null;
 }
 
 /** Returns the steps up to the state shown. */

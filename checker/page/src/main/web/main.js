@@ -3,43 +3,51 @@ import { render } from 'lit-html';
 import { go, open } from 'tern/actions.js';
 import { read, write } from 'tern/address.js';
 import { announce } from 'tern/announce.js';
+import { classroom } from 'tern/classroom.js';
 import { data } from 'tern/data.js';
+import { stopOutdatedSearch } from 'tern/finder.js';
 import { soFar, task } from 'tern/hint.js';
 import { isThere } from 'tern/kernel.js';
 import { explain } from 'tern/meaning.js';
 import { animate } from 'tern/motion.js';
 import { page } from 'tern/page.js';
 import { enlarge, fit } from 'tern/projector.js';
-import { onChange, state } from 'tern/state.js';
+import { isSolved, onChange, state } from 'tern/state.js';
 import { closeMenu } from 'tern/teacher.js';
 import { listen, openGiven, reopen } from 'tern/trace.js';
 import { watch } from 'tern/tutor.js';
 
 const root = /** @type {HTMLElement} */ (document.getElementById('page'));
 let shown = '';
+let steps = 0;
 /** @type {Element | null | undefined} */
 let followed;
 let followedHeight = 0;
 /** @type {Element | null} */
 let announced = null;
+/** @type {Element | null} */
+let answered = null;
 
 function draw() {
   const key = focused();
+  stopOutdatedSearch();
   animate(root);
   render(page(), root);
   const { place } = state;
   const where = `${place.view} ${place.id || place.goal} ${place.part}`;
-  if (where !== shown) enlarge();
+  if (where !== shown || place.steps.length < steps) enlarge();
+  steps = place.steps.length;
   fit();
   refocus(key);
   follow();
   const hash = write(place);
-  if ((location.hash || '#') !== hash) history.replaceState(null, '', hash);
+  const { large } = classroom;
+  if ((location.hash || '#') !== hash || history.state?.large !== large) history.replaceState({ large }, '', hash);
   announce(root);
   if (where !== shown) arrived(place.view === 'lesson' && shown.startsWith(`lesson ${place.id} `));
   shown = where;
   const exercise = task();
-  if (exercise) watch(exercise, state.solved ? exercise.begin : soFar());
+  if (exercise) watch(exercise, isSolved() ? exercise.begin : soFar());
 }
 
 /** @returns {string | undefined} */
@@ -65,7 +73,7 @@ function arrived(near) {
 /** @param {KeyboardEvent} event */
 function keys(event) {
   if (event.altKey || event.ctrlKey || event.metaKey || !(event.target instanceof Element)) return;
-  if (event.target.matches('input, select, textarea, pre')) return;
+  if (event.target.matches('input:not([type=checkbox]), select, textarea, pre')) return;
   if (event.key === 'ArrowLeft') go(state.place.at - 1);
   if (event.key === 'ArrowRight') go(state.place.at + 1);
   if (/^Page(Up|Down)$/.test(event.key) && state.place.steps.length) { // presenters' remotes send these keys
@@ -78,7 +86,7 @@ function keys(event) {
 /** @param {string} hash */
 function openAddress(hash) {
   const place = read(hash, data.lessons);
-  if (place.view === 'trace') reopen(place.at);
+  if (place.view === 'trace') reopen(place);
   else if (place.view === 'start' && !data.lessons.length) openDefault();
   else open(place);
 }
@@ -104,6 +112,9 @@ function follow() {
   const news = root.querySelector('.moves .hint') ?? root.querySelector('.talk :is(.verdict, .ending, .expect)');
   if (news !== announced) news?.scrollIntoView({ block: 'nearest' });
   announced = news;
+  const answer = root.querySelector('.find .verdict');
+  if (answer !== answered) answer?.scrollIntoView({ block: 'nearest' });
+  answered = answer;
   markCutOff();
 }
 
@@ -123,7 +134,7 @@ function begin() {
   root.replaceChildren();
   onChange(draw);
   explain();
-  if (isThere()) listen();
+  listen();
   // A redraw may have put the old address back before this event arrives.
   addEventListener('hashchange', event => openAddress(new URL(event.newURL).hash));
   document.addEventListener('keydown', keys);

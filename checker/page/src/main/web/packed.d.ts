@@ -39,7 +39,7 @@ export interface Action {
   chosen?: string;
   /** The acting node, or -1. */
   at: number;
-  /** A step that `throws` ends a trace, and has no effect. */
+  /** A step that `throws` ends its run. */
   kind: 'protocol' | 'world' | 'failure' | 'throws';
   /** The message that the step receives, loses or duplicates. */
   letter?: number;
@@ -53,7 +53,7 @@ export interface Action {
 /** A property of the protocol. A liveness property may come with a counterexample from the initial state. */
 export interface Claim {
   name: string;
-  kind: 'always' | 'sometimes' | 'eventually' | 'leadsTo' | 'noDeadlock' | 'everyStep';
+  kind: 'always' | 'sometimes' | 'eventually' | 'leadsTo' | 'noDeadlock' | 'everyStep' | 'unchecked';
   counterexample?: { steps: string[]; loop: number };
   verdict?: 'holds' | 'violated';
 }

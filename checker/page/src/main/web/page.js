@@ -53,7 +53,7 @@ function body() {
   const isFree = place.view === 'free' && !place.goal;
   return html`${trace ? nothing : html`<section id="lesson" class="panel ${isFree ? 'settings' : ''}" aria-label=${isFree ? 'Free play' : 'Lesson'}>${isFree ? free() : lesson()}</section>`}
     <section id="stage" class="panel ${arrangement(seen.nodes.length)}" .style=${`--nodes: ${seen.nodes.length}`} aria-label="The protocol" tabindex="-1">
-      <div class="talk">${trace ? html`<h2 tabindex="-1">${trace.name}</h2>` : nothing}${task()}${expect(seen)}${ending(seen)}${step(seen)}</div>${stage(seen)}<div class="dock ${state.solution?.length === place.at || state.answer || !seen.offers.length ? '' : 'sticky'}">${moves(seen)}${controls()}</div></section>
+      <div class="talk">${trace ? html`<h2 tabindex="-1">${trace.name}</h2>` : nothing}${task()}${expect(seen)}${ending(seen)}${step(seen)}</div>${stage(seen)}<div class="dock ${state.solvedAt === place.at || state.answer || !seen.offers.length ? '' : 'sticky'}">${moves(seen)}${controls()}</div></section>
     <section id="history" class="panel" aria-label="What has happened"><header><h2>What has happened</h2>
         ${trace ? nothing : html`<button type="button" class="link" data-key="widen" aria-pressed=${isWide} @click=${widen}>${isWide ? 'Narrow' : 'Widen'}</button>`}</header>
       ${seen.scenes.length ? diagram(seen, place.at, go, trace?.failing) : html`<p class="quiet">Each step appears here, in a sequence diagram.</p>`}

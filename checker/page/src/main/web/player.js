@@ -2,7 +2,7 @@
 import { html } from 'lit-html';
 import { choose, go } from 'tern/actions.js';
 import { soFar, task } from 'tern/hint.js';
-import { changed, state } from 'tern/state.js';
+import { changed, isSolved, state } from 'tern/state.js';
 import { leadsToGoal } from 'tern/tutor.js';
 
 const SPEEDS = [0.5, 1, 2, 3];
@@ -33,7 +33,7 @@ function next(first) {
   const { place, seen } = state;
   if (place.at < place.steps.length) return () => go(place.at + 1);
   if (place.view === 'trace') return first && place.at ? () => go(0) : undefined;
-  if (!seen || (!first && (state.solution?.length === place.at || (seen.ending && !task())))) return undefined;
+  if (!seen || (!first && (state.solvedAt === place.at || (seen.ending && !task())))) return undefined;
   const of = (/** @type {string} */ kind) => seen.offers.filter(it => it.kind === kind && !it.idle);
   const offers = of('protocol').length || !first ? of('protocol') : of('world');
   return offers.length ? () => takeOneOf(offers.map(it => it.title)) : undefined;
@@ -42,7 +42,7 @@ function next(first) {
 /** Takes one of these steps at random. If each would make a task's goal unreachable, pauses and gives a hint instead. @param {string[]} titles */
 async function takeOneOf(titles) {
   const [exercise, steps, { place }, playing] = [task(), soFar(), state, timer];
-  const guarded = exercise && !state.solved && await leadsToGoal(exercise, steps);
+  const guarded = exercise && !isSolved() && await leadsToGoal(exercise, steps);
   const isCurrent = () => state.place === place && place.at === steps.length && timer === playing;
   while (titles.length && isCurrent()) {
     const [title] = titles.splice(Math.floor(Math.random() * titles.length), 1);

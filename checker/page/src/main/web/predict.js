@@ -8,7 +8,7 @@ import { conclusion } from 'tern/conclusion.js';
 import { finish } from 'tern/progress.js';
 import { search } from 'tern/search.js';
 import { changed, state } from 'tern/state.js';
-import { covered, plural } from 'tern/words.js';
+import { covered, plural, tight } from 'tern/words.js';
 
 let states = 0;
 /** @type {ReturnType<typeof search> | null} */
@@ -54,6 +54,7 @@ function verdict(exercise) {
   if (answer.problem || (!answer.found && !answer.complete)) return html`<p class="verdict">${answer.problem ?? 'There are too many states for the browser to check.'}</p>`;
   const length = answer.way.length;
   return html`<div class="verdict ${answer.found === yes ? 'good' : 'other'}"><p><b>${answer.found === yes ? 'Right.' : 'Wrong.'}</b>
-      ${answer.found ? `This can happen, after ${plural(length, 'step')}.` : `This never happens ${exercise.begin.length ? 'from here' : 'in this model'}: ${covered(answer)}.`}</p>
-    ${conclusion(exercise, answer.found && place.steps.length < exercise.begin.length + length ? html`<button type="button" class="act" data-key="way" @click=${() => { restart(); walk(answer.way); }}>Show me</button>` : nothing)}</div>`;
+      ${answer.found ? `This can happen, after ${plural(length, 'step')}.` : `This never happens ${exercise.begin.length ? 'from here' : 'in this model'}: ${covered(answer)}.`}
+      ${answer.found === yes ? nothing : 'Choose the right answer to complete this part.'}</p>
+    ${conclusion(exercise, answer.found && tight(place.steps.join()) !== tight([...exercise.begin, ...answer.way].join()) ? html`<button type="button" class="act" data-key="way" @click=${() => { restart(); walk(answer.way); }}>Show me</button>` : nothing)}</div>`;
 }

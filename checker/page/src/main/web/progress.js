@@ -1,25 +1,46 @@
-/** Records the completed exercises in the browser's local storage. */
+/**
+ * Records the completed tasks in the browser's local storage. Each has an entry of its own, so no tab overwrites the marks of
+ * another.
+ * @import {Part} from 'tern/types.js'
+ */
 import { data } from 'tern/data.js';
+import { changed } from 'tern/state.js';
 
-const KEY = data.title ? `tern.done ${data.title}` : 'tern.done';
+/** @type {Set<string>} This tab's marks, in case the browser denies storage to a local file. */
+const own = new Set();
 
-/** @type {Set<string>} */
-let done = new Set();
-try {
-  done = new Set(JSON.parse(localStorage.getItem(KEY) ?? '[]'));
-} catch {
-  // A browser may deny storage to a local file; the progress is then lost when the page closes.
+/** @template T @param {(storage: Storage) => T} use */
+function stored(use) {
+  try {
+    return use(localStorage);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns the name of a task's entry. Lessons of one's own may share their names, so theirs also has the task. @param {string} id @param {string} part */
+function entry(id, part) {
+  const lesson = data.title ? data.lessons.find(it => it.id === id) : undefined;
+  const task = lesson?.parts[/** @type {Part} */ (part)];
+  return `tern.mark ${JSON.stringify([data.title, id, part, task && [lesson.title, task.model, task.set, task.repairs, task.rules, task.begin, task.goal]])}`;
 }
 
 /** @param {string} id @param {string} part */
-export const isDone = (id, part) => done.has(`${id} ${part}`);
+export const isDone = (id, part) => own.has(entry(id, part)) || Boolean(stored(it => it.getItem(entry(id, part))));
 
 /** @param {string} id @param {string} part */
 export function finish(id, part) {
-  done.add(`${id} ${part}`);
-  try {
-    localStorage.setItem(KEY, JSON.stringify([...done]));
-  } catch {
-    // Without storage, the progress is kept only in memory.
-  }
+  own.add(entry(id, part));
+  stored(it => it.setItem(entry(id, part), 'done'));
 }
+
+/** Takes over the list of marks that Tern 1.7 kept under this title, unless another page has. @param {Storage} storage */
+function migrate(storage) {
+  const list = `tern.done ${data.title}`.trim();
+  if (!data.lessons.length || !storage.getItem(list) || storage.getItem(`tern.migrated ${data.title}`)) return;
+  for (const mark of JSON.parse(storage.getItem(list) ?? '')) finish(mark.replace(/ \w+$/, ''), mark.replace(/.* /, ''));
+  storage.setItem(`tern.migrated ${data.title}`, 'done');
+}
+
+stored(migrate);
+addEventListener('storage', changed);

@@ -1,9 +1,9 @@
 /** Fits large type to the screen: it shrinks the type until the task, the nodes and the possible steps need no scrolling. */
 import { classroom } from 'tern/classroom.js';
 
-/** The sizes of large type, in percent. */
+/** The sizes of large type, in percent. Its layout has smaller letters, so below the least size they would be smaller than in normal type. */
 const LARGEST = 137.5;
-const SMALLEST = 100;
+const SMALLEST = 120;
 const STEP = 2.5;
 
 /** The least height of the sequence diagram within the stage, and the space above it, in pixels. */
@@ -14,7 +14,7 @@ const wide = matchMedia('screen and (min-width: 900px)');
 
 let size = LARGEST;
 
-/** Returns to the largest type. Within one task the type only shrinks, so that the layout does not jump at each step. */
+/** Returns to the largest type. As a run grows, the type only shrinks, so that the layout does not jump at each step. */
 export function enlarge() {
   size = LARGEST;
 }

@@ -62,8 +62,8 @@ export function look(next) {
   state.seen = engine.look(at);
 }
 
-/** Evaluates a predicate at the end of the run. @param {string} goal */
-export const holds = goal => engine.holds(goal);
+/** Evaluates a predicate after some steps of the run. @param {string} goal @param {number} at */
+export const holds = (goal, at) => engine.holds(goal, at);
 
 /** Whether the run shown is executed by Ceph's kernel. */
 export const isCeph = () => Boolean(state.seen?.nodes[0]?.rank);

@@ -18,6 +18,8 @@ import { searchServer } from 'tern/server.js';
 
 /** @type {Worker | null} */
 let worker = null;
+/** @type {string | undefined} */
+let url;
 /** @type {Job[]} the queue of searches; the first one is running */
 let jobs = [];
 
@@ -84,7 +86,7 @@ function finish(answer) {
 const unable = problem => ({ found: false, way: [], states: 0, ms: 0, problem });
 
 function start() {
-  const started = new Worker(source());
+  const started = newWorker();
   started.onmessage = ({ data: message }) => {
     const job = jobs[0];
     if (message.answer) {
@@ -98,6 +100,8 @@ function start() {
   };
   return started;
 }
+
+export const newWorker = () => new Worker(url ??= source());
 
 /** Returns the URL of the worker's script: a separate file for a served page, or a blob of the inline scripts for the single file. */
 function source() {

@@ -12,6 +12,7 @@ async function post(path, request) {
   const response = await fetch(path, { method: 'POST', body: JSON.stringify(request) }).catch(() => {
     throw new Error('The server does not answer. Start tern serve again, and open its new address.');
   });
+  if (response.status === 403) throw new Error('Another server answers at this address now, and may run other code. Open the address that it has printed.');
   const answer = response.ok ? await response.json() : { problem: await response.text() };
   if (answer.problem) throw new Error(answer.problem);
   return answer;

@@ -15,10 +15,8 @@ export const state = {
   seen: null,
   /** @type {Look | null} the view before the last step, for highlighting changes */
   before: null,
-  /** Whether the run has reached the goal of the exercise, in the state shown or before it. */
-  solved: false,
-  /** @type {string[] | null} the steps with which the goal was reached */
-  solution: null,
+  /** @type {number | null} the number of steps after which the run first reaches the goal of the exercise, if that is not after the state shown */
+  solvedAt: null,
   /** Whether the reader has asked for a hint here. */
   hint: false,
   /** @type {boolean | null} the reader's prediction of whether the goal is reachable */
@@ -27,13 +25,16 @@ export const state = {
   answer: null,
   /** @type {Notice | null} the result of a replay with all rules and repairs enabled */
   replayed: null,
-  /** @type {Notice | null} */
+  /** @type {Notice | null} Like `replayed`, it is shown only with the run that it was made for; see `statement.js`. */
   notice: null,
   /** @type {{name: string, headline: string, lines: string[], failing?: number} | null} the description of the trace that is shown, with the number of the step at which it fails */
   trace: null,
   /** Whether the page is waiting for states from `tern serve`. */
   fetching: false,
 };
+
+/** Whether the run has reached the goal of the exercise, in the state shown or before it. */
+export const isSolved = () => state.solvedAt !== null;
 
 /** Schedules a redraw. Several calls in the same task cause only one. */
 export function changed() {

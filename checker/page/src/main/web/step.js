@@ -10,7 +10,7 @@ import { task } from 'tern/hint.js';
 import { ask } from 'tern/kernel.js';
 import { line } from 'tern/prose.js';
 import { isCeph } from 'tern/run.js';
-import { state } from 'tern/state.js';
+import { isSolved, state } from 'tern/state.js';
 import { call } from 'tern/value.js';
 import { capital, node } from 'tern/words.js';
 
@@ -63,7 +63,7 @@ export function ending(seen) {
   if (!seen.ending) return announced();
   const { headline, lines, violated, plainly } = seen.ending;
   if (!isCeph()) return isEndingShown(seen) ? html`<div class="ending" role="alert">${[headline, ...lines].map(text => html`<h3>${text}</h3>`)}${report(remarks(headline))}</div>` : nothing;
-  if (task() && !state.solved && seen.offers.length) return nothing;
+  if (isHidden(seen)) return nothing;
   const dead = seen.scenes[state.place.at - 1]?.fate === 'DIED' ? seen.scenes[state.place.at - 1].at : '';
   const stuck = violated.includes('RestInv');
   if (isConcluded() && !dead && !stuck) return nothing;
@@ -88,7 +88,10 @@ function failure({ headline, lines }, seen) {
     ${first && !isStage ? html`<p class="verbatim">${line(first, false)}</p>` : nothing}${report([...others, ...(isStage ? [first] : []), ...rest])}</div>`;
 }
 
-const isConcluded = () => state.place.view === 'lesson' && state.solution?.length === state.place.at;
+/** Whether a violation in Ceph's model is withheld, as the exercise goes on. @param {Look} seen */
+export const isHidden = seen => isCeph() && Boolean(task()) && !isSolved() && seen.offers.length > 0;
+
+const isConcluded = () => state.place.view === 'lesson' && state.solvedAt === state.place.at;
 
 /** Whether the page states a violation of a class above its nodes. @param {Look} seen */
 export const isEndingShown = seen => Boolean(seen.ending) && !isConcluded();

@@ -5,13 +5,14 @@
 import { html, nothing } from 'lit-html';
 import { go, replay, walk } from 'tern/actions.js';
 import { conclusion, onward } from 'tern/conclusion.js';
-import { exerciseOf, sameRules } from 'tern/exercise.js';
+import { exerciseOf, isPrepared, sameRules } from 'tern/exercise.js';
 import { soFar, task as current, toGo } from 'tern/hint.js';
 import { links } from 'tern/notice.js';
 import { predict } from 'tern/predict.js';
 import { line, prose } from 'tern/prose.js';
 import { isCeph } from 'tern/run.js';
-import { changed, state } from 'tern/state.js';
+import { changed, isSolved, state } from 'tern/state.js';
+import { ofRun } from 'tern/statement.js';
 import { closedBy, distance, looking } from 'tern/tutor.js';
 import { call, nameOf } from 'tern/value.js';
 import { capital, node, plural, tight } from 'tern/words.js';
@@ -19,16 +20,20 @@ import { capital, node, plural, tight } from 'tern/words.js';
 export function task() {
   const exercise = exerciseOf(state.place);
   if (!exercise) return nothing;
-  return html`<section id="task" class="task ${state.solved ? 'solved' : ''}" aria-label="What to do" tabindex="-1">
+  return html`<section id="task" class="task ${isSolved() ? 'solved' : ''}" aria-label="What to do" tabindex="-1">
     ${exercise.rule.length ? html`<p class="gone-rule"><b>No longer true:</b> ${prose(exercise.rule)}</p>` : nothing}
     <div class="asked">${prose(exercise.text)}</div>
-    ${!sameRules(exercise, state.place) ? replayed() : exercise.part === 'predict' ? predict(exercise) : state.solved ? solved(exercise) : isClosed() ? closed(exercise) : nothing}</section>`;
+    ${!sameRules(exercise, state.place) ? replayed() : exercise.part === 'predict' ? predict(exercise) : !current() ? unprepared(exercise) : isSolved() ? solved(exercise) : isClosed() ? closed(exercise) : nothing}</section>`;
 }
+
+/** Says why the state shown is not judged. @param {Exercise} exercise */
+const unprepared = exercise => html`<p class="verdict">${isPrepared(exercise, state.place.steps) ? `The task begins after step ${exercise.begin.length}.`
+  : 'This run lacks the steps that the task has prepared. Start over to do the task.'}</p>`;
 
 /** Whether the goal is known to be unreachable from the state shown. */
 const isClosed = () => 'never' in (toGo() ?? {});
 
-export const hintButton = () => (current() && !state.solved && !isClosed()
+export const hintButton = () => (current() && !isSolved() && !isClosed()
   ? html`<button type="button" class="act" data-key="hint" aria-pressed=${state.hint} @click=${askHint}>Hint</button>` : nothing);
 
 function askHint() {
@@ -37,7 +42,7 @@ function askHint() {
 }
 
 export function hint() {
-  if (!state.hint || state.solved) return nothing;
+  if (!state.hint || isSolved() || !current()) return nothing;
   const far = toGo();
   if (!far) return html`<p class="advice">Trying every order of events … ${(looking() ?? 0).toLocaleString('en')} states</p>`;
   if ('problem' in far) return html`<p class="advice">${far.problem}</p>`;
@@ -66,10 +71,9 @@ function closed(exercise) {
 /** @param {Exercise} exercise */
 function solved(exercise) {
   const { place } = state;
-  const kept = exercise.begin.every((step, i) => tight(step) === tight(place.steps[i]));
-  const taken = (state.solution?.length ?? 0) - (kept ? exercise.begin.length : 0);
+  const taken = (state.solvedAt ?? 0) - exercise.begin.length;
   const best = distance(exercise, exercise.begin);
-  const least = kept && best && 'way' in best ? best.way.length : undefined;
+  const least = best && 'way' in best ? best.way.length : undefined;
   const compared = least === undefined ? '.' : taken > least ? `; ${least} ${least === 1 ? 'is' : 'are'} enough.` : '. There is no shorter path.';
   const remedy = exercise.rule.length ? 'the rule in force' : 'Tern’s repairs';
   const again = isCeph() && exercise.part === 'break' && (place.repairs !== 'all' || place.rules);
@@ -81,6 +85,9 @@ function solved(exercise) {
 const skip = way => (way.length < 8 ? nothing
   : html`<button type="button" class="link" data-key="skip" @click=${() => walk(way.slice(0, -3))}>Take the next ${way.length - 3} steps for me</button>`);
 
-const replayed = () => html`${state.replayed ? html`<div class="verdict good"><p>${line(state.replayed.text, false)}</p></div>`
-  : html`<p class="verdict">This run has other settings than the task. Start over to do the task.</p>`}
-  <div class="row">${onward()}${links(state.replayed?.links)}</div>`;
+function replayed() {
+  const result = ofRun(state.replayed);
+  return html`${result ? html`<div class="verdict good"><p>${line(result.text, false)}</p></div>`
+    : html`<p class="verdict">This run has other settings than the task. Start over to do the task.</p>`}
+    <div class="row">${onward()}${links(result?.links)}</div>`;
+}

@@ -28,7 +28,8 @@ export function closeMenu(event) {
 }
 
 const sheet = () => html`<div class="sheet">
-  <button type="button" class="act" data-key="copy" @click=${() => copy(location.href, 'It opens the page just as it is now.')}>Copy a link to this moment</button>
+  ${state.place.view === 'trace' && state.place.id ? html`<p class="quiet">A link cannot hold a dropped trace, so pass on its file.</p>`
+    : html`<button type="button" class="act" data-key="copy" @click=${() => copy(location.href, 'It opens the page just as it is now.')}>Copy a link to this moment</button>`}
   ${state.place.view === 'trace' ? nothing : html`<form @submit=${exercise}><label for="goal">Set an exercise from here, with the goal</label>
       ${currentGraph() ? goalChoice('goal', 'choose a goal') : html`<input id="goal" placeholder="r1 owns /a" autocapitalize="off" spellcheck="false">`}
       <label>and the words<input id="wording" placeholder="What the student should do"></label>

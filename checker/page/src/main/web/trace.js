@@ -1,14 +1,15 @@
 /**
  * Opens a trace that was dropped, pasted, chosen as a file, or embedded in the page by a command.
  * @import {Action, Graph, Packed} from 'tern/packed.js'
- * @import {Engine, Notice, Trace} from 'tern/types.js'
+ * @import {Engine, Given, Notice, Place, Trace} from 'tern/types.js'
  */
 import { html } from 'lit-html';
 import { damaged, enter, go, keep, open } from 'tern/actions.js';
 import { START } from 'tern/address.js';
 import { data, given } from 'tern/data.js';
 import { graphOf, stepOf, stepsOf, unpack } from 'tern/graph.js';
-import { ask } from 'tern/kernel.js';
+import { isThere } from 'tern/kernel.js';
+import { readInBackground, readTrace } from 'tern/reader.js';
 import { recording } from 'tern/recording.js';
 import { follow, use } from 'tern/run.js';
 import { SAVED_VERSION, savedTrace } from 'tern/saved.js';
@@ -19,44 +20,51 @@ import { named } from 'tern/words.js';
 
 const LARGEST = 20e6;
 
-/** @type {(() => unknown) | null} Shows the last trace that the kernel could not replay. An address cannot hold such a trace. */
-let showLast = null;
+/** @type {Map<string, () => unknown>} Shows each dropped trace again, by its id. An address cannot hold such a trace. */
+const dropped = new Map();
 
-/** @param {string} name @param {string} text @param {string} [constants] */
-function readTrace(name, text, constants = '') {
-  data.models.forEach(it => ask('know', it.name, it.config));
-  return ask('read', name, text, constants);
-}
+/** The id of the file that was opened last. Its reading supersedes any earlier one. */
+let latest = '';
 
 /** Opens a trace in any format. @param {string} name @param {string} text */
-function openTrace(name, text) {
+async function openTrace(name, text) {
+  const id = latest = Math.random().toString(36).slice(2);
   const cannot = (/** @type {string} */ detail) => refuse(`${name} cannot be opened.`, detail);
   if (/^\s*\{"ternSteps"/.test(text)) return cannot('It lists steps with network faults, without their effects. Replay it with tern fuzz --replay.');
   const saved = savedTrace(text);
-  if (!saved) return show(name, readTrace(name, text));
-  if (saved.version > SAVED_VERSION) return cannot('A later release of Tern has written it. Open it with that release.');
-  if (state.place.view !== 'start') keep();
-  return viewChain(saved.packed).catch(() => cannot('It is damaged or incomplete. Run its test again.'));
+  if (saved && saved.version > SAVED_VERSION) return cannot('A later release of Tern has written it. Open it with that release.');
+  if (saved?.isPage && !saved.packed && !(saved.given && isThere())) return cannot('It is a page of its own, or a part of one. Open it in a browser.');
+  if (saved && !saved.given) {
+    if (state.place.view !== 'start') keep();
+    return viewChain(saved.packed, id).catch(() => cannot('It is damaged or incomplete. Run its test again.'));
+  }
+  if (!isThere()) return cannot('This page reads only the pages and the .json files of failed tests. Give other traces to tern page.');
+  const trace = await readInBackground(name, saved?.given?.text ?? text, saved?.given?.constants);
+  if (id !== latest) return undefined;
+  if (!trace.problem && state.place.view !== 'start') keep();
+  return saved?.given ? showGiven(saved.given, trace, id) : show(name, trace, id);
 }
 
-/** @param {string} name @param {Trace & {problem?: string}} trace @param {string[]} [more] @param {string} [goal] */
-function show(name, trace, more = trace.unchecked ?? [], goal = '') {
+/** Shows a trace with the conclusion that a command has given it. @param {Given} it @param {Trace} trace @param {string} id */
+const showGiven = (it, trace, id) => show(it.name, { ...trace, headline: it.headline || trace.headline }, id, it.lines, it.goal);
+
+/** @param {string} name @param {Trace & {problem?: string}} trace @param {string} id @param {string[]} [more] @param {string} [goal] */
+function show(name, trace, id, more = trace.unchecked ?? [], goal = '') {
   if (trace.problem) return refuse(`${name} cannot be opened. Correct the file, or choose another one.`, trace.problem);
   const { model = '', set = '', repairs = '', steps = [], loop = -1, plain, headline } = trace;
   const notice = headline ? { text: headline, more } : null;
-  if (state.place.view !== 'start') keep();
   if (!plain) {
     open({ ...START, view: 'free', model, set, repairs, steps, at: steps.length, loop, goal, begin: steps }, notice);
     if (state.seen?.ending?.headline === headline && more.every(text => state.seen?.ending?.lines.includes(text))) state.notice = null;
     return changed();
   }
-  showLast = () => show(name, trace);
-  return view({ name, headline: headline ?? '', lines: more }, recording(plain), plain.steps.map(s => s.title), loop);
+  dropped.set(id, () => show(name, trace, id, more));
+  return view(id, { name, headline: headline ?? '', lines: more }, recording(plain), plain.steps.map(s => s.title), loop);
 }
 
-/** Shows the end of a trace from which the reader cannot branch. @param {NonNullable<typeof state.trace>} about @param {Engine} engine @param {string[]} steps @param {number} loop */
-function view(about, engine, steps, loop) {
-  enter({ ...START, view: 'trace' }, null);
+/** Shows the end of a trace from which the reader cannot branch. @param {string} id @param {NonNullable<typeof state.trace>} about @param {Engine} engine @param {string[]} steps @param {number} loop */
+function view(id, about, engine, steps, loop) {
+  enter({ ...START, view: 'trace', id }, null);
   use(engine);
   follow(steps);
   state.place.loop = loop;
@@ -64,19 +72,18 @@ function view(about, engine, steps, loop) {
   go(steps.length);
 }
 
-/** Shows a counterexample of a Java class. @param {Packed | undefined} packed */
-async function viewChain(packed) {
+/** Shows a counterexample of a Java class. @param {Packed | undefined} packed @param {string} id */
+async function viewChain(packed, id) {
   if (!packed?.trace) throw new Error('not a trace');
   const { headline, lines, loop, fails } = packed.trace;
   const graph = graphOf(packed) ?? await unpack(packed);
   const steps = [];
   for (let [step] = stepsOf(graph, 0); step && steps.length < graph.states.length; [step] = stepsOf(graph, step.to)) steps.push(step.action.title);
   const served = data.graphs.find(it => data.served && !it.trace);
-  const complete = graph.actions.some(it => it.kind === 'throws') ? steps.slice(0, -1) : steps;
-  const problem = served && await branch(served, graph, complete, { text: headline, more: lines }, loop).catch(error => error.message);
+  const problem = served && await branch(served, graph, steps, { text: headline, more: lines }, loop).catch(error => error.message);
   if (served && !problem) return;
-  showLast = () => viewChain(packed);
-  view({ name: named(packed), headline, lines, failing: fails && steps.length }, new Walker(graph), steps, loop);
+  dropped.set(id, () => viewChain(packed, id));
+  view(id, { name: named(packed), headline, lines, failing: fails && steps.length }, new Walker(graph), steps, loop);
   if (problem) refuse('You cannot take other steps than those of this trace.', problem);
 }
 
@@ -103,11 +110,10 @@ async function branch(served, chain, titles, ending, loop) {
 /** Returns a text for the fields and messages that an action changes, apart from budgets. @param {Graph} graph @param {Action} action */
 const effect = (graph, action) => JSON.stringify([action.sets.filter(([node]) => !graph.nodes[node].shared), action.adds.map(it => graph.letters[it])]);
 
-/** Shows the last trace again, after `at` steps. @param {number} at */
-export async function reopen(at) {
-  state.place = { ...START };
-  if (showLast) await showLast();
-  else if (!await openGiven()) open(START, { text: 'This address refers to a trace that was dropped onto the page. Drop it here again.' });
+/** Shows the trace of an address again. Without an id, that is the embedded one. @param {Place} place */
+export async function reopen({ id, at }) {
+  const again = dropped.get(id) ?? (id ? undefined : openGiven);
+  if (!again || await again() === false) open(START, { text: 'This address refers to a trace that was dropped onto the page. Drop it here again.' });
   go(at);
 }
 
@@ -122,7 +128,7 @@ async function openFile(file) {
   if (!file) return;
   if (file.size > LARGEST) return refuse(`${file.name} is larger than ${LARGEST / 1e6} MB, too large for this page.`, 'Open it on the command line with tern explain.');
   try {
-    return openTrace(file.name, decoded(new Uint8Array(await file.arrayBuffer())));
+    return await openTrace(file.name, decoded(new Uint8Array(await file.arrayBuffer())));
   } catch {
     return refuse(`${file.name} cannot be read.`, 'Choose a file with a trace in it.');
   }
@@ -144,7 +150,7 @@ function chosen(event) {
 }
 
 /** Whether an event's target is a form field, which handles pasted text itself. @param {Event} event */
-const inField = event => event.target instanceof Element && event.target.closest('input, textarea, select') !== null;
+const inField = event => event.target instanceof Element && event.target.closest('input:not([type=checkbox], [type=range], [type=file]), textarea') !== null;
 
 export function listen() {
   addEventListener('dragover', event => event.preventDefault());
@@ -162,9 +168,8 @@ export function listen() {
 /** Opens the trace that a command has embedded in the page. @returns {Promise<boolean>} whether there is one */
 export async function openGiven() {
   const chain = data.graphs.find(it => it.trace);
-  if (chain) await viewChain(chain).catch(damaged);
+  if (chain) await viewChain(chain, '').catch(damaged);
   if (!given) return Boolean(chain);
-  const trace = readTrace(given.name, given.text, given.constants);
-  show(given.name, { ...trace, headline: given.headline || trace.headline }, given.lines, given.goal);
+  showGiven(given, readTrace(given.name, given.text, given.constants), '');
   return true;
 }

@@ -53,7 +53,8 @@ function dir(it) {
     ${it.pins ? html`<span class="pins" role="img" aria-label=${plural(it.pins, 'pin')} title="${plural(it.pins, 'pin')}: a pinned directory cannot be frozen">${'●'.repeat(Math.min(it.pins, 6))}</span>` : nothing}
     ${it.freeze ? html`<b class="ice"><span aria-hidden="true">❄︎ </span>${it.freeze}</b>` : nothing}
     ${it.request ? html`<b class="request">request inside</b>` : nothing}
-    ${it.copies?.length ? html`<small class="copies">copies: ${line(it.copies.join(', '), false)}</small>` : nothing}`;
+    ${it.copies?.length ? html`<small class="copies">copies: ${line(it.copies.join(', '), false)}</small>` : nothing}
+    ${it.caps?.length ? html`<small class="copies">caps: ${line(it.caps.join(', '), false)}</small>` : nothing}`;
 }
 
 /** Renders the servers that may change each directory: its owners that serve clients, unless it is frozen there. @param {Look} seen */

@@ -23,7 +23,7 @@ export interface Scene {
 
 export interface Dir {
   dir: string; holds: boolean; auth?: boolean; own?: boolean; owner?: string; freeze?: string | null; pins?: number;
-  request?: boolean; copies?: string[];
+  request?: boolean; copies?: string[]; caps?: string[];
 }
 
 export interface Migration { dir: string; peer: string; phase: string }
@@ -92,8 +92,8 @@ export interface Engine {
   /** Truncates the run. */
   back(steps: number): void;
   look(at: number): Look;
-  /** Evaluates a predicate at the end of the run. */
-  holds(goal: string): { holds?: boolean; problem?: string };
+  /** Evaluates a predicate after some steps of the run. */
+  holds(goal: string, at: number): { holds?: boolean; problem?: string };
 }
 
 export interface Repair { name: string; sentence: string; ceph: string }
@@ -132,12 +132,12 @@ export interface Answers {
   begin(config: string, repairs: string, rules: string, remedies: string): object;
   take(title: string): object;
   back(steps: number): object;
-  look(at: number): Pick<Look, 'scenes' | 'letters' | 'ending'> & { ranks: Rank[]; clients: string[]; map: string; offers: (Offer & { action: string })[] };
+  look(at: number): Pick<Look, 'scenes' | 'letters' | 'ending'> & { ranks: Rank[]; clients: { name: string; caps: string[] }[]; map: string; offers: (Offer & { action: string })[] };
   invariants(at: number): Rule[];
   whyNot(rank: string, at: number): Refusal[];
   waits(at: number): Wait[];
   state(at: number): unknown;
-  holds(situation: string): { holds: boolean };
+  holds(situation: string, at: number): { holds: boolean };
   complete(text: string): { from: number; words: string[] };
   know(model: string, config: string): object;
   read(name: string, text: string, config: string): Trace;
@@ -194,7 +194,7 @@ export type View = 'start' | 'lesson' | 'finding' | 'free' | 'trace';
 /** The part of the page's state that is stored in its address. */
 export interface Place extends Setting {
   view: View;
-  /** The id of the lesson or the finding. */
+  /** The id of the lesson, the finding or the dropped trace. */
   id: string;
   part: Part;
   steps: string[];

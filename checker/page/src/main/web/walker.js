@@ -15,6 +15,9 @@ const LONGEST_VALUE = 50;
 /** Returns a value without the names of its records' fields. @param {string} text */
 const shortened = text => (parse(text).kind === 'atom' ? text : text.replace(/(?<=\(|, )\w+=/g, ''));
 
+/** Returns the changes of an action, without the removal of a field that has only been split into its entries. @param {Action} action */
+const changesOf = ({ sets }) => sets.filter(([node, field, text]) => text !== null || !sets.some(it => it[0] === node && it[1].startsWith(`${field}[`)));
+
 /** The fields of each node and the messages in flight, which actions change in place. */
 class World {
   /** @param {Graph} graph @param {Action[]} actions the steps from the initial state */
@@ -99,10 +102,10 @@ export class Walker {
     this.end = new World(this.graph, this.actions);
   }
 
-  /** @param {string} goal */
-  holds(goal) {
+  /** @param {string} goal @param {number} at */
+  holds(goal, at) {
     const test = testOf(this.graph, goal);
-    return test ? { holds: test(factsOf(this.graph, this.states[this.actions.length])) } : { problem: unknownGoal(goal) };
+    return test ? { holds: test(factsOf(this.graph, this.states[at])) } : { problem: unknownGoal(goal) };
   }
 
   /** @param {number} at @returns {Look} */
@@ -120,7 +123,7 @@ export class Walker {
       shared: nodes.filter((_, i) => graph.nodes[i].shared),
       letters: world.mail.map(({ letter, sentIn, delivered }, id) => ({ ...this.letter(letter, sentIn), id, delivered })),
       offers: stepsOf(graph, state).map(({ action: { title, label, kind, fate, ...action }, to }) => (
-        { title, label, choice: choices.get(title), kind: kind === 'throws' ? 'failure' : kind, reason: '', at: this.name(action.at), letter: world.find(action.letter), mishap: fate && MISHAPS[fate], idle: to === state })),
+        { title, label, choice: choices.get(title), kind: kind === 'throws' ? 'protocol' : kind, reason: '', at: this.name(action.at), letter: world.find(action.letter), mishap: fate && MISHAPS[fate], idle: to === state })),
       properties: graph.properties.slice(0, facts.properties.length).map((it, i) => ({ ...it, value: facts.properties[i] })),
       partial: facts.partial, cut: facts.cut,
       ending: facts.violated.length ? { headline: facts.violated[0], lines: facts.violated.slice(1), violated: [], plainly: '' } : null,
@@ -143,8 +146,9 @@ export class Walker {
   }
 
   /** Describes the choices, each change and each message of an action. @param {Action} action */
-  effects({ at, chosen, sets, adds }) {
-    const changes = sets.map(([node, field, text]) => [node === at ? '' : this.name(node), field, 'is', text ?? 'empty'].filter(Boolean).join(' '));
+  effects(action) {
+    const { at, chosen, adds } = action;
+    const changes = changesOf(action).map(([node, field, text]) => [node === at ? '' : this.name(node), field, 'is', text ?? 'empty'].filter(Boolean).join(' '));
     return [...(chosen ? [chosen] : []), ...changes, ...adds.map(it => this.letter(it, 0)).map(({ says, to }) => `sends ${says} to ${to}`)];
   }
 
@@ -169,7 +173,7 @@ export class Walker {
     const receivers = new Map();
     for (const { says, to } of fate ? [] : action.adds.map(it => this.letter(it, n))) receivers.set(says, [...(receivers.get(says) ?? []), to]);
     const sent = (/** @type {(says: string) => string} */ text) => [...receivers].map(([says, all]) => `sends ${text(says)} to ${all.join(', ')}`);
-    const told = action.sets.filter(([node]) => this.name(node) !== BUDGETS);
+    const told = changesOf(action).filter(([node]) => this.name(node) !== BUDGETS);
     const long = told.filter(([, field, text]) => field && shortened(text ?? '').length > LONGEST_VALUE);
     const brief = [...told.filter(it => !long.includes(it)).map(([node, field, text]) => (this.graph.nodes[node].shared && text ? `${field}: ${shortened(text)}` : change([node, field, text && shortened(text)]))),
       ...(long.length ? [`changes ${long.map(([, field]) => field).join(', ')}`] : []), ...sent(says => parse(says).name || says)];
@@ -177,8 +181,8 @@ export class Walker {
     const ignored = letter !== undefined && !fate && !throws && !action.sets.length && !receivers.size;
     return {
       n, title, label, chosen, at: this.name(at), sent: sent(says => says), ignored, throws,
-      changes: action.sets.length ? action.sets.map(change) : [throws ? 'its result is discarded' : 'nothing changes'],
-      reason: throws ? 'The cards show the state before this step, because its result is discarded.' : fate ? `The message is ${fate}.` : ignored ? `${this.name(at)} ignores it: nothing changes.` : `${brief.join('; ') || 'Nothing changes'}.`,
+      changes: action.sets.length ? changesOf(action).map(change) : [throws ? 'its result is discarded' : 'nothing changes'],
+      reason: throws ? `It throws an exception.${action.sets.length ? '' : ' The cards show the state before this step, because its result is discarded.'}` : fate ? `The message is ${fate}.` : ignored ? `${this.name(at)} ignores it: nothing changes.` : `${brief.join('; ') || 'Nothing changes'}.`,
       arrival: letter === undefined ? undefined : { ...this.letter(letter, this.end.mail[this.end.find(letter)]?.sentIn ?? 0), fate },
       fate: action.sets.some(([node, field, text]) => node === at && !field && text !== null) ? 'HALTED' : 'LIVES',
     };

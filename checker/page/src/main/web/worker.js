@@ -1,4 +1,4 @@
-/* The web worker that runs searches, so that the page stays responsive. */
+/* The web worker that runs searches and reads traces, so that the page stays responsive. */
 'use strict';
 if (typeof ternKernel === 'undefined') importScripts('kernel-classes.js');
 
@@ -11,11 +11,16 @@ function answer({ config, repairs, rules, steps, situation, limit }) {
   return wrong ? { problem: wrong } : ask('search', situation, limit);
 }
 
+function read({ name, text, constants, models }) {
+  models.forEach(it => ask('know', it.name, it.config));
+  return ask('read', name, text, constants);
+}
+
 onmessage = event => {
-  const { id, question } = event.data;
+  const { id, question, trace } = event.data;
   try {
-    postMessage({ id, answer: answer(question) });
+    postMessage({ id, answer: trace ? read(trace) : answer(question) });
   } catch (error) {
-    postMessage({ id, answer: { problem: `The search stopped: ${error}` } });
+    postMessage({ id, answer: { problem: `The ${trace ? 'reading' : 'search'} stopped: ${error}` } });
   }
 };

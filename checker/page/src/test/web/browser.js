@@ -36,6 +36,13 @@ export const says = (page, selector, words) => page.locator(selector, { hasText:
 
 export const click = (page, selector) => page.locator(selector).first().click();
 
+/** Drops a file with these bytes onto the page. */
+export const drop = (page, bytes) => page.evaluate(content => {
+  const dataTransfer = new DataTransfer();
+  dataTransfer.items.add(new File([Uint8Array.from(atob(content), c => c.charCodeAt(0))], 'trace'));
+  dispatchEvent(new DragEvent('drop', { dataTransfer }));
+}, Buffer.from(bytes).toString('base64'));
+
 /** Runs in the page, and estimates the number of presses of Tab that lead to a control; negative for Shift+Tab. */
 function tabsTo(target) {
   const stops = [...document.querySelectorAll('a[href], button:enabled, select, input, summary, [tabindex="0"], :focus')].filter(it => it.checkVisibility());

@@ -92,10 +92,10 @@ test('the search for any violation finds a liveness violation', () => visit(brow
   await says(page, '.find .verdict', 'Answered can be put off forever, as this run shows.');
   await says(page, 'main', '∞');
   await click(page, key('here'));
-  await says(page, '.find .verdict', 'Liveness was not checked.');
+  await says(page, '.find .verdict', 'Not checked: Answered.');
 }));
 
 test('the search for any violation says when liveness is undecided', () => visit(browser, retrying({}), async page => {
   await click(page, key('find'));
-  await says(page, '.find .verdict', 'Liveness was not checked.');
+  await says(page, '.find .verdict', 'Not checked: Answered.');
 }));

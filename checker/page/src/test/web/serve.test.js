@@ -1,37 +1,21 @@
 /** Tests the page of `tern serve`, which fetches the steps of a protocol on demand. */
 import assert from 'node:assert/strict';
-import { spawn, spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import test, { after } from 'node:test';
 import { click, key, launch, says, step, visit } from './browser.js';
-import { home } from './built.js';
+import { cwd, serving, tern } from './command.js';
 
 const browser = await launch();
-const cwd = mkdtempSync(join(tmpdir(), 'tern-'));
 after(() => browser.close());
-after(() => rmSync(cwd, { recursive: true }));
 
-const env = { TERN: home('checker/tern'), ...process.env, TERN_OPTS: '-XX:TieredStopAtLevel=1', BROWSER: 'true' };
 const options = { timeout: 300000 };
 
 /** Searches for a violation, which must exist. */
-const explore = words => assert.equal(spawnSync(env.TERN, ['explore', '--until', 'first', ...words.split(' ')], { cwd, env, ...options }).status, 1);
+const explore = words => tern(`explore --until first ${words}`, 1);
 
 /** Starts a server, and passes a tab with its page to `use`. */
-async function served(words, use) {
-  const server = spawn(env.TERN, ['serve', ...words.split(' '), '--port', '0'], { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] });
-  try {
-    let printed = '';
-    for await (const line of createInterface(server.stdout)) if (/http\S+/.test(printed = line)) break;
-    assert.match(printed, /http/);
-    await visit(browser, /http\S+/.exec(printed)[0], use);
-  } finally {
-    server.kill();
-  }
-}
+const served = (words, use) => serving(words, address => visit(browser, address, use));
 
 /** Takes steps, and waits for each to be shown. */
 async function take(page, ...titles) {

@@ -1,17 +1,11 @@
 /** Tests free play, addresses and dropped traces. */
 import assert from 'node:assert/strict';
 import test, { after } from 'node:test';
-import { click, key, launch, says, step, visit } from './browser.js';
+import { click, drop, key, launch, says, step, visit } from './browser.js';
 import { FILE, text } from './built.js';
 
 const browser = await launch();
 after(() => browser.close());
-
-const drop = (page, bytes) => page.evaluate(content => {
-  const dataTransfer = new DataTransfer();
-  dataTransfer.items.add(new File([Uint8Array.from(atob(content), c => c.charCodeAt(0))], 'trace'));
-  dispatchEvent(new DragEvent('drop', { dataTransfer }));
-}, Buffer.from(bytes).toString('base64'));
 
 test('a search completes words, keeps the run after a typo, finds, and stops', () => visit(browser, `${FILE}#model=cancel&steps=ExportDir(r0,/a,r1)`, async page => {
   await page.fill('#situation', 'r0 crashed');
@@ -102,7 +96,7 @@ test('a search claims no more than it has covered', () => visit(browser, `${FILE
   await says(page, '.find', 'A shorter path may lead');
   await page.selectOption(key('model'), 'handover');
   await click(page, key('find'));
-  await says(page, '.find', 'never happens');
+  await says(page, '.find', 'No invariant is violated in this model');
   await page.uncheck(key('order'));
   assert.equal(await page.locator('.find .verdict').count(), 0);
 }));

@@ -68,6 +68,11 @@ public final class PageJson {
       return new Facts(List.of(), List.of(), violated, /* partial= */ true, /* cut= */ false);
     }
 
+    /// Returns the facts after a step that throws, which ends the run.
+    public static Facts afterThrowing(String sentence) {
+      return ofState(List.of(), List.of(sentence), /* cut= */ false);
+    }
+
     /// Returns the facts of a state with all its steps, and without goals.
     static Facts ofState(List<Boolean> properties, List<String> violated, boolean cut) {
       return new Facts(properties, List.of(), violated, /* partial= */ false, cut);
@@ -78,8 +83,10 @@ public final class PageJson {
       return new Facts(properties, List.of(), List.of(), /* partial= */ false, /* cut= */ false);
     }
 
-    Facts withoutViolations() {
-      return new Facts(properties, goals, List.of(), partial, cut);
+    /// Returns these facts without the exceptions, which belong to the steps that follow.
+    public Facts withoutThrowingSteps() {
+      var others = violated.stream().filter(it -> !PageStates.isAboutThrowingStep(it)).toList();
+      return new Facts(properties, goals, others, partial, cut);
     }
 
     public Facts with(List<Boolean> goals, boolean partial) {
@@ -92,6 +99,12 @@ public final class PageJson {
       String name, String kind, @Nullable Lasso counterexample, @Nullable String verdict) {
     public static Claim undecided(Property<?> property) {
       return of(property, /* lasso= */ null, /* verdict= */ null);
+    }
+
+    /// Returns the claim of a property that the page cannot evaluate.
+    public static Claim unchecked(String name) {
+      return new Claim(
+          ValueFormat.brief(name), "unchecked", /* counterexample= */ null, /* verdict= */ null);
     }
 
     public static Claim holding(Property<?> property) {

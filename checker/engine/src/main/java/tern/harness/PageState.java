@@ -28,7 +28,7 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> i
     /// An optional step or a timeout.
     WORLD,
     FAILURE,
-    /// A step that ends a trace with an exception, and so has no effect.
+    /// A step that ends a run with an exception.
     THROWS
   }
 
@@ -60,12 +60,20 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> i
         String name, int at, Kind kind, @Nullable InFlightMessage message, Fate fate) {
       return new Caption(
           StepTitle.escaped(name),
-          ValueFormat.brief(name),
+          message == null ? ValueFormat.brief(name) : label(message, fate),
           /* chosen= */ null,
           at,
           kind,
           message,
           fate);
+    }
+
+    private static String label(InFlightMessage message, Fate fate) {
+      return switch (fate) {
+        case DELIVERED -> message.text;
+        case LOST -> "Lose " + message.text;
+        case DUPLICATED -> "Duplicate " + message.text;
+      };
     }
 
     /// Returns this caption with the lines about its choices, if there are any.
@@ -84,7 +92,17 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> i
       Caption caption,
       List<List<@Nullable Object>> sets,
       List<InFlightMessage> removes,
-      List<InFlightMessage> adds) {}
+      List<InFlightMessage> adds) {
+    /// Returns this action as one that ends with an exception.
+    Action throwing() {
+      var it = caption;
+      return new Action(
+          new Caption(it.title, it.label, it.chosen, it.at, Kind.THROWS, it.message, it.fate),
+          sets,
+          removes,
+          adds);
+    }
+  }
 
   /// Returns the action that turns this state into `next`.
   ///

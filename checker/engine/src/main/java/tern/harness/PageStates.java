@@ -1,6 +1,7 @@
 package tern.harness;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Guard;
 import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.SpecBacked;
 import tern.checker.engine.Thrown;
 import tern.harness.PageJson.Facts;
 import tern.harness.PageState.Action;
@@ -26,6 +28,7 @@ public final class PageStates<S, N, M, E> {
   /// The subject of the sentence about a step that throws. The page's `graph.js` tests for it.
   private static final String PROTOCOL = "The protocol";
 
+  private final NodeSystem<S, N, M, E> protocol;
   private final NodeSystem<S, N, M, E> system;
   private final List<Property<S>> properties;
   private final List<Property<S>> stepProperties;
@@ -41,6 +44,7 @@ public final class PageStates<S, N, M, E> {
 
   /// Creates the states of a protocol. It throws if the protocol cannot build its first state.
   public PageStates(NodeSystem<S, N, M, E> protocol, List<Property<S>> properties) {
+    this.protocol = protocol;
     this.system = Guard.of(protocol);
     this.properties = properties.stream().filter(it -> it.kind() != Kind.EVERY_STEP).toList();
     this.stepProperties = properties.stream().filter(it -> it.kind() == Kind.EVERY_STEP).toList();
@@ -145,6 +149,34 @@ public final class PageStates<S, N, M, E> {
   /// Returns the action of a step that throws in the state `from`.
   Action throwingAction(Happening step, StateParts<N, M> from) {
     return actions.ofThrowing(step, from);
+  }
+
+  /// Returns the action of each step that throws in a state with these facts, and a sentence about
+  /// its exception. A state machine throws before it names a step.
+  @SuppressWarnings("unchecked") // a protocol is asked about its own states
+  public Map<Action, String> throwingSteps(StateParts<N, M> from, Facts facts) {
+    var found = new LinkedHashMap<Action, String>();
+    var sentence = facts.violated().stream().filter(PageStates::isAboutThrowingStep).findFirst();
+    if (sentence.isEmpty()) {
+      return found;
+    }
+    steps.throwing(from).stream()
+        .sorted(Comparator.comparing(it -> it.step().event()))
+        .forEach(it ->
+            found.put(
+                throwingAction(it.step(), from),
+                ValueFormat.brief(throwsSentence(PROTOCOL, it.exception()))));
+    if (found.isEmpty()) {
+      var name =
+          protocol instanceof SpecBacked<?> it
+              ? ((SpecBacked<S>) it).failingAction(state(from))
+              : Optional.<String>empty();
+      var caption =
+          PageState.Caption.withoutMessage(
+              name.orElse("List the next steps"), /* at= */ 0, PageState.Kind.THROWS);
+      found.put(new Action(caption, List.of(), List.of(), List.of()), sentence.get());
+    }
+    return found;
   }
 
   /// Finds the steps of a state, and evaluates the properties in it.

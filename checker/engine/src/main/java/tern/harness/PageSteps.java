@@ -62,6 +62,11 @@ final class PageSteps<S, N, M, E> {
     return new Listing<>(titled(state, sorted(steps)), thrown);
   }
 
+  List<ThrowingStep.Found> throwing(StateParts<N, M> state) {
+    return ThrowingStep.all(
+        newInterpreter(), Snapshot.of(state.nodes(), state.links(), state.budgets()));
+  }
+
   private List<UntitledStep<N, M, E>> enabled(
       Interpreter<S, N, M, E> interpreter, StateParts<N, M> state, OnThrow onThrow) {
     var from = Snapshot.of(state.nodes(), state.links(), state.budgets());

@@ -49,7 +49,7 @@ public final class PageTrace {
     Optional<Happening> throwing =
         last.violated().isEmpty() ? Optional.empty() : throwingStep(protocol, path, conclusion);
     if (throwing.isPresent()) {
-      json.addState(last.withoutViolations()); // they belong to the step that follows
+      json.addState(last.withoutThrowingSteps());
       json.addStep(states.throwingAction(throwing.get(), trail.end()), ++number);
       json.addState(Facts.violating(last.violated()));
     } else {
@@ -86,7 +86,10 @@ public final class PageTrace {
             .map(it -> it.substring(MARK.length()));
     for (int i = 0; i < steps.size(); i++) {
       json.addState(Facts.UNKNOWN);
-      json.addStep(steps.get(i), i + 1);
+      boolean throwsHere =
+          i == steps.size() - 1
+              && conclusion.stream().anyMatch(it -> it.startsWith(MARK + "throws "));
+      json.addStep(throwsHere ? steps.get(i).throwing() : steps.get(i), i + 1);
     }
     json.addState(Facts.violating(violated.toList()));
     var graph = json.graph(/* properties= */ List.of(), /* goals= */ List.of());

@@ -2,6 +2,7 @@ package tern.harness;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,6 +34,10 @@ final class Replayer<S, E> {
   private static final Pattern NOT_ENABLED = Pattern.compile("step \\d+: .* is not enabled; ");
 
   final Subject subject;
+
+  /// The names of a protocol's properties, which tell them from its fatal failures; null for a
+  /// simulation.
+  private @Nullable Collection<String> properties;
 
   /// Replays steps on `subject`, and leaves its walk open.
   private final Function<List<String>, Run<S, E>> runner;
@@ -89,22 +94,25 @@ final class Replayer<S, E> {
       Function<List<String>, Path<S, E>> pathOf) {
     var liveness = PropertyLists.names(PropertyLists.liveness(shown));
     int startChoices = Channels.starts(system).size() > 1 ? 1 : 0; // a first step chooses the start
-    return new Replayer<>(
-        walker,
-        steps -> {
-          var path = pathOf.apply(steps);
-          var states =
-              Stream.concat(Stream.of(path.initial()), path.steps().stream().map(Step::next));
-          var violated = String.join("\n", walker.violated());
-          boolean staysForever = liveness.stream().anyMatch(walker.violated()::contains);
-          var end = staysForever ? TraceEnd.forever(0) : new TraceEnd.Finite();
-          return new Run<>(
-              Math.max(0, steps.size() - startChoices),
-              path.steps().stream().map(Step::event).toList(),
-              states.toList(),
-              () -> Walk.along(system, path).upToException(violated).diagram(end, Paper.PLAIN),
-              conclusion -> TraceFiles.save(system, shown, path, end, conclusion));
-        });
+    var replayer =
+        new Replayer<S, E>(
+            walker,
+            steps -> {
+              var path = pathOf.apply(steps);
+              var states =
+                  Stream.concat(Stream.of(path.initial()), path.steps().stream().map(Step::next));
+              var violated = String.join("\n", walker.violated());
+              boolean staysForever = liveness.stream().anyMatch(walker.violated()::contains);
+              var end = staysForever ? TraceEnd.forever(0) : new TraceEnd.Finite();
+              return new Run<>(
+                  Math.max(0, steps.size() - startChoices),
+                  path.steps().stream().map(Step::event).toList(),
+                  states.toList(),
+                  () -> Walk.along(system, path).upToException(violated).diagram(end, Paper.PLAIN),
+                  conclusion -> TraceFiles.save(system, shown, path, end, conclusion));
+            });
+    replayer.properties = PropertyLists.names(shown);
+    return replayer;
   }
 
   /// Like [#replay], but if the last state has no violation, reports those of the first that has.
@@ -185,7 +193,11 @@ final class Replayer<S, E> {
         lines.append(exceptionLine(e.getStackTrace().length > 0 ? e : first.findFirst().orElse(e)));
       }
     }
-    return new Schedule<>(steps, run, subject.violated(), lines.toString());
+    var schedule = new Schedule<>(steps, run, subject.violated(), lines.toString());
+    if (properties != null) {
+      schedule.isProperty = properties::contains;
+    }
+    return schedule;
   }
 
   /// Formats an exception with the stack frames that it comes from. Empty for null.

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
@@ -39,6 +40,9 @@ public final class Schedule<S, E> {
   /// False if the violations are only those that a walk has seen, and no replay has shown them.
   boolean isConfirmed = true;
 
+  /// Whether a violation is that of a property, and neither an exception nor a fatal failure.
+  Predicate<String> isProperty = name -> !name.matches("(?s)(.* )?throws .*|close\\(\\).*");
+
   /// Whether an error has shown the diagram.
   private volatile boolean hasFailed;
 
@@ -59,7 +63,9 @@ public final class Schedule<S, E> {
   Schedule<S, E> withViolationsOf(Schedule<S, E> prefix) {
     var shortened =
         new Replayer.Run<>(prefix.run.length(), events(), states(), run.diagram(), run.save());
-    return new Schedule<>(steps, shortened, prefix.violations, prefix.remarks);
+    var schedule = new Schedule<>(steps, shortened, prefix.violations, prefix.remarks);
+    schedule.isProperty = prefix.isProperty;
+    return schedule;
   }
 
   /// Sets the doubts about these steps.
@@ -177,7 +183,12 @@ public final class Schedule<S, E> {
 
   private String verdictLines() {
     return names().stream()
-        .map(name -> "✗ %s, after %s\n".formatted(Plain.of(name), Text.count(run.length(), "step")))
+        .map(name ->
+            "✗ %s%s after %s\n"
+                .formatted(
+                    Plain.of(name),
+                    isProperty.test(name) ? " does not hold" : ",",
+                    Text.count(run.length(), "step")))
         .collect(joining());
   }
 

@@ -11,12 +11,14 @@ import tern.checker.engine.Thrown;
 import tern.checker.engine.usercode.ThrowSite;
 import tern.harness.Interpreter.Delivery;
 
-/// Finds the step that throws the exception with which a trace ends. A trace keeps only the text of
-/// its conclusion, so the steps are tried again, and their exceptions are matched with that text.
+/// Finds the steps that throw in a state, by trying them. A [StateMachine] has no such step, as it
+/// throws before it names one.
 final class ThrowingStep<N, M, E> {
   private final Interpreter<?, N, M, E> interpreter;
   private final Snapshot<N, M> at;
-  private final String conclusion;
+
+  /// A step with its exception.
+  record Found(Happening step, Throwable exception) {}
 
   /// A call of the protocol, with the parts of its description.
   ///
@@ -29,35 +31,38 @@ final class ThrowingStep<N, M, E> {
       @Nullable Move<?, ?, ?> move,
       Runnable call) {}
 
-  private ThrowingStep(Interpreter<?, N, M, E> interpreter, Snapshot<N, M> at, String conclusion) {
+  private ThrowingStep(Interpreter<?, N, M, E> interpreter, Snapshot<N, M> at) {
     this.interpreter = interpreter;
     this.at = at;
-    this.conclusion = conclusion;
+  }
+
+  /// Returns the steps from the state `at` that throw.
+  static <N, M, E> List<Found> all(Interpreter<?, N, M, E> interpreter, Snapshot<N, M> at) {
+    boolean isStateMachine = at.nodes().size() == 1 && at.links().isEmpty();
+    if (isStateMachine || !interpreter.mayContinue(at, OnThrow.OMIT)) {
+      return List.of();
+    }
+    var search = new ThrowingStep<>(interpreter, at);
+    var found = new ArrayList<Found>();
+    for (var candidate : search.candidates()) {
+      ActorNodes.failureOf(candidate.call())
+          .ifPresent(it -> {
+            CurrentViolations.requireViolation(it.exception());
+            found.add(new Found(search.describe(candidate, it), it.exception()));
+          });
+    }
+    return found;
   }
 
   /// Describes the step from the state `at` whose exception `conclusion` names by its class, and if
-  /// possible by its line. A [StateMachine] has no such step, as it throws before it names a step.
+  /// possible by its line. A trace keeps only the text of its conclusion.
   static <N, M, E> Optional<Happening> find(
       Interpreter<?, N, M, E> interpreter, Snapshot<N, M> at, String conclusion) {
-    boolean isStateMachine = at.nodes().size() == 1 && at.links().isEmpty();
-    if (!conclusion.contains("throws")
-        || isStateMachine
-        || !interpreter.mayContinue(at, OnThrow.OMIT)) {
-      return Optional.empty();
-    }
-    return new ThrowingStep<>(interpreter, at, conclusion).bestMatch();
-  }
-
-  private Optional<Happening> bestMatch() {
     Optional<Happening> best = Optional.empty();
-    for (var candidate : candidates()) {
-      var failure = ActorNodes.failureOf(candidate.call());
-      if (failure.isPresent()) {
-        var e = failure.get().exception();
-        CurrentViolations.requireViolation(e);
-        if (namesClassOf(e) && (best.isEmpty() || namesLineOf(e))) {
-          best = Optional.of(describe(candidate, failure.get()));
-        }
+    for (var it : conclusion.contains("throws") ? all(interpreter, at) : List.<Found>of()) {
+      if (conclusion.contains(it.exception.getClass().getSimpleName())
+          && (best.isEmpty() || namesLineOf(conclusion, it.exception))) {
+        best = Optional.of(it.step);
       }
     }
     return best;
@@ -88,11 +93,7 @@ final class ThrowingStep<N, M, E> {
     return candidates;
   }
 
-  private boolean namesClassOf(Throwable e) {
-    return conclusion.contains(e.getClass().getSimpleName());
-  }
-
-  private boolean namesLineOf(Throwable e) {
+  private static boolean namesLineOf(String conclusion, Throwable e) {
     return ThrowSite.frames(e).stream()
         .anyMatch(it -> conclusion.contains(it.getFileName() + ":" + it.getLineNumber()));
   }

@@ -244,7 +244,7 @@ class ActorSystemTest {
     assertEquals(List.of(4, 16), List.of(graph.starts(), graph.size()));
     var busy = Property.<World<String>>always("Busy", w -> w.inFlight() == 2);
     var text = Fuzz.of(system).check(busy).seed(1).events(50).run().toString();
-    assertTrue(text.contains("Busy, after 1 step\n"), text);
+    assertTrue(text.contains("Busy does not hold after 1 step\n"), text);
   }
 
   @Test

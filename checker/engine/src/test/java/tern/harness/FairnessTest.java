@@ -246,7 +246,7 @@ class FairnessTest {
     var warning =
         "the strong fairness of Pas as a whole matches no step that changes the state; the actions that do are Close, Open, Pass";
     var remedy =
-        "in the counterexample to %s, \"Pass\" is enabled but not strongly fair; if it must happen, declare Fairness.strong(\"Pass\").each()"
+        "in the counterexample to %s, \"Pass\" is enabled but not strongly fair; if it must happen, declare Fairness.strong(\"Pass\").each(), in fairness() of Assumes or with fair(...)"
             .formatted(result.violations().getFirst().property());
     assertEquals(List.of(warning, remedy), result.warnings());
     assertTrue(result.toString().contains("Warning: " + warning + ".\n"));

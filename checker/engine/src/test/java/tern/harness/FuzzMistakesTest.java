@@ -98,8 +98,9 @@ class FuzzMistakesTest {
     result
         .violations()
         .forEach((name, it) -> {
+          var verdict = name.equals("Small") ? "Small does not hold" : name + ",";
           assertTrue(
-              it.toString().contains("✗ %s, after %d steps".formatted(name, it.steps().size())),
+              it.toString().contains("✗ %s after %d steps".formatted(verdict, it.steps().size())),
               it.toString());
           lengths.put(name, it.steps().size());
         });
@@ -243,7 +244,7 @@ class FuzzMistakesTest {
         fuzz.seed(1).events(100).run()
             + "\n"
             + assertThrows(IllegalArgumentException.class, () -> fuzz.replay("Down\033"));
-    assertTrue(printed.contains("✗ Small\\u001b, after 2 steps"), printed);
+    assertTrue(printed.contains("✗ Small\\u001b does not hold after 2 steps"), printed);
     assertEquals(Plain.of(printed, "\n"), printed);
   }
 }

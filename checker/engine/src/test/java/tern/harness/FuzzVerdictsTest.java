@@ -45,7 +45,8 @@ class FuzzVerdictsTest {
     var schedule = counter(5).always("NotOne", n -> n != 1).replay("Next", "Next", "Next");
     assertEquals(List.of("NotOne"), schedule.violated());
     assertEquals(List.of(0, 1, 2, 3), schedule.states());
-    assertTrue(schedule.toString().contains("✗ NotOne, after 1 step\n"), schedule::toString);
+    assertTrue(
+        schedule.toString().contains("✗ NotOne does not hold after 1 step\n"), schedule::toString);
     var thrown = counter(5).always("Divides", n -> 6 / n > 0).replay("Next");
     assertEquals(List.of("Divides throws ArithmeticException"), thrown.violated());
   }

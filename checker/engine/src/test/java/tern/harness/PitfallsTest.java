@@ -259,7 +259,7 @@ class PitfallsTest {
         };
 
     assertWarns(
-        "in the counterexample to Done, \"client: timeout retry\" is enabled but not fair; if it must happen, declare Fairness.weak(\"Timeout\").each() and Fairness.byDefault().",
+        "in the counterexample to Done, \"client: timeout retry\" is enabled but not fair; if it must happen, declare Fairness.weak(\"Timeout\").each() and Fairness.byDefault(), in fairness() of Assumes or with fair(...).",
         actors(define).run());
     assertTrue(
         actors(define).fair(Fairness.weak("Timeout").each(), Fairness.byDefault()).run().holds());
@@ -285,7 +285,7 @@ class PitfallsTest {
 
     assertWarns(
         "in the counterexample to Left, \"Leave\" is enabled but not strongly fair", result);
-    assertTrue(result.toString().contains("Fairness.strong(\"Leave\").each()."), result.toString());
+    assertTrue(result.toString().contains("Fairness.strong(\"Leave\").each(),"), result.toString());
   }
 
   @Test

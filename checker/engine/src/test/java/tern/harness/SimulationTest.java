@@ -140,7 +140,8 @@ class SimulationTest {
     assertEquals(Verdict.NOT_DECIDED, fuzz.run().verdict());
     assertSays(fuzz.run(), "is not deterministic");
     var result = fuzz.check(always("Small", it -> it.sum < 300)).run();
-    assertSays(found(result, "Small"), "✗ Small, after 3 steps", "is not deterministic");
+    assertSays(
+        found(result, "Small"), "✗ Small does not hold after 3 steps", "is not deterministic");
     var sampler = listing(() -> List.of("Step" + calls.incrementAndGet())).sampler();
     assertSays(sampler.draw(1, 3), "is not deterministic");
   }

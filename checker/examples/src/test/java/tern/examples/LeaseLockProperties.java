@@ -43,7 +43,8 @@ class LeaseLockProperties {
     @Override
     public PropertyExecutionResult onFailure(PropertyExecutionResult result) {
       var shrunk = (Schedule<?, ?>) result.falsifiedParameters().orElseThrow().getFirst();
-      assertTrue(shrunk.toString().contains("✗ Exclusive, after 8 steps"), shrunk.toString());
+      assertTrue(
+          shrunk.toString().contains("✗ Exclusive does not hold after 8 steps"), shrunk.toString());
       assertEquals(List.of("Exclusive"), Fuzz.of(LOCK).replay(shrunk.steps()).violated());
       return result.mapToSuccessful();
     }

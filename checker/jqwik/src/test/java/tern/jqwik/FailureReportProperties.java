@@ -59,7 +59,7 @@ class FailureReportProperties {
       var shrunk = String.valueOf(result.throwable().orElseThrow().getMessage());
       assertTrue(
           shrunk.matches(
-              "(?s)Violation after 3 steps: PaidOnce\n✗ PaidOnce, after 3 steps"
+              "(?s)Violation after 3 steps: PaidOnce\n✗ PaidOnce does not hold after 3 steps"
                   + "\nAgain: .replay\\(\"Lock at a\", \"Pay at a\", \"Pay at a\"\\).*"),
           shrunk);
       var diagram = String.valueOf(result.throwable().orElseThrow().getCause());

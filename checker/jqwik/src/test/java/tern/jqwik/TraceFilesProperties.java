@@ -81,8 +81,9 @@ class TraceFilesProperties {
       assertEquals(2, MESSAGES.stream().distinct().count());
       for (var message : MESSAGES) {
         var file = files.stream().filter(it -> message.contains(it.toString())).findAny();
-        assertTrue(message.contains("Small, after 5 steps"), message);
-        assertTrue(Files.readString(file.orElseThrow()).contains("Small, after 5 steps"));
+        assertTrue(message.contains("Small does not hold after 5 steps"), message);
+        assertTrue(
+            Files.readString(file.orElseThrow()).contains("Small does not hold after 5 steps"));
       }
       for (var file : files) {
         Files.delete(file);

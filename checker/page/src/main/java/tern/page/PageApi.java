@@ -163,13 +163,13 @@ public final class PageApi {
     return answer(() -> current().state(at));
   }
 
-  /// Returns whether a state predicate, written in the language of `tern find`, holds at the end of
-  /// the run.
+  /// Returns whether a state predicate, written in the language of `tern find`, holds after `at`
+  /// steps.
   @JSExport
-  public static String holds(String situation) {
+  public static String holds(String situation, int at) {
     return answer(() -> {
       var run = current().run();
-      return new JsonObject().with("holds", run.rules().situation(situation).test(run.last()));
+      return new JsonObject().with("holds", run.rules().situation(situation).test(run.state(at)));
     });
   }
 

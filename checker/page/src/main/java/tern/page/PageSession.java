@@ -81,7 +81,11 @@ final class PageSession {
         .with(
             "ranks",
             RankView.in(state, List.copyOf(names.dirs())).stream().map(StateJson::rank).toList())
-        .with("clients", names.clients())
+        .with(
+            "clients",
+            RankView.capsOfClients(state).entrySet().stream()
+                .map(it -> new JsonObject().with("name", it.getKey()).with("caps", it.getValue()))
+                .toList())
         .with("map", RankView.map(state))
         .with("letters", StateJson.messages(description.inFlight(at)))
         .with("offers", description.choices(at))

@@ -20,13 +20,13 @@ import tern.tla.trace.ValuePath;
 /// @param participants the names of the diagram's columns
 /// @param initial the initial state, or null if the trace records no states
 /// @param repeated the number of final steps that repeat forever; empty for a finite trace
-/// @param headline the outcome of the trace, or null if it is unknown
+/// @param headline the outcome of the trace, as far as it is known
 record PlainTrace(
     List<String> participants,
     List<JsonObject> steps,
     @Nullable Value initial,
     OptionalInt repeated,
-    @Nullable String headline) {
+    String headline) {
   /// The value of the JSON member `loop` for a finite trace.
   static final int NO_LOOP = -1;
 
@@ -47,13 +47,18 @@ record PlainTrace(
               .with("state", behaviour.state(step.number())));
     }
     var participants = description.nodes().stream().map(Participant::toString).toList();
-    var headline = problem != null ? problem : TraceConclusions.of(behaviour, "").headline();
+    var headline =
+        problem != null
+            ? problem
+            : TraceConclusions.of(
+                    behaviour, "No model of this page fits the trace, so no property was checked.")
+                .headline();
     return new PlainTrace(participants, steps, behaviour.initial(), behaviour.repeated(), headline);
   }
 
   /// Converts a trace of an unknown protocol, using only its actions and the differences between
   /// its states.
-  static PlainTrace ofAnyProtocol(Trace trace) {
+  static PlainTrace ofAnyProtocol(Trace trace, String headline) {
     var recorded = trace.steps();
     var steps = new ArrayList<JsonObject>();
     int first = trace.hasStates() ? 1 : 0; // a trace with states begins with the initial state
@@ -62,7 +67,7 @@ record PlainTrace(
       steps.add(step(steps.size() + 1, before, recorded.get(i)));
     }
     return new PlainTrace(
-        List.of(UNNAMED), steps, recorded.getFirst().state(), trace.repeated(), null);
+        List.of(UNNAMED), steps, recorded.getFirst().state(), trace.repeated(), headline);
   }
 
   private static JsonObject step(int number, @Nullable Value before, RecordedStep step) {

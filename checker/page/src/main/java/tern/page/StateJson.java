@@ -37,7 +37,8 @@ final class StateJson {
                 .with("freeze", it.freeze().isEmpty() ? null : it.freeze())
                 .with("pins", it.pins())
                 .with("request", it.request())
-                .with("copies", it.replicas()))
+                .with("copies", it.replicas())
+                .with("caps", it.caps()))
         .orElseGet(() -> new JsonObject().with("dir", dir.dir()).with("holds", false));
   }
 

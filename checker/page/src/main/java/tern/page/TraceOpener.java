@@ -6,6 +6,7 @@ import io.vavr.collection.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.codec.ConstantLines;
@@ -13,9 +14,11 @@ import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.correction.StoredTrace;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.explain.HeaderValidation;
+import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.format.TraceFormat;
+import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.ceph.play.PlayRules;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.Fields;
@@ -73,7 +76,7 @@ final class TraceOpener {
           file + " has more than " + MAX_STEPS + " steps: shorten it with tern explain --reduce");
     }
     if (!isOfKernel(parsed)) {
-      return PlainTrace.ofAnyProtocol(parsed).toJson();
+      return PlainTrace.ofAnyProtocol(parsed, unchecked(parsed, text)).toJson();
     }
     var trace = TraceFile.parse(file, text);
     var best =
@@ -91,7 +94,38 @@ final class TraceOpener {
             : null;
     return best == null || (best.fit() == StoredTrace.NO_FIT && trace.hasStates())
         ? PlainTrace.ofKernel(trace, problem == null ? null : problem.headline()).toJson()
-        : runJson(best, problem);
+        : runJson(best, problem != null ? problem : conclusion(trace, text, best));
+  }
+
+  /// Returns any verdict that the trace of an unknown protocol states, and says how to check it.
+  private static String unchecked(Trace trace, String text) {
+    var command =
+        trace.head().model() == null ? "tern explain FILE --model MODEL" : "tern page FILE";
+    return TraceReader.verdictOfTlc(text).map(it -> it + ". ").orElse("")
+        + "These are only the recorded steps; to check them and draw their nodes, give the file to "
+        + command
+        + ".";
+  }
+
+  /// Returns what the last state of a replayed trace does not show: the verdict on its loop, or
+  /// that it lacks the violation that the file names.
+  private static @Nullable TraceConclusion conclusion(Trace trace, String text, Attempt attempt) {
+    var behaviour = attempt.outcome().behaviour().withoutStuttering();
+    var none = TraceConclusions.Repairs.NONE;
+    if (behaviour.repeated().isPresent()) {
+      return new TraceEnding(attempt.model(), Set.of(), none).ofLoop(behaviour);
+    } else if (HeaderValidation.lacksViolation(trace, attempt.model(), behaviour)) {
+      return new TraceConclusion(
+          /* bad= */ true, HeaderValidation.missingViolation(trace, attempt.model(), behaviour));
+    }
+    return TraceReader.verdictOfTlc(text)
+        .filter(_ -> !TraceConclusions.of(attempt.model(), behaviour, none, "").bad())
+        .map(it ->
+            new TraceConclusion(
+                /* bad= */ true,
+                it
+                    + ", but the last state violates nothing that this page knows. The trace may be cut short."))
+        .orElse(null);
   }
 
   private static boolean isOfKernel(Trace trace) {
@@ -172,7 +206,13 @@ final class TraceOpener {
         .with("steps", behaviour.moves().stream().map(move -> String.valueOf(move.call())).toList())
         .with("loop", behaviour.repeated().orElse(PlainTrace.NO_LOOP))
         .with("headline", problem == null ? null : problem.headline())
-        .with("unchecked", problem == null ? List.of() : problem.uncheckedSteps());
+        .with(
+            "unchecked",
+            problem == null
+                ? List.of()
+                : attempt.outcome() instanceof TraceReplay.Agreement
+                    ? problem.lines()
+                    : problem.uncheckedSteps());
   }
 
   /// Returns the model's enabled repairs in the page's notation. For example, `sound-X` (every

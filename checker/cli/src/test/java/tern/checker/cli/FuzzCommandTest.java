@@ -134,7 +134,8 @@ final class FuzzCommandTest {
     var command = "fuzz org.example.HourClock --set hours=5 --events 100 --random-seed 1 ";
     says("✗ Early: 1 step (shortest)", 1, command + "--output-dir TMP --log TMP/walk.ndjson");
     assertTrue(
-        Files.readString(directory.resolve("HourClock-Early.txt")).contains("✗ Early, after"));
+        Files.readString(directory.resolve("HourClock-Early.txt"))
+            .contains("✗ Early does not hold after"));
     tern(0, "replay TMP/HourClock-Early.ndjson TMP/walk.ndjson");
     says("✗ hour = 4 and ticked: 1 step (shortest)", 1, command + "'hour = 4 and ticked'");
     says("✗ hour=4: 0 steps (shortest)", 1, command + "hour=4");
@@ -157,6 +158,6 @@ final class FuzzCommandTest {
         "Not searched: states beyond the class's bound\nWalks cannot prove liveness: Served\n",
         0,
         command + false);
-    says("✗ NoDeadlock, after 3 steps", 1, command + true);
+    says("✗ NoDeadlock does not hold after 3 steps", 1, command + true);
   }
 }

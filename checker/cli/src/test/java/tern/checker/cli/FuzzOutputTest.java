@@ -211,7 +211,7 @@ final class FuzzOutputTest {
         assertThrows(
             InvocationTargetException.class,
             () -> TestFileTest.run(file, "org.example.FuzzMailerKeptTest", directory));
-    assertContains(String.valueOf(failure.getCause()), "✗ Kept, after 5 steps");
+    assertContains(String.valueOf(failure.getCause()), "✗ Kept does not hold after 5 steps");
   }
 
   @Test

@@ -265,11 +265,11 @@ final class PageCommandTest {
             text.replace("\"ternPage\":1", "\"ternPage\":2"),
             "was written by a later release",
             "[]",
-            "is not the trace of a failed test");
+            "not a trace");
     for (var it : errors.entrySet()) {
       Files.writeString(file, it.getKey());
       var error = MainTest.tern(2, "page TMP/t.json --output TMP/out.html", directory).err();
-      assertTrue(error.matches("tern: .*t.json " + it.getValue() + ".*\n"), error);
+      assertTrue(error.matches("tern: .*t.json(:1:)? " + it.getValue() + ".*\n"), error);
     }
   }
 }

@@ -210,7 +210,7 @@ final class PageGraphTest {
         graph.facts(1).get("violated").toString());
     assertTrue(
         graph
-            .facts(2)
+            .facts(4) // the end of the step that throws
             .at("/violated/0")
             .asString()
             .startsWith("The protocol throws IllegalStateException: two"));

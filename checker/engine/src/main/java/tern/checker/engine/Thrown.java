@@ -1,5 +1,7 @@
 package tern.checker.engine;
 
+import static java.util.stream.Collectors.joining;
+
 import tern.checker.engine.reflect.ClosedPackageException;
 import tern.checker.engine.store.TooLargeException;
 import tern.checker.engine.usercode.ThrowSite;
@@ -61,7 +63,9 @@ public record Thrown(String property, Throwable exception, String origin) {
             ? exception.getCause()
             : exception;
     return shown.getClass().getSimpleName()
-        + (shown.getMessage() == null ? "" : ": " + shown.getMessage())
+        + (shown.getMessage() == null
+            ? ""
+            : ": " + shown.getMessage().lines().map(String::strip).collect(joining(" ")))
         + ThrowSite.frames(shown).stream()
             .filter(frame -> frame.getLineNumber() > 0)
             .reduce((callee, caller) -> caller)

@@ -16,8 +16,8 @@
 ///
 /// - **Declaring a system:** [NodeSystem], [Move], [Effect], [Link], [Mail], [Step], [Question],
 ///   [Encoding], [Outline].
-/// - **Optional abilities of a system:** [Bounded], `Trusted`, `Fallible`, `FairMoves`,
-///   `Prefetching`, `ProjectedTest`, `SelfWalking`, `Renamed`, `NodeSymmetry`.
+/// - **Optional abilities of a system:** [Bounded], `Trusted`, `Fallible`, `SpecBacked`,
+///   `FairMoves`, `Prefetching`, `ProjectedTest`, `SelfWalking`, `Renamed`, `NodeSymmetry`.
 /// - **Guarding a user's code:** [InvalidProtocolException], [ExplorationException], `Guard`,
 ///   `PropertyGuard`, `MoveRules`, `StepWatch`, `StepCreationHook`, `ChangeWatch`,
 ///   `MutationFingerprint`, `Unreadable`, `MergeCheck`, `MergedValues`, `ApartSearch`,

@@ -2,6 +2,9 @@ package tern.harness.page;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import tern.checker.engine.SpecBacked;
 import tern.checker.engine.StateGraph;
 import tern.harness.Check;
 import tern.harness.PageJson.Claim;
@@ -17,7 +20,7 @@ record PageClaims<S, N, M, E>(TitledGraph<S, N, M, E> graph) {
   }
 
   List<Claim> undecided() {
-    return graph.states().allProperties().stream().map(Claim::undecided).toList();
+    return claims(Claim::undecided);
   }
 
   /// Returns the properties with the verdicts on liveness, given all states of the protocol.
@@ -28,7 +31,17 @@ record PageClaims<S, N, M, E>(TitledGraph<S, N, M, E> graph) {
             .maxTime(time)
             .searchedBy((space, explorer, limits, progress) -> explored)
             .run();
-    return graph.states().allProperties().stream().map(it -> claim(it, result)).toList();
+    return claims(it -> claim(it, result));
+  }
+
+  /// Returns a claim for each property, and then those of a spec that only TLC can check.
+  private List<Claim> claims(Function<Property<S>, Claim> claim) {
+    var unchecked =
+        graph.protocol() instanceof SpecBacked<?> it ? it.uncheckedProperties() : List.<String>of();
+    return Stream.concat(
+            graph.states().allProperties().stream().map(claim),
+            unchecked.stream().map(Claim::unchecked))
+        .toList();
   }
 
   private Claim claim(Property<S> property, Result<S, E> result) {

@@ -12,6 +12,7 @@ import tern.checker.engine.usercode.Watchdog;
 import tern.harness.PageJson;
 import tern.harness.PageJson.Claim;
 import tern.harness.PageJson.Facts;
+import tern.harness.PageState;
 import tern.harness.PageStates;
 import tern.harness.PageTrail;
 
@@ -99,6 +100,16 @@ public final class ServedGraph<S, N, M, E> {
   /// or for any violation if `goal` is empty, as the page writes it.
   public Found search(List<String> titles, String goal, Limits limits) {
     var start = graph.endOf(graph.follow(titles));
+    if (start.exception().isPresent()) {
+      return new Found(
+          goal.isEmpty(),
+          List.of(),
+          /* states= */ 0,
+          /* complete= */ true,
+          /* bounded= */ false,
+          /* threw= */ false,
+          /* properties= */ null);
+    }
     var ahead = new PageStates<>(graph.systemFrom(start), graph.states().allProperties());
     Watchdog.inOwnCode(); // the explorer has its own watchdog
     var search = PageSearch.of(ahead, goals, goal, limits);
@@ -110,7 +121,11 @@ public final class ServedGraph<S, N, M, E> {
     var verdicts =
         isWhole && claims.hasLiveness() ? claims.decidedIn(explored, limits.time()) : null;
     Watchdog.at(titles);
-    var found = search.path().map(it -> graph.titlesFrom(start, PageTrail.of(ahead, it)));
+    var found =
+        search
+            .path()
+            .map(it -> graph.titlesFrom(start, PageTrail.of(ahead, it)))
+            .map(it -> goal.isEmpty() ? withThrowingStep(titles, it) : it);
     return new Found(
         found.isPresent(),
         found.orElse(List.of()),
@@ -119,5 +134,15 @@ public final class ServedGraph<S, N, M, E> {
         explored.outside() > 0,
         explored.caught().stream().anyMatch(it -> it.thrown().isOfProtocol()),
         verdicts);
+  }
+
+  /// Adds the step that throws to a way to a violation, unless its last state has one of its own.
+  private List<String> withThrowingStep(List<String> before, List<String> way) {
+    var end = graph.endOf(graph.follow(Stream.concat(before.stream(), way.stream()).toList()));
+    var step =
+        end.edges().stream()
+            .filter(
+                it -> !end.isViolating() && it.action.caption().kind() == PageState.Kind.THROWS);
+    return Stream.concat(way.stream(), step.limit(1).map(it -> it.title())).toList();
   }
 }

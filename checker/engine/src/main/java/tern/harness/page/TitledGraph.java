@@ -67,7 +67,8 @@ final class TitledGraph<S, N, M, E> {
   /// A state, whose steps and facts are computed when they are first needed. A step that violates a
   /// property of steps leads to a vertex of its own, so that each violation is a fact of a vertex.
   final class Vertex {
-    /// The state; null for the root of a protocol that has several initial states.
+    /// The state; null for the root of a protocol that has several initial states, and after a step
+    /// that throws.
     private final @Nullable StateParts<N, M> parts;
 
     private final Map<String, String> stepViolations;
@@ -85,11 +86,18 @@ final class TitledGraph<S, N, M, E> {
     private Facts expand() {
       if (facts == null) {
         var visit = states.visit(requireNonNull(parts));
-        facts = states.afterStep(visit.facts(), stepViolations);
+        facts = states.afterStep(visit.facts().withoutThrowingSteps(), stepViolations);
         for (var step : visit.steps()) {
           var to = vertex(step.next(), states.violationsOfStep(parts, step.next()));
           edges.add(new Edge(this, states.action(step, shown, to.shown), to));
         }
+        states
+            .throwingSteps(parts, visit.facts())
+            .forEach((action, sentence) -> {
+              var end = new Vertex(/* parts= */ null, Map.of());
+              end.facts = Facts.afterThrowing(sentence);
+              edges.add(new Edge(this, action, end));
+            });
       }
       return facts;
     }
@@ -117,9 +125,13 @@ final class TitledGraph<S, N, M, E> {
       return expand().properties().get(names.indexOf(property));
     }
 
-    /// Returns the sentence about a step that throws in this state, if there is one.
+    /// Returns the sentence about the exception, if a step that throws has led here.
     Optional<String> exception() {
       return expand().violated().stream().filter(PageStates::isAboutThrowingStep).findFirst();
+    }
+
+    boolean isViolating() {
+      return !expand().violated().isEmpty();
     }
 
     /// Whether this is a state of the protocol, and within its bound.

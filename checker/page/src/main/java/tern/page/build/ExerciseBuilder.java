@@ -26,6 +26,7 @@ import tern.checker.cli.lesson.MarkdownTree;
 import tern.checker.cli.lesson.Task;
 import tern.checker.engine.Text;
 import tern.kernel.Assertion;
+import tern.kernel.invariant.Invariants;
 import tern.tla.UserError;
 import tern.tla.support.TextFiles;
 import tools.jackson.databind.JsonNode;
@@ -115,9 +116,12 @@ record ExerciseBuilder(Path spec, Findings findings) {
     if (Stream.of(Assertion.values()).anyMatch(it -> it.toString().equals(finding.property()))) {
       return "Make a server crash in the way that this finding describes";
     }
-    return finding.property().equals("RestInv")
-        ? "Get the servers stuck forever"
-        : "Reach a state in which `" + finding.situation() + "`";
+    if (finding.property().equals("RestInv")) {
+      return "Get the servers stuck forever";
+    }
+    var property = Invariants.mustHold().find(it -> it.name().equals(finding.property())).get();
+    return "Break the rule `%s`: %s"
+        .formatted(property.name(), property.sentence().replaceFirst("\\.$", ""));
   }
 
   private Exercise exercise(RatedTask rated, String group, JsonNode titles) {

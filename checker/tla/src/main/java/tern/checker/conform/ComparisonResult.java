@@ -91,6 +91,16 @@ public record ComparisonResult(
     return MismatchStory.tell(mismatch, start, "class", ActionCall::toString);
   }
 
+  /// Returns the lines that end a trace to the difference: one that sums it up, and then the
+  /// [#text].
+  public List<String> conclusion(String sides) {
+    var summary =
+        graphs instanceof Outcome.Different(var mismatch, var unused)
+            ? Stream.of("✗ " + Plain.of(MismatchLine.of(mismatch, Unmatched.NONE)))
+            : Stream.<String>empty();
+    return Stream.concat(summary, text(sides).lines()).toList();
+  }
+
   /// Like [#text], but omits TLC's version and the hash if the graphs are equal.
   public String brief(String sides) {
     if (!(graphs instanceof Outcome.Equal(var certificate))) {

@@ -86,10 +86,13 @@ record ReplayReport<S, E>(SpecComparison<S, E> comparison) {
             "Replay of %s on %s:"
                 .formatted(comparison.module.getFileName(), Excerpt.of(name, 200))));
     lines.addAll(story);
+    var conclusion = new ArrayList<>(lines);
+    conclusion.set(0, "✗ " + lines.getFirst());
     var saved =
         path == null
             ? ""
-            : TraceFiles.save(protocol, comparison.properties, path, new TraceEnd.Finite(), lines);
+            : TraceFiles.save(
+                protocol, comparison.properties, path, new TraceEnd.Finite(), conclusion);
     return (String.join("\n", lines) + "\n" + origin + "\n" + saved).stripTrailing();
   }
 }

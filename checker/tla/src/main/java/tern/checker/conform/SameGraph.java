@@ -201,7 +201,8 @@ public final class SameGraph<S, E> {
       return text;
     }
     var advice =
-        TraceFiles.save(protocol, properties, path, new TraceEnd.Finite(), text.lines().toList());
+        TraceFiles.save(
+            protocol, properties, path, new TraceEnd.Finite(), result.conclusion(sides));
     return text + ("\n" + advice).stripTrailing();
   }
 

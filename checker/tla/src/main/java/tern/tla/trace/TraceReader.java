@@ -2,6 +2,7 @@ package tern.tla.trace;
 
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import tern.checker.engine.Text;
 import tern.tla.support.TextFiles;
@@ -17,6 +18,10 @@ public final class TraceReader {
   private static final int MAX_BYTES = 1 << 30;
 
   private static final Pattern STEP = Pattern.compile("\"action\"|\nState \\d");
+
+  private static final Pattern VERDICT =
+      Pattern.compile(
+          "(?m)(?:^|Error: )((?:Invariant|(?:Action p|Temporal p|P)ropert).{0,200}? violated|Deadlock reached)");
 
   private TraceReader() {}
 
@@ -86,7 +91,13 @@ public final class TraceReader {
                     file,
                     1,
                     "not a trace: expected Tern's NDJSON (its first line begins with"
-                        + " {\"tern\": 1), ITF, or TLC's text (State 1: ...)"));
+                        + " {\"tern\": 1), ITF, or TLC's text (State 1: ...); take the .ndjson file that Tern's --output writes"));
+  }
+
+  /// Returns the line that says which violation TLC reports in `text`, if it reports one.
+  public static Optional<String> verdictOfTlc(String text) {
+    var verdict = VERDICT.matcher(text);
+    return verdict.find() ? Optional.of("✗ TLC reports: " + verdict.group(1)) : Optional.empty();
   }
 
   /// Whether `text` appears to be a trace in JSON, or to have the headings of TLC's states.

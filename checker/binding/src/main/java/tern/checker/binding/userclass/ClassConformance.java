@@ -141,7 +141,7 @@ final class ClassConformance {
       return Optional.ofNullable((tern.checker.engine.Path<Object, Object>) result.approach())
           .map(path ->
               ClassTrace.violating(
-                  binding, path, new TraceEnd.Finite(), fullText().lines().toList()));
+                  binding, path, new TraceEnd.Finite(), result.conclusion(sides())));
     }
 
     @Override

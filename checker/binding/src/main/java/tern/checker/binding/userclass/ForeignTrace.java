@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.TraceView;
 import tern.checker.engine.Path;
@@ -20,14 +19,11 @@ import tern.harness.StateMachine;
 import tern.harness.TraceEnd;
 import tern.tla.trace.NamedCall;
 import tern.tla.trace.Trace;
+import tern.tla.trace.TraceReader;
 import tern.tla.trace.ValuePath;
 
 /// Shows a trace without its spec, as a protocol whose only steps are those of the trace.
 public final class ForeignTrace {
-  private static final Pattern VERDICT =
-      Pattern.compile(
-          "(?m)(?<=^|Error: )((Invariant|(Action p|Temporal p|P)ropert).{0,200}? violated|Deadlock reached)");
-
   private ForeignTrace() {}
 
   private record Recording(
@@ -57,12 +53,7 @@ public final class ForeignTrace {
         trace.repeated().isEmpty()
             ? new TraceEnd.Finite()
             : TraceEnd.forever(trace.repeated().getAsInt()),
-        VERDICT
-            .matcher(text)
-            .results()
-            .limit(1)
-            .map(it -> "✗ TLC reports: " + it.group())
-            .toList());
+        TraceReader.verdictOfTlc(text).stream().toList());
   }
 
   /// Returns the view of a path, which violates something if it has a verdict.

@@ -95,9 +95,7 @@ public final class SpecBinding extends UserBinding {
 
   @Override
   public List<String> otherProperties() {
-    var postconditions =
-        machine.spec().config().postconditions().stream().flatMap(it -> it.names().stream());
-    return Stream.concat(machine.spec().properties().stream(), postconditions).toList();
+    return machine.uncheckedProperties();
   }
 
   @Override

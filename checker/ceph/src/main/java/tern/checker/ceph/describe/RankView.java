@@ -2,8 +2,10 @@ package tern.checker.ceph.describe;
 
 import io.vavr.collection.Vector;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.cluster.Cluster;
@@ -42,6 +44,7 @@ public record RankView(
   /// @param pins the number of auth pins, which keep the directory from freezing
   /// @param request whether a client's request holds one of the pins
   /// @param replicas the ranks in the directory's replica map
+  /// @param caps the clients to which the rank has issued a cap on the directory's file
   public record Cached(
       boolean auth,
       boolean subtreeRoot,
@@ -49,7 +52,8 @@ public record RankView(
       String freeze,
       int pins,
       boolean request,
-      List<String> replicas) {}
+      List<String> replicas,
+      List<String> caps) {}
 
   /// A rank's view of a directory; `cached` is empty if the directory is not in its cache.
   public record OfDir(String dir, Optional<Cached> cached) {}
@@ -60,6 +64,21 @@ public record RankView(
   /// Returns the state of every rank, with its view of the given directories.
   public static List<RankView> in(Cluster state, List<String> dirs) {
     return state.mds().values().map(mds -> of(mds, dirs)).toJavaList();
+  }
+
+  /// Describes the caps that each client holds, by the client's name.
+  public static Map<String, List<String>> capsOfClients(Cluster state) {
+    var all = new TreeMap<String, List<String>>();
+    state
+        .clients()
+        .forEach((client, it) ->
+            all.put(
+                Participant.of(client).toString(),
+                it.caps()
+                    .toList()
+                    .flatMap(held -> held._2.keySet().map(rank -> held._1 + " from r" + rank))
+                    .toJavaList()));
+    return all;
   }
 
   /// Describes the monitor's current MDS map in everyday words.
@@ -100,7 +119,14 @@ public record RankView(
                 RankQueries.freeze(mds, dir),
                 it.authPins(),
                 RankQueries.works(mds, dir),
-                it.replicas().keysIterator().map(rank -> "r" + rank).toJavaList()));
+                it.replicas().keysIterator().map(rank -> "r" + rank).toJavaList(),
+                mds.sessionMap()
+                    .caps()
+                    .get(dir)
+                    .toList()
+                    .flatMap(caps -> caps.keySet())
+                    .map(client -> Participant.of(client).toString())
+                    .toJavaList()));
   }
 
   private static List<Migration> migrations(Vector<MigrationSide.Migration> all) {

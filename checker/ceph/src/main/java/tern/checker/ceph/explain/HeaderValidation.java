@@ -94,12 +94,18 @@ public final class HeaderValidation {
     }
     List<KernelViolation> violations = violationsAtEnd(model, behaviour);
     if (violations.stream().noneMatch(violation -> isNamed(violation, violated))) {
-      throw new TraceFormatException(
-          trace.file(),
-          trace.line(),
-          "violates: %s at the end of the trace, after step %s; violated there: %s"
-              .formatted(notViolated(violated), behaviour.moves().size(), namesOf(violations)));
+      throw new TraceFormatException(missingViolation(trace, model, behaviour));
     }
+  }
+
+  /// Returns the message for a trace whose replay does not end in the violation that it declares.
+  public static String missingViolation(Trace trace, Model model, ValuePath behaviour) {
+    return "%s: violates: %s at the end of the trace, after step %s; violated there: %s"
+        .formatted(
+            trace.place(),
+            notViolated(String.valueOf(trace.head().violates())),
+            behaviour.moves().size(),
+            namesOf(violationsAtEnd(model, behaviour)));
   }
 
   /// Whether a trace declares a failed assertion or a violated safety property, and `behaviour`,

@@ -29,6 +29,18 @@ public enum TraceFormat {
   /// diagram and lengthens the page's URL.
   public static final int MAX_PAGE_STEPS = 2_000;
 
+  /// Returns the format that the extension of a file's name stands for.
+  public static TraceFormat ofFile(String name) {
+    return switch (name.substring(Math.max(0, name.lastIndexOf('.'))).toLowerCase(Locale.ROOT)) {
+      case ".ndjson", ".jsonl" -> NDJSON;
+      case ".json", ".itf" -> ITF;
+      case ".html", ".htm" -> HTML;
+      case ".mmd", ".mermaid" -> MERMAID;
+      case ".tla" -> TLA;
+      default -> TERMINAL;
+    };
+  }
+
   /// Whether the format can be written for a trace whose model is unknown.
   public boolean isForAnyModel() {
     return this != SHIVIZ && this != TLA;

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tern.checker.ceph.liveness.FairSource.Source;
 import tern.checker.engine.Path;
 import tern.checker.engine.liveness.Obligation;
@@ -81,7 +81,7 @@ record TraceCycle(Model model, List<Cluster> states, List<Event> taken) {
   static String kinds(List<Event> events) {
     return events.stream()
         .map(FairSource::of)
-        .flatMap(Stream::ofNullable)
+        .filter(Objects::nonNull)
         .map(source -> source.kind().toString())
         .distinct()
         .collect(Collectors.joining(","));

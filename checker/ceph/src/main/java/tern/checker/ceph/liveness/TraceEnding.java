@@ -67,16 +67,22 @@ public final class TraceEnding {
 
   /// Explains the end of a behaviour, which must have no stuttering steps.
   public TraceConclusion of(ValuePath behaviour) {
+    if (behaviour.repeated().isPresent()) {
+      return ofLoop(behaviour);
+    }
     var path = KernelMachine.path(behaviour);
     var safety = safetyViolation(behaviour, path);
-    if (behaviour.repeated().isPresent()) {
-      return ofInfinite(safety, path, behaviour.repeated().getAsInt());
-    }
     if (path.last().isAlive()
         && QuiescenceSearch.from(model, path.last()) == QuiescenceSearch.Found.NOTHING) {
       return joined(safety, words.stuck(path.last()));
     }
     return safety.bad() ? safety : ofFinite(path);
+  }
+
+  /// Like [#of], for a behaviour whose last steps repeat forever. It needs no search.
+  public TraceConclusion ofLoop(ValuePath behaviour) {
+    var path = KernelMachine.path(behaviour);
+    return ofInfinite(safetyViolation(behaviour, path), path, behaviour.repeated().orElseThrow());
   }
 
   /// Explains the end of a behaviour that is stuck: its last state can reach neither quiescence nor

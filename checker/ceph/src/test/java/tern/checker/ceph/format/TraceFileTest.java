@@ -171,7 +171,7 @@ final class TraceFileTest {
   void aFileOfAnUnknownFormatIsRefused() {
     assertEquals(
         "t:1: not a trace: expected Tern's NDJSON (its first line begins with {\"tern\": 1), ITF, or"
-            + " TLC's text (State 1: ...)",
+            + " TLC's text (State 1: ...); take the .ndjson file that Tern's --output writes",
         refusal("hello"));
     assertEquals("t:1: the file is empty", refusal(" ", ""));
     assertEquals(

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -96,7 +97,14 @@ public abstract class BindingCommand extends Subcommand {
   void refuseCephOptions(String reason) {
     var refusal = " applies only to models of Ceph's protocol, but " + reason;
     refuseIf(OptionFilters.onlyFor(ProtocolKind.CEPH_MODEL), "%s" + refusal.replace("%", "%%"));
-    var format = optionValue("--format", TraceFormat.TERMINAL);
+    var format =
+        spec.mixins().values().stream()
+            .flatMap(it ->
+                it.userObject() instanceof FormatOptions own
+                    ? Stream.of(own.format())
+                    : Stream.empty())
+            .findFirst()
+            .orElseGet(() -> optionValue("--format", TraceFormat.TERMINAL));
     if (!format.isForAnyModel()) {
       throw new UserError("--format " + format + refusal);
     }

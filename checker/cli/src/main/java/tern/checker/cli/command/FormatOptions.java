@@ -31,8 +31,8 @@ public final class FormatOptions {
               + "a diagram for Markdown; 'ndjson' lists the steps, as input for tern replay; 'itf' "
               + "lists the states in Apalache's trace format; 'shiviz' is a log with vector clocks;"
               + " 'tla' is a TLA+ module for TLC; 'html' is an interactive page, which opens in a "
-              + "browser if standard output is a terminal (default: terminal).")
-  private TraceFormat format = TraceFormat.TERMINAL;
+              + "browser if standard output is a terminal (default: by the extension of --output, which may be .ndjson, .json, .html, .mmd or .tla; otherwise terminal).")
+  private @Nullable TraceFormat given;
 
   @Topic(Heading.OUTPUT)
   @Option(
@@ -58,13 +58,15 @@ public final class FormatOptions {
   private boolean widthNoted;
 
   public TraceFormat format() {
-    return format;
+    return given != null
+        ? given
+        : output == null ? TraceFormat.TERMINAL : TraceFormat.ofFile(output.toString());
   }
 
   /// Whether the trace goes to standard output as a text diagram, so that other text may accompany
   /// it.
   public boolean printsDiagram() {
-    return format == TraceFormat.TERMINAL && output == null;
+    return format() == TraceFormat.TERMINAL && output == null;
   }
 
   public boolean writesFile() {
@@ -72,7 +74,7 @@ public final class FormatOptions {
   }
 
   public boolean isPage() {
-    return format == TraceFormat.HTML;
+    return format() == TraceFormat.HTML;
   }
 
   /// Rejects invalid option values with a [UserError], before any slow work begins.
@@ -80,10 +82,10 @@ public final class FormatOptions {
     if (width != null && width < Paper.LEAST) {
       throw new UserError("--width must be at least " + Paper.LEAST + ", but is " + width);
     }
-    if (format != TraceFormat.TERMINAL) {
-      ignoreWidth("--format " + format + " is not drawn to a width");
+    if (format() != TraceFormat.TERMINAL) {
+      ignoreWidth("--format " + format() + " is not drawn to a width");
     }
-    if (format == TraceFormat.TLA) {
+    if (format() == TraceFormat.TLA) {
       module().check();
     } else if (output != null) {
       OutputFile.check(output);
@@ -124,7 +126,7 @@ public final class FormatOptions {
 
   /// Rejects `--format`, `--output` and `--width` when the command prints JSON.
   public void checkJson() {
-    if (format != TraceFormat.TERMINAL || output != null || width != null) {
+    if (format() != TraceFormat.TERMINAL || output != null || width != null) {
       throw new UserError("--json cannot be combined with --format, --output or --width");
     }
   }
@@ -132,9 +134,9 @@ public final class FormatOptions {
   /// Throws a `UserError` if `--format` asks for anything but text. Call this for a report that
   /// exists only as text; `option` is the option that requested the report.
   void checkText(String option) {
-    if (format != TraceFormat.TERMINAL) {
+    if (given != null && given != TraceFormat.TERMINAL) {
       throw new UserError(
-          option + " prints a text report, and cannot be combined with --format " + format);
+          option + " prints a text report, and cannot be combined with --format " + format());
     }
   }
 
@@ -152,7 +154,7 @@ public final class FormatOptions {
   /// Prints a trace in the chosen format.
   public void print(TraceView trace, PrintWriter out) {
     var detail = Subcommand.detail(Objects.requireNonNull(command));
-    switch (format) {
+    switch (format()) {
       case TERMINAL -> print(paper -> trace.diagram(paper, detail), out);
       case MERMAID -> print(_ -> trace.mermaid(), out);
       case NDJSON -> print(_ -> trace.storedIn(output).ndjson(), out);

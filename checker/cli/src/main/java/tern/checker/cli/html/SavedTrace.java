@@ -29,9 +29,7 @@ public final class SavedTrace {
             file + " was written by a later release of Tern; open it with that release");
       }
       if (version != PageTrace.VERSION) {
-        throw new UserError(
-            file
-                + " is not the trace of a failed test; open other traces with tern explain FILE --format html");
+        throw new UserError(file + " is not the trace of a failed test");
       }
       var graph = json.required("graph");
       graph.required("trace").required("headline").stringValue(); // throws if it is missing

@@ -32,6 +32,7 @@ import tern.checker.cli.traces.OpenTrace;
 import tern.checker.cli.traces.TraceOpener;
 import tern.checker.cli.traces.TraceOrigin;
 import tern.harness.Plain;
+import tern.tla.UserError;
 import tern.tla.support.StatusLine;
 import tern.tla.trace.TraceReader;
 
@@ -44,7 +45,7 @@ abstract class AbstractPageCommand extends ProtocolCommand {
       completionCandidates = KnownModels.class,
       description =
           "Open the page on MODEL, so that you can choose each step yourself: a "
-              + "model name, a .cfg file, a TLA+ spec FILE.tla, an example, a Java class or its source FILE.java. A trace of TLC, Apalache or Quint, or a .json file that a "
+              + "model name, a .cfg file, a TLA+ spec FILE.tla, an example, a Java class or its source FILE.java. A trace file, also the .json file that a "
               + "failed test has written, opens as a trace (default: start with the "
               + "lessons).")
   @Nullable String name;
@@ -100,10 +101,8 @@ abstract class AbstractPageCommand extends ProtocolCommand {
       refuseModelOptions();
       return null;
     }
-    var foreign = foreignTrace(Path.of(name));
-    if (foreign != null || name.endsWith(".json")) {
-      refuseModelOptions();
-      return foreign != null ? PageFile.of(foreign) : PageFile.of(SavedTrace.read(Path.of(name)));
+    if (isTrace(Path.of(name))) {
+      return pageOfTrace(Path.of(name));
     }
     var binding = bind(models, name);
     return PageFile.of(StatusLine.during("exploring " + name, () -> binding.page(start())));
@@ -127,17 +126,38 @@ abstract class AbstractPageCommand extends ProtocolCommand {
         && file.toString().matches(".*[./].*(?<!\\.cfg|\\.tla|\\.java)");
   }
 
-  /// Returns the trace in `file` if it is a trace of an unknown spec, and otherwise null.
-  private @Nullable TraceView foreignTrace(Path file) {
-    if (!mayBeTrace(file)) {
-      return null;
+  /// Whether a file is meant as a trace. Any other may be a model's file with an unusual name.
+  private static boolean isTrace(Path file) {
+    return file.toString().endsWith(".json")
+        || (mayBeTrace(file)
+            && (file.toString().matches(".*\\.(ndjson|html|mmd|txt|steps)")
+                || TraceReader.looksLikeTrace(TraceReader.text(file))));
+  }
+
+  private String pageOfTrace(Path file) {
+    if (TraceOrigin.isSavedPage(TraceReader.text(file))) {
+      refuseModelOptions();
+      return PageFile.of(SavedTrace.read(file));
     }
-    var text = TraceReader.text(file);
-    if (!TraceOrigin.isForeign(text) || !TraceReader.looksLikeTrace(text)) {
-      return null;
-    }
-    var opened = new TraceOpener(this, models, /* model= */ null).open(file);
-    return opened instanceof OpenTrace.Foreign(var view) ? view : null;
+    return switch (new TraceOpener(this, models, /* model= */ null).open(file)) {
+      case OpenTrace.Foreign(var view) -> {
+        refuseModelOptions();
+        yield PageFile.of(view);
+      }
+      case OpenTrace.Bound bound -> PageFile.of(view(bound));
+      case OpenTrace.WithoutModel _ ->
+          throw new UserError(
+              file + " does not name its model; open it with tern explain --format html");
+    };
+  }
+
+  /// Replays a trace for the page.
+  TraceView view(OpenTrace.Bound opened) {
+    refuse(List.of("--steps", "--goal"), "%s cannot be combined with a trace");
+    var binding = opened.binding();
+    binding.requireViewable(opened.trace());
+    binding.requireFitsPage(opened.trace());
+    return binding.explainReplay(opened.trace(), opened.replay(this::note));
   }
 
   /// Returns the class or model that a task of a lesson names. A built-in model takes precedence

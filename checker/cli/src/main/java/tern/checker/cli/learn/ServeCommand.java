@@ -80,9 +80,7 @@ public final class ServeCommand extends AbstractPageCommand {
     }
     var opened = new TraceOpener(this, models, model).openBound(file);
     var binding = opened.binding();
-    binding.requireViewable(opened.trace());
-    binding.requireFitsPage(opened.trace());
-    var view = binding.explainReplay(opened.trace(), opened.replay(this::note));
+    var view = view(opened);
     return binding instanceof UserBinding
         ? onDemand(port, binding, List.of(view.page()))
         : PageServer.start(port, PageFile.of(view));

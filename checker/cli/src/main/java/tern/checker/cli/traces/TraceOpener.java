@@ -26,6 +26,10 @@ public record TraceOpener(BindingCommand command, ModelOptions models, @Nullable
       throw new UserError(
           file + " has the page of a failed test; open it with tern page or tern serve");
     }
+    if (text.regionMatches(/* ignoreCase= */ true, 0, "<!doctype", 0, "<!doctype".length())) {
+      throw new UserError(
+          file + " is a page; open it in a browser, or take the .ndjson file of the same trace");
+    }
     if (model == null && TraceOrigin.isForeign(text)) {
       return openForeign(file, text);
     }
