@@ -31,9 +31,6 @@ public final class Actors<M> {
       Set.of("network", "timers", "crashed", "restarting", "spent", "history", "pending");
   private static final int MAX_GROUP_SIZE = 1_000;
 
-  static final Fairness<?> DEFAULT_FAIRNESS =
-      Fairness.weak().each("actor, action and message", event -> event);
-
   private final Roster<M> roster = new Roster<>();
   private final ActorBudgets budgets = new ActorBudgets();
   private final HistoryVariables histories = new HistoryVariables(roster);
@@ -288,7 +285,7 @@ public final class Actors<M> {
   }
 
   List<Fairness<?>> fairness() {
-    return fairness.isEmpty() ? List.of(DEFAULT_FAIRNESS) : List.copyOf(fairness);
+    return fairness.isEmpty() ? List.of(DeclaredFairness.OF_ACTORS) : List.copyOf(fairness);
   }
 
   Map<String, Object> specVariables(World<M> world) {

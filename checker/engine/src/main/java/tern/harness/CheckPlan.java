@@ -76,7 +76,7 @@ final class CheckPlan<S, E> {
   private <N> SearchSpace<S, N, E> withProperties(
       NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions) {
     var searched = dropsStale ? staleReduction().searched(decidable()) : decidable();
-    var all = new ArrayList<>(PropertyLists.<S, N>questions(searched));
+    var all = new ArrayList<>(Questions.<S, N>of(searched));
     questions.stream().filter(it -> !skips.covers(it.name())).forEach(all::add);
     return new SearchSpace<>(system, all);
   }
@@ -170,7 +170,7 @@ final class CheckPlan<S, E> {
   }
 
   FairSteps<E> fairSteps() {
-    return new FairSteps<>(system(), fairness == null ? FairSteps.declaredBy(system()) : fairness);
+    return new FairSteps<>(system(), fairness == null ? DeclaredFairness.of(system()) : fairness);
   }
 
   /// Returns the kinds of assumption that this check would use, but was not given.

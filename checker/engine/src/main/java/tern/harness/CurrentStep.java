@@ -20,6 +20,10 @@ final class CurrentStep {
         }
       };
 
+  static {
+    HistoryWatch.CURRENT.set(CurrentStep::warnings);
+  }
+
   private CurrentStep() {}
 
   /// Runs a step of a walk, with its test of the invariants, under the [BlockingMonitor].

@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.joining;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,26 +47,17 @@ final class FairSteps<E> implements LivenessProblem.Conditions<E> {
 
   private static Fairness<?> defaultOf(NodeSystem<?, ?, ?, ?> protocol) {
     return switch (protocol) {
-      case ActorSystem<?> unused -> Actors.DEFAULT_FAIRNESS;
+      case ActorSystem<?> unused -> DeclaredFairness.OF_ACTORS;
       case Unreliable<?, ?, ?, ?> it -> defaultOf(it.wrapped());
       default -> Fairness.byDefault();
     };
   }
 
-  /// Returns the fairness that a protocol declares through [Assumes], or else the default.
-  static List<Fairness<?>> declaredBy(NodeSystem<?, ?, ?, ?> protocol) {
-    List<Fairness<?>> declared =
-        protocol instanceof Assumes<?> it ? it.fairness() : List.of(Fairness.byDefault());
-    if (declared == null || declared.stream().anyMatch(Objects::isNull)) {
-      throw Mistakes.withoutRemedy(Guard.name(protocol) + " returns null from fairness()");
-    }
-    return declared;
-  }
-
   @Override
   public List<Condition> of(E event, int node, boolean weaklyFair, Supplier<?> state) {
     Object own = event instanceof Unreliable.OfProtocol<?> wrapped ? wrapped.event() : event;
-    var step = new Fairness.ObservedStep(own, system.action(event), node, weaklyFair, state);
+    boolean isFault = own instanceof Unreliable.OfNetwork;
+    var step = new ObservedStep(own, system.action(event), node, weaklyFair, isFault, state);
     actions.add(step.action());
     var conditions = new ArrayList<Condition>();
     for (var fairness : declared) {

@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.PropertyGuard;
@@ -36,13 +35,6 @@ public final class Fairness<T> {
     WEAK,
     STRONG
   }
-
-  /// A step as a declaration sees it.
-  ///
-  /// @param weaklyFair whether the protocol marks the step's move as fair, rather than optional
-  /// @param state returns the state from which the step is taken
-  record ObservedStep(
-      Object event, String action, int node, boolean weaklyFair, Supplier<?> state) {}
 
   /// A way to split the chosen steps into conditions.
   private record Split(String name, Function<ObservedStep, ?> key) {}
@@ -90,17 +82,17 @@ public final class Fairness<T> {
 
   /// Returns weak fairness of the steps whose events are instances of `type`.
   public static <T> Fairness<T> weak(Class<T> type) {
-    return choosing(Strength.WEAK, type.getSimpleName(), step -> type.isInstance(step.event));
+    return choosing(Strength.WEAK, type.getSimpleName(), step -> type.isInstance(step.event()));
   }
 
   /// Returns weak fairness of the steps of the [action][StateMachine#action] with this name.
   public static Fairness<Object> weak(String action) {
-    return choosing(Strength.WEAK, action, step -> step.action.equals(action));
+    return choosing(Strength.WEAK, action, step -> step.action().equals(action));
   }
 
   /// Returns weak fairness of the steps whose event is this constant.
   public static <T extends Enum<T>> Fairness<T> weak(T event) {
-    return choosing(Strength.WEAK, event.toString(), step -> step.event.equals(event));
+    return choosing(Strength.WEAK, event.toString(), step -> step.event().equals(event));
   }
 
   /// Returns weak fairness of the steps whose events satisfy `test`, which must accept every event
@@ -111,7 +103,7 @@ public final class Fairness<T> {
     return choosing(
         Strength.WEAK,
         name,
-        step -> !(step.event instanceof Unreliable.OfNetwork) && test.test(event(step)));
+        step -> !step.isFault() && test.test(event(step)));
   }
 
   /// Returns strong fairness of the steps that [#weak()] chooses.
@@ -160,7 +152,7 @@ public final class Fairness<T> {
         name,
         step ->
             PropertyGuard.test(
-                name, state -> test.test(state, Fairness.<T>event(step)), (S) step.state.get()));
+                name, state -> test.test(state, Fairness.<T>event(step)), (S) step.state().get()));
   }
 
   private Fairness<T> narrowed(String name, Predicate<ObservedStep> test) {
@@ -210,7 +202,7 @@ public final class Fairness<T> {
 
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the step has been chosen
   private static <T> T event(ObservedStep step) {
-    return (T) step.event;
+    return (T) step.event();
   }
 
   /// Returns the condition that a step belongs to, or null if the step is not chosen.
@@ -219,7 +211,7 @@ public final class Fairness<T> {
       return null;
     }
     var key = List.of(this, splits.stream().map(it -> it.key.apply(step)).toList());
-    boolean enables = strength != Strength.DEFAULT || step.weaklyFair;
+    boolean enables = strength != Strength.DEFAULT || step.weaklyFair();
     return new Condition(key, strength == Strength.STRONG, enables);
   }
 

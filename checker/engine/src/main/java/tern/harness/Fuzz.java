@@ -365,7 +365,7 @@ public final class Fuzz<S, E> {
     }
     warnings.addAll(system.endRun());
     if (system.lacksResults() && !walks.isRemote()) {
-      warnings.add(Warning.note(History.NO_RESULT).ofAbsence());
+      warnings.add(Warning.note(HistoryWatch.NO_RESULT).ofAbsence());
     }
     takeCalmWarning().ifPresent(warnings::add);
     walks.warning().ifPresent(warnings::add);

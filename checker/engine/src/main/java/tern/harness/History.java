@@ -31,13 +31,6 @@ import tern.checker.engine.usercode.Watchdog;
 /// @param <O> an operation with its arguments
 /// @param <R> the result of an operation
 public final class History<O, R extends @Nullable Object> {
-  /// The time of completion of an operation that has not completed.
-  static final int NEVER = Integer.MAX_VALUE;
-
-  /// The warning about a history that cannot fail its check.
-  static final String NO_RESULT =
-      "no operation completes, so the history is linearizable for any model";
-
   private final List<Call<O, R>> calls = new ArrayList<>();
 
   /// The index in `calls` of each client's pending operation.
@@ -69,7 +62,7 @@ public final class History<O, R extends @Nullable Object> {
       Object client, O operation, int invoked, int completed, @Nullable R result) {
     /// Whether the operation has a result.
     public boolean isComplete() {
-      return completed != NEVER;
+      return completed != Linearizer.NEVER;
     }
   }
 
@@ -86,7 +79,7 @@ public final class History<O, R extends @Nullable Object> {
           "%s invokes %s while its last operation is pending: complete or abandon that first"
               .formatted(ValueFormat.text(client), ValueFormat.text(operation)));
     }
-    calls.add(new Call<>(client, operation, time++, NEVER, null));
+    calls.add(new Call<>(client, operation, time++, Linearizer.NEVER, null));
     recorded.add(new Recorded(operation, MutationFingerprint.of(operation)));
   }
 
@@ -185,7 +178,7 @@ public final class History<O, R extends @Nullable Object> {
   }
 
   private synchronized List<String> warnings() {
-    return hasResult || CurrentStep.exists() ? List.of() : List.of(NO_RESULT);
+    return hasResult || HistoryWatch.current().isPresent() ? List.of() : List.of(HistoryWatch.NO_RESULT);
   }
 
   /// Checks that this history is linearizable. Intended for tests. Prints a warning on standard
@@ -197,7 +190,7 @@ public final class History<O, R extends @Nullable Object> {
   }
 
   private synchronized Optional<Linearizer.Failure<O, R>> failure(Sequential<?, O, R> model) {
-    CurrentStep.warnings().ifPresent(it -> it.noteHistory(hasResult));
+    HistoryWatch.current().ifPresent(it -> it.noteHistory(hasResult));
     if (lastSearch == null || !model.equals(lastSearch.model())) {
       var failure = Linearizer.check(calls(), model, () -> {});
       requireUnchangedValues();

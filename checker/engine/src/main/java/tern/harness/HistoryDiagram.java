@@ -121,7 +121,7 @@ final class HistoryDiagram<O, R extends @Nullable Object> {
     boolean wasInvocation = true;
     for (int time : times) {
       boolean isInvocation = invocations.contains(time);
-      if (isInvocation != wasInvocation || time == History.NEVER) {
+      if (isInvocation != wasInvocation || time == Linearizer.NEVER) {
         column += COLUMN;
       }
       columns.put(time, column);

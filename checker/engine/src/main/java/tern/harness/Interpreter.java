@@ -14,6 +14,7 @@ import tern.checker.engine.Effect;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.Step;
 import tern.checker.engine.reflect.Details;
 import tern.harness.Snapshot.Sent;
@@ -66,7 +67,7 @@ final class Interpreter<S, N, M, E> {
 
   boolean isWithinBound(Snapshot<N, M> at) {
     var bounds = Bounded.of(system);
-    return bounds.isEmpty() || !Bounded.excludes(bounds, at.state(system));
+    return bounds.isEmpty() || !PropertyGuard.excludes(bounds, at.state(system));
   }
 
   /// Whether a state is within the bounds and has no fatal failure, so that it may have steps.

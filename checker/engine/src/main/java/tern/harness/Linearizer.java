@@ -34,6 +34,9 @@ import tern.harness.Sequential.Next;
 ///
 /// Operations are identified by their index. A set of them is the bits of a `BigInteger`.
 final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object> {
+  /// The time of completion of an operation that has not completed.
+  static final int NEVER = Integer.MAX_VALUE;
+
   /// The number of positions that the search of one key visits before the next key has its turn.
   private static final int VISITS_PER_TURN = 64;
 

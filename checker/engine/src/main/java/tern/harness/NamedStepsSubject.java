@@ -105,18 +105,18 @@ final class NamedStepsSubject<S extends Simulation> extends MutableSubject<S> {
   }
 
   /// Replays the named steps on a fresh simulation.
-  Replayer.Run<S, String> run(List<String> steps) {
+  ReplayedRun<S, String> run(List<String> steps) {
     reset();
     var outlines = new ArrayList<>(List.of(lastOutline));
     for (int i = 0; i < steps.size(); i++) {
       take(require(steps, i));
       outlines.add(lastOutline);
     }
-    return new Replayer.Run<>(
+    return new ReplayedRun<>(
         steps.size(),
         steps,
         states(),
-        () -> Schedule.numbered(steps),
+        () -> ReplayedRun.numbered(steps),
         conclusion -> TraceFiles.saveGraph("Simulation", () -> page(steps, outlines, conclusion)));
   }
 

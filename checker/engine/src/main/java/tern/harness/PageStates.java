@@ -13,6 +13,7 @@ import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Guard;
 import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.SpecBacked;
 import tern.checker.engine.Thrown;
 import tern.harness.PageJson.Facts;
@@ -187,7 +188,7 @@ public final class PageStates<S, N, M, E> {
 
     var state = state(parts);
     boolean isEnd = listing.steps().isEmpty() && violations.isEmpty();
-    boolean isOutsideBound = isEnd && Bounded.excludes(Bounded.of(system), state);
+    boolean isOutsideBound = isEnd && PropertyGuard.excludes(Bounded.of(system), state);
     boolean isDeadEnd =
         violations.isEmpty()
             && !isOutsideBound

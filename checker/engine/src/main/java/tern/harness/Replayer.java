@@ -40,33 +40,9 @@ final class Replayer<S, E> {
   private @Nullable Collection<String> properties;
 
   /// Replays steps on `subject`, and leaves its walk open.
-  private final Function<List<String>, Run<S, E>> runner;
+  private final Function<List<String>, ReplayedRun<S, E>> runner;
 
-  /// The result of a replay.
-  ///
-  /// @param length the number of steps up to the violations, apart from the choice of an initial
-  ///   state
-  /// @param save saves the trace with a conclusion, and returns the command that opens it
-  record Run<S, E>(
-      int length,
-      List<E> events,
-      List<S> states,
-      Supplier<String> diagram,
-      Function<List<String>, String> save) {
-    Run {
-      events = List.copyOf(events);
-      states = List.copyOf(states);
-    }
-
-    /// Returns a run without events or states, whose diagram lists the steps, and that saves no
-    /// trace.
-    static <S, E> Run<S, E> notReplayed(List<String> steps) {
-      return new Run<>(
-          steps.size(), List.of(), List.of(), () -> Schedule.numbered(steps), conclusion -> "");
-    }
-  }
-
-  Replayer(Subject subject, Function<List<String>, Run<S, E>> runner) {
+  Replayer(Subject subject, Function<List<String>, ReplayedRun<S, E>> runner) {
     this.subject = subject;
     this.runner = runner;
   }
@@ -75,8 +51,8 @@ final class Replayer<S, E> {
   /// `shown`.
   static <S, N, M, E> Replayer<S, E> ofProtocol(
       NodeSystem<S, N, M, E> system, List<Property<S>> checked, List<Property<S>> shown) {
-    var questions = PropertyLists.<S, N>questions(checked);
-    var liveness = PropertyLists.watch(checked);
+    var questions = Questions.<S, N>of(checked);
+    var liveness = Questions.watch(checked);
     var texts = new StableText<>(system);
     if (StateMachines.applyTo(system, questions)
         && questions.stream().allMatch(Question::isOfStates)) {
@@ -104,7 +80,7 @@ final class Replayer<S, E> {
               var violated = String.join("\n", walker.violated());
               boolean staysForever = liveness.stream().anyMatch(walker.violated()::contains);
               var end = staysForever ? TraceEnd.forever(0) : new TraceEnd.Finite();
-              return new Run<>(
+              return new ReplayedRun<>(
                   Math.max(0, steps.size() - startChoices),
                   path.steps().stream().map(Step::event).toList(),
                   states.toList(),
@@ -178,7 +154,7 @@ final class Replayer<S, E> {
 
   /// Like [#replay], for steps that have been seen to end in the given violations.
   private Schedule<S, E> replaySeen(List<String> steps, List<RawViolation> seen) {
-    Run<S, E> run;
+    ReplayedRun<S, E> run;
     try {
       run = runner.apply(steps);
     } finally {
@@ -247,7 +223,7 @@ final class Replayer<S, E> {
     var schedule =
         new Schedule<S, E>(
             steps,
-            Run.notReplayed(steps),
+            ReplayedRun.notReplayed(steps),
             seen.stream().map(RawViolation::name).toList(),
             seen.stream().map(it -> exceptionLine(it.exception())).collect(joining()) + why + "\n");
     schedule.isConfirmed = false;

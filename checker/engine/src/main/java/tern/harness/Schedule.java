@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.joining;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.ShrinkingFailure;
@@ -19,7 +18,7 @@ import tern.checker.engine.usercode.ThrowSite;
 /// @param <E> an event
 public final class Schedule<S, E> {
   private final List<String> steps;
-  private final Replayer.Run<S, E> run;
+  private final ReplayedRun<S, E> run;
   private final String remarks;
 
   /// Whether a shorter variant of this schedule has failed.
@@ -52,7 +51,7 @@ public final class Schedule<S, E> {
   /// Creates a schedule.
   ///
   /// @param remarks the lines between the diagram and the violations, such as exceptions
-  Schedule(List<String> steps, Replayer.Run<S, E> run, List<String> violations, String remarks) {
+  Schedule(List<String> steps, ReplayedRun<S, E> run, List<String> violations, String remarks) {
     this.steps = List.copyOf(steps);
     this.run = run;
     this.violations = List.copyOf(violations);
@@ -62,7 +61,7 @@ public final class Schedule<S, E> {
   /// Returns these steps with the violations of a schedule that they begin with.
   Schedule<S, E> withViolationsOf(Schedule<S, E> prefix) {
     var shortened =
-        new Replayer.Run<>(prefix.run.length(), events(), states(), run.diagram(), run.save());
+        new ReplayedRun<>(prefix.run.length(), events(), states(), run.diagram(), run.save());
     var schedule = new Schedule<>(steps, shortened, prefix.violations, prefix.remarks);
     schedule.isProperty = prefix.isProperty;
     return schedule;
@@ -189,13 +188,6 @@ public final class Schedule<S, E> {
                     Plain.of(name),
                     isProperty.test(name) ? " does not hold" : ",",
                     Text.count(run.length(), "step")))
-        .collect(joining());
-  }
-
-  /// Returns a numbered line for each step.
-  static String numbered(List<String> steps) {
-    return IntStream.range(0, steps.size())
-        .mapToObj(i -> "%3s  %s\n".formatted(i + 1, Plain.of(steps.get(i))))
         .collect(joining());
   }
 

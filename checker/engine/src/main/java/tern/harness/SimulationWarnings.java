@@ -12,7 +12,7 @@ import tern.checker.engine.Doubt;
 import tern.checker.engine.Warning;
 
 /// Collects the warnings of one run of mutable code. No walk depends on them. Thread-safe.
-final class SimulationWarnings {
+final class SimulationWarnings implements HistoryWatch {
   /// The first place at which a step has created a platform thread.
   private volatile @Nullable String threadSite;
 
@@ -38,7 +38,8 @@ final class SimulationWarnings {
   private final Set<Warning> mistakes =
       new ConcurrentSkipListSet<>(Comparator.comparing(Warning::text));
 
-  void noteHistory(boolean withResult) {
+  @Override
+  public void noteHistory(boolean withResult) {
     if (!hasResult) { // spares the threads a shared write in each step
       hasHistory = true;
       if (withResult) {
@@ -109,7 +110,7 @@ final class SimulationWarnings {
     warnings.addAll(mistakes);
     warnings.addAll(ofDelays);
     if (hasHistory && !hasResult) {
-      warnings.add(Warning.note(History.NO_RESULT).ofAbsence());
+      warnings.add(Warning.note(HistoryWatch.NO_RESULT).ofAbsence());
     }
     if (hasSimulatorsStep && !hasStepOfCode) {
       warnings.add(

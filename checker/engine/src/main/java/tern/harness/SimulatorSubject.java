@@ -468,7 +468,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
 
   /// Replays the named steps on a fresh simulation, and records them for a diagram. Stops early if
   /// the walk is abandoned.
-  Replayer.Run<S, SimulatedStep> run(List<String> steps) {
+  ReplayedRun<S, SimulatedStep> run(List<String> steps) {
     var events = new ArrayList<SimulatedStep>();
     recorder = new SimulatorRecorder();
     try {
@@ -484,7 +484,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
             "Time passes in a Wait step. Only if the code may assume that nothing is so late, declare it with Simulator.waits, which limits each wait.");
       }
       var nodes = simulator.nodes;
-      return new Replayer.Run<>(
+      return new ReplayedRun<>(
           events.size(),
           events,
           states(),

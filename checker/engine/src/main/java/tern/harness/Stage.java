@@ -66,7 +66,7 @@ public final class Stage<S, E> {
           .stopping(new EarlyStop(Integer.MAX_VALUE, 0))
           .explore(
               Guard.only(legs.isEmpty() ? protocol : walk.ahead(), allowed),
-              PropertyLists.questions(Copy.with(invariants, goal)),
+              Questions.of(Copy.with(invariants, goal)),
               limits,
               ExploreProgress.NONE);
     }

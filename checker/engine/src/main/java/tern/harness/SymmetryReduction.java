@@ -18,6 +18,7 @@ import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
+import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.Thrown;
@@ -185,7 +186,7 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
 
   /// Whether a search goes no further than a state, as it is outside a bound or has a failure.
   private boolean isEnd(S state) {
-    return Bounded.excludes(bounds, state) || failure(state).isPresent();
+    return PropertyGuard.excludes(bounds, state) || failure(state).isPresent();
   }
 
   /// Returns the initial states of the unreduced protocol.

@@ -77,7 +77,7 @@ sealed interface SystemUnderTest<S, E> {
     public Replayer<S, E> replayer(
         List<Property<S>> checked, List<Property<S>> shown, Skips skips) {
       return new Replayer<>(
-          subject, steps -> Replayer.Run.notReplayed(Shrinker.follow(subject, steps, () -> false)));
+          subject, steps -> ReplayedRun.notReplayed(Shrinker.follow(subject, steps, () -> false)));
     }
   }
 

@@ -177,7 +177,7 @@ public final class Unreliable<S, N, M, E>
 
   @Override
   public List<Fairness<?>> fairness() {
-    return FairSteps.declaredBy(unguarded);
+    return DeclaredFairness.of(unguarded);
   }
 
   @Override

@@ -41,7 +41,7 @@ final class VacuousPasses {
         return List.of();
       }
     }
-    return List.of(History.NO_RESULT);
+    return List.of(HistoryWatch.NO_RESULT);
   }
 
   private static boolean hasEveryState(StateGraph<?, ?> graph) {

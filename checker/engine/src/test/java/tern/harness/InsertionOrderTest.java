@@ -89,7 +89,7 @@ class InsertionOrderTest {
         List.of(Property.<State<LinkedHashSet<Integer>>>always("Unserved", it -> it.served < 0));
 
     new Explorer(1)
-        .explore(Guard.of(queue), PropertyLists.questions(unserved), Limits.NONE, progress);
+        .explore(Guard.of(queue), Questions.of(unserved), Limits.NONE, progress);
 
     assertEquals(List.of("Unserved", "Unserved"), reported);
   }

@@ -103,7 +103,7 @@ class MachineWalkerTest {
     var painter = new Painter();
     return Walker.sorting(
         painter,
-        PropertyLists.<State, State>questions(PROPERTIES),
+        Questions.<State, State>of(PROPERTIES),
         LivenessWatch.none(),
         StableText.outline(),
         new StableText<>(painter));

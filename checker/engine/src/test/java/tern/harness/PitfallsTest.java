@@ -196,7 +196,7 @@ class PitfallsTest {
   @Test
   void theFuzzerWarnsOfAHistoryInWhichNoOperationCompletes() {
     assertEquals(
-        List.of(History.NO_RESULT),
+        List.of(HistoryWatch.NO_RESULT),
         Fuzz.of(reader(false)).seed(TestSeed.VALUE).events(50).run().warnings());
     assertEquals(List.of(), Fuzz.of(reader(true)).seed(TestSeed.VALUE).events(50).run().warnings());
   }

@@ -175,7 +175,7 @@ final class SimulationWarningsTest {
                     once(sim, completes ? () -> it.history.complete("client", 0) : () -> {});
                   })
               .always("Linearizable", it -> it.history.isLinearizable(new Register<>(0)));
-      assertEquals(completes ? "" : "Warning: " + History.NO_RESULT + ".", printed(fuzz));
+      assertEquals(completes ? "" : "Warning: " + HistoryWatch.NO_RESULT + ".", printed(fuzz));
     }
   }
 

@@ -22,14 +22,4 @@ public interface Bounded<S> {
     return system instanceof Bounded<?> bounded ? ((Bounded<S>) bounded).bounds() : List.of();
   }
 
-  /// Whether a state violates one of `bounds`.
-  @Internal
-  static <S> boolean excludes(List<Predicate<S>> bounds, S state) {
-    for (var bound : bounds) {
-      if (!PropertyGuard.test("that bounds the search", bound, state)) {
-        return true;
-      }
-    }
-    return false;
-  }
 }

@@ -41,4 +41,14 @@ public final class PropertyGuard {
           "the property " + property + " changes the state that it tests");
     }
   }
+
+  /// Whether a state violates one of `bounds`.
+  public static <S> boolean excludes(List<Predicate<S>> bounds, S state) {
+    for (var bound : bounds) {
+      if (!test("that bounds the search", bound, state)) {
+        return true;
+      }
+    }
+    return false;
+  }
 }

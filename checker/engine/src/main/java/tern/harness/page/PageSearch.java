@@ -16,7 +16,7 @@ import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.harness.PageStates;
 import tern.harness.Property.Kind;
-import tern.harness.PropertyLists;
+import tern.harness.Questions;
 
 /// A search by the explorer for a goal of the browser page.
 ///
@@ -47,7 +47,7 @@ record PageSearch<S, E>(StateGraph<S, E> graph, Optional<Path<S, E>> path) {
     if (wanted.isEmpty() && !goal.isEmpty()) {
       throw new IllegalArgumentException("unknown goal " + goal + "; add it with --goal");
     }
-    var questions = PropertyLists.<S, N>questions(wanted);
+    var questions = Questions.<S, N>of(wanted);
     var graph =
         explorer
             .stopping(new EarlyStop(/* depth= */ Integer.MAX_VALUE, /* afterViolation= */ 0))

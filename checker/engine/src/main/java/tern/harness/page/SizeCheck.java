@@ -11,7 +11,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
 import tern.harness.Property;
-import tern.harness.PropertyLists;
+import tern.harness.Questions;
 import tern.harness.StableText;
 
 /// Finds out whether a protocol fits a page. It runs the explorer, which is much faster than the
@@ -34,7 +34,7 @@ final class SizeCheck {
       var limits = new Limits(limit, MAX_TIME, Runtime.getRuntime().maxMemory());
       var graph =
           explorer.explore(
-              system, PropertyLists.questions(properties), limits, ExploreProgress.NONE);
+              system, Questions.of(properties), limits, ExploreProgress.NONE);
       if (graph.complete() && graph.size() <= MAX_STATES) {
         return graph;
       }

@@ -14,6 +14,7 @@ import tern.checker.engine.LazyStateGraph;
 import tern.checker.engine.Limits;
 import tern.checker.engine.MergeCheck;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.Question;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Expansion;
@@ -89,7 +90,7 @@ final class ClassSide<S, E> implements AllowedDifferences {
   @Override
   public boolean isOutside(int state) {
     return !bounds.isEmpty()
-        && Bounded.excludes(bounds, search.graph().state(state));
+        && PropertyGuard.excludes(bounds, search.graph().state(state));
   }
 
   @Override

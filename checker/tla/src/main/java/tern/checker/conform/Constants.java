@@ -5,19 +5,13 @@ import static java.util.stream.Collectors.joining;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.RecordType;
-import tern.checker.engine.usercode.OptionalWork;
 import tern.checker.value.Fn;
 import tern.checker.value.SetOf;
 import tern.checker.value.Str;
@@ -26,7 +20,6 @@ import tern.checker.value.Value;
 import tern.tla.UserError;
 import tern.tla.config.AssignedConstants;
 import tern.tla.config.ConfigFile;
-import tern.tla.support.TextFiles;
 import tern.tla.syntax.Declaration.Kind;
 import tern.tla.syntax.ParsedSpec;
 
@@ -34,10 +27,6 @@ import tern.tla.syntax.ParsedSpec;
 final class Constants {
   /// The constant that PlusCal declares for variables without an initial value.
   private static final String UNINITIALISED = "defaultInitValue";
-
-  /// The sets that the standard modules define, by module.
-  private static final Map<String, Set<String>> STANDARD_SETS =
-      Map.of("Naturals", Set.of("Nat"), "Integers", Set.of("Nat", "Int"));
 
   private Constants() {}
 
@@ -53,9 +42,9 @@ final class Constants {
       List<Path> library,
       Object protocol,
       Consumer<String> notes) {
-    var file = chosen == null ? beside(module) : chosen;
+    var file = chosen == null ? ConfigFiles.beside(module) : chosen;
     boolean isGenerated = chosen == null && !Files.isRegularFile(file);
-    var config = isGenerated ? new ConfigFile(place(file), "SPECIFICATION Spec") : read(file);
+    var config = isGenerated ? ConfigFiles.generated(file) : ConfigFiles.read(file);
     var inFile = new AssignedConstants(config);
     if (isGenerated || protocol instanceof Record) {
       config = withMissing(config, new ParsedSpec(module, library), protocol, isGenerated);
@@ -86,32 +75,6 @@ final class Constants {
       config = config.with(name, text(name, own.get(), isModelValue, place));
     }
     return config;
-  }
-
-  /// Returns the path of the `.cfg` file that has a module's name.
-  static Path beside(Path module) {
-    var name = String.valueOf(module.getFileName()).replaceFirst("\\.tla$", "");
-    return module.resolveSibling(name + ".cfg");
-  }
-
-  static ConfigFile read(Path file) {
-    if (file.toString().endsWith(".tla")) {
-      throw new UserError(file + " is a TLA+ module, not a configuration: name a .cfg file");
-    }
-    return new ConfigFile(place(file), TextFiles.read(file));
-  }
-
-  static void requireBehaviour(ConfigFile config) {
-    if (config.entries(Set.of("SPECIFICATION", "INIT")).isEmpty()) {
-      throw new UserError(
-          config.place(ConfigFile.WHOLE_FILE)
-              + " names no behaviour: add SPECIFICATION, or INIT and NEXT");
-    }
-  }
-
-  private static IntFunction<String> place(Path file) {
-    return line ->
-        line == ConfigFile.WHOLE_FILE ? file.toString() : file.getFileName() + ":" + line;
   }
 
   /// Adds the spec's constants that a configuration lacks, with the values of the protocol's
@@ -163,30 +126,6 @@ final class Constants {
         yield value.toString();
       }
     };
-  }
-
-  /// Returns the warnings about the constants of a spec's configuration.
-  static List<String> doubts(ConfigFile config, Path module, List<Path> library) {
-    var constants = new AssignedConstants(config);
-    var doubts = new ArrayList<>(config.refusedByTlc());
-    doubts.addAll(constants.repetitions());
-    if (!constants.mistakenModelValues(anyName -> true).isEmpty()) { // most files need no parse
-      OptionalWork.attempt(() -> namesWithValues(new ParsedSpec(module, library)))
-          .ifPresent(names -> doubts.addAll(constants.mistakenModelValues(names::contains)));
-    }
-    return doubts;
-  }
-
-  /// Returns the names that a user could mean as values: the spec's constants, its operators
-  /// without parameters, and the standard sets.
-  private static Set<String> namesWithValues(ParsedSpec spec) {
-    var names = new HashSet<>(Set.of("BOOLEAN", "STRING"));
-    spec.importedModules().forEach(it -> names.addAll(STANDARD_SETS.getOrDefault(it, Set.of())));
-    Stream.of(Kind.CONSTANT, Kind.OPERATOR)
-        .flatMap(kind -> spec.visible(kind).stream())
-        .filter(it -> !it.parameters())
-        .forEach(it -> names.add(it.name()));
-    return names;
   }
 
   private static Value requireComponent(Object protocol, String name, String module) {

@@ -70,7 +70,7 @@ public final class SpecComparison<S, E> {
     this.properties = Stream.concat(own(protocol).stream(), required.stream()).distinct().toList();
     this.config =
         Constants.config(module, options.config(), library, protocol, replacedValues::add);
-    Constants.requireBehaviour(config);
+    ConfigFiles.requireBehaviour(config);
   }
 
   /// Throws an [IllegalArgumentException] if a state has no TLA+ value, so that a caller can fail
@@ -147,7 +147,7 @@ public final class SpecComparison<S, E> {
     var notes =
         Stream.of(replacedValues, compared.notes(), modules.notes()).flatMap(List::stream).toList();
     var parsed = new ParsedSpec(module, modules.places());
-    runs.remarks().add(Constants.doubts(config, module, modules.places()));
+    runs.remarks().add(ConfigFiles.doubts(config, module, modules.places()));
     var scope =
         new ScopeFinder(protocol, module, parsed, config, compared.outline())
             .scope(

@@ -48,7 +48,7 @@ public final class SpecEvaluator implements AutoCloseable {
   private record Running(TlcInput input, SpecService service) {}
 
   SpecEvaluator(Path module, ConfigFile config, List<Path> library, TlcJar tlc) {
-    Constants.requireBehaviour(config);
+    ConfigFiles.requireBehaviour(config);
     this.module = module;
     this.config = config;
     this.library = library;
@@ -62,13 +62,13 @@ public final class SpecEvaluator implements AutoCloseable {
   public static SpecEvaluator of(
       Path module, @Nullable Path config, List<Path> library, TlcJar tlc) {
     var unused = new TlcSpec(module, "", library); // throws if one of the files is missing
-    var file = config == null ? Constants.beside(module) : config;
+    var file = config == null ? ConfigFiles.beside(module) : config;
     if (config == null && !Files.exists(file)) {
       throw new UserError(
           "%s has no configuration: write %s, with SPECIFICATION Spec and the constants, or name another file with --config"
               .formatted(module.getFileName(), file));
     }
-    return new SpecEvaluator(module, Constants.read(file), library, tlc);
+    return new SpecEvaluator(module, ConfigFiles.read(file), library, tlc);
   }
 
   /// Prepares a spec whose configuration is given as text.
@@ -205,7 +205,7 @@ public final class SpecEvaluator implements AutoCloseable {
 
   /// Returns the sentences of those [#remarks] that concern the constants, without starting TLC.
   public List<String> constantDoubts() {
-    return Constants.doubts(config, module, library);
+    return ConfigFiles.doubts(config, module, library);
   }
 
   /// Returns the [failing part][FailingParts#find] of an invariant.

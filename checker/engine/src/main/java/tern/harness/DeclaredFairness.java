@@ -1,0 +1,25 @@
+package tern.harness;
+
+import java.util.List;
+import java.util.Objects;
+import tern.checker.engine.Guard;
+import tern.checker.engine.NodeSystem;
+
+/// Reads the fairness that a protocol assumes.
+final class DeclaredFairness {
+  /// The fairness of actors that declare none.
+  static final Fairness<?> OF_ACTORS =
+      Fairness.weak().each("actor, action and message", event -> event);
+
+  private DeclaredFairness() {}
+
+  /// Returns the fairness that a protocol declares through [Assumes], or else the default.
+  static List<Fairness<?>> of(NodeSystem<?, ?, ?, ?> protocol) {
+    List<Fairness<?>> declared =
+        protocol instanceof Assumes<?> it ? it.fairness() : List.of(Fairness.byDefault());
+    if (declared == null || declared.stream().anyMatch(Objects::isNull)) {
+      throw Mistakes.withoutRemedy(Guard.name(protocol) + " returns null from fairness()");
+    }
+    return declared;
+  }
+}
