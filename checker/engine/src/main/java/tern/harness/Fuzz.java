@@ -2,32 +2,23 @@ package tern.harness;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import tern.checker.engine.CurrentViolations;
-import tern.checker.engine.Doubt;
 import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
-import tern.checker.engine.Walker;
 import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.CampaignStatistics;
 import tern.checker.engine.fuzz.CorpusDirectory;
 import tern.checker.engine.fuzz.RemoteBatch;
 import tern.checker.engine.fuzz.Triage;
-import tern.checker.engine.fuzz.WalkSummary;
-import tern.harness.Property.Kind;
 
 /// Fuzzes a protocol: takes its steps in random orders, checks invariants after each step, and
 /// shrinks each violation to a short schedule. Use it for protocols that are too large for [Check].
@@ -40,29 +31,11 @@ import tern.harness.Property.Kind;
 /// @param <S> a state
 /// @param <E> an event
 public final class Fuzz<S, E> {
-  static final String BOUND_NOTE =
-      "Walks end at the protocol's bound: no state beyond it was searched.";
-
-  final SystemUnderTest<S, E> system;
-
-  /// The properties that the protocol declares.
-  private final List<Property<S>> declared;
-
-  /// The declared and the added properties, including those that are skipped.
-  private List<Property<S>> properties;
-
-  final FuzzPlan plan = new FuzzPlan();
-
-  /// The replayer of the [#subject] if that is slow. Another would compute its states again.
-  private @Nullable Replayer<S, E> slowReplayer;
-
-  /// Whether a [#sampler] exists, which has its own copy of the properties.
-  private volatile boolean isSampled;
+  final FuzzedProtocol<S, E> fuzzed;
+  private final FuzzPlan plan = new FuzzPlan();
 
   Fuzz(SystemUnderTest<S, E> system, List<Property<S>> declared) {
-    this.system = system;
-    this.declared = declared;
-    this.properties = declared;
+    this.fuzzed = new FuzzedProtocol<>(system, declared);
   }
 
   /// Creates a fuzzer for a [StateMachine] or a [NodeSystem], with the properties that it declares
@@ -119,40 +92,20 @@ public final class Fuzz<S, E> {
   ///
   /// @throws IllegalStateException if this fuzzer was not created by [#simulate]
   public Fuzz<S, E> afterCalm(String name, Predicate<S> test) {
-    requireNotSampled();
-    calm().addGoal(new Property<>(name, Kind.INEVITABLY, test));
-    requireDistinctNames(properties);
+    fuzzed.addCalmGoal(name, test);
     return this;
   }
 
   /// Sets the maximum number of steps of the [calm phase][#afterCalm] (default: 10,000).
   public Fuzz<S, E> calmSteps(int steps) {
-    calm().setMaxSteps(steps);
+    fuzzed.calm().setMaxSteps(steps);
     return this;
   }
 
   /// Sets the maximum simulated time of the [calm phase][#afterCalm] (default: none).
   public Fuzz<S, E> calmTime(Duration time) {
-    calm().setMaxTime(time);
+    fuzzed.calm().setMaxTime(time);
     return this;
-  }
-
-  private CalmPhase<S> calm() {
-    return system
-        .calmPhase()
-        .orElseThrow(() ->
-            new IllegalStateException(
-                "only Fuzz.simulate has a calm phase; use Check for the liveness of a protocol"));
-  }
-
-  /// Returns the properties of the calm phase.
-  private List<Property<S>> calmProperties() {
-    return system.calmPhase().map(CalmPhase::goals).orElse(List.of());
-  }
-
-  /// Throws if a property of the calm phase has the name of another, or of one of `others`.
-  private void requireDistinctNames(List<Property<S>> others) {
-    var unused = PropertyLists.union(others, calmProperties());
   }
 
   /// Adds properties to check.
@@ -167,40 +120,20 @@ public final class Fuzz<S, E> {
   /// @throws IllegalArgumentException if two properties have the same name, or if a generator of
   ///   schedules has been made from this fuzzer
   public Fuzz<S, E> check(List<Property<S>> more) {
-    requireNotSampled();
-    var all = PropertyLists.union(properties, more);
-    requireDistinctNames(all);
-    properties = all;
+    fuzzed.add(more);
     return this;
   }
 
   /// Leaves a property out of the question, or accepts a doubt; see [Check#skip].
   public Fuzz<S, E> skip(String name) {
-    return skipping(plan.skips.with(name));
+    return skipping(fuzzed.skips().with(name));
   }
 
   /// Sets all that is [skipped][#skip].
   @Internal
   public Fuzz<S, E> skipping(Skips skips) {
-    requireNotSampled();
-    plan.skips = skips;
+    fuzzed.setSkips(skips);
     return this;
-  }
-
-  void requireKnownSkips() {
-    plan.skips.requireKnown(PropertyLists.names(PropertyLists.union(properties, calmProperties())));
-  }
-
-  /// Returns those of some properties that are not skipped.
-  private List<Property<S>> asked(List<Property<S>> all) {
-    return all.stream().filter(it -> !plan.skips.covers(it.name())).toList();
-  }
-
-  private void requireNotSampled() {
-    Mistakes.require(
-        !isSampled,
-        "a property or a skip is added after Schedules.of, whose schedules would ignore it",
-        "add it before that call");
   }
 
   /// Sets the time limit of the run (default: none). The initial states are checked before any
@@ -326,77 +259,8 @@ public final class Fuzz<S, E> {
   /// Like [#run()], but reports to a listener meanwhile, and returns all that was found.
   @Internal
   public FuzzOutcome<S, E> run(FuzzListener<S, E> listener) {
-    requireKnownSkips();
-    return new FuzzSearch<>(this, listener).run();
-  }
-
-  /// Returns the names of the `sometimes` properties.
-  List<String> goals() {
-    return ofKind(Kind.SOMETIMES).map(Property::name).toList();
-  }
-
-  /// Returns the names of those [#goals] that were added to this fuzzer.
-  List<String> addedGoals() {
-    return ofKind(Kind.SOMETIMES).filter(it -> !declared.contains(it)).map(Property::name).toList();
-  }
-
-  /// Returns the doubt about some `sometimes` properties that no walk has reached, if there are
-  /// any.
-  static Optional<Warning> unreached(List<String> goals) {
-    var text =
-        "no walk reached %s; take more or longer walks, or correct the protocol"
-            .formatted(String.join(", ", goals));
-    return goals.isEmpty() ? Optional.empty() : Optional.of(Warning.doubtAbout(goals, text));
-  }
-
-  /// Returns the names of the liveness properties, which walks cannot prove.
-  List<String> unchecked() {
-    return PropertyLists.names(PropertyLists.liveness(asked(properties)));
-  }
-
-  /// Returns the doubts and notes about some walks, for a run and for a [Sampler].
-  ///
-  /// @param mayPass whether the walks have found no violation. Otherwise no probe delays the
-  ///   result.
-  List<Warning> warnings(WalkSummary walks, boolean mayPass) {
-    var warnings = new ArrayList<Warning>();
-    if (mayPass && !isPrepared() && (slowReplayer == null || !walks.longest().isEmpty())) {
-      DeterminismCheck.doubt(plainReplayer().subject, walks.longest()).ifPresent(warnings::add);
-    }
-    warnings.addAll(system.endRun());
-    if (system.lacksResults() && !walks.isRemote()) {
-      warnings.add(Warning.note(HistoryWatch.NO_RESULT).ofAbsence());
-    }
-    takeCalmWarning().ifPresent(warnings::add);
-    walks.warning().ifPresent(warnings::add);
-    return warnings;
-  }
-
-  private Optional<Warning> takeCalmWarning() {
-    boolean hasGoals = !asked(calmProperties()).isEmpty();
-    return system.calmPhase().flatMap(CalmPhase::takeWarning).filter(unused -> hasGoals);
-  }
-
-  private boolean isPrepared() {
-    return system instanceof SystemUnderTest.OfSubject;
-  }
-
-  /// Returns a note if walks have no property to check, and a doubt if they have only liveness.
-  Optional<Warning> lackOfProperties() {
-    if (!PropertyLists.withoutLiveness(asked(properties)).isEmpty()
-        || !asked(calmProperties()).isEmpty()
-        || isPrepared()) {
-      return Optional.empty();
-    }
-    var liveness = unchecked();
-    return Optional.of(
-        liveness.isEmpty()
-            ? Warning.note(
-                "the fuzzer has no property to check, so it finds only exceptions and failures")
-            : Warning.doubt(
-                Doubt.ONLY_LIVENESS,
-                "the fuzzer has only liveness properties, which walks cannot prove: %s; search exhaustively, or add an invariant"
-                    .formatted(String.join(", ", liveness))));
+    fuzzed.requireKnownSkips();
+    return new FuzzSearch<>(fuzzed, plan, listener).run();
   }
 
   /// Runs the fuzzer, and returns its result if it [holds][FuzzResult#holds]. Intended for tests.
@@ -412,14 +276,7 @@ public final class Fuzz<S, E> {
   /// ends in [CurrentViolations#GOAL].
   @Internal
   public Subject subject() {
-    var replayer = replayer(goal -> goal.test().negate());
-    boolean isSlow = replayer.subject instanceof Walker<?, ?, ?, ?> walker && walker.isSlow();
-    slowReplayer = isSlow ? replayer : null;
-    return replayer.subject;
-  }
-
-  private Stream<Property<S>> ofKind(Kind kind) {
-    return asked(properties).stream().filter(it -> it.kind() == kind);
+    return fuzzed.subject();
   }
 
   /// Replays the named steps from the initial state, checking the invariants in every state.
@@ -440,68 +297,20 @@ public final class Fuzz<S, E> {
   ///
   /// @throws IllegalArgumentException if a step is not enabled
   public Schedule<S, E> replay(List<String> steps) {
-    requireKnownSkips();
-    var schedule = plainReplayer().replayToFirstViolation(steps);
-    var ofCalm = takeCalmWarning().filter(it -> !it.isOfAbsence());
-    var warnings = Stream.concat(system.lastingWarnings().stream(), ofCalm.stream()).toList();
-    var judgement = new Judgement(/* isViolated= */ false, warnings, plan.skips);
-    return schedule
-        .judgedBy(judgement)
-        .whenItHolds(() -> judgement.warnings().forEach(FuzzResult::print));
+    return fuzzed.replay(steps);
   }
 
   /// Like [#replay(List)], but reports only the violations of the last state.
   @Internal
   public Schedule<S, E> follow(List<String> steps) {
-    return Objects.requireNonNullElseGet(slowReplayer, this::plainReplayer).replay(steps);
+    return fuzzed.follow(steps);
   }
 
   /// Returns a sampler that generates random schedules of the protocol one at a time, by this
   /// fuzzer's strategy, and checks its `always` properties on each.
   @Internal
   public Sampler<S, E> sampler() {
-    requireKnownSkips();
-    isSampled = true;
-    return sampler(new DelayPolicy());
+    return fuzzed.sampler(plan.strategy);
   }
 
-  /// Returns a sampler whose simulations obey a policy that other samplers may share.
-  Sampler<S, E> sampler(DelayPolicy delayPolicy) {
-    var copy =
-        new Fuzz<>(system.separate(delayPolicy), declared)
-            .check(properties)
-            .skipping(plan.skips)
-            .strategy(plan.strategy);
-    return new Sampler<>(copy, plan.strategy);
-  }
-
-  /// Returns a replayer that ticks each `sometimes` property in `goals` when it is true.
-  Replayer<S, E> replayerNoting(Checklist goals) {
-    return replayer(goal -> {
-      goals.expect(goal.name());
-      return state -> {
-        if (goal.test().test(state)) {
-          goals.tick(goal.name());
-        }
-        return true;
-      };
-    });
-  }
-
-  /// Returns a replayer for which a `sometimes` property is violated only if it throws.
-  Replayer<S, E> plainReplayer() {
-    return replayer(goal -> goal.test().or(unused -> true)); // ignores the test's result
-  }
-
-  /// Returns a replayer that checks the invariants, deadlock, steps and liveness, and for each
-  /// `sometimes` property the invariant that `ofGoal` derives from it.
-  private Replayer<S, E> replayer(Function<Property<S>, Predicate<S>> ofGoal) {
-    var goals =
-        ofKind(Kind.SOMETIMES)
-            .map(it -> Property.always(it.name() + CurrentViolations.GOAL, ofGoal.apply(it)));
-    var safety = Stream.of(Kind.ALWAYS, Kind.NO_DEADLOCK, Kind.EVERY_STEP).flatMap(this::ofKind);
-    var liveness = PropertyLists.liveness(asked(properties)).stream();
-    var checked = Stream.of(safety, goals, liveness).flatMap(it -> it).toList();
-    return system.replayer(checked, properties, plan.skips);
-  }
 }

@@ -47,7 +47,7 @@ public record FuzzOutcome<S, E>(
     }
     var lines = new ArrayList<>(notes);
     if (isBounded) {
-      lines.add(Fuzz.BOUND_NOTE);
+      lines.add(FuzzedProtocol.BOUND_NOTE);
     }
     if (!judgement.isViolated()) {
       DeclaredActions.line(neverHappened).ifPresent(lines::add);

@@ -31,7 +31,6 @@ final class FuzzPlan {
   int steps = CampaignSettings.DEFAULT_STEPS;
   Strategy strategy = Strategy.GUIDED;
   boolean untilFirst;
-  Skips skips = Skips.NONE;
   LongConsumer progress = unused -> {};
 
   /// Opens the corpus, or returns null if the run has none.

@@ -67,21 +67,8 @@ public record FuzzResult<S, E>(
     }
     judgement.lines().forEach(System.err::println);
     notes.forEach(it -> System.err.println(Plain.of(it)));
-    printUnproved(unchecked);
+    FuzzedProtocol.printUnproved(unchecked);
     return this;
-  }
-
-  /// Prints the liveness properties of a pass.
-  static void printUnproved(List<String> names) {
-    if (!names.isEmpty()) {
-      System.err.println(
-          Plain.of("Walks cannot prove liveness: " + String.join(", ", names) + "."));
-    }
-  }
-
-  /// Prints a warning on standard error, with its invisible characters escaped.
-  static void print(Warning warning) {
-    System.err.println(Plain.of(warning.sentence()));
   }
 
   @Override

@@ -29,7 +29,7 @@ final class FuzzSearch<S, E> {
   private static final String HANG =
       "These steps were not replayed, as a call of the protocol has not returned.";
 
-  private final Fuzz<S, E> fuzz;
+  private final FuzzedProtocol<S, E> fuzzed;
   private final FuzzPlan plan;
   private final FuzzListener<S, E> listener;
   private final Campaign campaign;
@@ -51,9 +51,9 @@ final class FuzzSearch<S, E> {
   /// The last number that [FuzzPlan#progress] has received; negative before its first call.
   private long reportedEvents = -1;
 
-  FuzzSearch(Fuzz<S, E> fuzz, FuzzListener<S, E> listener) {
-    this.fuzz = fuzz;
-    this.plan = fuzz.plan;
+  FuzzSearch(FuzzedProtocol<S, E> fuzzed, FuzzPlan plan, FuzzListener<S, E> listener) {
+    this.fuzzed = fuzzed;
+    this.plan = plan;
     this.listener = listener;
     var settings = plan.campaignSettings();
     var subject = new Watchdog(settings.time()).call(this::createSubject);
@@ -64,15 +64,15 @@ final class FuzzSearch<S, E> {
 
   private Subject createSubject() {
     try {
-      return fuzz.subject();
+      return fuzzed.subject();
     } catch (InvalidProtocolException e) { // the only initial state has an error
       tolerate(e);
-      return fuzz.subject();
+      return fuzzed.subject();
     }
   }
 
   private void tolerate(InvalidProtocolException e) {
-    if (!fuzz.system.tolerateErrors()) {
+    if (!fuzzed.system.tolerateErrors()) {
       throw e;
     }
     error = e;
@@ -88,10 +88,10 @@ final class FuzzSearch<S, E> {
     var unrepeated = campaign.unrepeated().stream().filter(it -> !isFound(it.name())).toList();
     boolean holds = findings.isEmpty() && unrepeated.isEmpty();
     var unreached =
-        fuzz.goals().stream().filter(it -> !seen.contains(it + CurrentViolations.GOAL)).toList();
-    var judgement = new Judgement(!holds, warnings(holds, unreached), plan.skips);
+        fuzzed.goals().stream().filter(it -> !seen.contains(it + CurrentViolations.GOAL)).toList();
+    var judgement = new Judgement(!holds, warnings(holds, unreached), fuzzed.skips());
     var statistics = campaign.statistics();
-    var neverHappened = fuzz.system.takeActions(statistics.actions()).missing();
+    var neverHappened = fuzzed.system.takeActions(statistics.actions()).missing();
     return new FuzzOutcome<>(
         plan.seed,
         statistics,
@@ -99,9 +99,9 @@ final class FuzzSearch<S, E> {
         unrepeated,
         seen,
         unreached,
-        fuzz.unchecked(),
+        fuzzed.unchecked(),
         holds ? neverHappened : List.of(),
-        fuzz.system.isBounded(),
+        fuzzed.system.isBounded(),
         notes,
         judgement,
         campaign::longest);
@@ -201,7 +201,7 @@ final class FuzzSearch<S, E> {
     var shrunk = campaign.examine(raw, triage).orElse(null);
     if (shrunk != null && !campaign.isBroken()) {
       var seenAs = List.of(shrunk.raw());
-      report(shrunk, campaign.watch(() -> fuzz.plainReplayer().confirm(shrunk.schedule(), seenAs)));
+      report(shrunk, campaign.watch(() -> fuzzed.plainReplayer().confirm(shrunk.schedule(), seenAs)));
     }
   }
 
@@ -242,12 +242,12 @@ final class FuzzSearch<S, E> {
     var warnings = new ArrayList<>(campaign.warning().stream().toList());
     warnings.addAll(failures);
     if (campaign.isBroken() || error != null) { // the protocol must not run again
-      warnings.addAll(fuzz.system.lastingWarnings());
+      warnings.addAll(fuzzed.system.lastingWarnings());
     } else {
       warnings.addAll(campaign.watch(() -> endWalks(holds)));
-      warnings.addAll(SimulationChecklists.doubts(fuzz.system.takeFailures()));
-      fuzz.lackOfProperties().ifPresent(warnings::add);
-      Fuzz.unreached(unreached.stream().filter(plan.isReported).toList()).ifPresent(warnings::add);
+      warnings.addAll(SimulationChecklists.doubts(fuzzed.system.takeFailures()));
+      fuzzed.lackOfProperties().ifPresent(warnings::add);
+      FuzzedProtocol.unreached(unreached.stream().filter(plan.isReported).toList()).ifPresent(warnings::add);
       warnings.removeIf(it -> !holds && !it.outlastsViolation());
     }
     warnings.addAll(plan.otherWarnings.get());
@@ -256,8 +256,8 @@ final class FuzzSearch<S, E> {
 
   private List<Warning> endWalks(boolean holds) {
     if (holds) {
-      fuzz.system.requireUnchanged();
+      fuzzed.system.requireUnchanged();
     }
-    return fuzz.warnings(campaign.summary(), holds);
+    return fuzzed.warnings(campaign.summary(), holds);
   }
 }

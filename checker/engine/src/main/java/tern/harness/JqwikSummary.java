@@ -67,7 +67,7 @@ public final class JqwikSummary {
   /// limit, so two properties must not share one.
   @SuppressWarnings("unchecked") // a copy has the types of its original
   public synchronized <S, E> Sampler<S, E> copyOf(Sampler<S, E> original) {
-    var copy = copies.computeIfAbsent(original, it -> it.fuzz.sampler(delayPolicy));
+    var copy = copies.computeIfAbsent(original, it -> it.copy(delayPolicy));
     copies.putLast(original, copy);
     if (copies.size() > KEPT) {
       collect(copies.pollFirstEntry().getValue(), /* mayPass= */ true);
@@ -97,28 +97,28 @@ public final class JqwikSummary {
   private void collect(Sampler<?, ?> sampler, boolean mayPass) {
     var walks = sampler.summary();
     samplers++;
-    isBounded |= sampler.fuzz.system.isBounded();
+    isBounded |= sampler.fuzzed.system.isBounded();
     goals.addAll(sampler.goals);
-    demanded.addAll(sampler.fuzz.addedGoals());
-    unchecked.addAll(sampler.fuzz.unchecked());
+    demanded.addAll(sampler.fuzzed.addedGoals());
+    unchecked.addAll(sampler.fuzzed.unchecked());
     warnings.addAll(sampler.ofDeclarations);
-    for (var name : sampler.fuzz.plan.skips.names()) {
+    for (var name : sampler.fuzzed.skips().names()) {
       skips = skips.with(name);
     }
-    for (var warning : sampler.fuzz.warnings(walks, mayPass && violations.isEmpty())) {
+    for (var warning : sampler.fuzzed.warnings(walks, mayPass && violations.isEmpty())) {
       if (warning.isOfAbsence() && sampler.draws <= 1) {
         ofSingleSchedules.merge(warning, 1L, Long::sum);
       } else {
         warnings.add(warning);
       }
     }
-    actions.addAll(sampler.fuzz.system.takeActions(walks.actions()));
-    failures.addAll(sampler.fuzz.system.takeFailures());
+    actions.addAll(sampler.fuzzed.system.takeActions(walks.actions()));
+    failures.addAll(sampler.fuzzed.system.takeFailures());
   }
 
   private synchronized void printOnce(Warning warning) {
     if (printed.add(warning)) {
-      FuzzResult.print(warning);
+      warning.print();
     }
   }
 
@@ -131,7 +131,7 @@ public final class JqwikSummary {
   public synchronized void requirePass() {
     try {
       violations.forEach(this::requireRead);
-      copies.values().forEach(it -> it.fuzz.system.requireUnchanged());
+      copies.values().forEach(it -> it.fuzzed.system.requireUnchanged());
       var judgement = judge(/* mayPass= */ true);
       if (count.walks() > 0 && judgement.verdict() == Verdict.NOT_DECIDED) {
         throw judgement.failure(String.join("\n", judgement.lines()));
@@ -163,8 +163,8 @@ public final class JqwikSummary {
     });
     all.addAll(SimulationChecklists.doubts(failures));
     var unreached = goals.missing().stream().collect(Collectors.partitioningBy(demanded::contains));
-    Fuzz.unreached(unreached.getOrDefault(true, List.of())).ifPresent(all::add);
-    Fuzz.unreached(unreached.getOrDefault(false, List.of()))
+    FuzzedProtocol.unreached(unreached.getOrDefault(true, List.of())).ifPresent(all::add);
+    FuzzedProtocol.unreached(unreached.getOrDefault(false, List.of()))
         .map(Warning::asNote)
         .ifPresent(all::add);
     return new Judgement(!violations.isEmpty(), all, skips);
@@ -189,7 +189,7 @@ public final class JqwikSummary {
     if (passes) {
       judgement.skips().line().ifPresent(System.err::println);
       if (isBounded) {
-        System.err.println(Fuzz.BOUND_NOTE);
+        System.err.println(FuzzedProtocol.BOUND_NOTE);
       }
       DeclaredActions.line(actions.missing()).ifPresent(System.err::println);
       var walks =
@@ -197,7 +197,7 @@ public final class JqwikSummary {
               .line("steps in Schedules.of(fuzz, steps)")
               .orElse(Text.count(count.walks(), "walk") + " ran, and none was cut off.");
       System.err.println(Text.format("%s Steps in all: %,d.", walks, stepsTaken));
-      FuzzResult.printUnproved(List.copyOf(unchecked));
+      FuzzedProtocol.printUnproved(List.copyOf(unchecked));
     }
   }
 }

@@ -20,21 +20,9 @@ import tern.checker.engine.Warning;
 public final class Result<S, E> {
   private final StateGraph<S, E> graph;
   private final Decisions<S, E> decisions;
-  private final Remarks remarks;
+  private final ResultRemarks remarks;
   private final LimitAdviser<S> adviser;
   private final @Nullable Failure failure;
-
-  /// The facts that qualify the verdicts; see the methods of their names.
-  record Remarks(
-      String fairness,
-      List<Warning> warnings,
-      Skips skips,
-      int symmetrySample,
-      List<String> neverHappened) {
-    Remarks {
-      warnings = List.copyOf(warnings);
-    }
-  }
 
   /// The error with which a `Fallible` protocol has ended the search.
   ///
@@ -45,7 +33,7 @@ public final class Result<S, E> {
   Result(
       StateGraph<S, E> graph,
       Decisions<S, E> decisions,
-      Remarks remarks,
+      ResultRemarks remarks,
       LimitAdviser<S> adviser,
       @Nullable Failure failure) {
     this.graph = graph;
@@ -61,7 +49,7 @@ public final class Result<S, E> {
     List<String> neverHappened = all.violations().isEmpty() ? neverHappened() : List.of();
     var warnings = Stream.concat(remarks.warnings().stream(), more.stream()).toList();
     var changed =
-        new Remarks(fairness(), warnings, remarks.skips(), symmetrySample(), neverHappened);
+        new ResultRemarks(fairness(), warnings, remarks.skips(), symmetrySample(), neverHappened);
     return new Result<>(graph, all, changed, adviser, failure);
   }
 

@@ -27,8 +27,8 @@ public final class Sampler<S, E> {
   private final Subject subject;
   private final Strategy strategy;
 
-  /// The fuzzer whose settings and warnings belong to this sampler alone.
-  final Fuzz<S, E> fuzz;
+  /// The protocol whose properties and warnings belong to this sampler alone.
+  final FuzzedProtocol<S, E> fuzzed;
 
   final Checklist goals = new Checklist();
 
@@ -44,12 +44,17 @@ public final class Sampler<S, E> {
 
   long draws;
 
-  Sampler(Fuzz<S, E> fuzz, Strategy strategy) {
-    this.fuzz = fuzz;
-    this.replayer = fuzz.replayerNoting(goals);
+  Sampler(FuzzedProtocol<S, E> fuzzed, Strategy strategy) {
+    this.fuzzed = fuzzed;
+    this.replayer = fuzzed.replayerNoting(goals);
     this.subject = replayer.subject;
     this.strategy = strategy;
-    this.ofDeclarations = fuzz.lackOfProperties().map(Warning::asNote).stream().toList();
+    this.ofDeclarations = fuzzed.lackOfProperties().map(Warning::asNote).stream().toList();
+  }
+
+  /// Returns a sampler like this one, whose simulations obey a policy that others may share.
+  Sampler<S, E> copy(DelayPolicy delayPolicy) {
+    return fuzzed.sampler(strategy, delayPolicy);
   }
 
   /// Returns a random schedule of at most `steps` steps. The same seed gives the same schedule,
@@ -58,7 +63,7 @@ public final class Sampler<S, E> {
     var schedule = replayer.observe(() -> walk(seed, steps));
     draws++;
     return schedule.whenItHolds(
-        () -> earlyWarnings().filter(printed::add).forEach(FuzzResult::print));
+        () -> earlyWarnings().filter(printed::add).forEach(Warning::print));
   }
 
   private List<String> walk(long seed, int steps) {
@@ -75,7 +80,7 @@ public final class Sampler<S, E> {
 
   /// Returns, as notes, the warnings that hold however many walks follow.
   Stream<Warning> earlyWarnings() {
-    return Stream.concat(ofDeclarations.stream(), fuzz.system.lastingWarnings().stream())
+    return Stream.concat(ofDeclarations.stream(), fuzzed.system.lastingWarnings().stream())
         .map(Warning::asNote);
   }
 

@@ -330,7 +330,7 @@ final class SimulatedWaitsTest {
     assertTrue(String.valueOf(error.getMessage()).contains("step 2 of 3"), error::toString);
     assertThrows(IllegalStateException.class, replay::violated);
     assertThrows(IllegalStateException.class, replay::requireHolds);
-    assertTrue(fuzz.system.lastingWarnings().toString().contains(IN_ORDER));
+    assertTrue(fuzz.fuzzed.system.lastingWarnings().toString().contains(IN_ORDER));
   }
 
   @Test

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Strategy;
 
 /// Tests the warnings about a simulation, from [Fuzz] and from the [Sampler] that jqwik uses.
 @Isolated // reads standard error
@@ -97,7 +98,7 @@ final class SimulationWarningsTest {
   }
 
   private static void sample(Fuzz<?, ?> fuzz, Consumer<Schedule<?, ?>> property) {
-    var sampler = fuzz.sampler(new DelayPolicy());
+    var sampler = fuzz.fuzzed.sampler(Strategy.GUIDED, new DelayPolicy());
     var run = new JqwikSummary();
     new Random(1).longs(100).forEach(seed -> property.accept(run.draw(sampler, seed, STEPS)));
     run.requirePass();

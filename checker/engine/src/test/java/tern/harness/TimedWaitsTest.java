@@ -136,7 +136,7 @@ final class TimedWaitsTest {
     assertFalse(server(start).replay(steps).holds());
     var fuzz = withCoroutine(start);
     assertEquals(List.of(), fuzz.follow(steps).violated());
-    assertTrue(fuzz.system.lastingWarnings().stream().anyMatch(Warning::isDoubt));
+    assertTrue(fuzz.fuzzed.system.lastingWarnings().stream().anyMatch(Warning::isDoubt));
   }
 
   private static void assertRaceIsKept(Consumer<Server> start) {
@@ -403,7 +403,7 @@ final class TimedWaitsTest {
           it.once("Read", it::requireReady);
         });
     assertFalse(fuzz.follow(List.of("StayBusy at a", "Poll at a", "Read at a")).holds());
-    assertFalse(fuzz.system.lastingWarnings().toString().contains("later walks"));
+    assertFalse(fuzz.fuzzed.system.lastingWarnings().toString().contains("later walks"));
   }
 
   @Test

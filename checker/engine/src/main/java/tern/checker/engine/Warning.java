@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.List;
+import tern.harness.Plain;
 
 /// A message that accompanies a result. A *note* describes a result that is true as stated. A
 /// *doubt* says that the search may have hidden a violation, and prevents a pass.
@@ -76,5 +77,10 @@ public record Warning(
 
   public static List<String> texts(List<Warning> warnings) {
     return warnings.stream().map(Warning::text).toList();
+  }
+
+  /// Prints this warning on standard error, with its invisible characters escaped.
+  public void print() {
+    System.err.println(Plain.of(sentence()));
   }
 }
