@@ -40,7 +40,7 @@ final class ActorNodes<M> {
   /// The value of an actor's node while its `start` handler runs. No handler sees it.
   private static final ActorState NOT_STARTED = ActorState.of("");
 
-  private final Actors<M> actors = new Actors<>();
+  private final ActorDeclarations<M> actors = new ActorDeclarations<>();
   private final Roster<M> roster = actors.roster();
   private final ActorBudgets budgets = actors.budgets();
   private final HistoryVariables histories = actors.histories();
@@ -138,7 +138,7 @@ final class ActorNodes<M> {
     }
   }
 
-  Actors<M> actors() {
+  ActorDeclarations<M> actors() {
     return actors;
   }
 
@@ -420,12 +420,12 @@ final class ActorNodes<M> {
       var effects = new ArrayList<Effect<Envelope<M>>>();
       if (event instanceof ActorEvent.Receive it && !outcome.ignored()) {
         var mail = new Envelope<>(it.from(), self(), it.message());
-        effects.addAll(histories.notifying(new HistoryVariable.Received(mail)));
+        effects.addAll(histories.notifying(new HistoryNode.Received(mail)));
       }
       effects.addAll(outcome.effects());
       var after = outcome.next().state();
       List<Effect<Envelope<M>>> ofChange =
-          histories.notifying(new HistoryVariable.Changed(self(), value.state(), after));
+          histories.notifying(new HistoryNode.Changed(self(), value.state(), after));
       if (!ofChange.isEmpty() && !Details.areSame(value.state(), after)) {
         effects.addAll(ofChange);
       }

@@ -17,7 +17,8 @@ public final class ActorSteps {
   /// Returns the state after an event, or nothing if the event is not enabled. An exception of a
   /// handler goes to the caller.
   public static <M> Optional<World<M>> after(
-      ActorSystem<M> system, World<M> world, ActorEvent event) {
+      ActorSystem<M> system, World<M> before, ActorEvent event) {
+    var world = ActorWorld.of(before);
     int node = event.actor().node();
     var value = world.nodes.get(node);
     var mail = messageOf(event).flatMap(it -> find(world, it));
@@ -41,13 +42,13 @@ public final class ActorSteps {
     };
   }
 
-  private static <M> Optional<Envelope<M>> find(World<M> world, Envelope<?> message) {
+  private static <M> Optional<Envelope<M>> find(ActorWorld<M> world, Envelope<?> message) {
     return world.links.get(message.to().node()).stream().filter(message::equals).findFirst();
   }
 
   private static <M> World<M> apply(
       ActorSystem<M> system,
-      World<M> world,
+      ActorWorld<M> world,
       Move<ActorState, Envelope<M>, ActorEvent> move,
       Optional<Envelope<M>> mail) {
     int node = move.event().actor().node();

@@ -41,7 +41,7 @@ public interface ActorSystem<M>
     return ActorNodes.of(this);
   }
 
-  private Actors<M> declared() {
+  private ActorDeclarations<M> declared() {
     return built().actors();
   }
 
@@ -120,7 +120,7 @@ public interface ActorSystem<M>
   @Override
   default World<M> state(
       List<ActorState> nodes, List<List<Envelope<M>>> links, List<Integer> purse) {
-    return new World<>(declared(), nodes, links, purse);
+    return new ActorWorld<>(declared(), nodes, links, purse);
   }
 
   @Override

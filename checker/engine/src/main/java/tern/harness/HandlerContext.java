@@ -16,7 +16,7 @@ import tern.harness.ActorState.Status;
 /// One run of an actor's handler, which collects the handler's effects. A handler that makes
 /// choices is run again for each combination of them.
 final class HandlerContext<M> implements Actor.Context<M> {
-  private final Actors<M> actors;
+  private final ActorDeclarations<M> actors;
   private final Address self;
   private final ActorState before;
   private final HandlerChoices choices;
@@ -65,7 +65,7 @@ final class HandlerContext<M> implements Actor.Context<M> {
   }
 
   private HandlerContext(
-      Actors<M> actors, Address self, ActorState before, HandlerChoices choices) {
+      ActorDeclarations<M> actors, Address self, ActorState before, HandlerChoices choices) {
     this.actors = actors;
     this.self = self;
     this.before = before;
@@ -76,7 +76,7 @@ final class HandlerContext<M> implements Actor.Context<M> {
 
   /// Returns the outcomes of a handler for all combinations of its choices.
   static <M> List<Outcome<M>> outcomes(
-      Actors<M> actors,
+      ActorDeclarations<M> actors,
       Address self,
       ActorState before,
       HandlerChoices choices,
@@ -155,7 +155,7 @@ final class HandlerContext<M> implements Actor.Context<M> {
     }
     var mail = new Envelope<>(self, to, message);
     effects.add(new Effect.Send<>(to.node(), mail));
-    effects.addAll(actors.histories().notifying(new HistoryVariable.Sent(mail)));
+    effects.addAll(actors.histories().notifying(new HistoryNode.Sent(mail)));
   }
 
   @Override
@@ -184,7 +184,7 @@ final class HandlerContext<M> implements Actor.Context<M> {
   @Override
   public void record(Object value) {
     List<Effect<Envelope<M>>> observers =
-        actors.histories().notifying(new HistoryVariable.Recorded(value));
+        actors.histories().notifying(new HistoryNode.Recorded(value));
     if (observers.isEmpty()) {
       throw mistake(
           "records %s, which no history variable observes".formatted(ValueFormat.text(value)),

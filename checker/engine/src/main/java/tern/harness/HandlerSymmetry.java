@@ -31,7 +31,7 @@ final class HandlerSymmetry<M> {
   private static final int MAX_WORK_FOR_SAMPLE = 50;
 
   private final ActorSystem<M> system;
-  private final Actors<M> actors;
+  private final ActorDeclarations<M> actors;
   private final List<Generator> generators;
 
   /// The arguments of calls. Values that are equal but distinguishable are kept apart, as a handler

@@ -10,18 +10,18 @@ import tern.checker.engine.Effect;
 /// them may hold the actors' operations, whose linearizability is checked.
 final class HistoryVariables {
   private final Roster<?> roster;
-  private final List<HistoryVariable<?>> variables = new ArrayList<>();
+  private final List<HistoryNode<?>> variables = new ArrayList<>();
   private final List<Sequential<?, Object, Object>> models = new ArrayList<>();
 
   /// The variable that holds the operations, or null if there are no `models`.
-  private @Nullable HistoryVariable<HistoryValue> operations;
+  private @Nullable HistoryNode<HistoryValue> operations;
 
   HistoryVariables(Roster<?> roster) {
     this.roster = roster;
   }
 
-  <H> HistoryVariable<H> add(String name, H initial) {
-    var variable = new HistoryVariable<>(name, initial, variables.size());
+  <H> HistoryNode<H> add(String name, H initial) {
+    var variable = new HistoryNode<>(name, initial, variables.size());
     variables.add(variable);
     return variable;
   }
@@ -38,7 +38,7 @@ final class HistoryVariables {
     }
   }
 
-  List<HistoryVariable<?>> all() {
+  List<HistoryNode<?>> all() {
     return variables;
   }
 
@@ -51,7 +51,7 @@ final class HistoryVariables {
   }
 
   /// Returns the variable that holds the operations, if they are recorded.
-  Optional<HistoryVariable<HistoryValue>> operations() {
+  Optional<HistoryNode<HistoryValue>> operations() {
     return Optional.ofNullable(operations);
   }
 
@@ -60,10 +60,10 @@ final class HistoryVariables {
   }
 
   int nodeOf(HistoryVariable<?> variable) {
-    return roster.size() + variable.index;
+    return roster.size() + ((HistoryNode<?>) variable).index;
   }
 
-  HistoryVariable<?> atNode(int node) {
+  HistoryNode<?> atNode(int node) {
     return variables.get(node - roster.size());
   }
 

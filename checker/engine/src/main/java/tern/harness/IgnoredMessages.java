@@ -22,12 +22,12 @@ final class IgnoredMessages {
   static double meanIn(List<?> states) {
     var counter = new IgnoredMessages();
     return states.stream()
-        .mapToInt(it -> it instanceof World<?> world ? counter.countIn(world) : 0)
+        .mapToInt(it -> it instanceof ActorWorld<?> world ? counter.countIn(world) : 0)
         .average()
         .orElse(0);
   }
 
-  private <M> int countIn(World<M> world) {
+  private <M> int countIn(ActorWorld<M> world) {
     boolean isOrdered = world.actors().network() == Link.Kind.FIFO;
     var blockedQueues = new HashSet<List<Address>>();
     int count = 0;
@@ -42,7 +42,7 @@ final class IgnoredMessages {
     return count;
   }
 
-  private <M> boolean isIgnored(World<M> world, Envelope<M> mail) {
+  private <M> boolean isIgnored(ActorWorld<M> world, Envelope<M> mail) {
     var receiver = world.node(mail.to());
     if (receiver.status() != ActorState.Status.UP) {
       return receiver.status() == ActorState.Status.CRASHED;
@@ -55,7 +55,7 @@ final class IgnoredMessages {
   }
 
   /// Whether the handler takes a message, and does nothing with it.
-  private static <M> boolean changesNothing(Actors<M> actors, ActorState before, Envelope<M> mail) {
+  private static <M> boolean changesNothing(ActorDeclarations<M> actors, ActorState before, Envelope<M> mail) {
     Watchdog.atStart();
     var self = mail.to();
     var actor = actors.roster().behaviour(self);
@@ -67,7 +67,7 @@ final class IgnoredMessages {
             new HandlerChoices(self),
             me -> actor.receive(before.state(), mail.from(), mail.message(), me));
     boolean isRecorded =
-        !actors.histories().notifying(new HistoryVariable.Received(mail)).isEmpty();
+        !actors.histories().notifying(new HistoryNode.Received(mail)).isEmpty();
     return !outcomes.isEmpty()
         && outcomes.stream().allMatch(it -> it.ignored() || !isRecorded)
         && outcomes.stream()

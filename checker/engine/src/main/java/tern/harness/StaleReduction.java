@@ -105,7 +105,7 @@ final class StaleReduction<S, E> {
 
     @SuppressWarnings("unchecked") // the states of actors are worlds
     <M> S over(S state) {
-      var world = (World<M>) state;
+      var world = (ActorWorld<M>) state;
       return (S)
           world.with(
               new WatchedList<>(world.links, link -> forbiddenRead = "the network"),

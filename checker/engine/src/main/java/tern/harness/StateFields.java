@@ -26,7 +26,7 @@ final class StateFields {
   /// Passes each part to `visitor`. The members of a group have the same names.
   static void forEach(Object state, BiConsumer<String, @Nullable Object> visitor) {
     switch (state) {
-      case World<?> world -> forEachOfWorld(world, visitor);
+      case ActorWorld<?> world -> forEachOfWorld(world, visitor);
       case SelfDescribing described -> described.plainVariables().forEach(visitor);
       default -> {
         var fields = fields(state);
@@ -35,7 +35,7 @@ final class StateFields {
     }
   }
 
-  private static void forEachOfWorld(World<?> world, BiConsumer<String, @Nullable Object> visitor) {
+  private static void forEachOfWorld(ActorWorld<?> world, BiConsumer<String, @Nullable Object> visitor) {
     var actors = world.actors();
     for (var actor : actors.roster().addresses()) {
       var node = world.node(actor);

@@ -84,7 +84,7 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
     if (system instanceof ActorSystem actors) {
       var interpreter = Interpreter.caching(Guard.of(actors), new ConcurrentHashMap<>());
       return state -> {
-        var world = (World) state;
+        var world = (ActorWorld) state;
         return interpreter.steps(Snapshot.of(world.nodes, world.links, world.unspent));
       };
     }
@@ -95,7 +95,7 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   private UnaryOperator<S> declaredRepresentative() {
     if (ofActors != null) {
       var symmetry = ofActors;
-      return state -> (S) symmetry.representative((World) state);
+      return state -> (S) symmetry.representative((ActorWorld) state);
     }
     if (system instanceof Symmetric symmetric) {
       return state -> (S) symmetric.representative(state);

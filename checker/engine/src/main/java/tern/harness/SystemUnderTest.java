@@ -106,7 +106,7 @@ sealed interface SystemUnderTest<S, E> {
 
     /// Notes whether a state has a completed operation. As an invariant, this always holds.
     private boolean noteResults(S state) {
-      if (lacksResults && !((World<?>) state).lacksResults()) {
+      if (lacksResults && !((ActorWorld<?>) state).lacksResults()) {
         lacksResults = false;
       }
       return true;

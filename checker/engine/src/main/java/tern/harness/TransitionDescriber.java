@@ -83,7 +83,7 @@ final class TransitionDescriber<N, M> {
 
   /// Describes a note to a node. For a history variable, the line has the variable's changes.
   private Optional<String> noteLine(AppliedEffect<N, M> applied, int node, Object note) {
-    if (note instanceof HistoryVariable.Observation) {
+    if (note instanceof HistoryNode.Observation) {
       var changes =
           Differences.ofVariable(
               system.name(node),

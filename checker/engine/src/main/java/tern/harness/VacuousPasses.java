@@ -37,7 +37,7 @@ final class VacuousPasses {
     }
     for (int state = graph.size() - 1; state >= 0; state--) {
       Watchdog.atStart();
-      if (!(graph.state(state) instanceof World<?> world && world.lacksResults())) {
+      if (!(graph.state(state) instanceof ActorWorld<?> world && world.lacksResults())) {
         return List.of();
       }
     }

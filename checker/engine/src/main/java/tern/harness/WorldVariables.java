@@ -22,17 +22,17 @@ final class WorldVariables {
                       && it.getParameterCount() == 3
                       && it.getDeclaringClass() != Actor.class));
 
-  private final World<?> world;
+  private final ActorWorld<?> world;
   private final Roster<?> roster;
   private final Map<String, Object> variables = new LinkedHashMap<>();
 
-  private WorldVariables(World<?> world, Roster<?> roster) {
+  private WorldVariables(ActorWorld<?> world, Roster<?> roster) {
     this.world = world;
     this.roster = roster;
   }
 
   /// Returns the variables of a world of the given actors, by name.
-  static Map<String, Object> of(World<?> world, Actors<?> actors) {
+  static Map<String, Object> of(ActorWorld<?> world, ActorDeclarations<?> actors) {
     var all = new WorldVariables(world, actors.roster());
     all.addGroups();
     all.variables.put("network", world.network());

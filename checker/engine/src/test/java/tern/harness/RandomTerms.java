@@ -205,13 +205,13 @@ record RandomTerms(long seed) implements ActorSystem<RandomTerms.Note> {
     for (var budget : List.of(GO, EXTRA, TIMER + " timeouts", "restarts", "crashes")) {
       number = number * 4 + world.left(budget);
     }
-    var log = (Set<?>) world.nodes.get(size()).state();
+    var log = (Set<?>) ActorWorld.of(world).nodes.get(size()).state();
     return (number << 16) + log.stream().mapToLong(it -> 1L << ((Integer) it + 1)).sum();
   }
 
   /// Encodes one actor in ten bits, at the position of its new name.
   private static long code(World<Note> world, int node, List<Integer> names) {
-    var actor = world.nodes.get(node);
+    var actor = ActorWorld.of(world).nodes.get(node);
     var state = (State) actor.state();
     long code = (state.term * 4L + state.phase) * 4 + names.get(state.last.node());
     code =

@@ -101,7 +101,7 @@ class ReferenceSearchTest {
       var actors = new ArrayList<Local>();
       var channels = new HashMap<Route, List<Integer>>();
       for (var actor : ADDRESSES) {
-        var status = Status.valueOf(world.nodes.get(actor.node()).status().name());
+        var status = Status.valueOf(ActorWorld.of(world).nodes.get(actor.node()).status().name());
         actors.add(new Local(values.get(actor.node()), world.timers(actor), status));
         ADDRESSES.forEach(to -> channels.put(new Route(actor, to), world.messages(actor, to)));
       }
