@@ -117,7 +117,7 @@ final class CalmPhase<S> {
   ///
   /// @param beforeStep runs before each step
   void run(
-      Simulator simulator,
+      WalkSimulator simulator,
       S state,
       List<Property<S>> invariants,
       CurrentViolations violated,
@@ -133,7 +133,7 @@ final class CalmPhase<S> {
 
   /// The calm phase of one walk.
   private final class Run {
-    private final Simulator simulator;
+    private final WalkSimulator simulator;
     private final S state;
     private final CurrentViolations violated;
     private Duration start;
@@ -141,7 +141,7 @@ final class CalmPhase<S> {
     private final List<Property<S>> unreachedGoals = new ArrayList<>(goals);
     private final List<Property<S>> unbrokenInvariants;
 
-    Run(Simulator simulator, S state, List<Property<S>> invariants, CurrentViolations violated) {
+    Run(WalkSimulator simulator, S state, List<Property<S>> invariants, CurrentViolations violated) {
       this.simulator = simulator;
       this.state = state;
       this.violated = violated;

@@ -4,7 +4,6 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject.Choice.Kind;
 import tern.harness.DelayPolicy.Level;
-import tern.harness.Simulator.Budget;
 
 /// A step that a [Simulator] can take in its current state.
 ///
@@ -17,11 +16,11 @@ import tern.harness.Simulator.Budget;
 /// @param delays the delays of tasks that the step causes
 record EnabledStep(
     SimulatedStep event,
-    SimulatedNode node,
-    @Nullable SimulatedNode from,
+    WalkNode node,
+    @Nullable WalkNode from,
     String label,
     int earlier,
-    @Nullable Budget budget,
+    @Nullable WalkBudget budget,
     Kind kind,
     @Nullable Duration due,
     Level delays,
@@ -32,7 +31,7 @@ record EnabledStep(
   private static final @Nullable Duration NEVER = null;
 
   /// The value of `budget` for a step that uses none.
-  private static final @Nullable Budget FREE = null;
+  private static final @Nullable WalkBudget FREE = null;
 
   /// Returns the arrival of a message.
   static EnabledStep delivery(Packet<?> it, int earlier, Runnable effect) {
@@ -52,7 +51,7 @@ record EnabledStep(
 
   /// Returns a fault that strikes a message.
   static EnabledStep networkFault(
-      Fault fault, Packet<?> it, int earlier, Budget budget, Runnable effect) {
+      Fault fault, Packet<?> it, int earlier, WalkBudget budget, Runnable effect) {
     var event =
         new SimulatedStep.NetworkFault(fault, it.from().name(), it.to().name(), it.message());
     var label = fault == Fault.RESET ? NO_LABEL : it.kind();
@@ -61,19 +60,19 @@ record EnabledStep(
   }
 
   static EnabledStep timeout(
-      SimulatedNode node, String timer, int earlier, Duration due, Level delays, Runnable effect) {
+      WalkNode node, String timer, int earlier, Duration due, Level delays, Runnable effect) {
     var event = new SimulatedStep.Timeout(node.name(), timer);
     return new EnabledStep(
         event, node, /* from= */ null, timer, earlier, FREE, Kind.TIMER, due, delays, effect);
   }
 
-  static EnabledStep crash(SimulatedNode node, Budget budget, Runnable effect) {
+  static EnabledStep crash(WalkNode node, WalkBudget budget, Runnable effect) {
     var event = new SimulatedStep.Crash(node.name());
     return withoutMessage(event, node, NO_LABEL, budget, Kind.FAULT, NEVER, Level.NONE, effect);
   }
 
   /// Returns the restart of a node, which the calm phase takes before any other step.
-  static EnabledStep restart(SimulatedNode node, Runnable effect) {
+  static EnabledStep restart(WalkNode node, Runnable effect) {
     var event = new SimulatedStep.Restart(node.name());
     return withoutMessage(
         event, node, NO_LABEL, FREE, Kind.TIMER, Duration.ZERO, Level.NONE, effect);
@@ -82,9 +81,9 @@ record EnabledStep(
   /// Returns a step that concerns no message.
   static EnabledStep withoutMessage(
       SimulatedStep event,
-      SimulatedNode node,
+      WalkNode node,
       String label,
-      @Nullable Budget budget,
+      @Nullable WalkBudget budget,
       Kind kind,
       @Nullable Duration due,
       Level delays,

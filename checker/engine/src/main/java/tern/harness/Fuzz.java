@@ -302,7 +302,7 @@ public final class Fuzz<S, E> {
 
   /// Like [#replay(List)], but reports only the violations of the last state.
   @Internal
-  public Schedule<S, E> follow(List<String> steps) {
+  public ReplayedSchedule<S, E> follow(List<String> steps) {
     return fuzzed.follow(steps);
   }
 

@@ -7,7 +7,7 @@ import tern.checker.engine.fuzz.ShrunkViolation;
 ///
 /// @param schedule the replay of the shrunk steps
 @Internal
-public record FuzzFinding<S, E>(ShrunkViolation shrunk, Schedule<S, E> schedule) {
+public record FuzzFinding<S, E>(ShrunkViolation shrunk, ReplayedSchedule<S, E> schedule) {
   /// Whether replays have shown the violation again. If not, the schedule has only its steps, and
   /// its text says why.
   public boolean isConfirmed() {

@@ -212,7 +212,7 @@ final class FuzzSearch<S, E> {
     }
   }
 
-  private void report(ShrunkViolation shrunk, Schedule<S, E> schedule) {
+  private void report(ShrunkViolation shrunk, ReplayedSchedule<S, E> schedule) {
     var finding = new FuzzFinding<>(shrunk, schedule);
     listener.found(finding);
     findings.add(finding);

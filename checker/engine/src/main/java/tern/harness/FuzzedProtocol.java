@@ -181,7 +181,7 @@ final class FuzzedProtocol<S, E> {
     return replayer.subject;
   }
 
-  Schedule<S, E> replay(List<String> steps) {
+  ReplayedSchedule<S, E> replay(List<String> steps) {
     requireKnownSkips();
     var schedule = plainReplayer().replayToFirstViolation(steps);
     var ofCalm = takeCalmWarning().filter(it -> !it.isOfAbsence());
@@ -192,7 +192,7 @@ final class FuzzedProtocol<S, E> {
         .whenItHolds(() -> judgement.warnings().forEach(Warning::print));
   }
 
-  Schedule<S, E> follow(List<String> steps) {
+  ReplayedSchedule<S, E> follow(List<String> steps) {
     return Objects.requireNonNullElseGet(slowReplayer, this::plainReplayer).replay(steps);
   }
 

@@ -40,7 +40,7 @@ public final class JqwikSummary {
   private final Checklist failures = new Checklist();
 
   /// The first schedule that was drawn with each violation, by the violation's name.
-  private final Map<String, Schedule<?, ?>> violations = new LinkedHashMap<>();
+  private final Map<String, ReplayedSchedule<?, ?>> violations = new LinkedHashMap<>();
 
   /// The violations that the property has read in any schedule.
   private final Set<String> read = ConcurrentHashMap.newKeySet();
@@ -76,7 +76,7 @@ public final class JqwikSummary {
   }
 
   /// Draws a schedule from the [copy][#copyOf] of a sampler.
-  public synchronized <S, E> Schedule<S, E> draw(Sampler<S, E> original, long seed, int steps) {
+  public synchronized <S, E> ReplayedSchedule<S, E> draw(Sampler<S, E> original, long seed, int steps) {
     var sampler = copyOf(original);
     var schedule = sampler.draw(seed, steps);
     if (seeds.add(seed)) {
@@ -142,7 +142,7 @@ public final class JqwikSummary {
     }
   }
 
-  private void requireRead(String violation, Schedule<?, ?> schedule) {
+  private void requireRead(String violation, ReplayedSchedule<?, ?> schedule) {
     if (!read.contains(violation)) {
       throw new AssertionError(
           "A schedule ends in the violation \"%s\", which the property never read; call requireHolds() on every schedule, before any filter or assumption.\n%s"

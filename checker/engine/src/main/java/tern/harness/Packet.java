@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param due the time at which the message arrives in the calm phase
 /// @param description the message as a diagram shows it, or null while the fuzzer searches
 record Packet<M>(
-    SimulatedNode from,
-    SimulatedNode to,
+    WalkNode from,
+    WalkNode to,
     M message,
     String kind,
     long fingerprint,

@@ -93,7 +93,7 @@ final class Replayer<S, E> {
 
   /// Like [#replay], but if the last state has no violation, reports those of the first that has.
   /// If the walk is abandoned, the result has no verdict.
-  Schedule<S, E> replayToFirstViolation(List<String> steps) {
+  ReplayedSchedule<S, E> replayToFirstViolation(List<String> steps) {
     if (subject instanceof MutableSubject<?> mutable) {
       mutable.isReplay = true;
     }
@@ -120,7 +120,7 @@ final class Replayer<S, E> {
   }
 
   /// Like [#replay], for steps in a user's test, which may be older than the protocol.
-  private Schedule<S, E> replayWritten(List<String> steps) {
+  private ReplayedSchedule<S, E> replayWritten(List<String> steps) {
     try {
       return replay(steps);
     } catch (IllegalArgumentException e) {
@@ -136,7 +136,7 @@ final class Replayer<S, E> {
     }
   }
 
-  private Schedule<S, E> withoutVerdict(Schedule<S, E> abandoned, int lastStep) {
+  private ReplayedSchedule<S, E> withoutVerdict(ReplayedSchedule<S, E> abandoned, int lastStep) {
     var message =
         "the replay has no verdict, since step %s of %s cannot finish while Tern delays a task; remove Busy and StayBusy from the steps, or use a callback instead of a wait"
             .formatted(lastStep, abandoned.steps().size());
@@ -148,12 +148,12 @@ final class Replayer<S, E> {
   /// Replays steps, and reports the violations of the last state.
   ///
   /// @throws IllegalArgumentException if a step is not enabled
-  Schedule<S, E> replay(List<String> steps) {
+  ReplayedSchedule<S, E> replay(List<String> steps) {
     return replaySeen(steps, List.of());
   }
 
   /// Like [#replay], for steps that have been seen to end in the given violations.
-  private Schedule<S, E> replaySeen(List<String> steps, List<RawViolation> seen) {
+  private ReplayedSchedule<S, E> replaySeen(List<String> steps, List<RawViolation> seen) {
     ReplayedRun<S, E> run;
     try {
       run = runner.apply(steps);
@@ -169,7 +169,7 @@ final class Replayer<S, E> {
         lines.append(exceptionLine(e.getStackTrace().length > 0 ? e : first.findFirst().orElse(e)));
       }
     }
-    var schedule = new Schedule<>(steps, run, subject.violated(), lines.toString());
+    var schedule = new ReplayedSchedule<>(steps, run, subject.violated(), lines.toString());
     if (properties != null) {
       schedule.isProperty = properties::contains;
     }
@@ -187,7 +187,7 @@ final class Replayer<S, E> {
 
   /// Returns the schedule of steps that have been seen to end in the given violations. If replays
   /// do not confirm that, the schedule has the violations as they were seen, and says so.
-  Schedule<S, E> confirm(List<String> steps, List<RawViolation> seen) {
+  ReplayedSchedule<S, E> confirm(List<String> steps, List<RawViolation> seen) {
     var names = seen.stream().map(RawViolation::name).toList();
     boolean repeats = seen.isEmpty() || recursEachTime(steps, names);
     Watchdog.inOwnCode(); // the last replay reports no progress
@@ -219,9 +219,9 @@ final class Replayer<S, E> {
   /// Returns a schedule with the violations that were seen, without running the protocol.
   ///
   /// @param why a sentence that says why the schedule has no states
-  static <S, E> Schedule<S, E> asSeen(List<String> steps, List<RawViolation> seen, String why) {
+  static <S, E> ReplayedSchedule<S, E> asSeen(List<String> steps, List<RawViolation> seen, String why) {
     var schedule =
-        new Schedule<S, E>(
+        new ReplayedSchedule<S, E>(
             steps,
             ReplayedRun.notReplayed(steps),
             seen.stream().map(RawViolation::name).toList(),
@@ -238,7 +238,7 @@ final class Replayer<S, E> {
   }
 
   /// Runs a walk that returns its steps, ends it, and returns its schedule.
-  Schedule<S, E> observe(Supplier<List<String>> walk) {
+  ReplayedSchedule<S, E> observe(Supplier<List<String>> walk) {
     try {
       var steps = walk.get();
       subject.end();

@@ -59,7 +59,7 @@ public final class Sampler<S, E> {
 
   /// Returns a random schedule of at most `steps` steps. The same seed gives the same schedule,
   /// unless a simulation has meanwhile [blocked on a delayed task][SimulatedNode#newExecutor].
-  public Schedule<S, E> draw(long seed, int steps) {
+  public ReplayedSchedule<S, E> draw(long seed, int steps) {
     var schedule = replayer.observe(() -> walk(seed, steps));
     draws++;
     return schedule.whenItHolds(
@@ -98,7 +98,7 @@ public final class Sampler<S, E> {
   /// omission disables. A candidate that has a violation also has the schedule's own.
   public Stream<Schedule<S, E>> shorter(Schedule<S, E> schedule) {
     return candidates(
-        schedule, () -> false, Stream.empty(), List.of(it -> it.shrink(Shrinker.DEFAULT_STATES)));
+        (ReplayedSchedule<S, E>) schedule, () -> false, Stream.empty(), List.of(it -> it.shrink(Shrinker.DEFAULT_STATES))).map(it -> it);
   }
 
   /// Like [#shorter], but offers the result of each phase of the shrinker, so that a limit on the
@@ -107,8 +107,8 @@ public final class Sampler<S, E> {
   ///
   /// @param isOver tells whether further candidates are no longer wanted
   @Internal
-  public Stream<Schedule<S, E>> shorterCheapestFirst(
-      Schedule<S, E> schedule, BooleanSupplier isOver) {
+  public Stream<ReplayedSchedule<S, E>> shorterCheapestFirst(
+      ReplayedSchedule<S, E> schedule, BooleanSupplier isOver) {
     var steps = schedule.steps();
     boolean isSlow = !schedule.holds() && !steps.isEmpty();
     return candidates(
@@ -122,8 +122,8 @@ public final class Sampler<S, E> {
   }
 
   /// Returns `first`, the shrinker's schedule after each phase, which runs on demand, and the cuts.
-  private Stream<Schedule<S, E>> candidates(
-      Schedule<S, E> schedule,
+  private Stream<ReplayedSchedule<S, E>> candidates(
+      ReplayedSchedule<S, E> schedule,
       BooleanSupplier isOver,
       Stream<List<String>> first,
       List<Consumer<Shrinker>> phases) {
@@ -158,7 +158,7 @@ public final class Sampler<S, E> {
         .map(it -> it.shortening(schedule));
   }
 
-  private static boolean keepsViolation(Schedule<?, ?> longer, Schedule<?, ?> shorter) {
+  private static boolean keepsViolation(ReplayedSchedule<?, ?> longer, ReplayedSchedule<?, ?> shorter) {
     return longer.holds() || shorter.violations.contains(longer.violations.getFirst());
   }
 }

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.Timer;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
@@ -32,9 +33,9 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
   /// The timeout, in nanoseconds, of a wait that is not meant to expire.
   private static final long FOREVER = Long.MAX_VALUE;
 
-  private final Simulator simulator;
+  private final WalkSimulator simulator;
   private final SimulatedTime time;
-  private final SimulatedNode node;
+  private final WalkNode node;
 
   /// The tasks that have been accepted, and have neither run nor been cancelled.
   private final Set<Task<?>> waiting = new LinkedHashSet<>();
@@ -46,7 +47,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
   /// The exception of the running task, if it counts as a violation.
   private @Nullable Throwable failure;
 
-  SimulatedExecutor(Simulator simulator, SimulatedNode node) {
+  SimulatedExecutor(WalkSimulator simulator, WalkNode node) {
     this.simulator = simulator;
     this.time = simulator.time;
     this.node = node;
@@ -71,7 +72,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
     private @Nullable String failureName;
 
     private Duration due = Duration.ZERO;
-    private SimulatedNode.@Nullable Alarm alarm;
+    private WalkNode.@Nullable Timer alarm;
 
     /// Whether the task has no delay, and waits only because the node is busy.
     private boolean isBacklog;

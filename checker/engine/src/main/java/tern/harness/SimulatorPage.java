@@ -40,8 +40,8 @@ final class SimulatorPage {
   /// @param views the initial view of each node, by its index
   /// @param sent the messages that the nodes have sent while they were created
   SimulatorPage(
-      List<SimulatedNode> nodes, Map<Integer, @Nullable Object> views, List<InFlightMessage> sent) {
-    this.nodeNames = nodes.stream().map(SimulatedNode::name).toList();
+      List<WalkNode> nodes, Map<Integer, @Nullable Object> views, List<InFlightMessage> sent) {
+    this.nodeNames = nodes.stream().map(WalkNode::name).toList();
     nodes.forEach(node -> fields.add(fieldsOf(views.get(node.index))));
     inFlight.addAll(sent);
   }
@@ -76,7 +76,7 @@ final class SimulatorPage {
   }
 
   private static Map<String, String> fieldsOf(@Nullable Object view) {
-    return view == null || view.equals(SimulatedNode.NO_VIEW)
+    return view == null || view.equals(WalkNode.NO_VIEW)
         ? Map.of()
         : NodeFields.of(view, /* alone= */ false, Optional.empty());
   }

@@ -41,7 +41,7 @@ final class SimulatorRecorder {
   /// The view of each node after the last step in which it was up.
   private final Map<SimulatedNode, @Nullable Object> latestViews = new HashMap<>();
 
-  private final Set<SimulatedNode> downNow = new HashSet<>();
+  private final Set<WalkNode> downNow = new HashSet<>();
   private Entry current = start;
 
   /// The simulated time after the last step.
@@ -82,7 +82,7 @@ final class SimulatorRecorder {
       this.mover = mover;
     }
 
-    boolean isTakenBy(SimulatedNode node) {
+    boolean isTakenBy(WalkNode node) {
       return mover.filter(it -> it.node == node.index).isPresent();
     }
 
@@ -109,7 +109,7 @@ final class SimulatorRecorder {
   }
 
   /// Records the initial views of the nodes.
-  void recordInitialViews(List<SimulatedNode> nodes) {
+  void recordInitialViews(List<WalkNode> nodes) {
     nodes.forEach(node -> latestViews.put(node, safely(node.view)));
     nodes.forEach(node -> initialViews.put(node.index, latestViews.get(node)));
   }
@@ -164,7 +164,7 @@ final class SimulatorRecorder {
   }
 
   /// Records a message that the current step sends, and returns its description for [#received].
-  Happening.Received sent(SimulatedNode from, SimulatedNode to, Supplier<String> message) {
+  Happening.Received sent(WalkNode from, WalkNode to, Supplier<String> message) {
     var text = String.valueOf(safely(message));
     current.sentLines.addSend(text, to.name());
     current.sentMessages.add(new InFlightMessage(from.index, to.index, ValueFormat.brief(text)));
@@ -177,7 +177,7 @@ final class SimulatorRecorder {
   }
 
   /// Records that the current step discards a message in flight.
-  void lost(Happening.Received message, SimulatedNode to) {
+  void lost(Happening.Received message, WalkNode to) {
     current.lostMessages.add(inFlight(message, to.index));
   }
 
@@ -186,7 +186,7 @@ final class SimulatorRecorder {
   }
 
   /// Records how the current step has changed the views. It may change those of other nodes too.
-  void end(List<SimulatedNode> nodes) {
+  void end(List<WalkNode> nodes) {
     for (var node : nodes) {
       if (node.isUp()) {
         compareView(node);
@@ -197,7 +197,7 @@ final class SimulatorRecorder {
     }
   }
 
-  private void compareView(SimulatedNode node) {
+  private void compareView(WalkNode node) {
     var view = safely(node.view);
     var changes = Differences.between(latestViews.getOrDefault(node, view), view);
     boolean isOwn = current.isTakenBy(node);
@@ -232,7 +232,7 @@ final class SimulatorRecorder {
   /// Returns all steps as JSON for the browser page.
   ///
   /// @param ending the lines that say how the trace ends
-  String pageJson(List<SimulatedNode> nodes, List<String> ending) {
+  String pageJson(List<WalkNode> nodes, List<String> ending) {
     var lines = new ArrayList<>(ending);
     lines.addAll(conclusions);
     var steps = entries.stream().map(Entry::forPage).toList();
@@ -240,9 +240,9 @@ final class SimulatorRecorder {
   }
 
   /// Draws the steps, with only the beginning of a long calm phase.
-  String diagram(List<SimulatedNode> nodes) {
+  String diagram(List<WalkNode> nodes) {
     var happenings = entries.stream().limit(maxDrawn).map(Entry::forDiagram).toList();
-    var names = nodes.stream().map(SimulatedNode::name).toList();
+    var names = nodes.stream().map(WalkNode::name).toList();
     int more = entries.size() - happenings.size();
     var diagram = SequenceDiagram.of(names, node -> false, happenings, new TraceEnd.Finite());
     List<String> ending = more == 0 ? finalState(nodes) : List.of();
@@ -261,11 +261,11 @@ final class SimulatorRecorder {
   }
 
   /// Describes the nodes that have a view, as their last steps have left them.
-  private List<String> finalState(List<SimulatedNode> nodes) {
+  private List<String> finalState(List<WalkNode> nodes) {
     var lines = new ArrayList<String>();
     for (var node : nodes) {
       var view = latestViews.get(node);
-      if (view != null && !view.equals(SimulatedNode.NO_VIEW)) {
+      if (view != null && !view.equals(WalkNode.NO_VIEW)) {
         var text = downNow.contains(node) ? "down" : ValueFormat.labelled(view);
         lines.add(node.name() + ": " + text);
       }

@@ -53,7 +53,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
   /// The [strand][Choice#strand] that the deliveries of each channel share.
   private final Map<Channel, Integer> strands = new HashMap<>();
 
-  private Simulator simulator = new Simulator(FIRST_SEED, /* recorder= */ null, context);
+  private WalkSimulator simulator = new WalkSimulator(FIRST_SEED, /* recorder= */ null, context);
   private List<EnabledStep> enabled = List.of();
 
   /// The steps that are possible, but not listed because of their delays, by name.
@@ -143,7 +143,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
     }
     usedRandom |= simulator.usesRandom;
     close();
-    var fresh = new Simulator(seed == null ? FIRST_SEED : seed.seed(), recorder, context);
+    var fresh = new WalkSimulator(seed == null ? FIRST_SEED : seed.seed(), recorder, context);
     fresh.delays.isInSearch = !isReplay;
     fresh.busyFromStart.addAll(busyFromStart);
     if (!busyFromStart.isEmpty()) {
@@ -374,7 +374,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
   /// Draws the time until one of the timers is due, or a part of it. Only such a wait changes the
   /// order of the pending timers and later ones.
   private long drawMillisUpToATimer(RandomGenerator random) {
-    var all = simulator.nodes.stream().flatMapToLong(SimulatedNode::millisToTimers).toArray();
+    var all = simulator.nodes.stream().flatMapToLong(WalkNode::millisToTimers).toArray();
     long left = all.length == 0 ? 0 : all[random.nextInt(all.length)];
     long limit = Math.min(left, simulator.time.longestWaitMillis());
     return limit <= 0 || random.nextBoolean() ? limit : random.nextLong(limit) + 1;

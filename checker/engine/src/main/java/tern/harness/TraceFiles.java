@@ -105,7 +105,7 @@ public final class TraceFiles {
     var calls =
         StackWalker.getInstance()
             .walk(all -> all.map(it -> it.getClassName() + "." + it.getMethodName()).toList());
-    if (calls.contains("tern.harness.Schedule.requireHolds")
+    if (calls.stream().anyMatch(it -> it.endsWith(".ReplayedSchedule.requireHolds"))
         && calls.stream().anyMatch(it -> it.startsWith("net.jqwik.engine.properties.shrinking."))) {
       var test = calls.stream().takeWhile(it -> !it.startsWith("net.jqwik.")).toList();
       return "-%08x-shrunk".formatted(test.hashCode() + lastUnshrunk);

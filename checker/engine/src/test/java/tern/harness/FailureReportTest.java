@@ -82,8 +82,9 @@ class FailureReportTest {
     var diagrams = String.valueOf(requireNonNull(error.getCause()).getMessage());
     assertEquals("Violated: Early, Sane throws IllegalStateException", lines(error).getFirst());
     for (var schedule : result.violations().values()) {
-      var diagram = schedule.toString().replace(schedule.ending(), "");
-      assertTrue(message.contains(schedule.ending()), message);
+      var ending = ((ReplayedSchedule<?, ?>) schedule).ending();
+      var diagram = schedule.toString().replace(ending, "");
+      assertTrue(message.contains(ending), message);
       assertTrue(diagrams.contains(diagram), diagrams);
       assertFalse(message.contains(diagram), message);
     }

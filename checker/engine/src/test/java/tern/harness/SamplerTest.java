@@ -65,7 +65,7 @@ final class SamplerTest {
     }
   }
 
-  private static <S, E> List<Schedule<S, E>> tries(Supplier<Sampler<S, E>> samplers) {
+  private static <S, E> List<ReplayedSchedule<S, E>> tries(Supplier<Sampler<S, E>> samplers) {
     return new Random(1).longs(200).mapToObj(seed -> samplers.get().draw(seed, 100)).toList();
   }
 
@@ -99,7 +99,7 @@ final class SamplerTest {
     var run = new JqwikSummary();
     assertNotSame(new JqwikSummary().copyOf(sampler), run.copyOf(sampler));
     var candidates =
-        sampler.shorterCheapestFirst(fuzz.replay("Up", "Down", "Up", "Up"), run::isClosed);
+        sampler.shorterCheapestFirst(fuzz.follow(List.of("Up", "Down", "Up", "Up")), run::isClosed);
     assertEquals(1, candidates.peek(unused -> run.close()).toList().size());
   }
 
@@ -124,7 +124,7 @@ final class SamplerTest {
     assertEquals(
         List.of(7, 6, 1),
         sampler
-            .shorterCheapestFirst(found, () -> false)
+            .shorterCheapestFirst((ReplayedSchedule<Integer, String>) found, () -> false)
             .limit(3)
             .map(it -> it.steps().size())
             .toList());

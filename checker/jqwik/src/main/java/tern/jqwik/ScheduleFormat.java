@@ -2,7 +2,7 @@ package tern.jqwik;
 
 import net.jqwik.api.SampleReportingFormat;
 import tern.checker.engine.Internal;
-import tern.harness.Schedule;
+import tern.harness.ReplayedSchedule;
 
 /// Keeps jqwik's report from repeating the diagram that an error shows. jqwik finds this class as a
 /// service.
@@ -10,12 +10,12 @@ import tern.harness.Schedule;
 public final class ScheduleFormat implements SampleReportingFormat {
   @Override
   public boolean appliesTo(Object value) {
-    return value instanceof Schedule;
+    return value instanceof ReplayedSchedule;
   }
 
   @Override
   @SuppressWarnings("UnnecessaryStringBuilder") // jqwik would put a string in quotes
   public Object report(Object value) {
-    return new StringBuilder(((Schedule<?, ?>) value).asSample());
+    return new StringBuilder(((ReplayedSchedule<?, ?>) value).asSample());
   }
 }

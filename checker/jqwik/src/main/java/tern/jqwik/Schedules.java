@@ -13,6 +13,7 @@ import net.jqwik.api.lifecycle.Store;
 import tern.checker.engine.NodeSystem;
 import tern.harness.Fuzz;
 import tern.harness.JqwikSummary;
+import tern.harness.ReplayedSchedule;
 import tern.harness.Sampler;
 import tern.harness.Schedule;
 
@@ -84,7 +85,7 @@ public final class Schedules {
     }
   }
 
-  private record Sample<S, E>(Sampler<S, E> sampler, Schedule<S, E> value, BooleanSupplier isOver)
+  private record Sample<S, E>(Sampler<S, E> sampler, ReplayedSchedule<S, E> value, BooleanSupplier isOver)
       implements Shrinkable<Schedule<S, E>> {
     @Override
     public Stream<Shrinkable<Schedule<S, E>>> shrink() {

@@ -22,7 +22,7 @@ import tern.harness.Fuzz;
 import tern.harness.FuzzFinding;
 import tern.harness.FuzzOutcome;
 import tern.harness.Property;
-import tern.harness.Schedule;
+import tern.harness.ReplayedSchedule;
 import tern.harness.Skips;
 import tern.harness.TraceEnd;
 import tern.harness.Unreliable;
@@ -119,13 +119,13 @@ sealed class ClassFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
     return traceOf(follow(steps), _ -> Stream.empty());
   }
 
-  private Schedule<Object, Object> follow(List<String> steps) {
+  private ReplayedSchedule<Object, Object> follow(List<String> steps) {
     return (searchesPredicate ? withFaults.trial().fuzz() : fuzz).follow(steps);
   }
 
   /// Returns the trace of a schedule, with the lines that `explanation` gives for its last state.
   private ClassTrace traceOf(
-      Schedule<Object, Object> schedule, Function<Object, Stream<String>> explanation) {
+      ReplayedSchedule<Object, Object> schedule, Function<Object, Stream<String>> explanation) {
     var states = schedule.states();
     var taken =
         IntStream.range(1, states.size())
