@@ -69,7 +69,7 @@ final class Signatures {
 
   private static boolean isInternal(AnnotatedElement element) {
     return element.isAnnotationPresent(tern.kernel.Internal.class)
-        || element.isAnnotationPresent(tern.checker.engine.Internal.class);
+        || element.isAnnotationPresent(tern.engine.Internal.class);
   }
 
   private static Set<String> lines(Class<?> type) {

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Link;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.harness.ActorState.Status;
 
 /// The [Actors] of one system, as its `define` has declared them.

@@ -16,9 +16,9 @@ import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.MutationFingerprint;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Text;
 import tern.checker.engine.reflect.Details;
 import tern.checker.engine.usercode.Watchdog;
+import tern.engine.text.Text;
 import tern.harness.ActorState.Status;
 import tern.harness.HandlerContext.Outcome;
 

@@ -1,7 +1,7 @@
 package tern.harness;
 
 import java.util.Set;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// The value of one node of an [ActorSystem]. Properties read it through the [World].
 ///

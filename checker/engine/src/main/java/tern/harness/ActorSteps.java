@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.engine.Effect;
-import tern.checker.engine.Internal;
 import tern.checker.engine.Move;
+import tern.engine.Internal;
 
 /// Takes single steps of an [ActorSystem] with an unordered network, for the tests of the
 /// assignments. This is much faster than a [Stage], since it checks no property, ignores the

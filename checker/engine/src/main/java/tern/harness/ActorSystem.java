@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import tern.checker.engine.Effect;
-import tern.checker.engine.Internal;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
+import tern.engine.Internal;
 
 /// A protocol as [Actor]s that exchange messages. Implement [#define], usually in a record whose
 /// components are the protocol's constants. The other methods present each actor as a node of a

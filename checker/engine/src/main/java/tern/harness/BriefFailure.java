@@ -4,8 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.util.ArrayList;
 import java.util.List;
-import tern.checker.engine.Ascii;
-import tern.checker.engine.Text;
+import tern.engine.text.Ascii;
+import tern.engine.text.Plain;
+import tern.engine.text.Text;
 
 /// The text of a failure whose whole trace is on a page. It fits a screen together with Maven's own
 /// lines, and is in ASCII, because a test cannot know the encoding of Maven's terminal.

@@ -9,11 +9,11 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import tern.checker.engine.EarlyStop;
-import tern.checker.engine.Internal;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
+import tern.engine.Internal;
 import tern.harness.LimitAdvice.Caller;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness

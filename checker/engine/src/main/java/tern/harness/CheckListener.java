@@ -1,6 +1,6 @@
 package tern.harness;
 
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// Follows a [Check#run(CheckListener)]. Any thread may call it, one at a time.
 @Internal

@@ -13,8 +13,9 @@ import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Step;
-import tern.checker.engine.Text;
 import tern.checker.engine.liveness.Lasso;
+import tern.engine.text.Plain;
+import tern.engine.text.Text;
 
 /// Describes the violations in the graph of a [Check], each with a path of the protocol's real
 /// steps.

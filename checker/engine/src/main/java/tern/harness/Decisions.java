@@ -1,7 +1,7 @@
 package tern.harness;
 
 import java.util.List;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// The verdicts of a [Check] on its properties.
 ///

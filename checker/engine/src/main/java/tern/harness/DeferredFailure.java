@@ -1,7 +1,7 @@
 package tern.harness;
 
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// An exception that a handler has thrown after [spending][Actor.Context#spend] from a budget. It
 /// counts only in a state in which the budget is not empty, and a handler does not see budgets. So

@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import tern.checker.engine.Doubt;
-import tern.checker.engine.Warning;
+import tern.engine.text.Doubt;
+import tern.engine.text.Warning;
 
 /// Decides which delays the walks of a simulation may still choose.
 ///

@@ -4,6 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.List;
 import java.util.regex.Matcher;
+import tern.engine.text.OneLine;
+import tern.engine.text.Plain;
 
 /// Builds the error of a [Check] or a [Fuzz] that has found violations. The first line of its
 /// message names them, as a build tool's summary may show no more. The diagrams are its cause.

@@ -1,7 +1,7 @@
 package tern.harness;
 
-import tern.checker.engine.Internal;
 import tern.checker.engine.fuzz.ShrunkViolation;
+import tern.engine.Internal;
 
 /// A violation that a fuzzing run reports.
 ///

@@ -2,9 +2,9 @@ package tern.harness;
 
 import java.util.List;
 import java.util.function.Supplier;
-import tern.checker.engine.Internal;
 import tern.checker.engine.fuzz.CampaignStatistics;
 import tern.checker.engine.fuzz.RawViolation;
+import tern.engine.Internal;
 
 /// Follows a [Fuzz#run(FuzzListener)], on the thread that has called it.
 @Internal

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import tern.checker.engine.Internal;
 import tern.checker.engine.fuzz.CampaignStatistics;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.UnrepeatedViolation;
+import tern.engine.Internal;
 
 /// All that a fuzzing run has found. A command prints it, and a test gets its [#result].
 ///

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
-import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.CampaignStatistics;
 import tern.checker.engine.fuzz.Causes;
@@ -19,6 +18,7 @@ import tern.checker.engine.fuzz.CorpusDirectory;
 import tern.checker.engine.fuzz.RemoteBatch;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.Triage;
+import tern.engine.text.Warning;
 
 /// The settings of a run that a [Fuzz] has collected.
 final class FuzzPlan {

@@ -6,9 +6,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import tern.checker.engine.Internal;
-import tern.checker.engine.Text;
-import tern.checker.engine.Warning;
+import tern.engine.Internal;
+import tern.engine.text.Plain;
+import tern.engine.text.Text;
+import tern.engine.text.Warning;
 
 /// The result of a [Fuzz] run.
 ///

@@ -9,12 +9,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.CurrentViolations;
-import tern.checker.engine.Doubt;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Walker;
-import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.WalkSummary;
+import tern.engine.text.Doubt;
+import tern.engine.text.Plain;
+import tern.engine.text.Warning;
 import tern.harness.Property.Kind;
 
 /// The protocol of a [Fuzz] with the properties that are asked of it. It supplies replays and

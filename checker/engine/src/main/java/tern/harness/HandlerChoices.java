@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// Enumerates the combinations of a handler's [choices][Actor.Context#choose], depth first. The
 /// handler runs once for each. A run repeats the choices of the run before it, up to the last that

@@ -12,6 +12,7 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.MutationFingerprint;
 import tern.checker.engine.usercode.HangException;
 import tern.checker.engine.usercode.Watchdog;
+import tern.engine.text.Plain;
 
 /// A record of the operations that clients invoke on a concurrent object, and of their results, in
 /// real-time order. Thread-safe.

@@ -12,7 +12,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Text;
+import tern.engine.text.Plain;
+import tern.engine.text.Text;
 import tern.harness.History.Call;
 
 /// Draws the operations of a [History] on a time line, one in each row.

@@ -3,7 +3,7 @@ package tern.harness;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
-import tern.checker.engine.Warning;
+import tern.engine.text.Warning;
 
 /// The result of [History#check]: linearizable, not linearizable, or undecided.
 public final class HistoryResult {

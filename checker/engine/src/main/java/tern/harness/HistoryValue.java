@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// The history of an actor system as a value. Linearizability depends only on which operations had
 /// completed when another was invoked. So the history is a sequence of rounds, each a run of

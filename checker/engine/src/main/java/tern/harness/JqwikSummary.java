@@ -13,10 +13,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import tern.checker.engine.Internal;
-import tern.checker.engine.Text;
-import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.WalkCount;
+import tern.engine.Internal;
+import tern.engine.text.OneLine;
+import tern.engine.text.Text;
+import tern.engine.text.Warning;
 
 /// The schedules of one jqwik property, which [#close] sums up. They may come from many samplers:
 /// under `flatMap`, each has its own.

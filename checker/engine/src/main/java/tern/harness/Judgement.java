@@ -8,9 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import tern.checker.engine.Doubt;
-import tern.checker.engine.Internal;
-import tern.checker.engine.Warning;
+import tern.engine.Internal;
+import tern.engine.text.Doubt;
+import tern.engine.text.Plain;
+import tern.engine.text.Warning;
 
 /// The facts of a result from which its [Verdict] follows. Tests, exit codes and reports all take
 /// their verdict from here.

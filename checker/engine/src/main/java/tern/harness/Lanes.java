@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import tern.engine.text.Plain;
 import tern.harness.Happening.Fate;
 
 /// Draws the left part of a text sequence diagram: a vertical lifeline for each node, and arrows

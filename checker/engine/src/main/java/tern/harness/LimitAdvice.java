@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import tern.checker.engine.Internal;
-import tern.checker.engine.Text;
+import tern.engine.Internal;
+import tern.engine.text.Plain;
+import tern.engine.text.Text;
 
 /// The figures of a search that a limit has stopped, and the remedies that follow from them.
 ///

@@ -16,7 +16,6 @@ import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Thrown;
-import tern.checker.engine.Warning;
 import tern.checker.engine.liveness.Lasso;
 import tern.checker.engine.liveness.Liveness;
 import tern.checker.engine.liveness.LivenessAnswer;
@@ -26,6 +25,7 @@ import tern.checker.engine.liveness.Obligation;
 import tern.checker.engine.liveness.TerminationResult;
 import tern.checker.engine.usercode.HangException;
 import tern.checker.engine.usercode.Watchdog;
+import tern.engine.text.Warning;
 import tern.harness.Property.Kind;
 
 /// The results of a protocol's liveness properties on its state graph. There are none if the graph

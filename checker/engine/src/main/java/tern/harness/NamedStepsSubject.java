@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
+import tern.engine.text.OneLine;
 
 /// Adapts a [Simulation] to the fuzzer's [Subject] interface.
 final class NamedStepsSubject<S extends Simulation> extends MutableSubject<S> {

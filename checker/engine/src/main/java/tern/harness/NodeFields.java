@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.ForeignCollections;
 import tern.checker.engine.reflect.RecordType;
+import tern.engine.text.Plain;
 
 /// Splits the value of a node into named texts for the browser page. The texts are the same in
 /// every JVM.

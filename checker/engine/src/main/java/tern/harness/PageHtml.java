@@ -1,7 +1,7 @@
 package tern.harness;
 
 import java.util.regex.Matcher;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// Embeds data in the HTML of the browser page.
 @Internal

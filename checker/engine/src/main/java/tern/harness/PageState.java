@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 import tern.harness.Happening.Fate;
 
 /// A state as the browser page shows it. The page stores only the differences between states.

@@ -1,7 +1,7 @@
 package tern.harness;
 
 import java.util.stream.Stream;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 import tern.harness.Interpreter.Transition;
 
 /// An enabled step, with the title by which the browser page tells it from the other steps of its

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
+import tern.engine.Internal;
 import tern.harness.PageJson.Claim;
 import tern.harness.PageJson.Facts;
 

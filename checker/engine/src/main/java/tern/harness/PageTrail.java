@@ -3,8 +3,8 @@ package tern.harness;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import tern.checker.engine.Internal;
 import tern.checker.engine.Path;
+import tern.engine.Internal;
 import tern.harness.PageJson.Facts;
 
 /// A path of a protocol, with the titles that the browser page gives to its steps.

@@ -2,6 +2,7 @@ package tern.harness;
 
 import java.util.ArrayList;
 import java.util.List;
+import tern.engine.text.Plain;
 
 /// The output format of text diagrams: the width in columns, and whether to use ANSI colours.
 public record Paper(int width, boolean colour) {

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import tern.checker.engine.Guard;
-import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.PropertyGuard;
+import tern.engine.Internal;
 
 /// Joins and filters lists of properties.
 @Internal

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Doubt;
-import tern.checker.engine.Internal;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.Warning;
+import tern.engine.Internal;
+import tern.engine.text.Doubt;
+import tern.engine.text.Warning;
 
 /// The result of a [Check].
 ///

@@ -1,7 +1,7 @@
 package tern.harness;
 
 import java.util.List;
-import tern.checker.engine.Warning;
+import tern.engine.text.Warning;
 
 /// The facts that qualify the verdicts; see the methods of their names.
 record ResultRemarks(

@@ -6,10 +6,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import tern.checker.engine.Internal;
 import tern.checker.engine.MergeCheck;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.Text;
+import tern.engine.Internal;
+import tern.engine.text.Plain;
+import tern.engine.text.Text;
 
 /// The text of a [Result], for tests and commands.
 @Internal

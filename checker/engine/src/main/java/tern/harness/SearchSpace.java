@@ -3,11 +3,11 @@ package tern.harness;
 import java.util.List;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
-import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
+import tern.engine.Internal;
 
 /// The protocol of a [Check] under its bounds and reductions, with the questions to evaluate.
 @Internal

@@ -2,7 +2,7 @@ package tern.harness;
 
 import java.util.List;
 import java.util.Map;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// A state whose variables are known only at run time, and which supplies its own texts for
 /// diagrams and the browser page.

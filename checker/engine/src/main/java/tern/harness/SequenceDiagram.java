@@ -4,7 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
+import tern.engine.text.Plain;
 import tern.harness.Paper.Ink;
 
 /// A trace of any protocol, ready to be drawn by [TraceText] or in another format.

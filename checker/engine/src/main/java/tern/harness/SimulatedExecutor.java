@@ -24,9 +24,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Doubt;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Warning;
+import tern.engine.text.Doubt;
+import tern.engine.text.Warning;
 
 /// A pool of one thread whose tasks run in the steps of a node; see [SimulatedNode#newExecutor].
 final class SimulatedExecutor extends AbstractExecutorService implements ScheduledExecutorService {

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// The clock of a [Simulator], with the limit on the steps that only let time pass.
 final class SimulatedTime {

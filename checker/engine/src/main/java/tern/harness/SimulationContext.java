@@ -2,7 +2,7 @@ package tern.harness;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import tern.checker.engine.Warning;
+import tern.engine.text.Warning;
 
 /// The state that all walks of mutable code share during one run of a [Fuzz]. Thread-safe.
 final class SimulationContext {

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Doubt;
-import tern.checker.engine.Warning;
+import tern.engine.text.Doubt;
+import tern.engine.text.Warning;
 
 /// Collects the warnings of one run of mutable code. No walk depends on them. Thread-safe.
 final class SimulationWarnings implements HistoryWatch {

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tern.checker.engine.Doubt;
-import tern.checker.engine.Internal;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Warning;
+import tern.engine.Internal;
+import tern.engine.text.Doubt;
+import tern.engine.text.Plain;
+import tern.engine.text.Warning;
 
 /// The properties and doubts that a user has left out of a question. The name `Served` also covers
 /// a family of properties such as `Served(1)`.

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Outline;
 import tern.checker.engine.StepTexts;
@@ -20,6 +19,7 @@ import tern.checker.engine.reflect.InstanceFields;
 import tern.checker.engine.reflect.PerClass;
 import tern.checker.engine.reflect.RecordType;
 import tern.checker.engine.reflect.ValueType;
+import tern.engine.Internal;
 
 /// The texts of a protocol's values that guide the fuzzer. They are the same in every JVM: sets and
 /// maps are sorted, and no hash code appears.

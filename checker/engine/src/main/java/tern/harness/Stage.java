@@ -17,7 +17,8 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.Text;
+import tern.engine.text.Plain;
+import tern.engine.text.Text;
 import tern.harness.StageResult.Outcome;
 
 /// A state from which a staged search goes on, with the trace that leads to it. Each search allows

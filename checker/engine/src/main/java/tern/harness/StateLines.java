@@ -12,6 +12,7 @@ import tern.checker.engine.Mail;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.reflect.RecordType;
 import tern.checker.engine.reflect.ValueType;
+import tern.engine.text.Plain;
 import tern.harness.ActorState.Status;
 
 /// Describes a whole state in a diagram: a line for each message in flight, node and history

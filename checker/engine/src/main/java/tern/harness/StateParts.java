@@ -1,7 +1,7 @@
 package tern.harness;
 
 import java.util.List;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// The parts from which a protocol builds a state.
 ///

@@ -1,7 +1,8 @@
 package tern.harness;
 
 import java.util.regex.Pattern;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
+import tern.engine.text.Plain;
 
 /// The title of a step on the browser page, such as `Send(1)` or `Send(1)~2`. The page's address
 /// lists titles with semicolons between them, and white space in a title is ignored.

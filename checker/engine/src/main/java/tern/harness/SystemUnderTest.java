@@ -10,8 +10,8 @@ import tern.checker.engine.Bounded;
 import tern.checker.engine.Fallible;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Subject;
-import tern.checker.engine.Warning;
 import tern.checker.engine.fuzz.Shrinker;
+import tern.engine.text.Warning;
 
 /// The system that a [Fuzz] runs: a protocol, a [Simulation], code in a [Simulator], or a subject
 /// that Tern has prepared.

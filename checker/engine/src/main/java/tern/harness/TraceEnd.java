@@ -1,7 +1,7 @@
 package tern.harness;
 
 import java.util.OptionalInt;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// The way in which a trace goes on after its last step.
 @Internal

@@ -2,7 +2,8 @@ package tern.harness;
 
 import java.util.ArrayList;
 import java.util.List;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
+import tern.engine.text.Plain;
 import tern.harness.Happening.Fate;
 import tern.harness.Paper.Ink;
 import tern.harness.SequenceDiagram.Line;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.harness.Happening.Fate;
 import tern.harness.Interpreter.AppliedEffect;
 import tern.harness.Interpreter.Delivery;

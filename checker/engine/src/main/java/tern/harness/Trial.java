@@ -1,9 +1,9 @@
 package tern.harness;
 
 import java.util.List;
-import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
+import tern.engine.Internal;
 
 /// A protocol that has had its [trial run][PurityCheck]. A command uses the protocol several times,
 /// and begins each search from here.

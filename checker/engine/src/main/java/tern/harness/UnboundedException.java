@@ -4,7 +4,7 @@ import java.util.Optional;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// Thrown when a [Check] reaches a limit before it has explored all states or found a violation.
 /// Its message says what makes the search so large, and what may help.

@@ -10,11 +10,11 @@ import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Guard;
-import tern.checker.engine.Internal;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Trusted;
+import tern.engine.Internal;
 
 /// Wraps a protocol in a faulty network that loses, duplicates or reorders messages, or resets
 /// connections. The protocol needs no change and keeps its state type and properties, so the

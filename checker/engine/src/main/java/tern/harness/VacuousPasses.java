@@ -2,13 +2,13 @@ package tern.harness;
 
 import java.util.ArrayList;
 import java.util.List;
-import tern.checker.engine.Doubt;
 import tern.checker.engine.Link;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.Text;
-import tern.checker.engine.Warning;
 import tern.checker.engine.usercode.Watchdog;
+import tern.engine.text.Doubt;
+import tern.engine.text.Text;
+import tern.engine.text.Warning;
 
 /// Finds the ways in which a search can pass without testing what its author meant, and returns
 /// sentences for [Result#warnings]. See also [IgnoredDeclarations].

@@ -1,7 +1,7 @@
 package tern.harness;
 
 import java.util.Locale;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// The answer of a check to the question that it was asked.
 public enum Verdict {

@@ -5,9 +5,9 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
+import tern.engine.Internal;
 
 /// A violated property or a fatal failure, with a counterexample. It is a shortest one, unless
 /// [stale messages were dropped][Check#dropStaleMessages].

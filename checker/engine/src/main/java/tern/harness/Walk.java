@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Channels;
 import tern.checker.engine.Guard;
-import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.engine.reflect.Details;
+import tern.engine.Internal;
 import tern.harness.Interpreter.Transition;
 
 /// Executes a protocol step by step from an initial state. Unlike a state graph, it records for

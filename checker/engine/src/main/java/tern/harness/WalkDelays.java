@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Doubt;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Warning;
+import tern.engine.text.Doubt;
+import tern.engine.text.Warning;
 import tern.harness.DelayPolicy.Level;
 
 /// Tracks how one walk of a simulation has delayed tasks, and abandons the walk if the code cannot

@@ -12,6 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.MutationFingerprint;
+import tern.engine.text.OneLine;
 import tern.harness.Happening.Fate;
 
 /// The [SimulatedNetwork] of one walk, with the messages in flight.

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Subject.Choice.Kind;
 import tern.checker.engine.reflect.HashMixer;
+import tern.engine.text.OneLine;
 import tern.harness.DelayPolicy.Level;
 
 /// A [SimulatedNode] of one walk, with its timers, its executors and its own steps.

@@ -16,8 +16,9 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Text;
-import tern.checker.engine.Warning;
+import tern.engine.text.OneLine;
+import tern.engine.text.Text;
+import tern.engine.text.Warning;
 
 /// The [Simulator] of one walk, which lists the enabled steps and takes them.
 final class WalkSimulator implements Simulator {

@@ -21,6 +21,7 @@ import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
+import tern.engine.text.Plain;
 
 /// Fuzzes protocols whose own code throws, breaks the harness's rules, or has hostile text.
 class FuzzMistakesTest {

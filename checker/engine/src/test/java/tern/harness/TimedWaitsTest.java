@@ -26,7 +26,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tern.checker.engine.Warning;
+import tern.engine.text.Warning;
 
 /// Tests that a search reports no timeout which only its delays have caused, and never passes if it
 /// has hidden a bug in such a walk.

@@ -1,7 +1,7 @@
 package tern.jqwik;
 
 import net.jqwik.api.SampleReportingFormat;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 import tern.harness.ReplayedSchedule;
 
 /// Keeps jqwik's report from repeating the diagram that an error shows. jqwik finds this class as a

@@ -9,8 +9,8 @@ import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 import net.jqwik.api.lifecycle.Store;
-import tern.checker.engine.Internal;
 import tern.checker.engine.InvalidProtocolException;
+import tern.engine.Internal;
 import tern.harness.JqwikSummary;
 
 /// Fails a property that has passed although one of its [Schedules] has a violation that it never

@@ -9,4 +9,4 @@
 package tern.page;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

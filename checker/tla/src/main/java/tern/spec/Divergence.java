@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.ShrinkingFailure;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// The failure of a test: a behaviour at whose end the code differs from the spec.
 final class Divergence extends ShrinkingFailure {

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import tern.checker.engine.Text;
 import tern.checker.tlc.ActionCall;
+import tern.engine.text.Text;
 import tern.spec.DriverClass.Command;
 import tern.spec.LazyGraph.Edge;
 

@@ -7,7 +7,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.SpecEvaluator;
-import tern.checker.engine.Warning;
 import tern.checker.tlc.NamedStep;
 import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.TraceStep;
@@ -15,6 +14,7 @@ import tern.checker.tlc.wire.ActionSignature;
 import tern.checker.tlc.wire.PropertyShape;
 import tern.checker.tlc.wire.StepDetail;
 import tern.checker.value.Value;
+import tern.engine.text.Warning;
 
 /// The spec behind a [LazyGraph]: a TLA+ module, or steps that Java code supplies. The graph's lock
 /// guards the answers that a source caches.

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Text;
-import tern.checker.engine.Warning;
+import tern.engine.text.Text;
+import tern.engine.text.Warning;
 
 /// The part of a spec that a passing test has exercised.
 ///

@@ -3,7 +3,7 @@ package tern.checker.binding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// Parses the Boolean operators and parentheses of a predicate. Each language of predicates adds
 /// its own tokens, atoms and errors.

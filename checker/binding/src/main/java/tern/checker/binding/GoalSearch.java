@@ -12,7 +12,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.tla.UserError;
 import tern.tla.support.StatusLine;
 

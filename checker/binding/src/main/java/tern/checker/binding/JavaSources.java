@@ -3,7 +3,7 @@ package tern.checker.binding;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 import tern.tla.UserError;
 
 /// Helpers for the commands that generate Java source files.

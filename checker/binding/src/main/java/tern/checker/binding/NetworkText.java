@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.stream.IntStream;
 import tern.checker.engine.NodeSystem;
+import tern.engine.text.Plain;
 import tern.harness.ActorSystem;
-import tern.harness.Plain;
 
 /// States the network and the faults under which the properties of actors hold.
 final class NetworkText {

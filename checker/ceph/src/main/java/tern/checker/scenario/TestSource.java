@@ -14,7 +14,7 @@ import tern.checker.ceph.codec.KernelReflection;
 import tern.checker.ceph.describe.Participant;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.engine.Path;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Event;

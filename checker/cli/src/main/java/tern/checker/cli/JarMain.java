@@ -2,7 +2,7 @@ package tern.checker.cli;
 
 import java.nio.file.Path;
 import tern.checker.binding.Installation;
-import tern.checker.engine.Shell;
+import tern.engine.text.Shell;
 
 /// The entry point of `java -jar tern.jar`. It sets the system properties that the script
 /// `checker/tern` otherwise passes, unless the user has set them.

@@ -10,7 +10,7 @@ import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
-import tern.checker.engine.Ascii;
+import tern.engine.text.Ascii;
 
 /// Converts Tern's output from UTF-8 to a terminal's encoding, with ASCII for what that lacks.
 final class TerminalEncoding extends OutputStream {

@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.List;
 import java.util.function.Predicate;
+import tern.engine.Internal;
 
 /// A [NodeSystem] whose search is confined to a part of its states. A bound has the meaning of
 /// TLC's `CONSTRAINT`: a state outside it is still checked, but no step is taken from it. Such a

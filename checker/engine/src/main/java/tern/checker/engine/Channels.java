@@ -6,6 +6,7 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import tern.checker.engine.reflect.Details;
+import tern.engine.Internal;
 
 /// The operations on the contents of each kind of channel. Contents are unmodifiable lists in a
 /// canonical order, so that channels that behave alike have equal lists: an inbox is sorted by

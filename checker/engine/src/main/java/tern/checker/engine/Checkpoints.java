@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.store.AppendOnlyTable;
 import tern.checker.engine.store.VectorTree;
+import tern.engine.text.Text;
 
 /// Saves an exploration to a [CheckpointFile], periodically and on request. Pass an instance to
 /// [Explorer#explore]; it serves one exploration.

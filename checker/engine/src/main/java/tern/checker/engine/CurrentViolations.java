@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tern.engine.Internal;
 
 /// The violations in a [Subject]'s current state, with the exceptions behind them.
 @Internal

@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tern.engine.Internal;
 
 /// Reads the states of a [StateGraph] and recomputes their steps. A state is read in two stages:
 ///

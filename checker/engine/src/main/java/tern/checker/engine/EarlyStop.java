@@ -1,5 +1,7 @@
 package tern.checker.engine;
 
+import tern.engine.Internal;
+
 /// The conditions under which a search stops before it reaches its [Limits].
 ///
 /// @param depth the number of breadth-first levels to check; the initial states are level 1

@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.store.TooLargeException;
+import tern.engine.Internal;
 
 /// Thrown when the protocol's or a property's own code throws during an exploration. The message
 /// lists the steps that lead to the state.

@@ -1,5 +1,7 @@
 package tern.checker.engine;
 
+import tern.engine.Internal;
+
 /// A listener for the progress of an exploration. Worker threads call it frequently, one at a time,
 /// so it should return quickly.
 @FunctionalInterface

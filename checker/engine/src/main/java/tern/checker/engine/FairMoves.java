@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.List;
+import tern.engine.Internal;
 
 /// The fair moves of a [Trusted] system whose steps a [Walker] need not list in every state. No two
 /// steps of one state may have the same name, because a name must not depend on the steps that are

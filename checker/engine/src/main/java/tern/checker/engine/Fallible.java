@@ -1,5 +1,7 @@
 package tern.checker.engine;
 
+import tern.engine.Internal;
+
 /// A protocol whose evaluation can fail in some states, as that of a TLA+ spec does. Such an error
 /// ends a search, but the violations before and beside it are still reported.
 @Internal

@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.function.BooleanSupplier;
+import tern.engine.Internal;
 
 /// Tells which steps do not prevent a deadlock.
 @Internal

@@ -1,5 +1,7 @@
 package tern.checker.engine;
 
+import tern.engine.Internal;
+
 /// Thrown when a protocol or a property breaks a rule on which every result depends: for example,
 /// it changes a state in place, or sends on a link of another node. Unlike an exception from the
 /// protocol's own code, this is never reported as a violation.

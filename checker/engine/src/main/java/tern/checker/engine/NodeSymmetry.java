@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tern.engine.Internal;
 
 /// The renamings of interchangeable nodes, up to which a search explores a system. A renaming is an
 /// array that gives the new place of each [place][TransitionCache] of a state. Thread-safe.

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.List;
+import tern.engine.Internal;
 
 /// A finite trace: an initial state and the steps that follow it. Paths from a [StateGraph] are
 /// shortest paths.

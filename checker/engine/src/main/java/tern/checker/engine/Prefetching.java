@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.List;
+import tern.engine.Internal;
 
 /// A [NodeSystem] that computes the steps and properties of many states faster together than one by
 /// one, such as one that must ask another process.

@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import tern.engine.Internal;
 
 /// An expensive test on the global state that reads only a projection of that state. As the test of
 /// a [Question.OfState], it runs once for each distinct projection.

@@ -3,6 +3,7 @@ package tern.checker.engine;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
+import tern.engine.Internal;
 
 /// Evaluates a user's properties, and throws an [InvalidProtocolException] for a mistake in one
 /// that could otherwise give a false pass.

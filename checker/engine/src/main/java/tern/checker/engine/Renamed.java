@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.List;
 import java.util.stream.Stream;
+import tern.engine.Internal;
 
 /// A [NodeSystem] whose steps had other names in an earlier release. Corpora and lessons may still
 /// have those names.

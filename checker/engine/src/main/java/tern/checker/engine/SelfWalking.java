@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tern.engine.Internal;
 
 /// A [NodeSystem] that takes random walks much faster than it lists steps, such as one whose steps
 /// another process evaluates.

@@ -3,6 +3,7 @@ package tern.checker.engine;
 import java.io.Serializable;
 import java.util.Map;
 import java.util.TreeMap;
+import tern.engine.Internal;
 
 /// The results of checking some states of a [DistributedSystem].
 ///

@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import tern.engine.Internal;
 
 /// The failure of a sample that a library for property-based tests may go on to shrink. The first
 /// line of its message is the verdict.

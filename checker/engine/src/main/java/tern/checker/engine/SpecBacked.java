@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.List;
 import java.util.Optional;
+import tern.engine.Internal;
 
 /// A protocol that stands for a TLA+ spec, and knows more of it than its own methods show.
 @Internal

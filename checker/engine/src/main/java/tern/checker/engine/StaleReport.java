@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.Map;
 import java.util.Set;
+import tern.engine.Internal;
 
 /// The facts that a report needs about a graph without stale messages.
 ///

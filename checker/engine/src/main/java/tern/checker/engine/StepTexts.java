@@ -1,5 +1,7 @@
 package tern.checker.engine;
 
+import tern.engine.Internal;
+
 /// The texts by which a [Walker] sorts a system's steps, so that its walks do not depend on the
 /// order in which the system lists them. That order differs between JVMs if it comes from a hash
 /// table.

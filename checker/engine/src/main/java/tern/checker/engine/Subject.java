@@ -3,7 +3,8 @@ package tern.checker.engine;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.usercode.PrintableText;
+import tern.engine.Internal;
+import tern.engine.text.PrintableText;
 
 /// The system under test as the fuzzer drives it: a current state whose enabled steps are numbered
 /// from 0. It must be deterministic: the same steps from the start lead to the same state. Not

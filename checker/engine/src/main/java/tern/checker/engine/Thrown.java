@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import tern.checker.engine.reflect.ClosedPackageException;
 import tern.checker.engine.store.TooLargeException;
 import tern.checker.engine.usercode.ThrowSite;
+import tern.engine.Internal;
 
 /// An exception or error that a user's step or property has thrown, and that counts as a violation.
 ///

@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import org.jspecify.annotations.Nullable;
+import tern.engine.Internal;
 
 /// A [NodeSystem] of Tern's own, which needs no `Guard` around it.
 @Internal

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.HashMixer;
 import tern.checker.engine.store.HeapMonitor;
+import tern.engine.Internal;
 
 /// Adapts a [NodeSystem] to the fuzzer's [Subject] interface. Like the explorer, it memoises each
 /// node's moves, and it evaluates every question after every step. If there are several initial

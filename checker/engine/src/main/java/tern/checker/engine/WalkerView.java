@@ -7,6 +7,7 @@ import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.Shape;
+import tern.engine.Internal;
 
 /// The current state of a [Walker] by nodes and channels, for a search that holds back messages. No
 /// result depends on what the walker has cached. Not thread-safe.

@@ -9,7 +9,7 @@ import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.harness.Property;
 import tern.harness.Questions;
 import tern.harness.StableText;

@@ -1,6 +1,6 @@
 package tern.harness.page;
 
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// Thrown if the page cannot hold a graph. The message is a clause about the protocol.
 public final class TooLargeForPageException extends RuntimeException {

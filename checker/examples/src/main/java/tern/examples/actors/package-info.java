@@ -3,4 +3,4 @@
 @Internal
 package tern.examples.actors;
 
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

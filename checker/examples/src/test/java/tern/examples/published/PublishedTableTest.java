@@ -15,7 +15,7 @@ import net.jqwik.api.Arbitraries;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.harness.ActorSystem;
 import tern.harness.Check;
 import tern.harness.Fuzz;

@@ -24,7 +24,7 @@ import tern.checker.ceph.play.PlaySession;
 import tern.checker.cli.lesson.Course;
 import tern.checker.cli.lesson.MarkdownTree;
 import tern.checker.cli.lesson.Task;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.kernel.Assertion;
 import tern.kernel.invariant.Invariants;
 import tern.tla.UserError;

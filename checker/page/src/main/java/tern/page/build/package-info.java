@@ -17,4 +17,4 @@
 package tern.page.build;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

@@ -25,8 +25,8 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.SharedCounts;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
-import tern.checker.engine.Text;
-import tern.checker.engine.Warning;
+import tern.engine.text.Text;
+import tern.engine.text.Warning;
 import tern.tla.support.StatusLine;
 
 /// The driver of an exact breadth-first search. Each level is one Spark job with one shuffle; see

@@ -24,4 +24,4 @@
 package tern.checker.spark;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

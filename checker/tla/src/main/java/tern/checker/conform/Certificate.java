@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// A summary of a comparison that found the state graphs of the spec and the kernel equal. Two
 /// certificates are equal if their counts and hashes are, whatever their scopes.

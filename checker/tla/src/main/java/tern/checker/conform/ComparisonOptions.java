@@ -3,7 +3,7 @@ package tern.checker.conform;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// The options of a comparison that both [SameGraph] and the command line offer.
 ///

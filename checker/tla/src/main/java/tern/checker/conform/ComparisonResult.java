@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
 import tern.checker.engine.Path;
-import tern.checker.engine.Text;
-import tern.checker.engine.Warning;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
+import tern.engine.Internal;
+import tern.engine.text.Plain;
+import tern.engine.text.Text;
+import tern.engine.text.Warning;
 import tern.harness.Judgement;
-import tern.harness.Plain;
 
 /// The result of a [SpecComparison].
 ///

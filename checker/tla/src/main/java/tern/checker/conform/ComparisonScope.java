@@ -2,9 +2,9 @@ package tern.checker.conform;
 
 import java.util.ArrayList;
 import java.util.List;
-import tern.checker.engine.Internal;
-import tern.checker.engine.Warning;
-import tern.harness.Plain;
+import tern.engine.Internal;
+import tern.engine.text.Plain;
+import tern.engine.text.Warning;
 
 /// The scope of a comparison: the properties that it covered or left out, and the TLC that
 /// evaluated the spec. No comparison covers fairness or temporal properties.

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Diff;
 import tern.checker.value.Difference;
 import tern.checker.value.SetOf;
 import tern.checker.value.Value;
+import tern.engine.Internal;
 import tern.tla.support.Excerpt;
 
 /// Summarises a [Mismatch] in one line, which names the step and the field that differ. A build tool

@@ -11,7 +11,7 @@ import tern.checker.value.Fn;
 import tern.checker.value.SpecState;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 
 /// Formats a [Mismatch] as text: the steps that lead to it, then what differs between the two
 /// sides.

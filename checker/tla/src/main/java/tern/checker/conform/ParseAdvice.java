@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import tern.checker.engine.Shell;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.wire.Fault;
+import tern.engine.text.Shell;
 import tern.tla.config.ConfigFile;
 import tern.tla.support.TextFiles;
 

@@ -11,7 +11,7 @@ import tern.checker.engine.Thrown;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TraceStep;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 import tern.harness.TraceEnd;
 import tern.harness.TraceFiles;
 import tern.tla.support.Excerpt;

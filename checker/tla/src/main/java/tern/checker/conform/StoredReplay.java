@@ -13,7 +13,7 @@ import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.SpecStep;
 import tern.checker.tlc.wire.ActionSignature;
 import tern.checker.value.Value;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 import tern.tla.UserError;
 import tern.tla.log.PartialValue;
 import tern.tla.trace.NamedCall;

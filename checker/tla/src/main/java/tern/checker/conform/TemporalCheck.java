@@ -11,12 +11,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.Verdict;
 import tern.checker.tlc.wire.Fault;
+import tern.engine.Internal;
 import tern.tla.support.Excerpt;
 
 /// Has TLC check each `PROPERTY` of a spec's configuration, in the background.

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ValueDecoder;
+import tern.engine.Internal;
 
 /// The actions that are called in one way of taking a step, such as `worker(1)` and its PlusCal
 /// label `enter(1)`. The step satisfies each of them.

@@ -1,10 +1,10 @@
 package tern.checker.tlc;
 
 import java.util.List;
-import tern.checker.engine.Internal;
 import tern.checker.value.ByteReader;
 import tern.checker.value.Value;
 import tern.checker.value.ValueDecoder;
+import tern.engine.Internal;
 
 /// The value that a step has bound to a name with `\E`.
 ///

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import tern.checker.engine.Internal;
 import tern.checker.value.Value;
+import tern.engine.Internal;
 
 /// Asks a search's TLC for the failing parts of invariants, as [optional
 /// work][SpecService#awaitOptional]. Once that has ended TLC, the later parts are missing.

@@ -1,6 +1,6 @@
 package tern.checker.tlc;
 
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// The levels of TLA+ expressions, as [SpecOutline.Operator#level] gives them.
 @Internal

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 import tern.tla.UserError;
 import tern.tla.support.TextFiles;
 import tla2sany.parser.SimpleCharStream;

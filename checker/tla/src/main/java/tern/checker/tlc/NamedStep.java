@@ -2,9 +2,9 @@ package tern.checker.tlc;
 
 import java.util.ArrayList;
 import java.util.List;
-import tern.checker.engine.Internal;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
+import tern.engine.Internal;
 
 /// One way in which a spec takes a step, with its name.
 ///

@@ -1,7 +1,7 @@
 package tern.checker.tlc;
 
 import java.util.List;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// A step that a spec allows, with the actions that it calls.
 ///

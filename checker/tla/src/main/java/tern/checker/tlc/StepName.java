@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 import tern.tla.trace.Fields;
 
 /// The name of a spec's step, which is the [#action] that the user wrote in `Next`, and its

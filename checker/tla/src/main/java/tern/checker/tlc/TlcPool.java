@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// A pool of reusable child JVMs that run TLC. A JVM that has already read a spec and compiled its
 /// hot code is several times faster than a new one.

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
-import tern.checker.engine.Internal;
 import tern.checker.tlc.wire.SpecLocation;
+import tern.engine.Internal;
 import tern.tla.UserError;
 import tern.tla.support.TextFiles;
 

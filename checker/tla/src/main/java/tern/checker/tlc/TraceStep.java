@@ -1,8 +1,8 @@
 package tern.checker.tlc;
 
 import java.util.List;
-import tern.checker.engine.Internal;
 import tern.checker.value.Value;
+import tern.engine.Internal;
 
 /// A step of a behaviour: an action and the state that it leads to. The state is a record of all
 /// variables.

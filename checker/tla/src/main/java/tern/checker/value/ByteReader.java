@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// Reads the numbers and strings that a [ByteWriter] wrote. Reading past the end throws an
 /// [IllegalArgumentException].

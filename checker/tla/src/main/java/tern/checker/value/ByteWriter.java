@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// A growable byte buffer. Numbers are written with a variable length, and strings as their length
 /// followed by UTF-8.

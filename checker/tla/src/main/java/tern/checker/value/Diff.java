@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// Finds the differences between two values, field by field.
 ///

@@ -1,7 +1,7 @@
 package tern.checker.value;
 
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// One difference between two values, such as `mds[1].exports["/a"].state: "FREEZING" vs
 /// "PREPPING"`.

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 import tern.harness.ListChanges;
 import tern.harness.SelfDescribing;
 

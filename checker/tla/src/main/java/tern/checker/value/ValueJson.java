@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 import tern.tla.json.JacksonTokens;
 import tern.tla.json.JsonTokens;
 import tern.tla.support.Excerpt;

@@ -1,7 +1,7 @@
 package tern.checker.value;
 
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 /// Estimates the memory that values take.
 @Internal

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The result of a [LogSearch], as text and as JSON.

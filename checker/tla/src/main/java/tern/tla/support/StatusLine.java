@@ -6,7 +6,7 @@ import java.util.Timer;
 import java.util.TimerTask;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 
 /// A progress line on standard error that is overwritten in place. Nothing is shown if standard
 /// error is not a terminal. Java cannot detect the terminal's width, so the launcher `checker/tern`

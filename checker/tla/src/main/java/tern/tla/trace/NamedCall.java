@@ -5,10 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import tern.checker.engine.Internal;
 import tern.checker.value.Int;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
+import tern.engine.Internal;
 
 /// An action with its named parameters, in order, such as `HandleExportPrepAck(r0, r1)`. The
 /// parameters are empty if the trace does not record them.

@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Shell;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
+import tern.engine.text.Shell;
 import tern.tla.json.JsonTokens;
 import tools.jackson.core.JsonToken;
 

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Shell;
+import tern.engine.text.Shell;
 import tern.tla.UserError;
 import tern.tla.support.ReadOnly;
 

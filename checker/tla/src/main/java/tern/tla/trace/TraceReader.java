@@ -4,7 +4,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.tla.support.TextFiles;
 
 /// Reads a trace of any spec, detecting its format.

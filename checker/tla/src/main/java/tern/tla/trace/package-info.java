@@ -10,4 +10,4 @@
 package tern.tla.trace;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

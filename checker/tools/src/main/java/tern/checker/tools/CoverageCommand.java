@@ -14,11 +14,11 @@ import tern.checker.cli.command.KnownModels;
 import tern.checker.cli.command.ToolCommand;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
-import tern.checker.engine.Text;
 import tern.checker.tools.coverage.Coverage;
 import tern.checker.tools.coverage.CoverageReport;
 import tern.checker.tools.coverage.Matrix;
 import tern.checker.tools.coverage.Unreached;
+import tern.engine.text.Text;
 import tern.tla.support.StatusLine;
 
 /// The command `tern coverage`, which reports which parts of the protocol the models cover.

@@ -12,7 +12,7 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;
 
 class PackageCyclesTest {
   /// The packages that count as one. In each group, stable types cannot move out of a package that

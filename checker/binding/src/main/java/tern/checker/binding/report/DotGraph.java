@@ -3,7 +3,7 @@ package tern.checker.binding.report;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 
 /// Writes a state graph for Graphviz: a box for each state, and an arrow for each transition.
 public final class DotGraph {

@@ -7,8 +7,8 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 import tern.checker.binding.report.PropertyCase.Outcome;
-import tern.checker.engine.Text;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
+import tern.engine.text.Text;
 
 /// Writes results as JUnit XML for build servers.
 ///

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import tern.checker.engine.Footprint;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 

@@ -2,7 +2,7 @@ package tern.checker.binding.report;
 
 import java.util.List;
 import tern.checker.conform.ComparisonScope;
-import tern.checker.engine.Warning;
+import tern.engine.text.Warning;
 import tern.harness.Judgement;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,6 +1,6 @@
 package tern.checker.binding.report;
 
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.tla.UserError;
 
 /// Formats numbers, sizes and durations for display.

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import tern.checker.binding.JavaSources;
+import tern.engine.text.Plain;
 import tern.harness.Fault;
-import tern.harness.Plain;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
 

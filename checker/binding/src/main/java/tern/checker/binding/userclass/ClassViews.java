@@ -14,7 +14,7 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.diff.Change;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 import tern.harness.TraceEnd;
 import tern.harness.Violation;
 import tern.tla.trace.Trace;

@@ -16,7 +16,7 @@ import tern.checker.binding.userclass.Relations.Relation;
 import tern.checker.binding.userclass.Relations.Strings;
 import tern.checker.conform.ByName;
 import tern.checker.value.Value;
-import tern.harness.OneLine;
+import tern.engine.text.OneLine;
 import tern.tla.UserError;
 import tern.tla.support.Suggestions;
 import tern.tla.trace.ValueReader;

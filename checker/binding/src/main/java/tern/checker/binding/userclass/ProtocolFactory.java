@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import tern.harness.OneLine;
+import tern.engine.text.OneLine;
 import tern.tla.UserError;
 import tern.tla.support.Suggestions;
 

@@ -22,7 +22,7 @@ import javax.tools.JavaFileObject.Kind;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 import tern.tla.UserError;
 import tern.tla.support.Cleanup;
 import tern.tla.support.TextFiles;

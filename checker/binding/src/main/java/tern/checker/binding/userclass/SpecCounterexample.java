@@ -6,12 +6,12 @@ import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
-import tern.checker.engine.Text;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.SpecState;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
+import tern.engine.text.Text;
 import tern.harness.TraceEnd;
 import tern.harness.Violation;
 

@@ -8,4 +8,4 @@
 package tern.checker.binding.userclass;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

@@ -12,7 +12,7 @@ import tern.checker.ceph.fuzz.RepairCauses;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.verdict.Established;
 import tern.checker.conform.Mismatch;
-import tern.checker.engine.Warning;
+import tern.engine.text.Warning;
 import tern.harness.Judgement;
 import tern.harness.Skips;
 

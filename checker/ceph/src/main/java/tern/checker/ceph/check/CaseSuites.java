@@ -17,7 +17,7 @@ import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.verdict.GuaranteeText;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.ceph.verdict.Summary;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// Converts the reports of `tern check` to JUnit suites. Each combination of model and protocol
 /// variant is a suite, with one test case for each property. A violation that is listed as expected

@@ -8,7 +8,7 @@ import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.reduce.KernelViolation.Death;
 import tern.checker.ceph.reduce.KernelViolation.Forbidden;
-import tern.checker.engine.Shell;
+import tern.engine.text.Shell;
 
 /// Builds the `tern` command that shows a [Counterexample] in a browser or as a diagram.
 public final class CounterexamplePage {

@@ -18,10 +18,10 @@ import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.ceph.verdict.Sides;
 import tern.checker.ceph.verdict.Vacuity;
 import tern.checker.conform.Outcome;
-import tern.checker.engine.Text;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.Verdict;
+import tern.engine.text.Text;
 
 /// Builds the [CaseReport] of a case: combines the results of the spec and the kernel, and compares
 /// them with the expected results in `manifest.json`.

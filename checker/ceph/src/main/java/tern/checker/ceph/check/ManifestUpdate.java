@@ -14,7 +14,7 @@ import tern.checker.binding.report.CaseVerdict;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Entry;
 import tern.checker.ceph.model.Manifest.Protocol;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.tla.UserError;
 import tern.tla.support.AtomicFile;
 import tern.tla.support.TextFiles;

@@ -3,7 +3,7 @@ package tern.checker.ceph.check;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.tla.support.StatusLine;
 
 /// The progress line of a check: the number of finished cases, the estimated time left, and the

@@ -5,8 +5,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.model.Manifest.Expected;
-import tern.checker.engine.Text;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
+import tern.engine.text.Text;
 
 /// Formats reports as the rows of a table. Column widths are computed in advance from the expected
 /// counts in `manifest.json`, so a row can be printed before the later reports are ready.

@@ -5,4 +5,4 @@
 package tern.checker.ceph.correction;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

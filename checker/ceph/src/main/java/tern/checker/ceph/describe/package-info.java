@@ -12,4 +12,4 @@
 package tern.checker.ceph.describe;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

@@ -2,7 +2,7 @@ package tern.checker.ceph.format;
 
 import java.util.Objects;
 import java.util.stream.IntStream;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.tla.UserError;
 import tern.tla.trace.Trace;
 

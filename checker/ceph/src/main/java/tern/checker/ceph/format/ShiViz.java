@@ -11,7 +11,7 @@ import tern.checker.ceph.describe.Participant;
 import tern.checker.ceph.describe.StepDescription;
 import tern.checker.ceph.describe.TraceDescription;
 import tern.checker.ceph.reduce.Causality;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 import tern.harness.TraceEnd;
 import tern.tla.trace.ValuePath;
 

@@ -3,7 +3,7 @@ package tern.checker.ceph.fuzz;
 import java.util.List;
 import java.util.function.IntFunction;
 import tern.checker.binding.report.Units;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Formats the [FindingBenchmark]s of several findings as text and as JSON.

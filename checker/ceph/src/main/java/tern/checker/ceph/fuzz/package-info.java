@@ -6,4 +6,4 @@
 package tern.checker.ceph.fuzz;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

@@ -8,7 +8,7 @@ import tern.checker.binding.report.TextTable;
 import tern.checker.ceph.verdict.Bounds;
 import tern.checker.ceph.verdict.Established;
 import tern.checker.ceph.verdict.Summary;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.harness.Paper;
 import tern.kernel.KillPoint;
 import tern.kernel.Rules.Wish;

@@ -6,4 +6,4 @@
 package tern.checker.ceph.killpoints;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.MdsMap.State;

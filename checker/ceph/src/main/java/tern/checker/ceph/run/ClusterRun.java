@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.runtime.Names;
 import tern.runtime.daemon.ControlCommand;
 import tern.runtime.daemon.StepLog;

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.List;
 import java.util.stream.Stream;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// A snapshot of a running cluster, for the live view.
 ///

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 import tern.tla.support.StatusLine;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import tern.checker.ceph.reduce.KernelViolation;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tern.checker.ceph.fuzz.EventLog;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.kernel.Event;
 import tern.runtime.daemon.InjectedBug;
 import tern.tla.trace.TraceHeader;

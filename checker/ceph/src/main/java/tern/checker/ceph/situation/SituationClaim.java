@@ -9,7 +9,7 @@ import tern.checker.ceph.describe.MigrationSide;
 import tern.checker.ceph.describe.Participant;
 import tern.checker.ceph.describe.Phrases;
 import tern.checker.ceph.describe.RankQueries;
-import tern.harness.OneLine;
+import tern.engine.text.OneLine;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
 

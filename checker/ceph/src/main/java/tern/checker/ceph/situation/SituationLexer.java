@@ -9,7 +9,7 @@ import java.util.Set;
 import tern.checker.binding.BooleanParser;
 import tern.checker.ceph.codec.ModelIdentifiers;
 import tern.checker.ceph.situation.Situation.BadSituation;
-import tern.harness.OneLine;
+import tern.engine.text.OneLine;
 import tern.tla.support.Suggestions;
 
 /// Splits a predicate into words. Case is ignored, and so are quotation marks, which often come

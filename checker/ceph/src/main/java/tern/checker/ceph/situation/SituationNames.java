@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import tern.checker.ceph.codec.ModelIdentifiers;
 import tern.checker.ceph.describe.Participant;
-import tern.harness.OneLine;
+import tern.engine.text.OneLine;
 import tern.kernel.Dir;
 
 /// Parses the names of ranks, clients and directories in a [Situation], and checks that the model

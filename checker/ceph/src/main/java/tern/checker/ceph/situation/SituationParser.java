@@ -2,7 +2,7 @@ package tern.checker.ceph.situation;
 
 import java.util.function.Predicate;
 import tern.checker.binding.BooleanParser;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// Parses a [Situation], whose atoms are [claims][SituationClaim].
 final class SituationParser extends BooleanParser<PredicateInput> {

@@ -7,7 +7,7 @@ import tern.checker.ceph.verdict.Established;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.ceph.verdict.Sides;
 import tern.checker.ceph.verdict.Summary;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.tla.log.LogReport;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;

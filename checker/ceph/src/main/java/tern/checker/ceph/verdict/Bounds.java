@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import tern.checker.ceph.describe.SpentBudget;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.harness.Fault;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Budget.Kind;

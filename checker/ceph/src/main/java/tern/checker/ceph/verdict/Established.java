@@ -20,7 +20,7 @@ import tern.checker.ceph.model.SpecProperties;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.verdict.PropertyStatus.Origin;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
-import tern.checker.engine.Warning;
+import tern.engine.text.Warning;
 import tern.harness.Skips;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Guarantee;

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import tern.checker.binding.report.TextTable;
 import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.harness.Paper;
 import tern.kernel.invariant.Guarantee;
 

@@ -16,4 +16,4 @@
 package tern.checker.ceph.waiting;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

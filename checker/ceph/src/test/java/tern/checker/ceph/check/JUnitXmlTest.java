@@ -20,7 +20,7 @@ import org.xml.sax.SAXException;
 import tern.checker.binding.report.PropertyCase;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Expected;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 
 final class JUnitXmlTest {
 

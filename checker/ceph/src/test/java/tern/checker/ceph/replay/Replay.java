@@ -21,8 +21,8 @@ import tern.checker.ceph.replay.SplicedCase.Result;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
-import tern.checker.engine.Text;
 import tern.checker.explore.ClusterSystem;
+import tern.engine.text.Text;
 import tern.testing.TestSeed;
 
 /// Connects the replay to jqwik, which runs one property at a time. As a hook, it prints what a

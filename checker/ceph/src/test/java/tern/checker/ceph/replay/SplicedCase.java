@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.replay.Splicer.Splice;
-import tern.checker.engine.Text;
 import tern.checker.value.Diff;
+import tern.engine.text.Text;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 

@@ -16,7 +16,7 @@ import tern.checker.cli.command.ModelOptions;
 import tern.checker.cli.command.Subcommand;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.harness.Verdict;
 import tern.kernel.cluster.Model;
 import tern.tla.UserError;

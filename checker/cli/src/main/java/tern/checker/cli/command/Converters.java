@@ -9,7 +9,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.Repairs;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.support.Suggestions;

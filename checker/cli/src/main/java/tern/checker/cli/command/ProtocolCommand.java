@@ -17,8 +17,8 @@ import tern.checker.binding.userclass.UserBinding;
 import tern.checker.cli.command.AppliesTo.ProtocolKind;
 import tern.checker.cli.command.Topic.Heading;
 import tern.checker.conform.SpecEvaluator;
-import tern.checker.engine.Warning;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
+import tern.engine.text.Warning;
 
 /// A command that also accepts a TLA+ spec, `FILE.tla`, wherever it accepts a class.
 public abstract class ProtocolCommand extends BindingCommand {

@@ -10,8 +10,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 import tern.checker.binding.Detail;
+import tern.engine.text.OneLine;
 import tern.harness.Judgement;
-import tern.harness.OneLine;
 import tern.harness.Verdict;
 import tern.tla.UserError;
 

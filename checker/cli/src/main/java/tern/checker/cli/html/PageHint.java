@@ -4,8 +4,8 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import picocli.CommandLine.Model.CommandSpec;
 import tern.checker.binding.Installation;
-import tern.checker.engine.Shell;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
+import tern.engine.text.Shell;
 
 /// Prints the command that opens a counterexample in a browser, if standard output is a terminal.
 public final class PageHint {

@@ -31,7 +31,7 @@ import tern.checker.cli.lesson.Course;
 import tern.checker.cli.traces.OpenTrace;
 import tern.checker.cli.traces.TraceOpener;
 import tern.checker.cli.traces.TraceOrigin;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 import tern.tla.UserError;
 import tern.tla.support.StatusLine;
 import tern.tla.trace.TraceReader;

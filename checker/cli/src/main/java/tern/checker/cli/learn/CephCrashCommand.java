@@ -22,7 +22,7 @@ import tern.checker.lab.crash.CrashReport;
 import tern.checker.lab.crash.Diagnosis;
 import tern.checker.lab.log.Logs;
 import tern.checker.lab.report.Advice;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 import tern.harness.Verdict;
 import tern.tla.UserError;
 

@@ -12,8 +12,8 @@ import tern.checker.ceph.findings.Release;
 import tern.checker.cli.command.Subcommand;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
-import tern.checker.engine.Text;
 import tern.checker.lab.host.Installer;
+import tern.engine.text.Text;
 import tern.harness.Verdict;
 import tern.tla.support.StatusLine;
 

@@ -15,7 +15,7 @@ import tern.checker.lab.crash.Symptoms;
 import tern.checker.lab.log.LogReport;
 import tern.checker.lab.log.Logs;
 import tern.checker.lab.validate.LogCheck;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 import tern.harness.Verdict;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;

@@ -17,7 +17,7 @@ import tern.checker.lab.PlanVerdict;
 import tern.checker.lab.cluster.ClusterSetup;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Scenarios;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 import tern.harness.Verdict;
 import tern.tla.UserError;
 

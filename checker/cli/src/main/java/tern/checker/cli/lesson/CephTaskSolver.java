@@ -15,7 +15,7 @@ import tern.checker.ceph.play.PlayRules;
 import tern.checker.ceph.play.PlaySession;
 import tern.checker.ceph.play.PlayStep;
 import tern.checker.cli.lesson.UncheckedTask.Entry;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.tla.support.Suggestions;
 
 /// The solver for one task on a model of Ceph. It runs the same search as the browser.

@@ -20,7 +20,7 @@ import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.model.ModelPath;
 import tern.checker.cli.html.PageFile;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Warning;
+import tern.engine.text.Warning;
 import tern.harness.PageHtml;
 import tern.harness.page.PageGraph;
 import tern.harness.page.TooLargeForPageException;

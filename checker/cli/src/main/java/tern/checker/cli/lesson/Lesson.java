@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// A lesson in the form that the page reads. The texts are [MarkdownTree].
 ///

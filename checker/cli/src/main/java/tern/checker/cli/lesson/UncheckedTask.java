@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tern.checker.ceph.situation.Situation;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.tla.UserError;
 import tern.tla.support.Excerpt;
 import tern.tla.support.Suggestions;

@@ -4,4 +4,4 @@
 package tern.checker.cli.reference;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

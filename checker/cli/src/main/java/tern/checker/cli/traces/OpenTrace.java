@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import tern.checker.binding.Binding;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.TraceConclusion;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceReplay;
 

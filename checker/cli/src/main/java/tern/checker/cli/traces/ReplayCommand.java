@@ -17,7 +17,7 @@ import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
-import tern.harness.Plain;
+import tern.engine.text.Plain;
 import tern.harness.Verdict;
 import tern.tla.trace.TraceReplay;
 

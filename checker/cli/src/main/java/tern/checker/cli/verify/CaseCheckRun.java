@@ -19,12 +19,12 @@ import tern.checker.ceph.check.TlcUse;
 import tern.checker.cli.command.Subcommand;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
-import tern.checker.engine.Text;
-import tern.checker.engine.Warning;
 import tern.checker.tlc.TlcJar;
+import tern.engine.text.Plain;
+import tern.engine.text.Text;
+import tern.engine.text.Warning;
 import tern.harness.Judgement;
 import tern.harness.Paper;
-import tern.harness.Plain;
 import tern.tla.support.StatusLine;
 
 /// A run of `tern check` on models of Ceph. It checks the cases in parallel, and prints their

@@ -13,7 +13,7 @@ import tern.checker.cli.html.BuiltPage;
 import tern.checker.cli.html.PageFile;
 import tern.checker.engine.fuzz.ShrunkViolation;
 import tern.checker.engine.usercode.OptionalWork;
-import tern.harness.OneLine;
+import tern.engine.text.OneLine;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
 import tools.jackson.databind.node.ObjectNode;

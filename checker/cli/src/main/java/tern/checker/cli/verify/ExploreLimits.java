@@ -11,7 +11,7 @@ import tern.checker.cli.command.Topic.Heading;
 import tern.checker.engine.EarlyStop;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Stop;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.tla.UserError;
 
 /// The options of `tern explore` that limit the states, the depth, the time and the memory.

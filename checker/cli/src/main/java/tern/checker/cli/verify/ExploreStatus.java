@@ -6,7 +6,7 @@ import tern.checker.binding.report.RateMeter;
 import tern.checker.binding.report.ResidentSet;
 import tern.checker.binding.report.Units;
 import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.tla.support.StatusLine;
 
 /// The terminal line that shows the progress of an exploration.

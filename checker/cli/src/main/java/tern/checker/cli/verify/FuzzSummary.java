@@ -9,13 +9,13 @@ import java.util.function.Supplier;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.verdict.Bounds;
-import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.UnrepeatedViolation;
 import tern.checker.value.SpecState;
+import tern.engine.text.Plain;
+import tern.engine.text.Text;
 import tern.harness.Fault;
 import tern.harness.FuzzFinding;
 import tern.harness.FuzzOutcome;
-import tern.harness.Plain;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The end of the report of a [FuzzRun]: its violations with their failing parts, its counts, and

@@ -12,7 +12,7 @@ import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.fuzz.EventLog;
 import tern.checker.ceph.generated.LargeFuzz;
 import tern.checker.ceph.generated.LargeTrace;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.harness.Judgement;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;

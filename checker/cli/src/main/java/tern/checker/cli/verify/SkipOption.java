@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import tern.checker.binding.Binding;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
-import tern.checker.engine.Shell;
+import tern.engine.text.Shell;
 import tern.harness.Skips;
 
 /// The option `--skip`.

@@ -7,7 +7,7 @@ import java.util.Optional;
 import tern.checker.ceph.check.Case;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.RecordedTimes;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// Estimates the duration of `tern check` from the times recorded in `spec/models/seconds.json`.
 final class TimeEstimate {

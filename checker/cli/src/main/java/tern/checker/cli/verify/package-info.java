@@ -4,4 +4,4 @@
 package tern.checker.cli.verify;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

@@ -1,7 +1,7 @@
 package tern.checker.engine.fuzz;
 
 import java.util.Optional;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// A number of walks, and of those that reached the limit on their steps while a step was enabled.
 public record WalkCount(long walks, long cutOff, int limit) {

@@ -3,8 +3,8 @@ package tern.checker.engine.fuzz;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import tern.checker.engine.Doubt;
-import tern.checker.engine.Warning;
+import tern.engine.text.Doubt;
+import tern.engine.text.Warning;
 
 /// The facts about a series of random walks on which its summary and its warnings depend.
 ///

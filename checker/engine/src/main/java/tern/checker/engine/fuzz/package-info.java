@@ -20,4 +20,4 @@
 package tern.checker.engine.fuzz;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

@@ -2,8 +2,8 @@ package tern.checker.engine.liveness;
 
 import java.util.Arrays;
 import tern.checker.engine.Limits;
-import tern.checker.engine.Text;
 import tern.checker.engine.store.TooLargeException;
+import tern.engine.text.Text;
 
 /// A growable stack of ints.
 final class IntStack {

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tern.engine.text.PrintableText;
 
 /// Thrown when a time limit has passed while a user's code loops or blocks. Its stack trace is that
 /// of the call that has not returned.

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.findings.Bug;
-import tern.checker.engine.Text;
 import tern.checker.lab.log.LoggedMigration.Outcome;
+import tern.engine.text.Text;
 import tern.tla.UserError;
 
 /// The migrations in a set of logs and the waits of the unfinished ones, as text or as JSON.

@@ -2,7 +2,7 @@ package tern.checker.lab.log;
 
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// Reads times such as `2020-04-03 12:54:55.892` and `2023-01-02T18:38:32.319+0800`.
 final class TimeParser {

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// Aligns logs whose times name no zone, as before Octopus. All daemons receive an MDS map at about
 /// the same time, so a difference of a multiple of 15 minutes is taken for one of time zones.

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import tern.checker.engine.Text;
 import tern.checker.lab.log.LogEntry;
 import tern.checker.lab.log.LoggedDirfrag;
+import tern.engine.text.Text;
 import tern.kernel.Dir;
 import tern.tla.UserError;
 

@@ -42,4 +42,4 @@
 package tern.checker.lab.validate;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

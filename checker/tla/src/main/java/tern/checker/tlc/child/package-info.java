@@ -33,4 +33,4 @@
 package tern.checker.tlc.child;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

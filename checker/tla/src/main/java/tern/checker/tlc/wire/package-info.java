@@ -11,4 +11,4 @@
 package tern.checker.tlc.wire;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 
 /// The machine on which a benchmark ran.
 ///

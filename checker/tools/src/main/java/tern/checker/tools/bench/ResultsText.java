@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import tern.checker.binding.report.TextTable;
 import tern.checker.binding.report.Units;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Formats benchmark results as text, and converts them to and from JSON.

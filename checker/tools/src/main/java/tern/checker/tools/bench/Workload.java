@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.examples.actors.Paxos;
 import tern.examples.actors.RaftElection;
 import tern.examples.actors.TwoPhase;

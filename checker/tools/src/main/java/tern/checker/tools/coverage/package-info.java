@@ -7,4 +7,4 @@
 package tern.checker.tools.coverage;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
+import tern.engine.Internal;

@@ -15,7 +15,7 @@ import tern.checker.ceph.findings.Likelihood;
 import tern.checker.ceph.findings.Release;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Size;
-import tern.checker.engine.Text;
+import tern.engine.text.Text;
 import tern.kernel.Repair;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;

@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

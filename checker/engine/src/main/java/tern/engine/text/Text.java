@@ -1,8 +1,9 @@
-package tern.checker.engine;
+package tern.engine.text;
 
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import tern.engine.Internal;
 
 /// Formats text that is the same in every locale.
 @Internal

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;

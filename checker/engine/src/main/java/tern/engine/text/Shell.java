@@ -1,4 +1,6 @@
-package tern.checker.engine;
+package tern.engine.text;
+
+import tern.engine.Internal;
 
 /// Formats the words of a command that a user can paste into a Unix shell, or on Windows into
 /// `cmd.exe`.

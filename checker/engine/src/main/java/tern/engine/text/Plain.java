@@ -1,6 +1,4 @@
-package tern.harness;
-
-import tern.checker.engine.usercode.PrintableText;
+package tern.engine.text;
 
 /// Escapes invisible characters in untrusted text, so that it prints safely on one line. Such text
 /// may contain line breaks, terminal escape sequences, or characters that reverse the writing

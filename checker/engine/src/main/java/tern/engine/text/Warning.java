@@ -1,7 +1,7 @@
-package tern.checker.engine;
+package tern.engine.text;
 
 import java.util.List;
-import tern.harness.Plain;
+import tern.engine.Internal;
 
 /// A message that accompanies a result. A *note* describes a result that is true as stated. A
 /// *doubt* says that the search may have hidden a violation, and prevents a pass.

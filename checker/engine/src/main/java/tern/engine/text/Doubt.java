@@ -1,6 +1,7 @@
-package tern.checker.engine;
+package tern.engine.text;
 
 import java.util.Locale;
+import tern.engine.Internal;
 
 /// The kinds of doubt that concern no single property. A user can skip each by its name.
 @Internal

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.text;
 
 import static java.util.stream.Collectors.joining;
 

@@ -1,6 +1,7 @@
-package tern.checker.engine;
+package tern.engine.text;
 
 import java.nio.charset.CharsetEncoder;
+import tern.engine.Internal;
 
 /// Replaces the symbols of Tern's diagrams and messages for a terminal that cannot show them.
 @Internal

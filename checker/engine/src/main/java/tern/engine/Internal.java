@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.Retention;
