@@ -24,10 +24,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.reflect.Details;
-import tern.checker.engine.reflect.PerClass;
-import tern.checker.engine.reflect.RecordType;
-import tern.checker.engine.reflect.ValueType;
+import tern.engine.reflect.Details;
+import tern.engine.reflect.PerClass;
+import tern.engine.reflect.RecordType;
+import tern.engine.reflect.ValueType;
 
 /// Finds the addresses inside a value that is made of records and of the JDK's lists, sets, maps
 /// and optionals, in order to rename them or to hash the value without their names.

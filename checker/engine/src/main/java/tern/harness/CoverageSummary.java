@@ -10,8 +10,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.reflect.PerClass;
-import tern.checker.engine.reflect.RecordType;
+import tern.engine.reflect.PerClass;
+import tern.engine.reflect.RecordType;
 
 /// Summarises a value for the fuzzer's coverage measurement, as the sorted list of the words in its
 /// text; numbers are omitted. Two values thus have the same summary if they differ only in their

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.reflect.TypeCases;
 import tern.engine.Internal;
+import tern.engine.reflect.TypeCases;
 import tern.engine.text.Plain;
 
 /// Finds the actions that a protocol declares, so that a pass can name those that never happened.

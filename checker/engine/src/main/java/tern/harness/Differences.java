@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.reflect.ForeignCollections;
-import tern.checker.engine.reflect.RecordType;
+import tern.engine.reflect.ForeignCollections;
+import tern.engine.reflect.RecordType;
 
 /// Lists the differences between two values field by field, such as `state: WORKING → PREPARED`.
 /// Looks inside records, optionals and collections, including those of other libraries. List

@@ -16,7 +16,7 @@ import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.Step;
-import tern.checker.engine.reflect.Details;
+import tern.engine.reflect.Details;
 import tern.harness.Snapshot.Sent;
 
 /// Lists and applies the transitions of a protocol on [Snapshot]s. It is far slower than the

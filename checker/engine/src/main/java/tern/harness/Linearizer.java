@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.MutationFingerprint;
-import tern.checker.engine.reflect.Details;
+import tern.engine.reflect.Details;
 import tern.engine.text.Plain;
 import tern.harness.History.Call;
 import tern.harness.Sequential.Next;

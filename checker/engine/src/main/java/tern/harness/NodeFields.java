@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.reflect.ForeignCollections;
-import tern.checker.engine.reflect.RecordType;
+import tern.engine.reflect.ForeignCollections;
+import tern.engine.reflect.RecordType;
 import tern.engine.text.Plain;
 
 /// Splits the value of a node into named texts for the browser page. The texts are the same in

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Outline;
 import tern.checker.engine.StepTexts;
-import tern.checker.engine.reflect.ComparedFields;
-import tern.checker.engine.reflect.ForeignCollections;
-import tern.checker.engine.reflect.InstanceFields;
-import tern.checker.engine.reflect.PerClass;
-import tern.checker.engine.reflect.RecordType;
-import tern.checker.engine.reflect.ValueType;
 import tern.engine.Internal;
+import tern.engine.reflect.ComparedFields;
+import tern.engine.reflect.ForeignCollections;
+import tern.engine.reflect.InstanceFields;
+import tern.engine.reflect.PerClass;
+import tern.engine.reflect.RecordType;
+import tern.engine.reflect.ValueType;
 
 /// The texts of a protocol's values that guide the fuzzer. They are the same in every JVM: sets and
 /// maps are sorted, and no hash code appears.

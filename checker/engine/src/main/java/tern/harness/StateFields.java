@@ -8,9 +8,9 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.reflect.ForeignCollections;
-import tern.checker.engine.reflect.InstanceFields;
-import tern.checker.engine.reflect.ValueType;
+import tern.engine.reflect.ForeignCollections;
+import tern.engine.reflect.InstanceFields;
+import tern.engine.reflect.ValueType;
 
 /// Splits a state into the parts that a user would name: the fields of actors and the kinds of
 /// message, the fields of a state machine, or the variables of a spec.

@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import tern.checker.engine.Mail;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.reflect.RecordType;
-import tern.checker.engine.reflect.ValueType;
+import tern.engine.reflect.RecordType;
+import tern.engine.reflect.ValueType;
 import tern.engine.text.Plain;
 import tern.harness.ActorState.Status;
 

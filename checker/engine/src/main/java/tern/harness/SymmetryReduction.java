@@ -22,7 +22,7 @@ import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.Thrown;
-import tern.checker.engine.reflect.Details;
+import tern.engine.reflect.Details;
 
 /// A protocol under symmetry reduction: each state is replaced by its representative.
 ///

@@ -1,6 +1,6 @@
 package tern.harness;
 
-import static tern.checker.engine.reflect.HashMixer.mix;
+import static tern.engine.reflect.HashMixer.mix;
 
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package tern.harness;
 
 import java.util.Arrays;
-import tern.checker.engine.reflect.HashMixer;
+import tern.engine.reflect.HashMixer;
 
 /// Measures the coverage of a [Simulator] by the order of events at each node, after the timelines
 /// of Mallory (Meng et al., 2023). A node's *reaction* is the kind of a step together with the

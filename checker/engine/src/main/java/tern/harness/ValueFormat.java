@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.reflect.ForeignCollections;
-import tern.checker.engine.reflect.RecordType;
-import tern.checker.engine.reflect.ValueType;
 import tern.engine.Internal;
+import tern.engine.reflect.ForeignCollections;
+import tern.engine.reflect.RecordType;
+import tern.engine.reflect.ValueType;
 import tern.engine.text.Plain;
 
 /// Formats values in the notation of TLA+, such as `Prepared(1)` and `{1, 2}`.

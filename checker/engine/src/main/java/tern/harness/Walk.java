@@ -16,8 +16,8 @@ import tern.checker.engine.Guard;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
-import tern.checker.engine.reflect.Details;
 import tern.engine.Internal;
+import tern.engine.reflect.Details;
 import tern.harness.Interpreter.Transition;
 
 /// Executes a protocol step by step from an initial state. Unlike a state graph, it records for

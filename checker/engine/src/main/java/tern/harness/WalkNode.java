@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Subject.Choice.Kind;
-import tern.checker.engine.reflect.HashMixer;
+import tern.engine.reflect.HashMixer;
 import tern.engine.text.OneLine;
 import tern.harness.DelayPolicy.Level;
 

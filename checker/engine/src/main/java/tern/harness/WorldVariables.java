@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import tern.checker.engine.reflect.PerClass;
+import tern.engine.reflect.PerClass;
 import tern.harness.ActorState.Status;
 
 /// Presents a [World] as named variables; see [World#variables].

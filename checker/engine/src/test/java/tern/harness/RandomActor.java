@@ -3,7 +3,7 @@ package tern.harness;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
-import tern.checker.engine.reflect.HashMixer;
+import tern.engine.reflect.HashMixer;
 
 /// An actor whose handlers are drawn from a seed. Its state and its messages are small numbers. It
 /// treats all members of the group `peer` alike.

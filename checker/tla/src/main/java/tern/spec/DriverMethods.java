@@ -16,10 +16,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.JavaValues;
-import tern.checker.engine.reflect.ClosedPackageException;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.wire.ActionSignature;
 import tern.checker.value.Value;
+import tern.engine.reflect.ClosedPackageException;
 import tern.tla.UserError;
 
 /// The methods of a driver's class, which are found and called by reflection.

@@ -16,7 +16,7 @@ import tern.checker.engine.store.IntArray;
 import tern.checker.engine.store.PairTable;
 import tern.checker.engine.usercode.Watchdog;
 
-/// A search that keeps equal but [distinguishable][tern.checker.engine.reflect.Details] values
+/// A search that keeps equal but [distinguishable][tern.engine.reflect.Details] values
 /// apart, beside a graph that has merged them. Its states are those of real runs, and it expands
 /// only the ones that it is asked about. Not thread-safe.
 final class ApartSearch<S, N, E> {

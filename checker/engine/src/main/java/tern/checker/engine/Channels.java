@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import tern.checker.engine.reflect.Details;
 import tern.engine.Internal;
+import tern.engine.reflect.Details;
 
 /// The operations on the contents of each kind of channel. Contents are unmodifiable lists in a
 /// canonical order, so that channels that behave alike have equal lists: an inbox is sorted by

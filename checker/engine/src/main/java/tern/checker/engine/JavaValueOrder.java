@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.reflect.ValueType;
+import tern.engine.reflect.ValueType;
 
 /// A total order on a user's values that is the same in every JVM: by type, and then part by part.
 /// Only equal values have the same position.

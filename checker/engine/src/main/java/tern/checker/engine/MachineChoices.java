@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject.Choice;
-import tern.checker.engine.reflect.Details;
+import tern.engine.reflect.Details;
 
 /// Names and sorts the steps of a state machine for a [MachineWalker], by the rules of [StepOrder].
 /// The name of each event is computed once. Not thread-safe.

@@ -1,6 +1,6 @@
 package tern.checker.engine;
 
-import static tern.checker.engine.reflect.Shape.mix;
+import static tern.engine.reflect.Shape.mix;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -9,11 +9,11 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.reflect.HashMixer;
-import tern.checker.engine.reflect.Immutability;
-import tern.checker.engine.reflect.InstanceFields;
-import tern.checker.engine.reflect.ValueType;
 import tern.engine.Internal;
+import tern.engine.reflect.HashMixer;
+import tern.engine.reflect.Immutability;
+import tern.engine.reflect.InstanceFields;
+import tern.engine.reflect.ValueType;
 
 /// A 64-bit hash of the content of a user's value, by which a change in place is detected.
 /// `hashCode` would not do: it stays the same when a set gains 0, when a map gains a key that

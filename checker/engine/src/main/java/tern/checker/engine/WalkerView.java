@@ -1,13 +1,13 @@
 package tern.checker.engine;
 
-import static tern.checker.engine.reflect.Shape.mix;
+import static tern.engine.reflect.Shape.mix;
 
 import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.reflect.Shape;
 import tern.engine.Internal;
+import tern.engine.reflect.Shape;
 
 /// The current state of a [Walker] by nodes and channels, for a search that holds back messages. No
 /// result depends on what the walker has cached. Not thread-safe.

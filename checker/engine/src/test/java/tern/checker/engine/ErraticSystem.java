@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import tern.checker.engine.RandomSystem.Bit;
 import tern.checker.engine.RandomSystem.Whole;
-import tern.checker.engine.reflect.HashMixer;
+import tern.engine.reflect.HashMixer;
 
 /// A [RandomSystem] with a bound and more fatal failures, one of whose methods sometimes throws.
 record ErraticSystem(RandomSystem base, Shape shape, Method throwing)

@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.diff.GraphDiff;
-import tern.checker.engine.reflect.Immutability;
-import tern.checker.engine.reflect.StructuralHash;
+import tern.engine.reflect.Immutability;
+import tern.engine.reflect.StructuralHash;
 import tern.harness.StateMachine;
 
 /// A state machine that is stored by component has the same graph as in a plain search.

@@ -11,11 +11,11 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.stream.Stream;
-import tern.checker.engine.reflect.PerClass;
 import tern.checker.value.SetOf;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 import tern.engine.Internal;
+import tern.engine.reflect.PerClass;
 import tern.tla.trace.Fields;
 
 /// The table of the containers that have a TLA+ value. The translation to TLA+, the one for a driver's

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.fuzz.StepSource;
-import tern.checker.engine.reflect.HashMixer;
+import tern.engine.reflect.HashMixer;
 import tern.kernel.Assertion;
 import tern.kernel.Effect;
 import tern.kernel.Event;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
-import tern.checker.engine.reflect.HashMixer;
+import tern.engine.reflect.HashMixer;
 
 /// One thread's fuzzing corpus: the states that gave new coverage, each with the steps that first
 /// reached it.

@@ -14,7 +14,7 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Walker;
-import tern.checker.engine.reflect.HashMixer;
+import tern.engine.reflect.HashMixer;
 
 /// One thread of a [Campaign]. It takes the walks that [WalkKinds] chooses, in rounds, and collects
 /// their violations and statistics.

@@ -1,7 +1,7 @@
 package tern.checker.engine.fuzz;
 
 import static tern.checker.engine.Subject.NO_STEP;
-import static tern.checker.engine.reflect.Shape.mix;
+import static tern.engine.reflect.Shape.mix;
 
 import java.util.ArrayList;
 import java.util.List;

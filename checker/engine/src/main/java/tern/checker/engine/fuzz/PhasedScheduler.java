@@ -9,7 +9,7 @@ import tern.checker.engine.Move;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Subject.Choice;
-import tern.checker.engine.reflect.HashMixer;
+import tern.engine.reflect.HashMixer;
 
 /// Chooses steps at random, in phases of random length. A phase may partition the network or pause
 /// a node. Both only postpone steps, so they use no budget, and every walk is one that the system

@@ -1,6 +1,6 @@
 package tern.checker.engine.fuzz;
 
-import static tern.checker.engine.reflect.Shape.mix;
+import static tern.engine.reflect.Shape.mix;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,8 +19,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.engine.WalkerView;
-import tern.checker.engine.reflect.Shape;
 import tern.checker.engine.store.PairTable;
+import tern.engine.reflect.Shape;
 
 /// The states from which a [HoldSearch] resumes.
 ///

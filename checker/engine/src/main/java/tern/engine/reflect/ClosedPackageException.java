@@ -1,4 +1,4 @@
-package tern.checker.engine.reflect;
+package tern.engine.reflect;
 
 /// Thrown if the module of a user's class does not allow reflection. It is never reported as a
 /// failure of the user's code.

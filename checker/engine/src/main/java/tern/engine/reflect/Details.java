@@ -1,4 +1,4 @@
-package tern.checker.engine.reflect;
+package tern.engine.reflect;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.reflect.ValueType.Kind;
+import tern.engine.reflect.ValueType.Kind;
 
 /// Collects the details of a user's value that its `equals` may overlook: the order and the
 /// settings of each [Container], and the class and fields of each object with a hand-written

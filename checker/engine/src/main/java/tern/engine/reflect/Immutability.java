@@ -1,4 +1,4 @@
-package tern.checker.engine.reflect;
+package tern.engine.reflect;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.reflect.ValueType.Kind;
+import tern.engine.reflect.ValueType.Kind;
 
 /// Decides whether a user's value is constant: whether neither it nor any part can be modified. The
 /// declared types of a class's fields settle this for most parts, which then need not be read.

@@ -1,4 +1,4 @@
-package tern.checker.engine.reflect;
+package tern.engine.reflect;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
-package tern.checker.engine.reflect;
+package tern.engine.reflect;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.reflect.Container.Equality;
+import tern.engine.reflect.Container.Equality;
 
 /// The facts about a class that are needed to read its instances in one pass.
 ///

@@ -1,4 +1,4 @@
-package tern.checker.engine.reflect;
+package tern.engine.reflect;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;

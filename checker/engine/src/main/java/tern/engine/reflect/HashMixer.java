@@ -1,4 +1,4 @@
-package tern.checker.engine.reflect;
+package tern.engine.reflect;
 
 /// Combines numbers into 64-bit hashes that are the same in every JVM.
 public final class HashMixer {

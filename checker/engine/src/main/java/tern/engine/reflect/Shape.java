@@ -1,10 +1,10 @@
-package tern.checker.engine.reflect;
+package tern.engine.reflect;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.reflect.ValueType.Kind;
+import tern.engine.reflect.ValueType.Kind;
 
 /// A value as a tree of its parts, with three hashes that are the same in every JVM. A shape shares
 /// its unchanged parts with that of the value's predecessor, so only the changed parts are read.

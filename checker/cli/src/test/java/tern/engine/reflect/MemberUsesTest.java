@@ -1,4 +1,4 @@
-package tern.checker.engine.reflect;
+package tern.engine.reflect;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import tern.checker.engine.reflect.MemberUses.Use;
+import tern.engine.reflect.MemberUses.Use;
 
 /// Compares the engine's reader of class files with the JDK's. The test is in this module because
 /// the engine's own tests are compiled for Java 21, which lacks the JDK's reader.
