@@ -18,7 +18,7 @@ import tern.checker.engine.Effect;
 import tern.checker.engine.Interner;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
-import tern.checker.engine.store.PagedArray;
+import tern.engine.store.PagedArray;
 
 /// Tests that renaming the arguments of a handler renames its results, and changes nothing else.
 /// From each call, the test applies the generators of the symmetry until no new call arises, and so

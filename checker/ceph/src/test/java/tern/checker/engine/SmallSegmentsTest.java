@@ -19,10 +19,11 @@ import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.codec.SmallModel;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.ModelFile;
-import tern.checker.engine.store.ObjectSizes;
-import tern.checker.engine.store.PairTable;
 import tern.checker.explore.ClusterEncoding;
 import tern.checker.explore.ClusterSystem;
+import tern.engine.store.CheckpointFile;
+import tern.engine.store.ObjectSizes;
+import tern.engine.store.PairTable;
 
 /// Explores one of Ceph's models with tables whose segments are small.
 class SmallSegmentsTest {

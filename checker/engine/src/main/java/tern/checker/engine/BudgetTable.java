@@ -2,8 +2,8 @@ package tern.checker.engine;
 
 import java.util.ArrayList;
 import java.util.List;
-import tern.checker.engine.store.AppendOnlyTable;
-import tern.checker.engine.store.PagedArray;
+import tern.engine.store.AppendOnlyTable;
+import tern.engine.store.PagedArray;
 
 /// Assigns an id to each distinct budget, and caches the result of spending from it. A budget is a
 /// list of counters that limit optional moves, such as faults; see [NodeSystem#purse].

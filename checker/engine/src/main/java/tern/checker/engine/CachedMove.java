@@ -5,8 +5,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.MovePacker.Cause;
 import tern.checker.engine.Subject.Choice;
-import tern.checker.engine.store.SlowPath;
 import tern.engine.Internal;
+import tern.engine.store.SlowPath;
 
 /// A move of one node from one value, as a [MoveCache] keeps it. Its result is hashed and given an
 /// id only when a walk first needs it. Thread-safe.

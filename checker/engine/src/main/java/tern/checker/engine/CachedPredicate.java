@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.store.PairTable;
-import tern.checker.engine.store.SlowPath;
+import tern.engine.store.PairTable;
+import tern.engine.store.SlowPath;
 
 /// A predicate on a [LazyState], which is evaluated once for each combination of the places that it
 /// reads. A pure predicate has the same value in all states that agree on those places.

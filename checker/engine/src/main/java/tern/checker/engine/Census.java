@@ -1,7 +1,7 @@
 package tern.checker.engine;
 
-import tern.checker.engine.store.PairTable;
 import tern.engine.reflect.HashMixer;
+import tern.engine.store.PairTable;
 
 /// Counts the distinct states and steps that the fuzzer's walks have reached. It compares 64-bit
 /// fingerprints, so the counts are statistics only: no verdict depends on them. Thread-safe.

@@ -5,7 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-import tern.checker.engine.store.AppendOnlyTable;
+import tern.engine.store.AppendOnlyTable;
 
 /// A description of what one checkpoint of an exploration contains.
 ///

@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.store.AppendOnlyTable;
-import tern.checker.engine.store.VectorTree;
+import tern.engine.store.AppendOnlyTable;
+import tern.engine.store.CheckpointException;
+import tern.engine.store.CheckpointFile;
+import tern.engine.store.VectorTree;
 import tern.engine.text.Text;
 
 /// Saves an exploration to a [CheckpointFile], periodically and on request. Pass an instance to

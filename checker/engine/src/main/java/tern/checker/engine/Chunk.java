@@ -8,9 +8,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.StateGraph.Caught;
-import tern.checker.engine.store.PairBatch;
-import tern.checker.engine.store.PairTable;
-import tern.checker.engine.store.RecentRoots;
+import tern.engine.store.PairBatch;
+import tern.engine.store.PairTable;
+import tern.engine.store.RecentRoots;
 
 /// A range of consecutive states that one worker expands, with the results: successors, step
 /// counts, property values and failures.

@@ -2,8 +2,8 @@ package tern.checker.engine;
 
 import java.util.ArrayList;
 import java.util.List;
-import tern.checker.engine.store.IntArray;
-import tern.checker.engine.store.PairTable;
+import tern.engine.store.IntArray;
+import tern.engine.store.PairTable;
 
 /// Maps the states and events of a source [StateGraph] to the equal ones in a target graph with the
 /// same nodes and links. Lookups of the parts that states share are cached. Not thread-safe.

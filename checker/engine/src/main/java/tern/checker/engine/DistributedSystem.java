@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import tern.checker.engine.SharedCounts.Witness;
-import tern.checker.engine.store.VectorWriter;
 import tern.engine.Internal;
+import tern.engine.store.VectorWriter;
 
 /// One process's view of a system that several processes explore together. A state is a vector of
 /// ids that mean the same in every process, provided that all [add][#add] the same values in the

@@ -1,8 +1,8 @@
 package tern.checker.engine;
 
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.store.TooLargeException;
 import tern.engine.Internal;
+import tern.engine.store.TooLargeException;
 
 /// Thrown when the protocol's or a property's own code throws during an exploration. The message
 /// lists the steps that lead to the state.

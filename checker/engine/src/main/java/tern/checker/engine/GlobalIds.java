@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import tern.checker.engine.store.IntArray;
+import tern.engine.store.IntArray;
 
 /// Translates between the ids of one [TransitionCache], which depend on the order in which a
 /// process meets the values, and ids that several processes share. Each place of a state vector has

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tern.engine.store.Footprint;
 
 /// Gives integer ids to the values of a [TransitionCache], and translates between the id and the
 /// value in each place of a state vector. Thread-safe.

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import tern.checker.engine.store.PairMemo;
 import tern.engine.reflect.Details;
+import tern.engine.store.PairMemo;
 
 /// Decides whether a message is idle at a value of its receiver: whether every delivery there
 /// leaves the actor unchanged, has no effect and spends nothing. The network may still lose or

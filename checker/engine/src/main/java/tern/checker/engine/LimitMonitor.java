@@ -1,8 +1,8 @@
 package tern.checker.engine;
 
 import java.util.Optional;
-import tern.checker.engine.store.HeapMonitor;
-import tern.checker.engine.store.VectorTree;
+import tern.engine.store.HeapMonitor;
+import tern.engine.store.VectorTree;
 
 /// Detects when an exploration reaches one of its [Limits].
 final class LimitMonitor {

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import tern.checker.engine.store.AppendOnlyTable;
-import tern.checker.engine.store.IntArray;
-import tern.checker.engine.store.ObjectSizes;
-import tern.checker.engine.store.PagedArray;
-import tern.checker.engine.store.PairTable;
-import tern.checker.engine.store.SlowPath;
+import tern.engine.store.AppendOnlyTable;
+import tern.engine.store.IntArray;
+import tern.engine.store.ObjectSizes;
+import tern.engine.store.PagedArray;
+import tern.engine.store.PairTable;
+import tern.engine.store.SlowPath;
 
 /// Assigns an id to each distinct sequence of messages that has occurred in a channel. Messages are
 /// represented by their ids, too.

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.MovePacker.Cause;
-import tern.checker.engine.store.PagedArray;
-import tern.checker.engine.store.PairTable;
+import tern.engine.store.PagedArray;
+import tern.engine.store.PairTable;
 
 /// Memoises the calls by which a [Walker] asks a system for moves. Thread-safe.
 final class MoveCache<N, M, E> {

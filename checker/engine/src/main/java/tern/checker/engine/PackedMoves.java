@@ -2,8 +2,8 @@ package tern.checker.engine;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.store.ObjectSizes;
-import tern.checker.engine.store.PairTable;
+import tern.engine.store.ObjectSizes;
+import tern.engine.store.PairTable;
 
 /// The moves that a node can take from one local state for one [Trigger]. They are packed into int
 /// arrays, so that they can be read sequentially. Each move consists of:

@@ -2,9 +2,9 @@ package tern.checker.engine;
 
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import tern.checker.engine.store.IntArray;
-import tern.checker.engine.store.PairTable;
-import tern.checker.engine.store.SlowPath;
+import tern.engine.store.IntArray;
+import tern.engine.store.PairTable;
+import tern.engine.store.SlowPath;
 
 /// Caches the results of a [ProjectedTest] by state vector. Thread-safe.
 ///

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.store.IntArray;
-import tern.checker.engine.store.ObjectSizes;
-import tern.checker.engine.store.PagedArray;
-import tern.checker.engine.store.PairTable;
+import tern.engine.store.IntArray;
+import tern.engine.store.ObjectSizes;
+import tern.engine.store.PagedArray;
+import tern.engine.store.PairTable;
 
 /// Caches the results of one question over views (projections of node values), so that each
 /// combination of views is evaluated once.

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.store.PairTable;
+import tern.engine.store.PairTable;
 
 /// The reduction of one round of a [StaleSearch]: it skips idle messages, drops stale ones, and
 /// records what the check of those drops needs. Thread-safe.

@@ -5,7 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import tern.checker.engine.store.AppendOnlyTable;
+import tern.engine.store.AppendOnlyTable;
 
 /// Saves and restores a table of integer lists in a checkpoint.
 record SavedLists(Interner<List<Integer>> lists) implements AppendOnlyTable {

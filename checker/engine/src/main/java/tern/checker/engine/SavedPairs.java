@@ -3,8 +3,8 @@ package tern.checker.engine;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import tern.checker.engine.store.AppendOnlyTable;
-import tern.checker.engine.store.PairTable;
+import tern.engine.store.AppendOnlyTable;
+import tern.engine.store.PairTable;
 
 /// Saves and restores a [PairTable] in a checkpoint.
 record SavedPairs(PairTable pairs) implements AppendOnlyTable {

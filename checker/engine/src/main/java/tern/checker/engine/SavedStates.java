@@ -3,7 +3,7 @@ package tern.checker.engine;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import tern.checker.engine.store.AppendOnlyTable;
+import tern.engine.store.AppendOnlyTable;
 
 /// Saves and restores the states of a graph in a checkpoint, usually in 9 bytes each. Breadth-first
 /// order makes parent numbers non-decreasing, so each parent is stored as a small difference from

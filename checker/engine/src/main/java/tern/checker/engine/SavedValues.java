@@ -4,7 +4,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.function.Function;
-import tern.checker.engine.store.AppendOnlyTable;
+import tern.engine.store.AppendOnlyTable;
 
 /// Saves and restores the values of an [Interner] in a checkpoint.
 record SavedValues<T>(Interner<T> interner, Function<T, byte[]> encode, Function<byte[], T> decode)

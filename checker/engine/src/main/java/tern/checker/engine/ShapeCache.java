@@ -3,8 +3,8 @@ package tern.checker.engine;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.store.PagedArray;
 import tern.engine.reflect.Shape;
+import tern.engine.store.PagedArray;
 
 /// The [Shape] of each value of a [WalkCache] that a search has asked about. Thread-safe.
 final class ShapeCache {

@@ -1,7 +1,7 @@
 package tern.checker.engine;
 
 import java.util.Arrays;
-import tern.checker.engine.store.ObjectSizes;
+import tern.engine.store.ObjectSizes;
 
 /// Stores the sleep set of each unexpanded state. A sleep set holds the steps whose successors the
 /// exploration has already found, and so need not look up (Godefroid, "Partial-Order Methods for

@@ -1,7 +1,7 @@
 package tern.checker.engine;
 
-import tern.checker.engine.store.PairTable;
-import tern.checker.engine.store.VectorTree;
+import tern.engine.store.PairTable;
+import tern.engine.store.VectorTree;
 
 /// Decompresses the next states that a worker will expand. It processes all of them together, one
 /// cell of the [VectorTree] at a time, so that their cache misses overlap. Not thread-safe.

@@ -10,7 +10,7 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import tern.checker.engine.Subject.Choice;
-import tern.checker.engine.store.PagedArray;
+import tern.engine.store.PagedArray;
 
 /// Sorts a system's enabled steps by name, and the outcomes of one event by the states that they
 /// lead to. Thread-safe.

@@ -1,10 +1,10 @@
 package tern.checker.engine;
 
 import java.util.Arrays;
-import tern.checker.engine.store.PairBatch;
-import tern.checker.engine.store.PairCache;
-import tern.checker.engine.store.PairTable;
-import tern.checker.engine.store.VectorTree;
+import tern.engine.store.PairBatch;
+import tern.engine.store.PairCache;
+import tern.engine.store.PairTable;
+import tern.engine.store.VectorTree;
 
 /// Collects the successor states that a worker computes for a [Chunk], and compresses their state
 /// vectors with a [VectorTree]. It processes many vectors together, one cell of the tree at a time.

@@ -3,10 +3,10 @@ package tern.checker.engine;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.LinkContents.Inbox;
-import tern.checker.engine.store.PairCache;
-import tern.checker.engine.store.PairTable;
-import tern.checker.engine.store.ResultCache;
-import tern.checker.engine.store.SlowPath;
+import tern.engine.store.PairCache;
+import tern.engine.store.PairTable;
+import tern.engine.store.ResultCache;
+import tern.engine.store.SlowPath;
 
 /// One thread's cache of recent [TransitionCache] lookups, which avoids most accesses to the large
 /// shared tables. Not thread-safe.

@@ -2,7 +2,7 @@ package tern.checker.engine;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
-import tern.checker.engine.store.PairTable;
+import tern.engine.store.PairTable;
 
 /// Groups moves into numbered classes, so that a set of moves fits in one `long`; see [SleepSets].
 /// Each FIFO channel from one sender has one class, for all moves that receive from it. Each

@@ -2,8 +2,8 @@ package tern.checker.engine;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import tern.checker.engine.store.PairMemo;
-import tern.checker.engine.store.PairTable;
+import tern.engine.store.PairMemo;
+import tern.engine.store.PairTable;
 
 /// The changes that the steps of all rounds have made to the views of actors. A view is an actor's
 /// value together with the remaining budgets. The graph only grows. Thread-safe, apart from

@@ -7,9 +7,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.MovePacker.Cause;
 import tern.checker.engine.Subject.Choice;
-import tern.checker.engine.store.IntArray;
-import tern.checker.engine.store.PagedArray;
-import tern.checker.engine.store.PairTable;
+import tern.engine.store.IntArray;
+import tern.engine.store.PagedArray;
+import tern.engine.store.PairTable;
 
 /// The caches that all [Walker]s of a system share. They are replaced when the heap fills up.
 /// Thread-safe.

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import tern.engine.store.CheckpointFile;
 
 /// A process for tests to kill. It explores a system of counters and writes checkpoints
 /// continuously.

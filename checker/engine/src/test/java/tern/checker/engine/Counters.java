@@ -6,10 +6,10 @@ import java.util.Optional;
 
 /// A test system of independent nodes, each of which counts up to `limit`. A counter that reaches
 /// `death` is a fatal failure. At `trap`, the system's code throws.
-record Counters(int count, int limit, int death, int trap)
+public record Counters(int count, int limit, int death, int trap)
     implements NodeSystem<List<Integer>, Integer, Void, Integer> {
 
-  static Counters of(int count, int limit) {
+  public static Counters of(int count, int limit) {
     return new Counters(count, limit, -1, -1);
   }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tern.engine.store.Footprint;
 
 class ExplorerTest {
   private static final Limits NONE = Limits.NONE;

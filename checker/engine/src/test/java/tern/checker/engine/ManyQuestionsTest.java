@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Question.View;
+import tern.engine.store.CheckpointFile;
 
 /// The number of questions is not limited by the width of a machine word.
 class ManyQuestionsTest {

@@ -15,15 +15,15 @@ import tern.checker.engine.RandomSystem.Whole;
 ///
 /// @param varied whether the system has all kinds of channel, messages in its initial states, loss
 ///   and duplication
-record RandomSystem(long seed, int count, List<Link> links, boolean varied)
+public record RandomSystem(long seed, int count, List<Link> links, boolean varied)
     implements NodeSystem<Whole, Integer, Bit, Integer> {
   private static final int MOVES = 4;
   private static final int LAST = 1 << 4;
   private static final int FAILED = 1 << 5;
 
-  record Whole(List<Integer> nodes, List<List<Bit>> links, List<Integer> budget) {}
+  public record Whole(List<Integer> nodes, List<List<Bit>> links, List<Integer> budget) {}
 
-  record Bit(int sender, Integer content) implements Mail {}
+  public record Bit(int sender, Integer content) implements Mail {}
 
   static RandomSystem of(long seed) {
     var random = new Random(0x9E3779B97F4A7C15L * seed);
@@ -39,7 +39,7 @@ record RandomSystem(long seed, int count, List<Link> links, boolean varied)
     return new RandomSystem(seed, count, List.copyOf(links), false);
   }
 
-  static RandomSystem varied(long seed) {
+  public static RandomSystem varied(long seed) {
     var random = new Random(0x9E3779B97F4A7C15L * seed);
     int count = 2 + random.nextInt(2);
     var links = new ArrayList<Link>();

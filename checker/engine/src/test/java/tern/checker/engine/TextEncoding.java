@@ -5,14 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.function.Function;
 
 /// A checkpoint encoding for test systems, which stores values as UTF-8 text.
-record TextEncoding<N, M, E>(
+public record TextEncoding<N, M, E>(
     Function<N, String> ofNode,
     Function<String, N> toNode,
     Function<String, M> toMessage,
     Function<String, E> toEvent)
     implements Encoding<N, M, E> {
 
-  static final TextEncoding<Integer, Void, Integer> COUNTERS =
+  public static final TextEncoding<Integer, Void, Integer> COUNTERS =
       new TextEncoding<>(
           String::valueOf,
           Integer::valueOf,
@@ -21,7 +21,7 @@ record TextEncoding<N, M, E>(
           },
           Integer::valueOf);
 
-  static final TextEncoding<TwoPhaseCommit.Node, TwoPhaseCommit.Message, String> COMMIT =
+  public static final TextEncoding<TwoPhaseCommit.Node, TwoPhaseCommit.Message, String> COMMIT =
       new TextEncoding<>(
           TwoPhaseCommit.Node::toText,
           TwoPhaseCommit.Node::ofText,

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 /// received any number of times, so here a receiver puts it back into its channel.
 ///
 /// TLC finds 288 distinct states for three resource managers, at depth 11.
-record TwoPhaseCommit(int managers)
+public record TwoPhaseCommit(int managers)
     implements NodeSystem<
         TwoPhaseCommit.Whole, TwoPhaseCommit.Node, TwoPhaseCommit.Message, String> {
   static final int MANAGER = 0;
@@ -28,7 +28,7 @@ record TwoPhaseCommit(int managers)
   /// The state of one manager.
   ///
   /// @param prepared the resource managers that the transaction manager knows to be prepared
-  record Node(int number, State state, List<Integer> prepared) {
+  public record Node(int number, State state, List<Integer> prepared) {
     Node with(State next) {
       return new Node(number, next, prepared);
     }
@@ -50,17 +50,17 @@ record TwoPhaseCommit(int managers)
   }
 
   /// A protocol message.
-  enum Message {
+  public enum Message {
     PREPARED,
     COMMIT,
     ABORT
   }
 
   /// The global state.
-  record Whole(List<Node> nodes, List<List<Message>> links) {}
+  public record Whole(List<Node> nodes, List<List<Message>> links) {}
 
   /// The invariant that no resource manager commits while another aborts. TLA+: `TCConsistent`.
-  static final Question<Whole, Node> CONSISTENT =
+  public static final Question<Whole, Node> CONSISTENT =
       new Question<>(
           "ConsistentInv",
           Question.Kind.INVARIANT,
@@ -73,7 +73,7 @@ record TwoPhaseCommit(int managers)
                   })));
 
   /// The reachability goal that every manager has committed.
-  static final Question<Whole, Node> ALL_COMMITTED =
+  public static final Question<Whole, Node> ALL_COMMITTED =
       new Question<>(
           "ReachCommitted",
           Question.Kind.REACH,

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import tern.checker.engine.DiskSync;
+import tern.engine.store.DiskSync;
 
 /// The new contents of a file, held in a temporary file in the same directory until [#publish]
 /// replaces the original atomically. Until then the original is unchanged. The temporary file is

@@ -17,7 +17,7 @@ import tern.checker.engine.WalkerView;
 import tern.checker.engine.fuzz.RestingStates.Hold;
 import tern.checker.engine.fuzz.RestingStates.Point;
 import tern.checker.engine.fuzz.RestingStates.Rest;
-import tern.checker.engine.store.PairTable;
+import tern.engine.store.PairTable;
 
 /// The part of guided fuzzing that seeks the bugs of a message that stays in flight for long. It
 /// searches the *resting states*: those in which every fair step is held back.

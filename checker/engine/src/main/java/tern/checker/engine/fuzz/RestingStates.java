@@ -19,8 +19,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.engine.WalkerView;
-import tern.checker.engine.store.PairTable;
 import tern.engine.reflect.Shape;
+import tern.engine.store.PairTable;
 
 /// The states from which a [HoldSearch] resumes.
 ///

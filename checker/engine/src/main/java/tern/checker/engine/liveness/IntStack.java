@@ -2,7 +2,7 @@ package tern.checker.engine.liveness;
 
 import java.util.Arrays;
 import tern.checker.engine.Limits;
-import tern.checker.engine.store.TooLargeException;
+import tern.engine.store.TooLargeException;
 import tern.engine.text.Text;
 
 /// A growable stack of ints.

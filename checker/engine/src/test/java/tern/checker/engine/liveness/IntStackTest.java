@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import org.junit.jupiter.api.Test;
-import tern.checker.engine.store.TooLargeException;
+import tern.engine.store.TooLargeException;
 
 class IntStackTest {
   @Test

@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.store;
 
 /// Thrown when a checkpoint file cannot be read, written or used. The message is one line that
 /// names the file.
@@ -9,7 +9,7 @@ public final class CheckpointException extends RuntimeException {
     super(message);
   }
 
-  CheckpointException(String message, Throwable cause) {
+  public CheckpointException(String message, Throwable cause) {
     super(message, cause);
   }
 }

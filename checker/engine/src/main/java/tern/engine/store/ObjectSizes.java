@@ -1,4 +1,4 @@
-package tern.checker.engine.store;
+package tern.engine.store;
 
 /// Computes object sizes in bytes, assuming HotSpot's layout with compressed references.
 public final class ObjectSizes {

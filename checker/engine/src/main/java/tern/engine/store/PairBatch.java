@@ -1,4 +1,4 @@
-package tern.checker.engine.store;
+package tern.engine.store;
 
 /// A batch of int pairs that a [PairTable] looks up together. Each lookup in a large table waits
 /// for main memory, and batching lets the CPU overlap those waits. Not thread-safe.

@@ -1,4 +1,4 @@
-package tern.checker.engine.store;
+package tern.engine.store;
 
 /// The hash function of the small direct-mapped caches.
 public final class CacheSlots {

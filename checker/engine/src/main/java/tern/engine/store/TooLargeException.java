@@ -1,4 +1,4 @@
-package tern.checker.engine.store;
+package tern.engine.store;
 
 /// Thrown when a model exceeds a fixed limit of the engine, which a larger heap would not lift.
 public final class TooLargeException extends IllegalStateException {

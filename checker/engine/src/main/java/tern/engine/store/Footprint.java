@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.store;
 
 /// The heap usage of one data structure of an exploration.
 ///

@@ -1,4 +1,4 @@
-package tern.checker.engine.store;
+package tern.engine.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.store;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

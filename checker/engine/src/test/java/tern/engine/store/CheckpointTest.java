@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -19,6 +19,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.engine.Checkpoints;
+import tern.checker.engine.Counters;
+import tern.checker.engine.ExplorationException;
+import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.Limits;
+import tern.checker.engine.Question;
+import tern.checker.engine.RandomSystem;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Stop;
+import tern.checker.engine.TextEncoding;
+import tern.checker.engine.TwoPhaseCommit;
 import tern.checker.engine.diff.GraphDiff;
 
 class CheckpointTest {

@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.store;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
@@ -190,7 +190,7 @@ public final class CheckpointFile implements AutoCloseable {
     }
   }
 
-  Path path() {
+  public Path path() {
     return path;
   }
 
@@ -200,7 +200,7 @@ public final class CheckpointFile implements AutoCloseable {
   }
 
   /// Returns the number of commits in the file.
-  int commits() {
+  public int commits() {
     return commits;
   }
 
@@ -210,24 +210,24 @@ public final class CheckpointFile implements AutoCloseable {
   }
 
   /// Returns the file's length in bytes, up to the end of the last commit.
-  long length() {
+  public long length() {
     return end;
   }
 
   /// Returns a stream of the data of all commits, oldest first.
-  DataInputStream readCommits() throws IOException {
+  public DataInputStream readCommits() throws IOException {
     var in = input(channel.position(DATA_OFFSET));
     var unused = readIdentity(in); // it precedes the first commit
     return in;
   }
 
   /// A callback that writes the data of one commit.
-  interface Content {
+  public interface Content {
     void write(DataOutputStream out) throws IOException;
   }
 
   /// Appends a commit. If this throws, the previous commit remains valid.
-  void commit(Content content) throws IOException {
+  public void commit(Content content) throws IOException {
     var checksum = sum != null ? sum : CheckpointSlot.checksumOf(channel, DATA_OFFSET, end);
     if (checksum == null) {
       throw new IOException("the file was truncated during the run");
@@ -255,7 +255,7 @@ public final class CheckpointFile implements AutoCloseable {
   }
 
   /// Truncates the file to the last commit, to free the disk space that a failed commit used.
-  void rollBack() {
+  public void rollBack() {
     try {
       channel.truncate(end);
     } catch (IOException ignored) {
@@ -295,7 +295,7 @@ public final class CheckpointFile implements AutoCloseable {
   }
 
   /// Returns the reason for an I/O failure as a short phrase, for an error message.
-  static String reason(IOException e) {
+  public static String reason(IOException e) {
     return switch (e) {
       case NoSuchFileException unused -> "no such file or directory";
       case AccessDeniedException unused -> "permission denied";

@@ -1,4 +1,4 @@
-package tern.checker.engine.store;
+package tern.engine.store;
 
 /// A direct-mapped cache of recent [PairTable] lookups, small enough for the CPU cache. Not
 /// thread-safe.
