@@ -16,9 +16,9 @@ import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.MutationFingerprint;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.reflect.Details;
 import tern.engine.text.Text;
+import tern.engine.usercode.Watchdog;
 import tern.harness.ActorState.Status;
 import tern.harness.HandlerContext.Outcome;
 

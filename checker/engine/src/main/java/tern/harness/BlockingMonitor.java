@@ -8,11 +8,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.usercode.ThrowSite;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.text.Doubt;
 import tern.engine.text.Plain;
 import tern.engine.text.Warning;
+import tern.engine.usercode.ThrowSite;
+import tern.engine.usercode.Watchdog;
 
 /// Warns if one thread blocks in the steps of a simulation, where no task or message can end its
 /// wait. It samples the thread's state from a daemon thread, which runs only while steps are taken.

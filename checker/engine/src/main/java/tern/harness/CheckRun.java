@@ -12,7 +12,7 @@ import tern.checker.engine.Fallible;
 import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.usercode.Watchdog;
+import tern.engine.usercode.Watchdog;
 
 /// One run of a [Check]: it searches, passes each violation on to a listener, and builds the
 /// result.

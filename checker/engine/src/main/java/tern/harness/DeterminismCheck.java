@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.engine.Subject;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.text.Doubt;
 import tern.engine.text.Warning;
+import tern.engine.usercode.Watchdog;
 
 /// Tests whether two replays of the same steps look the same to the fuzzer.
 final class DeterminismCheck {

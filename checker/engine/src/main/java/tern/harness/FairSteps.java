@@ -19,7 +19,7 @@ import tern.checker.engine.Thrown;
 import tern.checker.engine.liveness.Lasso;
 import tern.checker.engine.liveness.LivenessProblem;
 import tern.checker.engine.liveness.LivenessProblem.Condition;
-import tern.checker.engine.usercode.Watchdog;
+import tern.engine.usercode.Watchdog;
 
 /// Applies [Fairness] declarations to the steps of one liveness check, and notices the declarations
 /// that match none.

@@ -15,11 +15,11 @@ import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.ShrunkViolation;
 import tern.checker.engine.fuzz.Triage;
-import tern.checker.engine.usercode.HangException;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
+import tern.engine.usercode.HangException;
+import tern.engine.usercode.Watchdog;
 
 /// One run of a [Fuzz]: it runs a campaign, and shrinks and confirms each violation that the
 /// campaign finds. A hang, a full heap or an error of a `Fallible` protocol ends the run, and is

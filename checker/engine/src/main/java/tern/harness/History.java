@@ -10,9 +10,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.MutationFingerprint;
-import tern.checker.engine.usercode.HangException;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.text.Plain;
+import tern.engine.usercode.HangException;
+import tern.engine.usercode.Watchdog;
 
 /// A record of the operations that clients invoke on a concurrent object, and of their results, in
 /// real-time order. Thread-safe.

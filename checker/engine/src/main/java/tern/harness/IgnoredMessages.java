@@ -7,7 +7,7 @@ import java.util.Map;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
-import tern.checker.engine.usercode.Watchdog;
+import tern.engine.usercode.Watchdog;
 
 /// Counts the messages that their receivers would ignore. A message that waits is not among them,
 /// whether for [later][Actor.Context#later], for a restart, or behind another one in its queue.

@@ -10,9 +10,9 @@ import java.util.function.Predicate;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
-import tern.checker.engine.usercode.OptionalWork;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
+import tern.engine.usercode.OptionalWork;
 import tern.harness.LimitAdvice.Caller;
 
 /// Measures what has made a search too large, and finds the reductions that apply.

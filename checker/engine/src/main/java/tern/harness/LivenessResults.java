@@ -23,9 +23,9 @@ import tern.checker.engine.liveness.LivenessProblem;
 import tern.checker.engine.liveness.LivenessProblem.Response;
 import tern.checker.engine.liveness.Obligation;
 import tern.checker.engine.liveness.TerminationResult;
-import tern.checker.engine.usercode.HangException;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.text.Warning;
+import tern.engine.usercode.HangException;
+import tern.engine.usercode.Watchdog;
 import tern.harness.Property.Kind;
 
 /// The results of a protocol's liveness properties on its state graph. There are none if the graph

@@ -15,9 +15,9 @@ import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.reflect.FieldReader;
 import tern.engine.reflect.ValueType;
+import tern.engine.usercode.Watchdog;
 
 /// A quick test for two mistakes in a protocol that would invalidate every result: values that are
 /// compared by identity, and methods that return different results for the same arguments.

@@ -7,10 +7,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.ShrinkingFailure;
-import tern.checker.engine.usercode.ThrowSite;
 import tern.engine.text.OneLine;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
+import tern.engine.usercode.ThrowSite;
 
 /// A [Schedule] with the results of its replay, and with the hooks of a jqwik property.
 public final class ReplayedSchedule<S, E> implements Schedule<S, E> {

@@ -21,8 +21,8 @@ import tern.checker.engine.Subject;
 import tern.checker.engine.Walker;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.Shrinker;
-import tern.checker.engine.usercode.ThrowSite;
-import tern.checker.engine.usercode.Watchdog;
+import tern.engine.usercode.ThrowSite;
+import tern.engine.usercode.Watchdog;
 
 /// Turns step names into [Schedule]s by replaying them, and notices if a replay does not repeat
 /// what was seen before. Not thread-safe.

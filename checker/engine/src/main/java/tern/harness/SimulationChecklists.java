@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import tern.checker.engine.usercode.ThrowSite;
 import tern.engine.reflect.TypeCases;
 import tern.engine.text.Doubt;
 import tern.engine.text.Warning;
+import tern.engine.usercode.ThrowSite;
 import tern.harness.Checklist.Kind;
 
 /// Notes which steps, timers, faults and types of message a simulation has, and which of them any

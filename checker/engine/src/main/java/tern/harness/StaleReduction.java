@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.usercode.Watchdog;
+import tern.engine.usercode.Watchdog;
 
 /// Prepares actors for a search that [drops stale messages][Check#dropStaleMessages]. That search
 /// has wrong values for the network and for the budgets of its faults, so this class refuses a

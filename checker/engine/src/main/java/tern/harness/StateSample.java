@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.reflect.StructuralHash;
+import tern.engine.usercode.Watchdog;
 
 /// A sample of a search's states, with their figures. It depends only on the graph.
 final class StateSample<S> {

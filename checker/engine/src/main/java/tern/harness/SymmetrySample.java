@@ -8,8 +8,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.reflect.Details;
+import tern.engine.usercode.Watchdog;
 
 /// Tests the symmetry of a [SymmetryReduction] on a sample of states: each must step to the same
 /// representatives as its own representative.

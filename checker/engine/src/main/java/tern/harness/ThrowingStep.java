@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Move;
 import tern.checker.engine.Thrown;
-import tern.checker.engine.usercode.ThrowSite;
+import tern.engine.usercode.ThrowSite;
 import tern.harness.Interpreter.Delivery;
 
 /// Finds the steps that throw in a state, by trying them. A [StateMachine] has no such step, as it

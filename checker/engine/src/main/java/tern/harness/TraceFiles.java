@@ -12,12 +12,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.usercode.OptionalWork;
 import tern.engine.Internal;
 import tern.engine.text.OneLine;
 import tern.engine.text.Plain;
 import tern.engine.text.PrintableText;
 import tern.engine.text.Shell;
+import tern.engine.usercode.OptionalWork;
 
 /// Writes the traces of failed tests, as files that `tern page` opens. If the class path has a
 /// [#VIEWER], as in an assignment, it also writes each trace as a page of its own.

@@ -5,10 +5,10 @@ import java.util.List;
 import tern.checker.engine.Link;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.text.Doubt;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
+import tern.engine.usercode.Watchdog;
 
 /// Finds the ways in which a search can pass without testing what its author meant, and returns
 /// sentences for [Result#warnings]. See also [IgnoredDeclarations].

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tern.checker.engine.Step;
-import tern.checker.engine.usercode.OptionalWork;
-import tern.checker.engine.usercode.Watchdog;
+import tern.engine.usercode.OptionalWork;
+import tern.engine.usercode.Watchdog;
 
 /// Makes a user's code fail only in optional work, which must leave the verdicts as they are.
 @Isolated("shortens the patience")

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.Isolated;
 import tern.checker.engine.Step;
-import tern.checker.engine.usercode.HangException;
+import tern.engine.usercode.HangException;
 import tern.testing.TestSeed;
 
 /// A time limit holds wherever a user's code blocks, and loses no violation.

@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.store.IntArray;
 import tern.engine.store.PairTable;
+import tern.engine.usercode.Watchdog;
 
 /// A search that keeps equal but [distinguishable][tern.engine.reflect.Details] values
 /// apart, beside a graph that has merged them. Its states are those of real runs, and it expands

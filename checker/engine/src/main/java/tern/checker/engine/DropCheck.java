@@ -2,8 +2,8 @@ package tern.checker.engine;
 
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.store.VectorTree;
+import tern.engine.usercode.Watchdog;
 
 /// One check of the drops of a [Round], on several threads and within the limits on time and
 /// memory.

@@ -1,5 +1,7 @@
 package tern.checker.engine;
 
+import tern.engine.usercode.StepCreationHook;
+
 /// An effect of a [Move] on a channel or on another node. A channel is identified by its index in
 /// [NodeSystem#links].
 ///

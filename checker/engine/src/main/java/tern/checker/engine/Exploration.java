@@ -6,9 +6,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.usercode.HangException;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.store.TooLargeException;
+import tern.engine.usercode.HangException;
+import tern.engine.usercode.Watchdog;
 
 /// One run of an [Explorer]. Worker threads expand chunks of states in parallel. The results are
 /// merged in chunk order, by whichever worker is free, so that state numbers, parents and counts do

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.Internal;
+import tern.engine.usercode.Watchdog;
 
 /// A state graph that grows only by the states that its caller chooses to expand. Not thread-safe.
 @Internal

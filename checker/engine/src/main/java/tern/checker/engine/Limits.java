@@ -1,8 +1,8 @@
 package tern.checker.engine;
 
 import java.time.Duration;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.store.PairTable;
+import tern.engine.usercode.Watchdog;
 
 /// The limits at which an exploration stops, even if it is incomplete.
 ///

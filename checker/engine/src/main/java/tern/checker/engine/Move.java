@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.List;
+import tern.engine.usercode.StepCreationHook;
 
 /// A local transition of one node, as returned by [NodeSystem#moves] and [NodeSystem#receive].
 ///

@@ -6,8 +6,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.store.PairMemo;
+import tern.engine.usercode.Watchdog;
 
 /// Infers which messages are stale, from a [ViewGraph] as it is when this object is created. A
 /// message is stale at a view if it is [idle][IdleMessages] at every view that the graph can reach

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.usercode.HangException;
-import tern.checker.engine.usercode.Watchdog;
+import tern.engine.usercode.HangException;
+import tern.engine.usercode.Watchdog;
 
 /// Explores actors without their stale messages, in rounds.
 ///

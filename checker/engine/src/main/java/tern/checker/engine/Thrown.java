@@ -2,10 +2,10 @@ package tern.checker.engine;
 
 import static java.util.stream.Collectors.joining;
 
-import tern.checker.engine.usercode.ThrowSite;
 import tern.engine.Internal;
 import tern.engine.reflect.ClosedPackageException;
 import tern.engine.store.TooLargeException;
+import tern.engine.usercode.ThrowSite;
 
 /// An exception or error that a user's step or property has thrown, and that counts as a violation.
 ///

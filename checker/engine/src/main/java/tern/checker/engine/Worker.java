@@ -7,11 +7,11 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.StateGraph.Caught;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.store.PairBatch;
 import tern.engine.store.PairTable;
 import tern.engine.store.RecentRoots;
 import tern.engine.store.VectorTree;
+import tern.engine.usercode.Watchdog;
 
 /// The per-thread part of an exploration, which computes the successors of states and evaluates the
 /// properties (`Question`s) on them. Not thread-safe.

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.usercode.Watchdog;
+import tern.engine.usercode.Watchdog;
 import tern.harness.PageJson;
 import tern.harness.PageJson.Claim;
 import tern.harness.PageJson.Facts;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
-import tern.checker.engine.usercode.OptionalWork;
+import tern.engine.usercode.OptionalWork;
 import tern.tla.UserError;
 import tern.tla.config.AssignedConstants;
 import tern.tla.config.ConfigFile;

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.usercode.Watchdog;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.GraphRequest;
 import tern.checker.tlc.wire.ReplyKind;
@@ -12,6 +11,7 @@ import tern.checker.tlc.wire.RequestKind;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 import tern.engine.Internal;
+import tern.engine.usercode.Watchdog;
 
 /// One model-checking run of TLC, in a child JVM.
 public final class TlcRun implements AutoCloseable {

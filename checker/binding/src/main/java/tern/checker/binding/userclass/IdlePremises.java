@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.usercode.OptionalWork;
-import tern.checker.engine.usercode.Watchdog;
 import tern.checker.tlc.wire.PropertyShape;
 import tern.checker.value.SpecState;
+import tern.engine.usercode.OptionalWork;
+import tern.engine.usercode.Watchdog;
 
 /// Finds each `P ~> Q` of a spec whose premise is true in no state of its graph.
 record IdlePremises(SpecEvaluator spec, StateGraph<Object, Object> graph) {

@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tern.checker.engine.ExplorationException;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.usercode.HangException;
 import tern.checker.tlc.TlcException;
+import tern.engine.usercode.HangException;
 import tern.harness.UnboundedException;
 import tern.tla.UserError;
 

@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
-import tern.checker.engine.usercode.HangException;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.text.Warning;
+import tern.engine.usercode.HangException;
+import tern.engine.usercode.Watchdog;
 
 /// A fuzzing run. It executes random walks in rounds of a fixed number of steps. Threads exchange
 /// the states that gave new coverage only between rounds and in a fixed order, so the result does

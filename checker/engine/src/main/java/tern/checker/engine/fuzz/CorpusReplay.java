@@ -13,8 +13,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.text.Text;
+import tern.engine.usercode.Watchdog;
 
 /// Replays stored corpus entries, because the protocol may have changed since they were saved. The
 /// stored coverage is never trusted: if no entry really had it, the states with that coverage would

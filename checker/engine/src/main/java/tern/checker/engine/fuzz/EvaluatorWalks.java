@@ -10,7 +10,7 @@ import java.util.function.IntConsumer;
 import tern.checker.engine.SelfWalking;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Walker;
-import tern.checker.engine.usercode.Watchdog;
+import tern.engine.usercode.Watchdog;
 
 /// The walks that a [SelfWalking] system, such as a spec's evaluator, takes for one [Fuzzer], in
 /// batches. They come next whenever they are [behind their share][#due], which is nearly all steps,

@@ -9,9 +9,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
-import tern.checker.engine.usercode.Watchdog;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
+import tern.engine.usercode.Watchdog;
 
 /// Checks the initial states of a subject that has several, since walks begin in only some.
 final class InitialStates {

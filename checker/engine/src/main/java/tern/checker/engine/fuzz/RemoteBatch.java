@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
-import tern.checker.engine.usercode.Watchdog;
+import tern.engine.usercode.Watchdog;
 
 /// One worker's part in a round of a [Campaign] that is spread over several JVMs. It depends on no
 /// earlier batch, so any worker can run or repeat it.

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
-import tern.checker.engine.usercode.Watchdog;
+import tern.engine.usercode.Watchdog;
 
 /// Takes the steps that walks choose, one walk after another. It keeps the current walk's schedule,
 /// counts events against the limits, reports new violations, and adds novel states to the corpus.

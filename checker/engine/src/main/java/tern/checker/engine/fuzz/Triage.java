@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Walker;
 import tern.checker.engine.WalkerView;
-import tern.checker.engine.usercode.ThrowSite;
+import tern.engine.usercode.ThrowSite;
 
 /// Deduplicates the fuzzer's violations, and keeps one shrunk schedule for each property and cause.
 public final class Triage {

@@ -1,4 +1,4 @@
-package tern.checker.engine.usercode;
+package tern.engine.usercode;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;

@@ -1,4 +1,4 @@
-package tern.checker.engine.usercode;
+package tern.engine.usercode;
 
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

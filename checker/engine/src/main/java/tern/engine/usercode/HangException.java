@@ -1,4 +1,4 @@
-package tern.checker.engine.usercode;
+package tern.engine.usercode;
 
 import static java.util.stream.Collectors.joining;
 

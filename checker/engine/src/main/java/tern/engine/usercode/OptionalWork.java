@@ -1,4 +1,4 @@
-package tern.checker.engine.usercode;
+package tern.engine.usercode;
 
 import java.time.Duration;
 import java.util.Optional;
