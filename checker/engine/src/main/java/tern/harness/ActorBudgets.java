@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tern.checker.engine.InvalidProtocolException;
+import tern.engine.system.Mistakes;
 import tern.harness.ActorState.Status;
 
 /// The budgets of an [ActorSystem], each of which limits a kind of fault or optional step. Their

@@ -1,6 +1,6 @@
 package tern.harness;
 
-import static tern.harness.Mistakes.require;
+import static tern.engine.system.Mistakes.require;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Link;
+import tern.engine.system.Mistakes;
 import tern.engine.text.Text;
 import tern.harness.ActorState.Status;
 

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tern.engine.system.Mistakes;
 import tern.harness.ActorState.Status;
 
 /// A [World] as the values of nodes, links and budgets that the engine stores.

@@ -28,6 +28,7 @@ import tern.engine.reflect.Details;
 import tern.engine.reflect.PerClass;
 import tern.engine.reflect.RecordType;
 import tern.engine.reflect.ValueType;
+import tern.engine.system.Mistakes;
 
 /// Finds the addresses inside a value that is made of records and of the JDK's lists, sets, maps
 /// and optionals, in order to rename them or to hash the value without their names.

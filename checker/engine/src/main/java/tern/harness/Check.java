@@ -12,8 +12,8 @@ import tern.checker.engine.EarlyStop;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Question;
 import tern.engine.Internal;
+import tern.engine.system.Question;
 import tern.harness.LimitAdvice.Caller;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness
@@ -299,7 +299,7 @@ public final class Check<S, E> {
   /// @throws UnboundedException if a limit is reached before any violation is found
   /// @throws InvalidProtocolException if the protocol breaks the rules of [NodeSystem], or a
   ///   property changes a state
-  /// @throws tern.checker.engine.ExplorationException if [NodeSystem#state] throws
+  /// @throws tern.engine.system.ExplorationException if [NodeSystem#state] throws
   public Result<S, E> run() {
     return runUntil(plan.earlyStop);
   }

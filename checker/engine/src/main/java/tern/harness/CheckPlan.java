@@ -10,12 +10,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.EarlyStop;
-import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.PropertyGuard;
-import tern.checker.engine.Question;
+import tern.engine.system.Guard;
+import tern.engine.system.Mistakes;
+import tern.engine.system.PropertyGuard;
+import tern.engine.system.Question;
 import tern.harness.IgnoredDeclarations.Assumption;
 
 /// The settings that a [Check] has collected, and the search space that follows from them.

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.EarlyStop;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
-import tern.checker.engine.Fallible;
-import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.StateGraph;
+import tern.engine.system.Fallible;
+import tern.engine.system.Guard;
 import tern.engine.usercode.Watchdog;
 
 /// One run of a [Check]: it searches, passes each violation on to a listener, and builds the

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Channels;
-import tern.checker.engine.Guard;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
+import tern.engine.system.Channels;
+import tern.engine.system.Guard;
 
 /// Describes the values that [Actor.Context#choose] has returned, for diagrams and the browser
 /// page. A move does not keep these values, so its handler is run again. Not thread-safe.

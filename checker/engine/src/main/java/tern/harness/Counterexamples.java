@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Guard;
 import tern.checker.engine.Path;
-import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Step;
 import tern.checker.engine.liveness.Lasso;
+import tern.engine.system.Guard;
+import tern.engine.system.Question;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 

@@ -2,8 +2,9 @@ package tern.harness;
 
 import java.util.List;
 import java.util.Objects;
-import tern.checker.engine.Guard;
 import tern.checker.engine.NodeSystem;
+import tern.engine.system.Guard;
+import tern.engine.system.Mistakes;
 
 /// Reads the fairness that a protocol assumes.
 final class DeclaredFairness {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import tern.checker.engine.Subject;
+import tern.engine.system.Subject;
 import tern.engine.text.Doubt;
 import tern.engine.text.Warning;
 import tern.engine.usercode.Watchdog;

@@ -2,7 +2,7 @@ package tern.harness;
 
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Subject.Choice.Kind;
+import tern.engine.system.Subject.Choice.Kind;
 import tern.harness.DelayPolicy.Level;
 
 /// A step that a [Simulator] can take in its current state.

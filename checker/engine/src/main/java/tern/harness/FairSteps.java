@@ -11,14 +11,15 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import tern.checker.engine.Guard;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
-import tern.checker.engine.Thrown;
 import tern.checker.engine.liveness.Lasso;
 import tern.checker.engine.liveness.LivenessProblem;
 import tern.checker.engine.liveness.LivenessProblem.Condition;
+import tern.engine.system.Guard;
+import tern.engine.system.Mistakes;
+import tern.engine.system.Thrown;
 import tern.engine.usercode.Watchdog;
 
 /// Applies [Fairness] declarations to the steps of one liveness check, and notices the declarations

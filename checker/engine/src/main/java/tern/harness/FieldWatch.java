@@ -3,11 +3,11 @@ package tern.harness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.MutationFingerprint;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Trusted;
+import tern.engine.system.Guard;
+import tern.engine.system.MutationFingerprint;
+import tern.engine.system.Trusted;
 
 /// Notices if a protocol or an actor changes one of its fields, or a variable that it has captured.
 /// No state records such a value, so a search may miss the states that depend on it.

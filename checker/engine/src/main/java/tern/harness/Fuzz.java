@@ -8,16 +8,16 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.CampaignStatistics;
 import tern.checker.engine.fuzz.CorpusDirectory;
 import tern.checker.engine.fuzz.RemoteBatch;
 import tern.checker.engine.fuzz.Triage;
 import tern.engine.Internal;
+import tern.engine.system.CurrentViolations;
+import tern.engine.system.Subject;
 import tern.engine.text.Warning;
 
 /// Fuzzes a protocol: takes its steps in random orders, checks invariants after each step, and

@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.CampaignStatistics;
 import tern.checker.engine.fuzz.Causes;
@@ -18,6 +17,7 @@ import tern.checker.engine.fuzz.CorpusDirectory;
 import tern.checker.engine.fuzz.RemoteBatch;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.Triage;
+import tern.engine.system.Subject;
 import tern.engine.text.Warning;
 
 /// The settings of a run that a [Fuzz] has collected.

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
-import tern.checker.engine.Thrown;
+import tern.engine.system.Mistakes;
+import tern.engine.system.Thrown;
 import tern.harness.ActorState.Status;
 
 /// One run of an actor's handler, which collects the handler's effects. A handler that makes

@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Interner;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.engine.store.PagedArray;
+import tern.engine.system.CurrentViolations;
 
 /// Tests that renaming the arguments of a handler renames its results, and changes nothing else.
 /// From each call, the test applies the generators of the symmetry until no new call arises, and so

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.MutationFingerprint;
+import tern.engine.system.MutationFingerprint;
 import tern.engine.text.Plain;
 import tern.engine.usercode.HangException;
 import tern.engine.usercode.Watchdog;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import tern.engine.system.Mistakes;
 
 /// A [HistoryVariable] as a node of its own, which actors tell of their events.
 final class HistoryNode<H> implements HistoryVariable<H> {

@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
-import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
+import tern.engine.system.Guard;
 
 /// Refuses a protocol with a declaration that would have no effect, since a check could then pass
 /// without testing what its author meant.

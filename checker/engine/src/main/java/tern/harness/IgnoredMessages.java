@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
+import tern.engine.system.CurrentViolations;
 import tern.engine.usercode.Watchdog;
 
 /// Counts the messages that their receivers would ignore. A message that waits is not among them,

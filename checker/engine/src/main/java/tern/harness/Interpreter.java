@@ -9,14 +9,14 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
-import tern.checker.engine.Channels;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.Step;
 import tern.engine.reflect.Details;
+import tern.engine.system.Channels;
+import tern.engine.system.PropertyGuard;
 import tern.harness.Snapshot.Sent;
 
 /// Lists and applies the transitions of a protocol on [Snapshot]s. It is far slower than the

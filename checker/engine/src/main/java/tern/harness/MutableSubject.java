@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Subject;
+import tern.engine.system.CurrentViolations;
+import tern.engine.system.Subject;
 import tern.harness.Property.Kind;
 
 /// A [Subject] whose states cannot be copied, so that each walk has an instance of its own. It has

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
-import tern.checker.engine.Subject;
+import tern.engine.system.Subject;
 import tern.engine.text.OneLine;
 
 /// Adapts a [Simulation] to the fuzzer's [Subject] interface.

@@ -3,7 +3,7 @@ package tern.harness;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import tern.checker.engine.Thrown;
+import tern.engine.system.Thrown;
 
 /// The response to an exception from a protocol while its steps are listed.
 enum OnThrow {

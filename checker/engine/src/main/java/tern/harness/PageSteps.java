@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.NodeSystem;
+import tern.engine.system.CurrentViolations;
 import tern.harness.Interpreter.Transition;
 
 /// Lists the steps of a protocol's states for the browser page, in an order and with titles that

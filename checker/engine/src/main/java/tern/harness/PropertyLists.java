@@ -3,10 +3,11 @@ package tern.harness;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import tern.checker.engine.Guard;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.PropertyGuard;
 import tern.engine.Internal;
+import tern.engine.system.Guard;
+import tern.engine.system.Mistakes;
+import tern.engine.system.PropertyGuard;
 
 /// Joins and filters lists of properties.
 @Internal

@@ -9,14 +9,15 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
-import tern.checker.engine.Channels;
-import tern.checker.engine.CurrentViolations;
-import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
 import tern.engine.reflect.FieldReader;
 import tern.engine.reflect.ValueType;
+import tern.engine.system.Channels;
+import tern.engine.system.CurrentViolations;
+import tern.engine.system.Guard;
+import tern.engine.system.Mistakes;
 import tern.engine.usercode.Watchdog;
 
 /// A quick test for two mistakes in a protocol that would invalidate every result: values that are

@@ -2,7 +2,7 @@ package tern.harness;
 
 import java.util.List;
 import tern.checker.engine.LivenessWatch;
-import tern.checker.engine.Question;
+import tern.engine.system.Question;
 
 /// Turns properties into what a search and a random walk evaluate.
 public final class Questions {

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.engine.Internal;
+import tern.engine.system.Question;
 import tern.engine.text.Doubt;
 import tern.engine.text.Warning;
 

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.engine.system.Mistakes;
 
 /// The actors of an [ActorSystem]: their groups, addresses and behaviours. Actor `i` is node `i`.
 final class Roster<M> {

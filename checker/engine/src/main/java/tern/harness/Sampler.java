@@ -9,12 +9,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Cut;
 import tern.checker.engine.fuzz.SampledWalk;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.WalkSummary;
 import tern.engine.Internal;
+import tern.engine.system.Subject;
 import tern.engine.text.Warning;
 
 /// Generates and shrinks random schedules of a protocol, for property-based testing libraries such

@@ -5,9 +5,9 @@ import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.engine.Internal;
+import tern.engine.system.Question;
 
 /// The protocol of a [Check] under its bounds and reductions, with the questions to evaluate.
 @Internal

@@ -12,8 +12,8 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
-import tern.checker.engine.Subject;
-import tern.checker.engine.fuzz.TimedSubject;
+import tern.engine.system.Subject;
+import tern.engine.system.TimedSubject;
 
 /// Adapts code that runs in a [Simulator] to the fuzzer's [Subject] interface. Three steps are not
 /// listed: the choice of a seed, a wait, and the calm phase. As these have too many variants to

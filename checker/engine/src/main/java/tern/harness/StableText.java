@@ -11,8 +11,6 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Outline;
-import tern.checker.engine.StepTexts;
 import tern.engine.Internal;
 import tern.engine.reflect.ComparedFields;
 import tern.engine.reflect.ForeignCollections;
@@ -20,6 +18,8 @@ import tern.engine.reflect.InstanceFields;
 import tern.engine.reflect.PerClass;
 import tern.engine.reflect.RecordType;
 import tern.engine.reflect.ValueType;
+import tern.engine.system.Outline;
+import tern.engine.system.StepTexts;
 
 /// The texts of a protocol's values that guide the fuzzer. They are the same in every JVM: sets and
 /// maps are sorted, and no hash code appears.

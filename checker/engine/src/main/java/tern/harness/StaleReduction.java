@@ -6,9 +6,9 @@ import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
+import tern.engine.system.Guard;
 import tern.engine.usercode.Watchdog;
 
 /// Prepares actors for a search that [drops stale messages][Check#dropStaleMessages]. That search

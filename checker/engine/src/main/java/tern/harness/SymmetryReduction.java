@@ -1,6 +1,6 @@
 package tern.harness;
 
-import static tern.checker.engine.CurrentViolations.outcome;
+import static tern.engine.system.CurrentViolations.outcome;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,15 +14,16 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
-import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
-import tern.checker.engine.PropertyGuard;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
-import tern.checker.engine.Thrown;
 import tern.engine.reflect.Details;
+import tern.engine.system.Guard;
+import tern.engine.system.Mistakes;
+import tern.engine.system.PropertyGuard;
+import tern.engine.system.Thrown;
 
 /// A protocol under symmetry reduction: each state is replaced by its representative.
 ///

@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import tern.checker.engine.Bounded;
-import tern.checker.engine.Fallible;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Shrinker;
+import tern.engine.system.Fallible;
+import tern.engine.system.Subject;
 import tern.engine.text.Warning;
 
 /// The system that a [Fuzz] runs: a protocol, a [Simulation], code in a [Simulator], or a subject

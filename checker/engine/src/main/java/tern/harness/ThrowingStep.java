@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Move;
-import tern.checker.engine.Thrown;
+import tern.engine.system.CurrentViolations;
+import tern.engine.system.Thrown;
 import tern.engine.usercode.ThrowSite;
 import tern.harness.Interpreter.Delivery;
 

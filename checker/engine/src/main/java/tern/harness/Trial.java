@@ -2,8 +2,8 @@ package tern.harness;
 
 import java.util.List;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Question;
 import tern.engine.Internal;
+import tern.engine.system.Question;
 
 /// A protocol that has had its [trial run][PurityCheck]. A command uses the protocol several times,
 /// and begins each search from here.

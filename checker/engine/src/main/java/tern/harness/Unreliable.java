@@ -7,14 +7,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.engine.Bounded;
-import tern.checker.engine.Channels;
 import tern.checker.engine.Effect;
-import tern.checker.engine.Guard;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Trusted;
 import tern.engine.Internal;
+import tern.engine.system.Channels;
+import tern.engine.system.Guard;
+import tern.engine.system.Mistakes;
+import tern.engine.system.Trusted;
 
 /// Wraps a protocol in a faulty network that loses, duplicates or reorders messages, or resets
 /// connections. The protocol needs no change and keeps its state type and properties, so the

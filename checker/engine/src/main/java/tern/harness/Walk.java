@@ -11,13 +11,13 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Channels;
-import tern.checker.engine.Guard;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.engine.Internal;
 import tern.engine.reflect.Details;
+import tern.engine.system.Channels;
+import tern.engine.system.Guard;
 import tern.harness.Interpreter.Transition;
 
 /// Executes a protocol step by step from an initial state. Unlike a state graph, it records for

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.MutationFingerprint;
+import tern.engine.system.MutationFingerprint;
 import tern.engine.text.OneLine;
 import tern.harness.Happening.Fate;
 

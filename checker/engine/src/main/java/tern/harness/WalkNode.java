@@ -21,8 +21,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Subject.Choice.Kind;
 import tern.engine.reflect.HashMixer;
+import tern.engine.system.Subject.Choice.Kind;
 import tern.engine.text.OneLine;
 import tern.harness.DelayPolicy.Level;
 

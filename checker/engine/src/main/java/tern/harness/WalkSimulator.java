@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
+import tern.engine.system.Mistakes;
 import tern.engine.text.OneLine;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;

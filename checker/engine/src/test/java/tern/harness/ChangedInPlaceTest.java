@@ -25,8 +25,8 @@ import org.junit.jupiter.api.function.Executable;
 import tern.checker.engine.Effect;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
-import tern.checker.engine.Question;
 import tern.checker.engine.Step;
+import tern.engine.system.Question;
 
 /// A value that is changed in place is refused; a value that only could be changed is not.
 class ChangedInPlaceTest {

@@ -19,8 +19,8 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Question;
 import tern.checker.engine.Step;
+import tern.engine.system.Question;
 
 class CheckTest {
   /// A state machine whose successors come from a function. Each event is named after its target

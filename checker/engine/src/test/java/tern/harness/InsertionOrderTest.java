@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
-import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
+import tern.engine.system.Guard;
 
 /// Equal values that hold more than `equals` compares hide no violation.
 class InsertionOrderTest {

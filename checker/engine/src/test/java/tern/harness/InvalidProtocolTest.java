@@ -13,13 +13,13 @@ import org.junit.jupiter.api.function.Executable;
 import tern.checker.engine.Effect;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
-import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Question;
+import tern.engine.system.Guard;
+import tern.engine.system.Question;
 
 /// Every user of a protocol refuses one that refers to something that does not exist.
 class InvalidProtocolTest {

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
-import tern.checker.engine.Question;
 import tern.checker.engine.Step;
+import tern.engine.system.Question;
 import tern.harness.LimitAdvice.Caller;
 
 /// The advice at a limit, and that it works when it is followed.

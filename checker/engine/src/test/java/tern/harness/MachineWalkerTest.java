@@ -27,11 +27,11 @@ import tern.checker.engine.LivenessWatch;
 import tern.checker.engine.MachineWalker;
 import tern.checker.engine.Step;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.Subject;
 import tern.checker.engine.Walker;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.Shrinker;
+import tern.engine.system.Subject;
 
 /// The fuzzer's direct path for a state machine behaves like its path for any other system.
 class MachineWalkerTest {

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Question;
+import tern.engine.system.Question;
 
 /// [Check#dropStaleMessages] refuses, or leaves undecided, whatever it could get wrong.
 class StaleRefusalsTest {

@@ -13,8 +13,8 @@ import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Move;
-import tern.checker.engine.Question;
 import tern.checker.engine.Step;
+import tern.engine.system.Question;
 
 /// Tests that an exception in a user's step or property is a violation, and hides no other.
 class ThrowingTest {

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import tern.checker.binding.report.TraceConclusion;
-import tern.checker.engine.Encoding;
+import tern.engine.system.Encoding;
 import tern.harness.Paper;
 import tern.tla.trace.ValuePath;
 

@@ -24,11 +24,11 @@ import tern.checker.engine.Jugs;
 import tern.checker.engine.Jugs.Act;
 import tern.checker.engine.Jugs.Water;
 import tern.checker.engine.Limits;
-import tern.checker.engine.Question;
 import tern.checker.engine.Step;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.value.Value;
+import tern.engine.system.Question;
 import tern.harness.StateMachine;
 
 /// Tests the graph comparison on the water jug puzzle, with bugs injected into its Java version or

@@ -2,9 +2,9 @@ package tern.checker.conform;
 
 import java.util.List;
 import java.util.Optional;
-import tern.checker.engine.Question;
-import tern.checker.engine.Question.Kind;
 import tern.checker.engine.Step;
+import tern.engine.system.Question;
+import tern.engine.system.Question.Kind;
 import tern.harness.StateMachine;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;

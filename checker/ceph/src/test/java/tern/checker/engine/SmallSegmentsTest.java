@@ -24,6 +24,7 @@ import tern.checker.explore.ClusterSystem;
 import tern.engine.store.CheckpointFile;
 import tern.engine.store.ObjectSizes;
 import tern.engine.store.PairTable;
+import tern.engine.system.OnException;
 
 /// Explores one of Ceph's models with tables whose segments are small.
 class SmallSegmentsTest {

@@ -14,6 +14,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.engine.store.IntArray;
 import tern.engine.store.PairTable;
+import tern.engine.system.CurrentViolations;
+import tern.engine.system.Question;
+import tern.engine.system.Thrown;
 import tern.engine.usercode.Watchdog;
 
 /// A search that keeps equal but [distinguishable][tern.engine.reflect.Details] values

@@ -4,9 +4,9 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.MovePacker.Cause;
-import tern.checker.engine.Subject.Choice;
 import tern.engine.Internal;
 import tern.engine.store.SlowPath;
+import tern.engine.system.Subject.Choice;
 
 /// A move of one node from one value, as a [MoveCache] keeps it. Its result is hashed and given an
 /// id only when a walk first needs it. Thread-safe.

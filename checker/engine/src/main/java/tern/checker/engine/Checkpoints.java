@@ -10,6 +10,7 @@ import tern.engine.store.AppendOnlyTable;
 import tern.engine.store.CheckpointException;
 import tern.engine.store.CheckpointFile;
 import tern.engine.store.VectorTree;
+import tern.engine.system.Encoding;
 import tern.engine.text.Text;
 
 /// Saves an exploration to a [CheckpointFile], periodically and on request. Pass an instance to

@@ -29,7 +29,7 @@ final class Chunk {
   /// The first state with each fatal failure, by the failure's name.
   final SortedMap<String, Integer> failures = new TreeMap<>();
 
-  /// The first occurrence of each exception, by [Thrown#key].
+  /// The first occurrence of each exception, by `Thrown.key`.
   final Map<String, Caught> caught = new LinkedHashMap<>();
 
   /// The compressed successors that may be new, each with its [note][Successors#add].
@@ -134,7 +134,7 @@ final class Chunk {
   /// Records the property results and the failure of one state. Call this after counting all of the
   /// state's steps.
   ///
-  /// @param falses the [Question]s that are false in the state
+  /// @param falses the `Question`s that are false in the state
   /// @param failure the name of the state's fatal failure, or null
   void endState(int number, BitSet falses, @Nullable String failure) {
     resultCounts.add(falses, number);

@@ -9,6 +9,10 @@ import java.util.stream.IntStream;
 import tern.checker.engine.SharedCounts.Witness;
 import tern.engine.Internal;
 import tern.engine.store.VectorWriter;
+import tern.engine.system.Encoding;
+import tern.engine.system.Guard;
+import tern.engine.system.OnException;
+import tern.engine.system.Question;
 
 /// One process's view of a system that several processes explore together. A state is a vector of
 /// ids that mean the same in every process, provided that all [add][#add] the same values in the

@@ -1,6 +1,6 @@
 package tern.checker.engine;
 
-import tern.checker.engine.Subject.Choice;
+import tern.engine.system.Subject.Choice;
 
 /// A step that is enabled in a [Walker]'s current state.
 ///

@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tern.engine.system.CurrentViolations;
+import tern.engine.system.IdleSteps;
+import tern.engine.system.Subject;
 
 /// The steps that are enabled in one state of a [Walker], and why there may be none. They are
 /// listed on demand. Not thread-safe.

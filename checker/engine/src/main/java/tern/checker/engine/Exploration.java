@@ -7,6 +7,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.engine.store.TooLargeException;
+import tern.engine.system.ExplorationException;
 import tern.engine.usercode.HangException;
 import tern.engine.usercode.Watchdog;
 
@@ -240,7 +241,7 @@ final class Exploration<S, N, M, E> {
     violations.report(graph.expanded(), this::reportViolation);
   }
 
-  /// Reports a violation. If equal but distinguishable values have been [merged][MergedValues], the
+  /// Reports a violation. If equal but distinguishable values have been merged, the
   /// protocol may be unable to take its path. The search that keeps them apart then reports it.
   private void reportViolation(String violation) {
     try {

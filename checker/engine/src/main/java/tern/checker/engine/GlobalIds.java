@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import tern.engine.store.IntArray;
+import tern.engine.system.Encoding;
 
 /// Translates between the ids of one [TransitionCache], which depend on the order in which a
 /// process meets the values, and ids that several processes share. Each place of a state vector has

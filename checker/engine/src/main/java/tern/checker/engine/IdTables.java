@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tern.engine.store.Footprint;
+import tern.engine.system.Guard;
+import tern.engine.system.MergedValues;
 
 /// Gives integer ids to the values of a [TransitionCache], and translates between the id and the
 /// value in each place of a state vector. Thread-safe.

@@ -5,6 +5,11 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import tern.engine.Internal;
+import tern.engine.system.ExplorationException;
+import tern.engine.system.Guard;
+import tern.engine.system.OnException;
+import tern.engine.system.Question;
+import tern.engine.system.Thrown;
 import tern.engine.usercode.Watchdog;
 
 /// A state graph that grows only by the states that its caller chooses to expand. Not thread-safe.

@@ -14,6 +14,7 @@ import tern.engine.store.ObjectSizes;
 import tern.engine.store.PagedArray;
 import tern.engine.store.PairTable;
 import tern.engine.store.SlowPath;
+import tern.engine.system.Channels;
 
 /// Assigns an id to each distinct sequence of messages that has occurred in a channel. Messages are
 /// represented by their ids, too.

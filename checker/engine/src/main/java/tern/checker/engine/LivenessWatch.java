@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import tern.engine.Internal;
+import tern.engine.system.CurrentViolations;
 
 /// Follows the liveness properties along a random walk. Where a walk can go no further, it is a
 /// whole behaviour under any fairness, so a goal that is still awaited there is violated.

@@ -9,8 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Subject.Choice;
 import tern.engine.reflect.Details;
+import tern.engine.system.ChangeWatch;
+import tern.engine.system.MutationFingerprint;
+import tern.engine.system.StateMachines;
+import tern.engine.system.StepTexts;
+import tern.engine.system.Subject.Choice;
 
 /// Names and sorts the steps of a state machine for a [MachineWalker], by the rules of [StepOrder].
 /// The name of each event is computed once. Not thread-safe.

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.MovePacker.Cause;
 import tern.engine.store.PagedArray;
 import tern.engine.store.PairTable;
+import tern.engine.system.FairMoves;
+import tern.engine.system.Thrown;
+import tern.engine.system.Trusted;
 
 /// Memoises the calls by which a [Walker] asks a system for moves. Thread-safe.
 final class MoveCache<N, M, E> {

@@ -2,10 +2,11 @@ package tern.checker.engine;
 
 import java.util.BitSet;
 import java.util.List;
+import tern.engine.system.Thrown;
 
 /// The cached results of all predicates on one local state (value) of one node.
 ///
-/// @param falses the per-node [Question]s that are false of the value; never modified
+/// @param falses the per-node `Question`s that are false of the value; never modified
 /// @param quiet the result of [NodeSystem#isQuiet]
 /// @param down the result of [NodeSystem#isDown]
 /// @param settled the result of [NodeSystem#isSettled]

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import tern.engine.store.ObjectSizes;
 import tern.engine.store.PairTable;
+import tern.engine.system.Thrown;
 
 /// The moves that a node can take from one local state for one [Trigger]. They are packed into int
 /// arrays, so that they can be read sequentially. Each move consists of:

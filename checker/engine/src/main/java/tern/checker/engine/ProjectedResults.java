@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import tern.engine.store.IntArray;
 import tern.engine.store.PairTable;
 import tern.engine.store.SlowPath;
+import tern.engine.system.ProjectedTest;
 
 /// Caches the results of a [ProjectedTest] by state vector. Thread-safe.
 ///

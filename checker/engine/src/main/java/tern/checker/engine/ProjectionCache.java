@@ -8,6 +8,7 @@ import tern.engine.store.IntArray;
 import tern.engine.store.ObjectSizes;
 import tern.engine.store.PagedArray;
 import tern.engine.store.PairTable;
+import tern.engine.system.Question;
 
 /// Caches the results of one question over views (projections of node values), so that each
 /// combination of views is evaluated once.

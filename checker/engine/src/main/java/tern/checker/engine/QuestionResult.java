@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.OptionalInt;
+import tern.engine.system.Question;
 
 /// The result of checking one property ([Question]) in all expanded states.
 ///

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tern.engine.system.Question;
 
 /// Counts states by their combination of question results, and records the first state that has
 /// each combination.

@@ -2,6 +2,8 @@ package tern.checker.engine;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tern.engine.system.Question;
+import tern.engine.system.StaleDropping;
 
 /// The arguments of one search by an [Explorer].
 ///

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.Map;
 import java.util.Set;
 import tern.engine.Internal;
+import tern.engine.system.Thrown;
 
 /// The facts that a report needs about a graph without stale messages.
 ///

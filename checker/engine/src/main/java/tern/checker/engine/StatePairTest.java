@@ -3,8 +3,10 @@ package tern.checker.engine;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.BiPredicate;
+import tern.engine.system.CurrentViolations;
+import tern.engine.system.PropertyGuard;
 
-/// Evaluates a question of the scope [Question.OfStatePair] on state vectors. Thread-safe.
+/// Evaluates a question of the scope `Question.OfStatePair` on state vectors. Thread-safe.
 final class StatePairTest<S> {
   private final int question;
   private final String name;

@@ -9,8 +9,10 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import tern.checker.engine.Subject.Choice;
 import tern.engine.store.PagedArray;
+import tern.engine.system.StepTexts;
+import tern.engine.system.Subject;
+import tern.engine.system.Subject.Choice;
 
 /// Sorts a system's enabled steps by name, and the outcomes of one event by the states that they
 /// lead to. Thread-safe.

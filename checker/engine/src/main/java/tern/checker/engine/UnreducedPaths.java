@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import tern.checker.engine.MovePacker.Cause;
 import tern.checker.engine.PackedMoves.PackedMove;
+import tern.engine.system.Thrown;
 
 /// Replays the paths of a [Round] on the unreduced protocol, with its stale messages and without
 /// the renamings of a symmetry. It keeps the first path for each violation, with its exception if

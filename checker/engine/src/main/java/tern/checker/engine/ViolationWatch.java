@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import tern.checker.engine.StateGraph.Caught;
+import tern.engine.system.Question;
 
 /// Notices each violation of a running exploration, in the order of the states that first show it.
 final class ViolationWatch {
@@ -21,7 +22,7 @@ final class ViolationWatch {
   /// The names of the violations so far.
   private final Set<String> seen = new HashSet<>();
 
-  /// The [keys][Thrown#key] of the exceptions so far.
+  /// The keys of the exceptions so far.
   private final Set<String> seenExceptions = new HashSet<>();
 
   /// The names that have not been reported yet, by the first state that shows them.

@@ -6,10 +6,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.MovePacker.Cause;
-import tern.checker.engine.Subject.Choice;
 import tern.engine.store.IntArray;
 import tern.engine.store.PagedArray;
 import tern.engine.store.PairTable;
+import tern.engine.system.OnException;
+import tern.engine.system.Outline;
+import tern.engine.system.Question;
+import tern.engine.system.StepTexts;
+import tern.engine.system.Subject.Choice;
 
 /// The caches that all [Walker]s of a system share. They are replaced when the heap fills up.
 /// Thread-safe.

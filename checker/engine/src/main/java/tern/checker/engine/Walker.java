@@ -17,13 +17,21 @@ import org.jspecify.annotations.Nullable;
 import tern.engine.Internal;
 import tern.engine.reflect.HashMixer;
 import tern.engine.store.HeapMonitor;
+import tern.engine.system.CurrentViolations;
+import tern.engine.system.Guard;
+import tern.engine.system.Outline;
+import tern.engine.system.Question;
+import tern.engine.system.Renamed;
+import tern.engine.system.SelfWalking;
+import tern.engine.system.StepTexts;
+import tern.engine.system.Subject;
 
 /// Adapts a [NodeSystem] to the fuzzer's [Subject] interface. Like the explorer, it memoises each
 /// node's moves, and it evaluates every question after every step. If there are several initial
 /// states, the first step chooses one.
 ///
 /// Of the steps of Tern's own systems, it hashes only the result of the one that is taken. With
-/// [FairMoves], a [WalkerView] also finds a step without listing the others.
+/// `FairMoves`, a [WalkerView] also finds a step without listing the others.
 @Internal
 public final class Walker<S, N, M, E> implements Subject {
   /// The heap usage at which the caches are discarded, unless half of the heap is less.

@@ -37,7 +37,7 @@ public final class WalkerView {
     return walker.walkCache().moves.isLazy();
   }
 
-  /// Returns the index of the first weakly fair step that changes the state, or [Subject#NO_STEP].
+  /// Returns the index of the first weakly fair step that changes the state, or `Subject.NO_STEP`.
   /// Deliveries come before the nodes' own moves. The index is valid until the next call or step.
   ///
   /// @param bySource selects the steps by their [source][CachedMove#source]

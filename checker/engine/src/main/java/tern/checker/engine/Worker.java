@@ -11,6 +11,9 @@ import tern.engine.store.PairBatch;
 import tern.engine.store.PairTable;
 import tern.engine.store.RecentRoots;
 import tern.engine.store.VectorTree;
+import tern.engine.system.ExplorationException;
+import tern.engine.system.Prefetching;
+import tern.engine.system.Thrown;
 import tern.engine.usercode.Watchdog;
 
 /// The per-thread part of an exploration, which computes the successors of states and evaluates the

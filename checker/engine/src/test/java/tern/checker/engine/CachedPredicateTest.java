@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.RandomSystem.Whole;
+import tern.engine.system.Question;
 
 class CachedPredicateTest {
   private static StateGraph<Whole, String> explore(Predicate<Whole> test) {

@@ -15,7 +15,7 @@ record ErraticSystem(RandomSystem base, Shape shape, Method throwing)
   enum Shape {
     /// The nodes and channels of the random system.
     NETWORK,
-    /// One node with the moves of all, which the engine takes for a [state machine][StateMachines].
+    /// One node with the moves of all, which the engine takes for a state machine.
     MACHINE,
     /// A state machine with an unused budget, which keeps the engine on its general path.
     DISGUISED_MACHINE

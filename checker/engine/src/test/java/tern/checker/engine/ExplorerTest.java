@@ -14,6 +14,8 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.engine.store.Footprint;
+import tern.engine.system.ExplorationException;
+import tern.engine.system.Question;
 
 class ExplorerTest {
   private static final Limits NONE = Limits.NONE;

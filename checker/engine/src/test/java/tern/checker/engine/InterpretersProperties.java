@@ -24,6 +24,12 @@ import tern.checker.engine.ErraticSystem.Method;
 import tern.checker.engine.ErraticSystem.Shape;
 import tern.checker.engine.RandomSystem.Bit;
 import tern.checker.engine.RandomSystem.Whole;
+import tern.engine.system.IdleSteps;
+import tern.engine.system.Outline;
+import tern.engine.system.Question;
+import tern.engine.system.StateMachines;
+import tern.engine.system.StepTexts;
+import tern.engine.system.Subject;
 import tern.harness.Walk;
 
 /// The five interpreters of a [NodeSystem] agree: [Expander] and [MachineExpander] in the explorer,

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import tern.engine.system.Question;
 
 class LostMessagesTest {
   private static StateGraph<String, String> explore(List<Question<String, Lamp.Node>> questions) {

@@ -1,9 +1,9 @@
 package tern.checker.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.checker.engine.Question.Kind.INVARIANT;
-import static tern.checker.engine.Question.Kind.REACH;
-import static tern.checker.engine.Question.Kind.STEP;
+import static tern.engine.system.Question.Kind.INVARIANT;
+import static tern.engine.system.Question.Kind.REACH;
+import static tern.engine.system.Question.Kind.STEP;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,8 +12,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.engine.Question.View;
 import tern.engine.store.CheckpointFile;
+import tern.engine.system.Outline;
+import tern.engine.system.Question;
+import tern.engine.system.Question.View;
 
 /// The number of questions is not limited by the width of a machine word.
 class ManyQuestionsTest {

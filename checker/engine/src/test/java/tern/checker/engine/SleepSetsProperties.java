@@ -16,6 +16,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
+import tern.engine.system.ExplorationException;
 import tern.harness.StateMachine;
 import tern.testing.Sharded;
 

@@ -28,6 +28,7 @@ import tern.checker.engine.diff.GraphDiff;
 import tern.engine.reflect.Immutability;
 import tern.engine.reflect.StructuralHash;
 import tern.engine.store.Footprint;
+import tern.engine.system.Question;
 import tern.harness.StateMachine;
 
 /// A state machine that is stored by component has the same graph as in a plain search.

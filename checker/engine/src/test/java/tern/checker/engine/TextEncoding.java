@@ -3,6 +3,7 @@ package tern.checker.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.function.Function;
+import tern.engine.system.Encoding;
 
 /// A checkpoint encoding for test systems, which stores values as UTF-8 text.
 public record TextEncoding<N, M, E>(

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
+import tern.engine.system.Question;
 
 /// Two-phase commit as in Gray and Lamport, "Consensus on Transaction Commit". Node 0 is the
 /// transaction manager, and the others are resource managers. In the paper a sent message can be

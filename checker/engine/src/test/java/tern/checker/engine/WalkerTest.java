@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
+import tern.engine.system.Outline;
 
 /// Compares the fuzzer with the explorer on random systems.
 class WalkerTest {

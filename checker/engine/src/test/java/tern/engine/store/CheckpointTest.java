@@ -21,17 +21,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.engine.Checkpoints;
 import tern.checker.engine.Counters;
-import tern.checker.engine.ExplorationException;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
-import tern.checker.engine.Question;
 import tern.checker.engine.RandomSystem;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
 import tern.checker.engine.TextEncoding;
 import tern.checker.engine.TwoPhaseCommit;
 import tern.checker.engine.diff.GraphDiff;
+import tern.engine.system.ExplorationException;
+import tern.engine.system.Question;
 
 class CheckpointTest {
   private static final TwoPhaseCommit SYSTEM = new TwoPhaseCommit(3);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Limits;
-import tern.checker.engine.Thrown;
+import tern.engine.system.Thrown;
 
 class PairTableTest {
   /// Enough pairs to fill more than two pages of the table.

@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.ArrayList;
 import java.util.List;
+import tern.engine.system.Question;
 import tern.harness.StateMachine;
 
 /// The puzzle of Lamport's DieHard spec: measure 4 gallons with jugs of 3 and 5 gallons. TLC

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Encoding;
 import tern.checker.engine.InvalidProtocolException;
+import tern.engine.system.Encoding;
 
 /// Encodes the values of a user's class by Java serialisation. Records and optionals need not be
 /// `Serializable`.

@@ -10,10 +10,10 @@ import java.util.function.Predicate;
 import tern.checker.binding.Binding;
 import tern.checker.engine.DistributedSystem;
 import tern.checker.engine.DistributedSystem.Value;
-import tern.checker.engine.Encoding;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.SharedCounts;
 import tern.checker.engine.SharedCounts.Witness;
+import tern.engine.system.Encoding;
 import tern.harness.SearchSpace;
 
 /// One process's view of a search: the finished levels that it has read, and a system that has the

@@ -14,8 +14,6 @@ import tern.checker.engine.LazyStateGraph;
 import tern.checker.engine.Limits;
 import tern.checker.engine.MergeCheck;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.PropertyGuard;
-import tern.checker.engine.Question;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Expansion;
 import tern.checker.tlc.SpecOutline;
@@ -24,6 +22,8 @@ import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TraceStep;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
+import tern.engine.system.PropertyGuard;
+import tern.engine.system.Question;
 import tern.harness.Property;
 
 /// A user's protocol as one side of a comparison: its states as far as they have been expanded, their

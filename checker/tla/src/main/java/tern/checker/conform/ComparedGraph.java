@@ -12,13 +12,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.JavaGraph.Edge;
-import tern.checker.engine.ExplorationException;
 import tern.checker.engine.Limits;
 import tern.checker.tlc.Expansion;
 import tern.checker.tlc.SpecStep;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
+import tern.engine.system.ExplorationException;
 import tern.harness.Property;
 import tern.tla.config.ConfigFile;
 

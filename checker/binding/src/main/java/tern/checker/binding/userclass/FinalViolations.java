@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import tern.checker.engine.Path;
-import tern.checker.engine.Thrown;
+import tern.engine.system.Thrown;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
 import tern.harness.Walk;

@@ -2,8 +2,8 @@ package tern.checker.ceph.fuzz;
 
 import java.util.List;
 import tern.checker.ceph.findings.Finding;
-import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Causes;
+import tern.engine.system.Subject;
 import tern.tla.trace.ValuePath;
 
 /// A model of Ceph, prepared for the fuzzer.

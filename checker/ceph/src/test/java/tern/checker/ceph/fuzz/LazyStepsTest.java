@@ -3,7 +3,7 @@ package tern.checker.ceph.fuzz;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.checker.engine.Subject.NO_STEP;
+import static tern.engine.system.Subject.NO_STEP;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

@@ -10,10 +10,10 @@ import tern.checker.ceph.fuzz.FaultyTarget;
 import tern.checker.cli.command.FormatOptions;
 import tern.checker.cli.command.StepsFile;
 import tern.checker.cli.command.Subcommand;
-import tern.checker.engine.CurrentViolations;
-import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.Shrinker;
+import tern.engine.system.CurrentViolations;
+import tern.engine.system.Subject;
 import tern.harness.Fault;
 import tern.tla.UserError;
 

@@ -15,8 +15,8 @@ import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.fuzz.ClusterTarget;
 import tern.checker.ceph.fuzz.RandomModel;
 import tern.checker.ceph.fuzz.WideSearch;
-import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Shrinker;
+import tern.engine.system.Subject;
 import tern.harness.Skips;
 
 /// Shrinks the violations that `tern fuzz --swarm` finds, and reports those of a new kind.

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Subject;
+import tern.engine.system.Subject;
 import tern.engine.text.Warning;
 import tern.engine.usercode.HangException;
 import tern.engine.usercode.Watchdog;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Subject;
 import tern.engine.reflect.HashMixer;
+import tern.engine.system.Subject;
 
 /// One thread's fuzzing corpus: the states that gave new coverage, each with the steps that first
 /// reached it.

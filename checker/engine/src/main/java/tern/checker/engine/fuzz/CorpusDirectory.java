@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import tern.checker.engine.Subject;
 import tern.engine.store.DiskSync;
+import tern.engine.system.Subject;
 
 /// A fuzzing corpus on disk. Each [CorpusFile] is synced and then renamed into place, is immutable
 /// and self-contained, and is named by a hash of its content. So a killed run or a loss of power

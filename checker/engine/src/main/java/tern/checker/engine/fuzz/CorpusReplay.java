@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Subject;
+import tern.engine.system.Subject;
 import tern.engine.text.Text;
 import tern.engine.usercode.Watchdog;
 

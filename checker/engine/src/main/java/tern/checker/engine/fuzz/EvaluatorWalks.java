@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntConsumer;
-import tern.checker.engine.SelfWalking;
-import tern.checker.engine.Subject;
 import tern.checker.engine.Walker;
+import tern.engine.system.SelfWalking;
+import tern.engine.system.Subject;
 import tern.engine.usercode.Watchdog;
 
 /// The walks that a [SelfWalking] system, such as a spec's evaluator, takes for one [Fuzzer], in

@@ -3,7 +3,7 @@ package tern.checker.engine.fuzz;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
-import tern.checker.engine.Subject.Choice;
+import tern.engine.system.Subject.Choice;
 
 /// Holds back single messages of one walk, while others pass them on the same channel. This finds
 /// the bugs of one very late reply, which no condition of a whole node or channel reaches.

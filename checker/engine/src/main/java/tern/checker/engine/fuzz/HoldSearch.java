@@ -1,7 +1,7 @@
 package tern.checker.engine.fuzz;
 
-import static tern.checker.engine.Subject.NO_STEP;
 import static tern.engine.reflect.Shape.mix;
+import static tern.engine.system.Subject.NO_STEP;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,12 +12,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.engine.CachedMove;
 import tern.checker.engine.Move;
-import tern.checker.engine.Subject;
 import tern.checker.engine.WalkerView;
 import tern.checker.engine.fuzz.RestingStates.Hold;
 import tern.checker.engine.fuzz.RestingStates.Point;
 import tern.checker.engine.fuzz.RestingStates.Rest;
 import tern.engine.store.PairTable;
+import tern.engine.system.Subject;
 
 /// The part of guided fuzzing that seeks the bugs of a message that stays in flight for long. It
 /// searches the *resting states*: those in which every fair step is held back.

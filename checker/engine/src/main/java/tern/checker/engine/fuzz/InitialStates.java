@@ -8,7 +8,7 @@ import java.util.Spliterator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Subject;
+import tern.engine.system.Subject;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.engine.usercode.Watchdog;

@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.Subject;
-import tern.checker.engine.Subject.Choice;
 import tern.engine.reflect.HashMixer;
+import tern.engine.system.Subject;
+import tern.engine.system.Subject.Choice;
 
 /// Chooses steps at random, in phases of random length. A phase may partition the network or pause
 /// a node. Both only postpone steps, so they use no budget, and every walk is one that the system

@@ -3,7 +3,7 @@ package tern.checker.engine.fuzz;
 import java.io.Serializable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Subject;
+import tern.engine.system.Subject;
 
 /// A random walk that ends in a violation, before shrinking.
 ///

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Subject;
+import tern.engine.system.Subject;
 import tern.engine.usercode.Watchdog;
 
 /// One worker's part in a round of a [Campaign] that is spread over several JVMs. It depends on no

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import tern.checker.engine.Subject;
+import tern.engine.system.Subject;
 
 /// Divides the rounds of a [Campaign] into batches for other JVMs, and merges their results.
 ///

@@ -6,7 +6,7 @@ import java.util.SplittableRandom;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.Subject;
+import tern.engine.system.Subject;
 
 /// A single random walk, for a library of property-based tests. It ends at its first violation, or
 /// else with a calm phase if the subject has one.

@@ -1,13 +1,14 @@
 package tern.checker.engine.fuzz;
 
-import static tern.checker.engine.Subject.NO_STEP;
+import static tern.engine.system.Subject.NO_STEP;
 
 import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.Subject;
+import tern.engine.system.Subject;
+import tern.engine.system.TimedSubject;
 
 /// Takes the walks whose steps a [Scheduler] picks. A walk of a [TimedSubject] also has a seeding
 /// and an opening at its start, waits between its steps, and a calm phase at its end.

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.SplittableRandom;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.Subject;
-import tern.checker.engine.Subject.Choice;
 import tern.engine.reflect.HashMixer;
+import tern.engine.system.Subject;
+import tern.engine.system.Subject.Choice;
 
 /// Chooses the next step of a random walk: the enabled step with the highest random priority. No
 /// single way of assigning priorities finds every bug, so each walk uses one of these two, chosen

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
-import tern.checker.engine.Subject;
-import tern.checker.engine.Subject.Choice;
+import tern.engine.system.Subject;
+import tern.engine.system.Subject.Choice;
 import tern.engine.usercode.Watchdog;
 
 /// Shortens a schedule that ends in a violation. It drops steps, reorders steps so that more can be

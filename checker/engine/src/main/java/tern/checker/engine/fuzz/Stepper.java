@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Subject;
+import tern.engine.system.Subject;
 import tern.engine.usercode.Watchdog;
 
 /// Takes the steps that walks choose, one walk after another. It keeps the current walk's schedule,

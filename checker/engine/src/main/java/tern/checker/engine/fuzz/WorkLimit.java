@@ -3,7 +3,7 @@ package tern.checker.engine.fuzz;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
-import tern.checker.engine.Subject;
+import tern.engine.system.Subject;
 
 /// Limits each phase of a [Shrinker] by counted work, which is the same in every run.
 ///

@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Step;
-import tern.checker.engine.Subject;
+import tern.engine.system.Subject;
 import tern.harness.Fuzz;
 import tern.harness.StateMachine;
 

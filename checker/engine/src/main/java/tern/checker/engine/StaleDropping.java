@@ -1,8 +1,0 @@
-package tern.checker.engine;
-
-import java.util.function.Predicate;
-
-/// The request that a search of actors drops their stale messages, which makes it a [StaleSearch].
-///
-/// @param hasCrashed whether an actor with a given value has crashed for good
-record StaleDropping<N>(Predicate<N> hasCrashed) {}

@@ -1,0 +1,24 @@
+package tern.engine.system;
+
+import org.jspecify.annotations.Nullable;
+import tern.engine.Internal;
+
+/// A `NodeSystem` of Tern's own, which needs no `Guard` around it.
+@Internal
+public interface Trusted {
+  /// Whether the system passes on the values of a user's protocol, which may be modifiable, and its
+  /// exceptions.
+  default boolean runsUserCode() {
+    return false;
+  }
+
+  /// Returns a cheaper source of the fair moves, with the system's own types, or null.
+  default @Nullable FairMoves<?, ?, ?> fairMoves() {
+    return null;
+  }
+
+  /// Whether an exception from the system is a violation, although it runs no user's Java code.
+  default boolean throwsViolations() {
+    return false;
+  }
+}

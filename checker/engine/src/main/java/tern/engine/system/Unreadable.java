@@ -1,0 +1,35 @@
+package tern.engine.system;
+
+import java.util.stream.Stream;
+import tern.checker.engine.InvalidProtocolException;
+
+/// The refusal of a value that Tern cannot read.
+public final class Unreadable {
+  private Unreadable() {}
+
+  /// Returns the refusal of a class that keeps its content where Tern does not look.
+  static InvalidProtocolException hidden(Class<?> type) {
+    return refusal(type, "all its fields are transient");
+  }
+
+  /// Returns the refusal of a value on whose parts Tern has failed. If the value's own `hashCode`
+  /// throws, the mistake is the protocol's, and that exception is thrown instead.
+  public static RuntimeException failed(Object value, RuntimeException failure) {
+    var unused = value.hashCode();
+    if (failure instanceof InvalidProtocolException) {
+      return failure;
+    }
+    var thrower =
+        Stream.of(failure.getStackTrace())
+            .findFirst()
+            .map(StackTraceElement::getClassName)
+            .orElse("a part of it");
+    return refusal(value.getClass(), thrower + " throws " + failure);
+  }
+
+  private static InvalidProtocolException refusal(Class<?> type, String reason) {
+    return new InvalidProtocolException(
+        "Tern cannot read a %s, as %s".formatted(type.getName(), reason),
+        "use a record, or a collection of the JDK, vavr or Guava");
+  }
+}
