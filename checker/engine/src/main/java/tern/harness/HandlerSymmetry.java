@@ -14,9 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
-import tern.checker.engine.Interner;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
+import tern.engine.moves.Interner;
 import tern.engine.store.PagedArray;
 import tern.engine.system.CurrentViolations;
 

@@ -21,6 +21,7 @@ import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.explore.ClusterEncoding;
 import tern.checker.explore.ClusterSystem;
+import tern.engine.moves.TransitionCache;
 import tern.engine.store.CheckpointFile;
 import tern.engine.store.ObjectSizes;
 import tern.engine.store.PairTable;

@@ -12,6 +12,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.engine.moves.PropertyEvaluator;
+import tern.engine.moves.TransitionCache;
 import tern.engine.store.IntArray;
 import tern.engine.store.PairTable;
 import tern.engine.system.CurrentViolations;

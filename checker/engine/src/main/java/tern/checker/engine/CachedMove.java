@@ -3,8 +3,8 @@ package tern.checker.engine;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.MovePacker.Cause;
 import tern.engine.Internal;
+import tern.engine.moves.MovePacker.Cause;
 import tern.engine.store.SlowPath;
 import tern.engine.system.Subject.Choice;
 
@@ -66,7 +66,7 @@ public final class CachedMove {
     return cause.link();
   }
 
-  /// Returns the move in the layout of [PackedMoves], at offset 0.
+  /// Returns the move in the layout of `PackedMoves`, at offset 0.
   int[] packed() {
     int[] known = packed;
     return known != null ? known : pack();

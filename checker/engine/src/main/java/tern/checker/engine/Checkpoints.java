@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tern.engine.moves.IdTables;
+import tern.engine.moves.TransitionCache;
 import tern.engine.store.AppendOnlyTable;
 import tern.engine.store.CheckpointException;
 import tern.engine.store.CheckpointFile;

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.StateGraph.Caught;
+import tern.engine.moves.Round;
 import tern.engine.store.PairBatch;
 import tern.engine.store.PairTable;
 import tern.engine.store.RecentRoots;
@@ -78,7 +79,7 @@ final class Chunk {
     collected++;
   }
 
-  /// Counts a step whose successor the worker has skipped as already known; see [SleepSets].
+  /// Counts a step whose successor the worker has skipped as already known; see `SleepSets`.
   void countSkippedStep(int event) {
     countEvent(event);
   }
@@ -164,7 +165,7 @@ final class Chunk {
     return successorRoots[index];
   }
 
-  /// Returns the [sleep set][SleepSets] of the successor at `index`. Not for a state machine.
+  /// Returns the sleep set of the successor at `index`. Not for a state machine.
   long sleepSet(int index) {
     return successorNotes[index];
   }

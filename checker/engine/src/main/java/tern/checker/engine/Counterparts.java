@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.ArrayList;
 import java.util.List;
+import tern.engine.moves.TransitionCache;
 import tern.engine.store.IntArray;
 import tern.engine.store.PairTable;
 

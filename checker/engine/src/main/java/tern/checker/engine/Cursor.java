@@ -3,6 +3,10 @@ package tern.checker.engine;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.engine.Internal;
+import tern.engine.moves.Expander;
+import tern.engine.moves.PropertyEvaluator;
+import tern.engine.moves.StateView;
+import tern.engine.moves.TransitionCache;
 
 /// Reads the states of a [StateGraph] and recomputes their steps. A state is read in two stages:
 ///

@@ -8,6 +8,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import tern.checker.engine.SharedCounts.Witness;
 import tern.engine.Internal;
+import tern.engine.moves.PropertyEvaluator;
+import tern.engine.moves.TransitionCache;
 import tern.engine.store.VectorWriter;
 import tern.engine.system.Encoding;
 import tern.engine.system.Guard;

@@ -2,6 +2,9 @@ package tern.checker.engine;
 
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.engine.moves.Round;
+import tern.engine.moves.StaleMessages;
+import tern.engine.moves.ViewGraph;
 import tern.engine.store.VectorTree;
 import tern.engine.usercode.Watchdog;
 

@@ -1,5 +1,8 @@
 package tern.checker.engine;
 
+import tern.engine.moves.PackedMoves;
+import tern.engine.moves.TransitionCache;
+import tern.engine.moves.Trigger;
 import tern.engine.system.Subject.Choice;
 
 /// A step that is enabled in a [Walker]'s current state.

@@ -6,6 +6,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.engine.moves.PropertyEvaluator;
+import tern.engine.moves.TransitionCache;
 import tern.engine.store.TooLargeException;
 import tern.engine.system.ExplorationException;
 import tern.engine.usercode.HangException;

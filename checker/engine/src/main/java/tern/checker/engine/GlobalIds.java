@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import tern.engine.moves.TransitionCache;
 import tern.engine.store.IntArray;
 import tern.engine.system.Encoding;
 

@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import tern.engine.Internal;
+import tern.engine.moves.PropertyEvaluator;
+import tern.engine.moves.TransitionCache;
 import tern.engine.system.ExplorationException;
 import tern.engine.system.Guard;
 import tern.engine.system.OnException;

@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.function.Function;
+import tern.engine.moves.Interner;
 import tern.engine.store.AppendOnlyTable;
 
 /// Saves and restores the values of an [Interner] in a checkpoint.

@@ -3,6 +3,7 @@ package tern.checker.engine;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.engine.moves.IdTables;
 import tern.engine.reflect.Shape;
 import tern.engine.store.PagedArray;
 

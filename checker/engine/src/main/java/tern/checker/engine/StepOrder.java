@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import tern.engine.moves.TransitionCache;
 import tern.engine.store.PagedArray;
 import tern.engine.system.StepTexts;
 import tern.engine.system.Subject;

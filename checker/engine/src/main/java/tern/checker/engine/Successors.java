@@ -56,7 +56,7 @@ final class Successors {
   ///   elements
   /// @param note a value that the graph stores with the successor if that is new. A state machine
   ///   skips no steps, so its note is the id of the step's event. For any other system, it is the
-  ///   successor's [sleep set][SleepSets].
+  ///   successor's sleep set.
   void add(int[] cells, long changed, long note) {
     waitingNotes[waiting] = note;
     System.arraycopy(cells, 0, vectors[waiting], 0, cells.length);

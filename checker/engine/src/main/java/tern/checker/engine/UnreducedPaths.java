@@ -10,11 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import tern.checker.engine.MovePacker.Cause;
-import tern.checker.engine.PackedMoves.PackedMove;
+import tern.engine.moves.Expander;
+import tern.engine.moves.IdleMessages;
+import tern.engine.moves.MovePacker.Cause;
+import tern.engine.moves.PackedMoves.PackedMove;
+import tern.engine.moves.PropertyEvaluator;
+import tern.engine.moves.TransitionCache;
+import tern.engine.moves.Trigger;
 import tern.engine.system.Thrown;
 
-/// Replays the paths of a [Round] on the unreduced protocol, with its stale messages and without
+/// Replays the paths of a `Round` on the unreduced protocol, with its stale messages and without
 /// the renamings of a symmetry. It keeps the first path for each violation, with its exception if
 /// it has one, so that a later round reports the same ones. Not thread-safe.
 final class UnreducedPaths<S, E> {
@@ -28,7 +33,7 @@ final class UnreducedPaths<S, E> {
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   private record Transition(Cause cause, PackedMove move, int[] next) {}
 
-  /// Creates an empty collection of paths. `cache` has no [Round].
+  /// Creates an empty collection of paths. `cache` has no `Round`.
   UnreducedPaths(
       TransitionCache<S, ?, ?, E> cache,
       PropertyEvaluator<S, ?> evaluator,

@@ -15,6 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.engine.Internal;
+import tern.engine.moves.StateView;
+import tern.engine.moves.TransitionCache;
 import tern.engine.reflect.HashMixer;
 import tern.engine.store.HeapMonitor;
 import tern.engine.system.CurrentViolations;
@@ -532,7 +534,7 @@ public final class Walker<S, N, M, E> implements Subject {
     return new Path<>(initial, steps);
   }
 
-  /// The state at which the walker is arriving, as the [PropertyEvaluator] reads it.
+  /// The state at which the walker is arriving, as the `PropertyEvaluator` reads it.
   private final class Position implements StateView<S> {
     private final int[] cells;
     private final EnabledMoves moves;

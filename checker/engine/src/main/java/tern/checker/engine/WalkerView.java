@@ -7,6 +7,10 @@ import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import tern.engine.Internal;
+import tern.engine.moves.Interner;
+import tern.engine.moves.PackedMoves;
+import tern.engine.moves.TransitionCache;
+import tern.engine.moves.Trigger;
 import tern.engine.reflect.Shape;
 
 /// The current state of a [Walker] by nodes and channels, for a search that holds back messages. No

@@ -9,14 +9,14 @@ import tern.checker.engine.RandomSystem.Whole;
 
 /// A system in which the first and the last node each greet one other node of their choice, and the
 /// last node's greeting is answered. Each node counts its steps.
-record Gossip(int count, List<Link> links) implements NodeSystem<Whole, Integer, Bit, String> {
-  static Gossip pairs(int count) {
+public record Gossip(int count, List<Link> links) implements NodeSystem<Whole, Integer, Bit, String> {
+  public static Gossip pairs(int count) {
     return new Gossip(
         count,
         IntStream.range(0, count * count).mapToObj(i -> new Link(i / count, i % count)).toList());
   }
 
-  static Gossip inboxes(int count) {
+  public static Gossip inboxes(int count) {
     return new Gossip(
         count, IntStream.range(0, count).mapToObj(to -> Link.inbox(to, Link.Kind.BAG)).toList());
   }

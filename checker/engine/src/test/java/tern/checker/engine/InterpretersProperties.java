@@ -32,7 +32,7 @@ import tern.engine.system.StepTexts;
 import tern.engine.system.Subject;
 import tern.harness.Walk;
 
-/// The five interpreters of a [NodeSystem] agree: [Expander] and [MachineExpander] in the explorer,
+/// The five interpreters of a [NodeSystem] agree: `Expander` and `MachineExpander` in the explorer,
 /// [Walker] and [MachineWalker] in the fuzzer, and [Walk].
 class InterpretersProperties {
   private static final String THROWS = "throws";

@@ -15,23 +15,23 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A naive breadth-first search, which serves as the reference for the [Explorer].
-final class PlainSearch<S, N, M, E> {
+public final class PlainSearch<S, N, M, E> {
   private final NodeSystem<S, N, M, E> system;
   private final int most;
 
   /// Maps each state, in order of discovery, to its parent. An initial state maps to itself.
-  final Map<S, S> parents = new LinkedHashMap<>();
+  public final Map<S, S> parents = new LinkedHashMap<>();
 
-  final Map<String, Long> actions = new TreeMap<>();
-  final TreeSet<String> failures = new TreeSet<>();
-  long transitions;
+  public final Map<String, Long> actions = new TreeMap<>();
+  public final TreeSet<String> failures = new TreeSet<>();
+  public long transitions;
 
   private record Vector<N, M>(List<N> nodes, List<List<M>> links, List<Integer> budget) {}
 
   private final ArrayDeque<Vector<N, M>> queue = new ArrayDeque<>();
 
   /// @param most the search stops once it has found more states than this
-  PlainSearch(NodeSystem<S, N, M, E> system, int most) {
+  public PlainSearch(NodeSystem<S, N, M, E> system, int most) {
     this.system = system;
     this.most = most;
     for (int start = 0; start < system.starts().size(); start++) {
@@ -47,7 +47,7 @@ final class PlainSearch<S, N, M, E> {
     }
   }
 
-  boolean isWithin() {
+  public boolean isWithin() {
     return parents.size() <= most;
   }
 

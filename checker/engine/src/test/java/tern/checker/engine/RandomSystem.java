@@ -25,7 +25,7 @@ public record RandomSystem(long seed, int count, List<Link> links, boolean varie
 
   public record Bit(int sender, Integer content) implements Mail {}
 
-  static RandomSystem of(long seed) {
+  public static RandomSystem of(long seed) {
     var random = new Random(0x9E3779B97F4A7C15L * seed);
     int count = 2 + random.nextInt(2);
     var links = new ArrayList<Link>();

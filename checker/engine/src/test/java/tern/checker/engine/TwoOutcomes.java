@@ -6,7 +6,7 @@ import java.util.List;
 /// outcomes. They share one event until node 1 has taken another step, and have different events
 /// afterwards. The situation recurs for each count, so later occurrences find node 1's moves
 /// already cached.
-record TwoOutcomes() implements NodeSystem<List<Integer>, Integer, Integer, String> {
+public record TwoOutcomes() implements NodeSystem<List<Integer>, Integer, Integer, String> {
   @Override
   public List<Integer> nodes() {
     return List.of(0, 0);

@@ -5,9 +5,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
 import tern.checker.ceph.codec.StateMask;
-import tern.checker.engine.Interner;
 import tern.checker.value.Value;
 import tern.checker.value.ValueSizes;
+import tern.engine.moves.Interner;
 import tern.kernel.cluster.Cluster;
 
 /// TLC's answers about one invariant, for states as they look through one mask. Thread-safe.
