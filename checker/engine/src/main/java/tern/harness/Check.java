@@ -8,11 +8,11 @@ import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import tern.checker.engine.EarlyStop;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.engine.Internal;
+import tern.engine.explore.EarlyStop;
+import tern.engine.explore.Limits;
 import tern.engine.system.Question;
 import tern.harness.LimitAdvice.Caller;
 

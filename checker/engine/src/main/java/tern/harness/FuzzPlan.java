@@ -8,7 +8,6 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.CampaignStatistics;
@@ -17,6 +16,7 @@ import tern.checker.engine.fuzz.CorpusDirectory;
 import tern.checker.engine.fuzz.RemoteBatch;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.Triage;
+import tern.engine.explore.Limits;
 import tern.engine.system.Subject;
 import tern.engine.text.Warning;
 

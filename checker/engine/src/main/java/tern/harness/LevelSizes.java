@@ -2,7 +2,7 @@ package tern.harness;
 
 import java.util.ArrayDeque;
 import java.util.List;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.StateGraph;
 
 /// The sizes of the breadth-first levels of a search that has stopped.
 ///

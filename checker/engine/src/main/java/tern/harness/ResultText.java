@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import tern.checker.engine.MergeCheck;
-import tern.checker.engine.StateGraph;
 import tern.engine.Internal;
+import tern.engine.explore.MergeCheck;
+import tern.engine.explore.StateGraph;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 

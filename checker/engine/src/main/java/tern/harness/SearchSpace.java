@@ -1,12 +1,12 @@
 package tern.harness;
 
 import java.util.List;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.StateGraph;
 import tern.engine.Internal;
+import tern.engine.explore.ExploreProgress;
+import tern.engine.explore.Explorer;
+import tern.engine.explore.Limits;
+import tern.engine.explore.StateGraph;
 import tern.engine.system.Question;
 
 /// The protocol of a [Check] under its bounds and reductions, with the questions to evaluate.

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.StateGraph;
 import tern.engine.reflect.StructuralHash;
 import tern.engine.usercode.Watchdog;
 

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
+import tern.engine.explore.StateGraph;
 import tern.engine.reflect.Details;
 import tern.engine.usercode.Watchdog;
 

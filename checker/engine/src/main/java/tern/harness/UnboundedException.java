@@ -1,9 +1,9 @@
 package tern.harness;
 
 import java.util.Optional;
-import tern.checker.engine.Limits;
-import tern.checker.engine.StateGraph;
-import tern.checker.engine.Stop;
+import tern.engine.explore.Limits;
+import tern.engine.explore.StateGraph;
+import tern.engine.explore.Stop;
 import tern.engine.text.Text;
 
 /// Thrown when a [Check] reaches a limit before it has explored all states or found a violation.

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import tern.checker.engine.Link;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.StateGraph;
 import tern.engine.text.Doubt;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;

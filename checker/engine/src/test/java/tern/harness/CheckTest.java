@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Effect;
-import tern.checker.engine.Limits;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
+import tern.engine.explore.Limits;
 import tern.engine.system.Question;
 
 class CheckTest {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.engine.Step;
-import tern.checker.engine.Stop;
+import tern.engine.explore.Stop;
 
 class EarlyStopTest {
   /// Returns a check of an endless binary tree, whose states are found in the order 1, 2, 3.

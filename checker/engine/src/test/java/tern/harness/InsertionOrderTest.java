@@ -23,12 +23,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Limits;
-import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
+import tern.engine.explore.ExploreProgress;
+import tern.engine.explore.Explorer;
+import tern.engine.explore.Limits;
+import tern.engine.explore.StateGraph;
 import tern.engine.system.Guard;
 
 /// Equal values that hold more than `equals` compares hide no violation.

@@ -11,13 +11,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import tern.checker.engine.Effect;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Limits;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
+import tern.engine.explore.ExploreProgress;
+import tern.engine.explore.Explorer;
+import tern.engine.explore.Limits;
 import tern.engine.system.Guard;
 import tern.engine.system.Question;
 

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Limits;
 import tern.checker.engine.Step;
+import tern.engine.explore.Limits;
 import tern.engine.system.Question;
 import tern.harness.LimitAdvice.Caller;
 

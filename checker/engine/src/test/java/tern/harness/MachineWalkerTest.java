@@ -22,7 +22,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Limits;
 import tern.checker.engine.LivenessWatch;
 import tern.checker.engine.MachineWalker;
 import tern.checker.engine.Step;
@@ -31,6 +30,7 @@ import tern.checker.engine.Walker;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.Shrinker;
+import tern.engine.explore.Limits;
 import tern.engine.system.Subject;
 
 /// The fuzzer's direct path for a state machine behaves like its path for any other system.

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Limits;
-import tern.checker.engine.StaleReport;
-import tern.checker.engine.Stop;
+import tern.engine.explore.Limits;
+import tern.engine.explore.StaleReport;
+import tern.engine.explore.Stop;
 
 /// The results of [Check#dropStaleMessages] on small systems, each made for one rule.
 class StaleMessagesTest {

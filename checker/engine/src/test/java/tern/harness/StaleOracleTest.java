@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.StateGraph;
 import tern.harness.RandomTerms.Note;
 import tern.testing.TestSeed;
 

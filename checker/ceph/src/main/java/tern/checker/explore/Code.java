@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import tern.checker.ceph.codec.ClusterCodec;
-import tern.checker.engine.Explorer;
 import tern.checker.value.Value;
+import tern.engine.explore.Explorer;
 import tern.kernel.Kernel;
 import tern.tla.support.Sha256;
 

@@ -1,9 +1,9 @@
 package tern.checker.conform;
 
-import tern.checker.engine.StateGraph;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;
 import tern.checker.tlc.TlcSpec;
+import tern.engine.explore.StateGraph;
 
 /// Runs a complete comparison of a state graph with a spec.
 final class Compared {

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tern.checker.ceph.codec.SmallModel;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Limits;
 import tern.checker.explore.ClusterSystem;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;
+import tern.engine.explore.ExploreProgress;
+import tern.engine.explore.Explorer;
+import tern.engine.explore.Limits;
 import tern.kernel.KillPoint;
 import tern.testing.Sharded;
 

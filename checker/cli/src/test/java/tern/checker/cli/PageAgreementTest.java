@@ -19,7 +19,7 @@ import org.example.Maze;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.engine.Limits;
+import tern.engine.explore.Limits;
 import tern.harness.ActorEvent;
 import tern.harness.Check;
 import tern.harness.Violation;

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import tern.engine.Internal;
 
-/// A finite trace: an initial state and the steps that follow it. Paths from a [StateGraph] are
+/// A finite trace: an initial state and the steps that follow it. Paths from a `StateGraph` are
 /// shortest paths.
 ///
 /// @param initial the first state

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.StateGraph;
 import tern.engine.system.SpecBacked;
 import tern.harness.Check;
 import tern.harness.PageJson.Claim;

@@ -4,11 +4,11 @@ import static tern.harness.page.TitledGraph.MAX_STATES;
 
 import java.time.Duration;
 import java.util.List;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.ExploreProgress;
+import tern.engine.explore.Explorer;
+import tern.engine.explore.Limits;
+import tern.engine.explore.StateGraph;
 import tern.engine.text.Text;
 import tern.harness.Property;
 import tern.harness.Questions;

@@ -8,12 +8,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Gossip;
-import tern.checker.engine.Limits;
-import tern.checker.engine.RandomSystem.Whole;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.ExploreProgress;
+import tern.engine.explore.Explorer;
+import tern.engine.explore.Gossip;
+import tern.engine.explore.Limits;
+import tern.engine.explore.RandomSystem.Whole;
+import tern.engine.explore.StateGraph;
 import tern.engine.system.Question;
 
 class CachedPredicateTest {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import tern.checker.engine.Limits;
+import tern.engine.explore.Limits;
 import tern.engine.system.Thrown;
 
 class PairTableTest {

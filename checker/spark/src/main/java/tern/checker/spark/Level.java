@@ -4,8 +4,8 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.ToLongFunction;
-import tern.checker.engine.DistributedSystem.Value;
-import tern.checker.engine.SharedCounts;
+import tern.engine.explore.DistributedSystem.Value;
+import tern.engine.explore.SharedCounts;
 
 /// A finished level of the search, all of whose states have been checked. Level 1 has the initial
 /// states, and level 0 only their values. A later level without states ends the search.

@@ -16,9 +16,9 @@ import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.util.SerializableConfiguration;
 import org.jspecify.annotations.Nullable;
 import scala.Tuple2;
-import tern.checker.engine.DistributedSystem.Value;
-import tern.checker.engine.DistributedWorker;
-import tern.checker.engine.SharedCounts;
+import tern.engine.explore.DistributedSystem.Value;
+import tern.engine.explore.DistributedWorker;
+import tern.engine.explore.SharedCounts;
 import tern.tla.UserError;
 
 /// The two kinds of task that compute one level of a search on the executors. The first sends the

@@ -8,11 +8,11 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import tern.checker.binding.Binding;
-import tern.checker.engine.DistributedSystem;
-import tern.checker.engine.DistributedSystem.Value;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.SharedCounts;
-import tern.checker.engine.SharedCounts.Witness;
+import tern.engine.explore.DistributedSystem;
+import tern.engine.explore.DistributedSystem.Value;
+import tern.engine.explore.SharedCounts;
+import tern.engine.explore.SharedCounts.Witness;
 import tern.engine.system.Encoding;
 import tern.harness.SearchSpace;
 

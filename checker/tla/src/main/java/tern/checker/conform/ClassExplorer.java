@@ -7,7 +7,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Limits;
 import tern.checker.tlc.Expansion;
 import tern.checker.tlc.GraphListener;
 import tern.checker.tlc.SpecOutline;
@@ -15,6 +14,7 @@ import tern.checker.tlc.TlcException;
 import tern.checker.tlc.Verdict;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
+import tern.engine.explore.Limits;
 import tern.harness.Property;
 
 /// Explores a user's protocol during one run of TLC, and passes TLC's states to a [Conformance].

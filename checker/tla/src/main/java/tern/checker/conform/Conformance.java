@@ -11,7 +11,6 @@ import java.util.SortedMap;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.StateGraph;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.Expansion;
@@ -21,6 +20,7 @@ import tern.checker.tlc.TraceStep;
 import tern.checker.tlc.Verdict;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
+import tern.engine.explore.StateGraph;
 
 /// Compares the state graph of the Java side, which is Tern's kernel or a user's class, with the
 /// graph that TLC reports. It proceeds state by state, and stops at the first difference.

@@ -1,7 +1,7 @@
 package tern.checker.conform;
 
 import java.util.Optional;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.StateGraph;
 
 /// Two hashes that identify a state graph, 128 bits each, in hexadecimal. Together they cover
 /// everything that a [Conformance] compares between the spec and the Java side.

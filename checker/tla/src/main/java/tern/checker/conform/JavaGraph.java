@@ -8,11 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import tern.checker.engine.Path;
-import tern.checker.engine.StateGraph;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
+import tern.engine.explore.StateGraph;
 
 /// The state graph of the Java side of a comparison, translated to TLA+ values on demand.
 ///

@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import tern.checker.conform.SameGraph.Replayed;
-import tern.checker.engine.Limits;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.wire.PropertyShape;
+import tern.engine.explore.Limits;
 import tern.engine.text.Warning;
 
 /// Runs the two replays of [SameGraph], which compare a protocol with its spec as [Conformance] does,

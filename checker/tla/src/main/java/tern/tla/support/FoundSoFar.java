@@ -2,7 +2,7 @@ package tern.tla.support;
 
 import java.util.ArrayList;
 import java.util.List;
-import tern.checker.engine.EarlyStop;
+import tern.engine.explore.EarlyStop;
 
 /// The violations of a command that reports only at its end. They are printed on standard error as
 /// soon as the search turns out to be large, or when a signal interrupts the command.

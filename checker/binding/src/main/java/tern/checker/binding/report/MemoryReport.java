@@ -3,7 +3,7 @@ package tern.checker.binding.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.StateGraph;
 import tern.engine.store.Footprint;
 import tern.engine.text.Text;
 import tools.jackson.databind.JsonNode;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.StateGraph;
 import tern.harness.ActorEvent;
 import tern.harness.Walk;
 

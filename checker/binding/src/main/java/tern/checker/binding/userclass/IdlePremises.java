@@ -4,9 +4,9 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import tern.checker.conform.SpecEvaluator;
-import tern.checker.engine.StateGraph;
 import tern.checker.tlc.wire.PropertyShape;
 import tern.checker.value.SpecState;
+import tern.engine.explore.StateGraph;
 import tern.engine.usercode.OptionalWork;
 import tern.engine.usercode.Watchdog;
 

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.PageStart;
 import tern.checker.binding.TraceView;
-import tern.checker.engine.Limits;
+import tern.engine.explore.Limits;
 import tern.engine.usercode.HangException;
 import tern.engine.usercode.Watchdog;
 import tern.harness.page.ServedGraph;

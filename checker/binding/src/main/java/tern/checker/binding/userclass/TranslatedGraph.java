@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
+import tern.engine.explore.StateGraph;
 import tern.harness.StateMachine;
 import tern.tla.trace.NamedCall;
 

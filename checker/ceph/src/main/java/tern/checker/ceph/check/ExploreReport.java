@@ -18,7 +18,7 @@ import tern.checker.ceph.verdict.Established;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.checker.ceph.verdict.Summary;
 import tern.checker.engine.Path;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.StateGraph;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;

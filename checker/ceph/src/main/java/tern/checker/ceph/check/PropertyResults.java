@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.engine.Path;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.StateGraph;
 import tern.engine.system.Question;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;

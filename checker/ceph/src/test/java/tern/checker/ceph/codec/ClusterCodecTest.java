@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Limits;
 import tern.checker.explore.ClusterSystem;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcJar;
 import tern.checker.value.Diff;
+import tern.engine.explore.ExploreProgress;
+import tern.engine.explore.Explorer;
+import tern.engine.explore.Limits;
 import tern.kernel.cluster.Cluster;
 
 class ClusterCodecTest {

@@ -8,10 +8,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import tern.checker.binding.Binding;
 import tern.checker.ceph.codec.SmallModel;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Limits;
 import tern.checker.explore.ClusterSystem;
+import tern.engine.explore.ExploreProgress;
+import tern.engine.explore.Explorer;
+import tern.engine.explore.Limits;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 

@@ -18,10 +18,10 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.codec.EventCodec;
 import tern.checker.ceph.replay.SplicedCase.Result;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Limits;
 import tern.checker.explore.ClusterSystem;
+import tern.engine.explore.ExploreProgress;
+import tern.engine.explore.Explorer;
+import tern.engine.explore.Limits;
 import tern.engine.text.Text;
 import tern.testing.TestSeed;
 

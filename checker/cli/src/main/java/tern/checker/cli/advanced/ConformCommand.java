@@ -11,7 +11,7 @@ import tern.checker.cli.command.ResultPrinter;
 import tern.checker.cli.command.SpecOption;
 import tern.checker.cli.command.TimeOption;
 import tern.checker.cli.command.TlcOption;
-import tern.checker.engine.Limits;
+import tern.engine.explore.Limits;
 import tern.harness.Verdict;
 
 /// The command `tern conform`, which compares the state graphs of spec and kernel.

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.binding.report.Deadline;
 import tern.checker.cli.command.Topic.Heading;
-import tern.checker.engine.Limits;
+import tern.engine.explore.Limits;
 
 /// The option `--time`, which limits the total running time of a command.
 public final class TimeOption {

@@ -8,9 +8,9 @@ import tern.checker.cli.command.NotOnSpark;
 import tern.checker.cli.command.TimeOption;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
-import tern.checker.engine.EarlyStop;
-import tern.checker.engine.Limits;
-import tern.checker.engine.Stop;
+import tern.engine.explore.EarlyStop;
+import tern.engine.explore.Limits;
+import tern.engine.explore.Stop;
 import tern.engine.text.Text;
 import tern.tla.UserError;
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.binding.report.RateMeter;
 import tern.checker.binding.report.ResidentSet;
 import tern.checker.binding.report.Units;
-import tern.checker.engine.ExploreProgress;
+import tern.engine.explore.ExploreProgress;
 import tern.engine.text.Text;
 import tern.tla.support.StatusLine;
 

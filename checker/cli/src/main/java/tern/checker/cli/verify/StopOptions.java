@@ -5,7 +5,7 @@ import picocli.CommandLine.Option;
 import tern.checker.cli.command.NotOnSpark;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
-import tern.checker.engine.EarlyStop;
+import tern.engine.explore.EarlyStop;
 import tern.tla.UserError;
 
 /// The options that stop a search at its first violation, or at a depth.

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import tern.checker.engine.Limits;
-import tern.checker.engine.Stop;
+import tern.engine.explore.Limits;
+import tern.engine.explore.Stop;
 
 class ExploreLimitsTest {
   @Test

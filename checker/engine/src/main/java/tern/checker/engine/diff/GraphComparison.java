@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import tern.checker.engine.Counterparts;
-import tern.checker.engine.Cursor;
-import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.diff.Change.Kind;
+import tern.engine.explore.Counterparts;
+import tern.engine.explore.Cursor;
+import tern.engine.explore.StateGraph;
 
 /// Compares two state graphs, called left and right, and produces a [GraphDiff]. It looks up each
 /// state of the left graph in the right graph, and compares the steps from that state.

@@ -1,7 +1,7 @@
 package tern.checker.engine.diff;
 
 import java.util.List;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.StateGraph;
 
 /// The differences between the state graphs of two variants of a system.
 ///

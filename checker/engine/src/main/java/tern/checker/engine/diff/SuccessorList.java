@@ -2,7 +2,7 @@ package tern.checker.engine.diff;
 
 import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
-import tern.checker.engine.Cursor;
+import tern.engine.explore.Cursor;
 
 /// A reusable list of the steps from one state, each as an event number and a successor number.
 final class SuccessorList {

@@ -4,8 +4,8 @@ import java.io.Serializable;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
+import tern.engine.explore.Limits;
 
 /// The settings of a fuzzing campaign. Equal settings give the same random walks. `time` does not
 /// affect the walks; it can only end the run early.

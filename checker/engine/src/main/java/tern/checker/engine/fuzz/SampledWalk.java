@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
+import tern.engine.explore.Limits;
 import tern.engine.system.Subject;
 
 /// A single random walk, for a library of property-based tests. It ends at its first violation, or

@@ -7,9 +7,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
-import tern.checker.engine.Cursor;
-import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
+import tern.engine.explore.Cursor;
+import tern.engine.explore.StateGraph;
 
 /// Builds a fair cycle for a liveness counterexample. The cycle satisfies a condition if it takes
 /// one of the condition's steps. It also satisfies a weak condition that is disabled in one of its

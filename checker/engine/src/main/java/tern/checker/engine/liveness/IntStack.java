@@ -1,7 +1,7 @@
 package tern.checker.engine.liveness;
 
 import java.util.Arrays;
-import tern.checker.engine.Limits;
+import tern.engine.explore.Limits;
 import tern.engine.store.TooLargeException;
 import tern.engine.text.Text;
 

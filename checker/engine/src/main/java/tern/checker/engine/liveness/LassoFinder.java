@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
-import tern.checker.engine.Cursor;
-import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
+import tern.engine.explore.Cursor;
+import tern.engine.explore.StateGraph;
 
 /// Finds liveness counterexamples: fair behaviours in which an [Obligation] never ends. Such a
 /// behaviour either stops in a state in which no fair step is enabled, or cycles forever among

@@ -6,10 +6,10 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import tern.checker.engine.Cursor;
-import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.liveness.LivenessProblem.Response;
+import tern.engine.explore.Cursor;
+import tern.engine.explore.StateGraph;
 
 /// Decides one leads-to property. It first collects the traps: the states in which a fair behaviour
 /// can stay, or through which it can cycle, while the goal is false. It then searches breadth first

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.StateGraph;
 
 /// The results of checking liveness on a complete state graph.
 ///

@@ -2,8 +2,8 @@ package tern.checker.engine.liveness;
 
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
-import tern.checker.engine.Cursor;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.Cursor;
+import tern.engine.explore.StateGraph;
 
 /// A single pass over a state graph that performs the liveness check. It recomputes the steps of
 /// each state once, or twice if the state's strongly connected component contains other states.

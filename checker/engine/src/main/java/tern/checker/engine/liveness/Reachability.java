@@ -2,7 +2,7 @@ package tern.checker.engine.liveness;
 
 import java.util.BitSet;
 import java.util.Optional;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.StateGraph;
 
 /// Computes which states can reach a quiescent state (see [QuiescenceResult]), and which can reach
 /// a fatal failure. Both facts are known for a state once the search has finished the state's

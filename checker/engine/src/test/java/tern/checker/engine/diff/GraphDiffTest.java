@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Limits;
-import tern.checker.engine.StateGraph;
 import tern.checker.engine.diff.Change.Kind;
+import tern.engine.explore.ExploreProgress;
+import tern.engine.explore.Explorer;
+import tern.engine.explore.Limits;
+import tern.engine.explore.StateGraph;
 
 class GraphDiffTest {
   private static StateGraph<Integer, String> graph(Map<Integer, Map<String, Integer>> table) {

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Limits;
 import tern.checker.engine.liveness.SmallGraph.Edge;
+import tern.engine.explore.ExploreProgress;
+import tern.engine.explore.Explorer;
+import tern.engine.explore.Limits;
 
 /// Tests the liveness check on the shapes that checkers often get wrong: joining paths, cycles and
 /// terminal states.

@@ -10,13 +10,13 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import tern.checker.engine.Bounded;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Limits;
-import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.liveness.LivenessProblem.Condition;
 import tern.checker.engine.liveness.LivenessProblem.Response;
+import tern.engine.explore.ExploreProgress;
+import tern.engine.explore.Explorer;
+import tern.engine.explore.Limits;
+import tern.engine.explore.StateGraph;
 import tern.harness.StateMachine;
 
 /// A test graph defined by a list of edges. State 0 is the initial state.

@@ -20,10 +20,10 @@ import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.phases.CoverageCell;
 import tern.checker.ceph.phases.Edge;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Limits;
 import tern.checker.explore.ClusterSystem;
+import tern.engine.explore.ExploreProgress;
+import tern.engine.explore.Explorer;
+import tern.engine.explore.Limits;
 import tern.kernel.cluster.Model;
 
 /// The protocol coverage of a set of models, for both the unrepaired (`seed`) and the repaired

@@ -15,7 +15,7 @@ import tern.checker.ceph.phases.Pinning;
 import tern.checker.ceph.phases.ReplicaCaps;
 import tern.checker.ceph.phases.Role;
 import tern.checker.ceph.phases.SessionPhases;
-import tern.checker.engine.StateGraph;
+import tern.engine.explore.StateGraph;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Input;

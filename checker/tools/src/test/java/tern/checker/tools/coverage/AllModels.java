@@ -3,7 +3,7 @@ package tern.checker.tools.coverage;
 import java.nio.file.Path;
 import tern.checker.ceph.model.Manifest.Size;
 import tern.checker.ceph.model.ModelFile;
-import tern.checker.engine.ExploreProgress;
+import tern.engine.explore.ExploreProgress;
 
 /// The coverage of all models that are small enough for TLC, computed once per JVM and shared by
 /// the tests.
