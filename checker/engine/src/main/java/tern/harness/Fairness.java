@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.liveness.LivenessProblem.Condition;
+import tern.engine.liveness.LivenessProblem.Condition;
 import tern.engine.system.PropertyGuard;
 
 /// A fairness assumption for chosen steps, for [Check#fair] and [Assumes#fairness]. Immutable.

@@ -3,7 +3,7 @@ package tern.checker.ceph.liveness;
 import java.util.Optional;
 import tern.checker.ceph.describe.SpentBudget;
 import tern.checker.ceph.verdict.ExemptWait;
-import tern.checker.engine.liveness.Obligation;
+import tern.engine.liveness.Obligation;
 import tern.kernel.Event;
 import tern.kernel.MdsMap;
 import tern.kernel.Step;

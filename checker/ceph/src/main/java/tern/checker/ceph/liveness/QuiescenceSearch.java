@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Set;
 import tern.checker.ceph.describe.SpentBudget;
-import tern.checker.engine.liveness.Obligation;
+import tern.engine.liveness.Obligation;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;

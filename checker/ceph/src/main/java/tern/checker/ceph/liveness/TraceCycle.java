@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import tern.checker.ceph.liveness.FairSource.Source;
 import tern.checker.engine.Path;
-import tern.checker.engine.liveness.Obligation;
+import tern.engine.liveness.Obligation;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;

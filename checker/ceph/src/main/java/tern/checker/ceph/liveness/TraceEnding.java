@@ -12,7 +12,7 @@ import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.engine.Path;
-import tern.checker.engine.liveness.QuiescenceResult;
+import tern.engine.liveness.QuiescenceResult;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;

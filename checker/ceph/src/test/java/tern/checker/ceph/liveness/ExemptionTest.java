@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.engine.Path;
-import tern.checker.engine.liveness.Lasso;
+import tern.engine.liveness.Lasso;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Rank;

@@ -1,4 +1,4 @@
-package tern.checker.engine.liveness;
+package tern.engine.liveness;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.engine.Step;
-import tern.checker.engine.liveness.SmallGraph.Edge;
-import tern.checker.engine.liveness.SmallGraph.Fair;
+import tern.engine.liveness.SmallGraph.Edge;
+import tern.engine.liveness.SmallGraph.Fair;
 
 /// A brute-force reference for the liveness check. It computes reachability from all shortest
 /// paths, and finds fair cycles by trying every set of states. It uses neither components nor a

@@ -1,4 +1,4 @@
-package tern.checker.engine.liveness;
+package tern.engine.liveness;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -6,8 +6,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import tern.checker.engine.liveness.FairnessConditions.Label;
 import tern.engine.explore.Cursor;
+import tern.engine.liveness.FairnessConditions.Label;
 
 /// The subgraph induced by a set of states. Its nodes are numbered from 0 in the order of their
 /// state numbers, and its edges are the steps between different nodes.

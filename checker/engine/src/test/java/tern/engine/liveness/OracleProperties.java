@@ -1,4 +1,4 @@
-package tern.checker.engine.liveness;
+package tern.engine.liveness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

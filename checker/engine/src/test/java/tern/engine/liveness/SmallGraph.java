@@ -1,4 +1,4 @@
-package tern.checker.engine.liveness;
+package tern.engine.liveness;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Step;
-import tern.checker.engine.liveness.LivenessProblem.Condition;
-import tern.checker.engine.liveness.LivenessProblem.Response;
 import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
+import tern.engine.liveness.LivenessProblem.Condition;
+import tern.engine.liveness.LivenessProblem.Response;
 import tern.harness.StateMachine;
 
 /// A test graph defined by a list of edges. State 0 is the initial state.

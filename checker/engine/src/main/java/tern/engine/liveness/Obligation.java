@@ -1,4 +1,4 @@
-package tern.checker.engine.liveness;
+package tern.engine.liveness;
 
 /// An obligation: an operation that has begun and must eventually end. Equal obligations in
 /// different states are the same operation.

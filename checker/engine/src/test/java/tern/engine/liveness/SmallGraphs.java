@@ -1,4 +1,4 @@
-package tern.checker.engine.liveness;
+package tern.engine.liveness;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import tern.checker.engine.liveness.SmallGraph.Assumed;
-import tern.checker.engine.liveness.SmallGraph.Edge;
-import tern.checker.engine.liveness.SmallGraph.Fair;
+import tern.engine.liveness.SmallGraph.Assumed;
+import tern.engine.liveness.SmallGraph.Edge;
+import tern.engine.liveness.SmallGraph.Fair;
 
 /// Generates random graphs of a few states.
 final class SmallGraphs {

@@ -1,4 +1,4 @@
-package tern.checker.engine.liveness;
+package tern.engine.liveness;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.liveness.LivenessProblem.Condition;
 import tern.engine.explore.Cursor;
+import tern.engine.liveness.LivenessProblem.Condition;
 
 /// Numbers the fairness conditions, and caches the conditions of each step.
 final class FairnessConditions<E> {

@@ -1,4 +1,4 @@
-package tern.checker.engine.liveness;
+package tern.engine.liveness;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import tern.checker.engine.Step;
-import tern.checker.engine.liveness.LivenessProblem.Response;
 import tern.engine.explore.Cursor;
 import tern.engine.explore.StateGraph;
+import tern.engine.liveness.LivenessProblem.Response;
 
 /// Decides one leads-to property. It first collects the traps: the states in which a fair behaviour
 /// can stay, or through which it can cycle, while the goal is false. It then searches breadth first

@@ -1,4 +1,4 @@
-package tern.checker.engine.liveness;
+package tern.engine.liveness;
 
 /// The result of checking a liveness property.
 public enum LivenessAnswer {

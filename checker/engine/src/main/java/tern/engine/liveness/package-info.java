@@ -1,11 +1,9 @@
 /// Checks liveness on a complete state graph: that a quiescent state is reachable from every state,
 /// and that every obligation eventually ends under weak and strong fairness.
 ///
-/// [Liveness] makes one pass over the graph's strongly connected components
-/// ([StronglyConnectedComponents]). A counterexample is a [Lasso].
-@Internal
+/// [Liveness] makes one pass over the graph's strongly connected components. A counterexample is a
+/// [Lasso].
 @NullMarked
-package tern.checker.engine.liveness;
+package tern.engine.liveness;
 
 import org.jspecify.annotations.NullMarked;
-import tern.engine.Internal;

@@ -1,4 +1,4 @@
-package tern.checker.engine.liveness;
+package tern.engine.liveness;
 
 import java.util.Optional;
 import tern.checker.engine.Path;
