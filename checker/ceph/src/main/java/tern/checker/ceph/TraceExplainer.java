@@ -9,7 +9,7 @@ import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.format.ExplainedTrace;
 import tern.checker.ceph.format.Legend;
 import tern.checker.ceph.model.Manifest.Protocol;
-import tern.checker.engine.diff.Change;
+import tern.engine.diff.Change;
 import tern.kernel.Event;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;

@@ -29,7 +29,7 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
-import tern.checker.engine.diff.GraphDiff;
+import tern.engine.diff.GraphDiff;
 import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;

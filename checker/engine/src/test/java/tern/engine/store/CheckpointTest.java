@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tern.checker.engine.diff.GraphDiff;
+import tern.engine.diff.GraphDiff;
 import tern.engine.explore.Checkpoints;
 import tern.engine.explore.Counters;
 import tern.engine.explore.ExploreProgress;

@@ -18,7 +18,7 @@ import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.TraceView;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
-import tern.checker.engine.diff.Change;
+import tern.engine.diff.Change;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
 import tern.engine.text.Shell;

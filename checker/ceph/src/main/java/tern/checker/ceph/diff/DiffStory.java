@@ -7,7 +7,7 @@ import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.describe.TraceDescription;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.engine.Path;
-import tern.checker.engine.diff.Change;
+import tern.engine.diff.Change;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Cluster.Outcome;

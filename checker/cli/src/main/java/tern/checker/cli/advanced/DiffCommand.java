@@ -24,7 +24,7 @@ import tern.checker.cli.command.KnownModels;
 import tern.checker.cli.command.ModelOptions;
 import tern.checker.cli.command.SetOption;
 import tern.checker.cli.command.TimeOption;
-import tern.checker.engine.diff.GraphDiff;
+import tern.engine.diff.GraphDiff;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
 import tern.harness.Verdict;

@@ -1,4 +1,4 @@
-package tern.checker.engine.diff;
+package tern.engine.diff;
 
 import java.util.List;
 import tern.engine.explore.StateGraph;

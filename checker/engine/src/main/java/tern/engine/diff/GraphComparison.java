@@ -1,4 +1,4 @@
-package tern.checker.engine.diff;
+package tern.engine.diff;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import tern.checker.engine.Step;
-import tern.checker.engine.diff.Change.Kind;
+import tern.engine.diff.Change.Kind;
 import tern.engine.explore.Counterparts;
 import tern.engine.explore.Cursor;
 import tern.engine.explore.StateGraph;

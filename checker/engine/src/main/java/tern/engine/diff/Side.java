@@ -1,4 +1,4 @@
-package tern.checker.engine.diff;
+package tern.engine.diff;
 
 import java.util.Collections;
 import java.util.SortedMap;
