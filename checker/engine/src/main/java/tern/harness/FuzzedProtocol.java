@@ -9,7 +9,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.Walker;
 import tern.checker.engine.fuzz.WalkSummary;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Mistakes;
@@ -17,6 +16,7 @@ import tern.engine.system.Subject;
 import tern.engine.text.Doubt;
 import tern.engine.text.Plain;
 import tern.engine.text.Warning;
+import tern.engine.walk.Walker;
 import tern.harness.Property.Kind;
 
 /// The protocol of a [Fuzz] with the properties that are asked of it. It supplies replays and

@@ -1,8 +1,8 @@
 package tern.harness;
 
 import java.util.List;
-import tern.checker.engine.LivenessWatch;
 import tern.engine.system.Question;
+import tern.engine.walk.LivenessWatch;
 
 /// Turns properties into what a search and a random walk evaluate.
 public final class Questions {

@@ -9,11 +9,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.MachineWalker;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
-import tern.checker.engine.Walker;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.engine.system.Channels;
@@ -23,6 +21,8 @@ import tern.engine.system.StateMachines;
 import tern.engine.system.Subject;
 import tern.engine.usercode.ThrowSite;
 import tern.engine.usercode.Watchdog;
+import tern.engine.walk.MachineWalker;
+import tern.engine.walk.Walker;
 
 /// Turns step names into [Schedule]s by replaying them, and notices if a replay does not repeat
 /// what was seen before. Not thread-safe.

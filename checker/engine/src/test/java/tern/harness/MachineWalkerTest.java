@@ -22,16 +22,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.LivenessWatch;
-import tern.checker.engine.MachineWalker;
 import tern.checker.engine.Step;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.Walker;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.engine.explore.Limits;
 import tern.engine.system.Subject;
+import tern.engine.walk.LivenessWatch;
+import tern.engine.walk.MachineWalker;
+import tern.engine.walk.Walker;
 
 /// The fuzzer's direct path for a state machine behaves like its path for any other system.
 class MachineWalkerTest {

@@ -20,11 +20,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
-import tern.checker.engine.LivenessWatch;
-import tern.checker.engine.MachineWalker;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
-import tern.checker.engine.Walker;
 import tern.engine.explore.ErraticSystem.Method;
 import tern.engine.explore.ErraticSystem.Shape;
 import tern.engine.explore.RandomSystem.Bit;
@@ -35,6 +32,9 @@ import tern.engine.system.Question;
 import tern.engine.system.StateMachines;
 import tern.engine.system.StepTexts;
 import tern.engine.system.Subject;
+import tern.engine.walk.LivenessWatch;
+import tern.engine.walk.MachineWalker;
+import tern.engine.walk.Walker;
 import tern.harness.Walk;
 
 /// The five interpreters of a `NodeSystem` agree: `Expander` and `MachineExpander` in the explorer,

@@ -12,11 +12,11 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.engine.Walker;
 import tern.engine.store.CheckpointFile;
 import tern.engine.system.Outline;
 import tern.engine.system.Question;
 import tern.engine.system.Question.View;
+import tern.engine.walk.Walker;
 
 /// The number of questions is not limited by the width of a machine word.
 class ManyQuestionsTest {

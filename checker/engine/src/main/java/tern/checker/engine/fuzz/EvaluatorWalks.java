@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntConsumer;
-import tern.checker.engine.Walker;
 import tern.engine.system.SelfWalking;
 import tern.engine.system.Subject;
 import tern.engine.usercode.Watchdog;
+import tern.engine.walk.Walker;
 
 /// The walks that a [SelfWalking] system, such as a spec's evaluator, takes for one [Fuzzer], in
 /// batches. They come next whenever they are [behind their share][#due], which is nearly all steps,

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.Walker;
 import tern.engine.reflect.HashMixer;
 import tern.engine.system.Subject;
+import tern.engine.walk.Walker;
 
 /// One thread of a [Campaign]. It takes the walks that [WalkKinds] chooses, in rounds, and collects
 /// their violations and statistics.

@@ -10,14 +10,14 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import tern.checker.engine.CachedMove;
 import tern.checker.engine.Move;
-import tern.checker.engine.WalkerView;
 import tern.checker.engine.fuzz.RestingStates.Hold;
 import tern.checker.engine.fuzz.RestingStates.Point;
 import tern.checker.engine.fuzz.RestingStates.Rest;
 import tern.engine.store.PairTable;
 import tern.engine.system.Subject;
+import tern.engine.walk.CachedMove;
+import tern.engine.walk.WalkerView;
 
 /// The part of guided fuzzing that seeks the bugs of a message that stays in flight for long. It
 /// searches the *resting states*: those in which every fair step is held back.

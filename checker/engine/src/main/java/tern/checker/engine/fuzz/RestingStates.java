@@ -18,9 +18,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import tern.checker.engine.WalkerView;
 import tern.engine.reflect.Shape;
 import tern.engine.store.PairTable;
+import tern.engine.walk.WalkerView;
 
 /// The states from which a [HoldSearch] resumes.
 ///
@@ -49,7 +49,7 @@ final class RestingStates {
   private static final int GROUP_CONTESTANTS = 6;
   private static final int STATE_CONTESTANTS = 4;
 
-  /// A [source][tern.checker.engine.CachedMove#source] whose steps are held back.
+  /// A [source][tern.engine.walk.CachedMove#source] whose steps are held back.
   ///
   /// @param link its channel, or a negative number for a node's own moves
   record Hold(long source, int link) {}

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import tern.checker.engine.Walker;
-import tern.checker.engine.WalkerView;
 import tern.engine.system.Subject;
 import tern.engine.usercode.ThrowSite;
+import tern.engine.walk.Walker;
+import tern.engine.walk.WalkerView;
 
 /// Deduplicates the fuzzer's violations, and keeps one shrunk schedule for each property and cause.
 public final class Triage {

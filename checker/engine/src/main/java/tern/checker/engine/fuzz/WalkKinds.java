@@ -8,9 +8,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.Walker;
-import tern.checker.engine.WalkerView;
 import tern.checker.engine.fuzz.ScheduledWalks.Start;
+import tern.engine.walk.Walker;
+import tern.engine.walk.WalkerView;
 
 /// Chooses the kind of each walk, and takes it. Every strategy but [Strategy#GUIDED] has one kind.
 /// That one shares its work among several, since none is best for every system: of the kinds that

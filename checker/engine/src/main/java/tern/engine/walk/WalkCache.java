@@ -1,10 +1,13 @@
-package tern.checker.engine;
+package tern.engine.walk;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Link;
+import tern.checker.engine.Move;
+import tern.checker.engine.NodeSystem;
 import tern.engine.moves.Interner;
 import tern.engine.moves.MovePacker.Cause;
 import tern.engine.moves.PropertyEvaluator;

@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.walk;
 
 import static tern.engine.reflect.Shape.mix;
 
@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Link;
+import tern.checker.engine.Move;
 import tern.engine.moves.MovePacker.Cause;
 import tern.engine.moves.TransitionCache;
 import tern.engine.moves.Trigger;

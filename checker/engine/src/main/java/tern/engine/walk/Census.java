@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.walk;
 
 import tern.engine.reflect.HashMixer;
 import tern.engine.store.PairTable;

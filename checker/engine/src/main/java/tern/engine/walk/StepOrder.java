@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.walk;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import tern.checker.engine.Move;
 import tern.engine.moves.TransitionCache;
 import tern.engine.store.PagedArray;
 import tern.engine.system.StepTexts;

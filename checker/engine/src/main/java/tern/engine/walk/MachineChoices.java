@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.walk;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Move;
 import tern.engine.reflect.Details;
 import tern.engine.system.ChangeWatch;
 import tern.engine.system.MutationFingerprint;

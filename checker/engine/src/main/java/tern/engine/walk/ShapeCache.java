@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.walk;
 
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.walk;
 
 import java.util.BitSet;
 import java.util.List;

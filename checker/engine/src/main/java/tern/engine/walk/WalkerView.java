@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.walk;
 
 import static tern.engine.reflect.Shape.mix;
 

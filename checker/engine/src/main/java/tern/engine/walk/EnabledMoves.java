@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.walk;
 
 import static java.util.stream.Collectors.toMap;
 
@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Move;
 import tern.engine.moves.BudgetTable;
 import tern.engine.moves.TransitionCache;
 import tern.engine.moves.Trigger;
@@ -269,8 +270,8 @@ final class EnabledMoves {
     return nameCounts.getOrDefault(move.name, 0);
   }
 
-  /// Whether [NodeSystem#told] throws in a step. The violation then belongs to the state before the
-  /// step, as it does if [NodeSystem#moves] throws.
+  /// Whether `NodeSystem.told` throws in a step. The violation then belongs to the state before the
+  /// step, as it does if `NodeSystem.moves` throws.
   private boolean toldThrows(EnabledMove step) {
     try {
       if (step.tellsAnyOf(cache.nodeCount())) {

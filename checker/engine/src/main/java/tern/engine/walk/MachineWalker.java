@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.walk;
 
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
@@ -10,7 +10,10 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.MachineChoices.Option;
+import tern.checker.engine.Bounded;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Path;
+import tern.checker.engine.Step;
 import tern.engine.Internal;
 import tern.engine.reflect.Details;
 import tern.engine.reflect.HashMixer;
@@ -27,6 +30,7 @@ import tern.engine.system.StateMachines;
 import tern.engine.system.StepTexts;
 import tern.engine.system.Subject;
 import tern.engine.system.Unreadable;
+import tern.engine.walk.MachineChoices.Option;
 
 /// Adapts a [state machine][StateMachines] to the fuzzer's [Subject] interface. It takes the same
 /// walks as a [Walker], but hashes only the states that it visits, and remembers only the latest.

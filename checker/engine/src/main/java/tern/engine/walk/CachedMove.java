@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.walk;
 
 import java.util.Objects;
 import java.util.function.Supplier;

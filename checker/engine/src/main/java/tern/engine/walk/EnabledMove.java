@@ -1,5 +1,6 @@
-package tern.checker.engine;
+package tern.engine.walk;
 
+import tern.checker.engine.Move;
 import tern.engine.moves.PackedMoves;
 import tern.engine.moves.TransitionCache;
 import tern.engine.moves.Trigger;
@@ -23,7 +24,7 @@ record EnabledMove(Choice choice, CachedMove move, int listed, int rest) {
     return new EnabledMove(other, move, listed, rest);
   }
 
-  /// Whether this step has an [Effect.Tell], in a system with the given number of nodes.
+  /// Whether this step has an `Effect.Tell`, in a system with the given number of nodes.
   boolean tellsAnyOf(int nodes) {
     int[] packed = move.packed();
     for (int at = PackedMoves.effects(0); at < packed.length; at += PackedMoves.EFFECT_SIZE) {
