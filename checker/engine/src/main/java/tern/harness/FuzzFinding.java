@@ -1,7 +1,7 @@
 package tern.harness;
 
-import tern.checker.engine.fuzz.ShrunkViolation;
 import tern.engine.Internal;
+import tern.engine.shrink.ShrunkViolation;
 
 /// A violation that a fuzzing run reports.
 ///

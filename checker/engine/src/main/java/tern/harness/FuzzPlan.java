@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.CampaignStatistics;
-import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.CorpusDirectory;
 import tern.checker.engine.fuzz.RemoteBatch;
-import tern.checker.engine.fuzz.Shrinker;
-import tern.checker.engine.fuzz.Triage;
 import tern.engine.explore.Limits;
+import tern.engine.shrink.Causes;
+import tern.engine.shrink.Shrinker;
+import tern.engine.shrink.Triage;
 import tern.engine.system.Subject;
 import tern.engine.text.Warning;
 

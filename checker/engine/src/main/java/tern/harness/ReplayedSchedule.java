@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.ShrinkingFailure;
+import tern.engine.shrink.ShrinkingFailure;
 import tern.engine.text.OneLine;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;

@@ -9,11 +9,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.fuzz.Cut;
 import tern.checker.engine.fuzz.SampledWalk;
-import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.WalkSummary;
 import tern.engine.Internal;
+import tern.engine.shrink.Cut;
+import tern.engine.shrink.Shrinker;
 import tern.engine.system.Subject;
 import tern.engine.text.Warning;
 

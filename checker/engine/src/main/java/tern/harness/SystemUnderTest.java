@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.fuzz.Shrinker;
+import tern.engine.shrink.Shrinker;
 import tern.engine.system.Fallible;
 import tern.engine.system.Subject;
 import tern.engine.text.Warning;

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.fuzz.Cut;
 import tern.checker.tlc.ActionCall;
+import tern.engine.shrink.Cut;
 import tern.spec.LazyGraph.Edge;
 import tern.spec.LazyGraph.Node;
 

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.engine.fuzz.CampaignStatistics;
-import tern.checker.engine.fuzz.ShrunkViolation;
+import tern.engine.shrink.ShrunkViolation;
 import tern.engine.text.Text;
 import tern.harness.Fuzz;
 import tern.harness.FuzzFinding;

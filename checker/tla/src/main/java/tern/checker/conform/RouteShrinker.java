@@ -8,9 +8,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.conform.JavaGraph.Edge;
-import tern.checker.engine.fuzz.Cut;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
+import tern.engine.shrink.Cut;
 
 /// Finds a short route to a failure of a [ComparedGraph]. It removes steps, and takes shortcuts
 /// through the compared states, for as long as some failure remains.

@@ -14,7 +14,7 @@ import tern.checker.binding.report.ResultJson;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
-import tern.checker.engine.fuzz.ShrunkViolation;
+import tern.engine.shrink.ShrunkViolation;
 import tern.engine.text.Text;
 import tern.harness.DeclaredActions;
 import tern.harness.Fault;

@@ -16,7 +16,7 @@ import tern.checker.engine.Step;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
-import tern.checker.engine.fuzz.Shrinker;
+import tern.engine.shrink.Shrinker;
 import tern.kernel.Event;
 import tern.kernel.cluster.Model;
 

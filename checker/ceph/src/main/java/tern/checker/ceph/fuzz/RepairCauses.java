@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import tern.checker.ceph.findings.Finding;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.reduce.KernelViolation;
-import tern.checker.engine.fuzz.Causes;
+import tern.engine.shrink.Causes;
 import tern.kernel.Event;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;

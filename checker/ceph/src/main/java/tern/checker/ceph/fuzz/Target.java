@@ -2,7 +2,7 @@ package tern.checker.ceph.fuzz;
 
 import java.util.List;
 import tern.checker.ceph.findings.Finding;
-import tern.checker.engine.fuzz.Causes;
+import tern.engine.shrink.Causes;
 import tern.engine.system.Subject;
 import tern.tla.trace.ValuePath;
 

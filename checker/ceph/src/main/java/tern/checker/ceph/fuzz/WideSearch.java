@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.describe.Actions;
-import tern.checker.engine.fuzz.Cut;
+import tern.engine.shrink.Cut;
 import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.cluster.Cluster;

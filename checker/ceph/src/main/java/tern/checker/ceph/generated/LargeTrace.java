@@ -15,7 +15,7 @@ import tern.checker.ceph.format.Diagram;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
-import tern.checker.engine.fuzz.Cut;
+import tern.engine.shrink.Cut;
 import tern.engine.text.Text;
 import tern.harness.Paper;
 import tern.kernel.Dir;

@@ -6,7 +6,7 @@ import tern.checker.ceph.fuzz.ClusterTarget;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
-import tern.checker.engine.fuzz.Shrinker;
+import tern.engine.shrink.Shrinker;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.cluster.Budget;

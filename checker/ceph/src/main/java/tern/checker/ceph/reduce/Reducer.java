@@ -4,7 +4,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.engine.Path;
-import tern.checker.engine.fuzz.Cut;
+import tern.engine.shrink.Cut;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.cli.html.BuiltPage;
 import tern.checker.cli.html.PageFile;
-import tern.checker.engine.fuzz.ShrunkViolation;
+import tern.engine.shrink.ShrunkViolation;
 import tern.engine.text.OneLine;
 import tern.engine.usercode.OptionalWork;
 import tern.tla.UserError;

@@ -15,7 +15,7 @@ import tern.checker.ceph.verdict.Established;
 import tern.checker.cli.command.ModelOptions;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.CampaignStatistics;
-import tern.checker.engine.fuzz.RawViolation;
+import tern.engine.shrink.RawViolation;
 import tern.engine.text.Text;
 import tern.harness.Fuzz;
 import tern.harness.FuzzListener;

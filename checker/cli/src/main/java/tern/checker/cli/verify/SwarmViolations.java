@@ -15,7 +15,7 @@ import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.fuzz.ClusterTarget;
 import tern.checker.ceph.fuzz.RandomModel;
 import tern.checker.ceph.fuzz.WideSearch;
-import tern.checker.engine.fuzz.Shrinker;
+import tern.engine.shrink.Shrinker;
 import tern.engine.system.Subject;
 import tern.harness.Skips;
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import tern.engine.reflect.HashMixer;
+import tern.engine.shrink.SchedulePrefix;
 import tern.engine.system.Subject;
 
 /// One thread's fuzzing corpus: the states that gave new coverage, each with the steps that first

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import tern.engine.shrink.SchedulePrefix;
 import tern.engine.store.DiskSync;
 import tern.engine.system.Subject;
 

@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tern.engine.shrink.SchedulePrefix;
 
 /// The contents of one file of a [CorpusDirectory], as far as they can be read.
 ///

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Strategy;
 import tern.engine.reflect.HashMixer;
+import tern.engine.shrink.RawViolation;
+import tern.engine.shrink.SchedulePrefix;
 import tern.engine.system.Subject;
 import tern.engine.walk.Walker;
 

@@ -14,6 +14,7 @@ import tern.checker.engine.Move;
 import tern.checker.engine.fuzz.RestingStates.Hold;
 import tern.checker.engine.fuzz.RestingStates.Point;
 import tern.checker.engine.fuzz.RestingStates.Rest;
+import tern.engine.shrink.SchedulePrefix;
 import tern.engine.store.PairTable;
 import tern.engine.system.Subject;
 import tern.engine.walk.CachedMove;

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import tern.engine.shrink.RawViolation;
+import tern.engine.shrink.SchedulePrefix;
 import tern.engine.system.Subject;
 import tern.engine.usercode.Watchdog;
 

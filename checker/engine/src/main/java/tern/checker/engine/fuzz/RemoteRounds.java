@@ -6,6 +6,9 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import tern.engine.shrink.RawViolation;
+import tern.engine.shrink.SchedulePrefix;
+import tern.engine.shrink.Shrinker;
 import tern.engine.system.Subject;
 
 /// Divides the rounds of a [Campaign] into batches for other JVMs, and merges their results.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Strategy;
+import tern.engine.shrink.SchedulePrefix;
 import tern.engine.system.Subject;
 import tern.engine.system.TimedSubject;
 

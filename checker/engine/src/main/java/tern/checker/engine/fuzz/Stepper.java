@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import tern.engine.shrink.SchedulePrefix;
 import tern.engine.system.Subject;
 import tern.engine.usercode.Watchdog;
 

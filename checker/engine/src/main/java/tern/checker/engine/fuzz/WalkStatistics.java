@@ -1,5 +1,7 @@
 package tern.checker.engine.fuzz;
 
+import tern.engine.shrink.SchedulePrefix;
+
 /// The statistics of one walk, which the walk returns.
 ///
 /// @param isCutOff see [WalkCount]

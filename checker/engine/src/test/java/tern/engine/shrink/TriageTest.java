@@ -1,4 +1,4 @@
-package tern.checker.engine.fuzz;
+package tern.engine.shrink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

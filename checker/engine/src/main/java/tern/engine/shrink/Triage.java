@@ -1,4 +1,4 @@
-package tern.checker.engine.fuzz;
+package tern.engine.shrink;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,7 +64,7 @@ public final class Triage {
   }
 
   /// Like [#add], but neither shrinks the schedule nor looks for its cause.
-  Optional<ShrunkViolation> addUnshrunk(RawViolation violation) {
+  public Optional<ShrunkViolation> addUnshrunk(RawViolation violation) {
     return isKnown(violation)
         ? Optional.empty()
         : keep(violation, Causes.UNKNOWN, violation.schedule(), /* shortest= */ false);
@@ -75,7 +75,7 @@ public final class Triage {
   }
 
   /// Whether [#add] would examine a violation.
-  boolean mayBeNew(RawViolation violation) {
+  public boolean mayBeNew(RawViolation violation) {
     return !isKnown(violation) || (!causes.equals(Causes.NONE) && hasCredit(violation));
   }
 

@@ -1,4 +1,4 @@
-package tern.checker.engine;
+package tern.engine.shrink;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package tern.checker.engine.fuzz;
+package tern.engine.shrink;
 
 import java.io.Serializable;
 import java.util.List;
@@ -18,7 +18,7 @@ public record RawViolation(
 
   /// Returns a current violation of `subject` that no walk has found: the initial state has it, or
   /// a stored schedule reproduces it.
-  static RawViolation beforeWalks(String name, List<String> schedule, Subject subject) {
+  public static RawViolation beforeWalks(String name, List<String> schedule, Subject subject) {
     return new RawViolation(name, schedule, BEFORE_WALKS, subject.exception(name));
   }
 

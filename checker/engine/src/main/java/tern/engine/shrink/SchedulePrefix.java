@@ -1,4 +1,4 @@
-package tern.checker.engine.fuzz;
+package tern.engine.shrink;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -7,13 +7,13 @@ import java.util.function.Predicate;
 
 /// A schedule stored as a linked list from its last step, so that schedules share their prefixes.
 /// Compared by identity.
-final class SchedulePrefix {
+public final class SchedulePrefix {
   /// The empty schedule.
-  static final SchedulePrefix START = new SchedulePrefix();
+  public static final SchedulePrefix START = new SchedulePrefix();
 
-  final SchedulePrefix before;
-  final String step;
-  final int length;
+  public final SchedulePrefix before;
+  public final String step;
+  public final int length;
 
   private SchedulePrefix() {
     this.before = this;
@@ -21,13 +21,13 @@ final class SchedulePrefix {
     this.length = 0;
   }
 
-  SchedulePrefix(SchedulePrefix before, String step) {
+  public SchedulePrefix(SchedulePrefix before, String step) {
     this.before = before;
     this.step = step;
     this.length = before.length + 1;
   }
 
-  static SchedulePrefix of(List<String> schedule) {
+  public static SchedulePrefix of(List<String> schedule) {
     var prefix = START;
     for (var step : schedule) {
       prefix = new SchedulePrefix(prefix, step);
@@ -37,7 +37,7 @@ final class SchedulePrefix {
 
   /// Returns this prefix, preceded by the shorter ones since the longest that is `known` or is
   /// [#START].
-  Deque<SchedulePrefix> since(Predicate<SchedulePrefix> known) {
+  public Deque<SchedulePrefix> since(Predicate<SchedulePrefix> known) {
     var prefixes = new ArrayDeque<>(List.of(this));
     for (var at = before; at.length > 0 && !known.test(at); at = at.before) {
       prefixes.push(at);
@@ -45,7 +45,7 @@ final class SchedulePrefix {
     return prefixes;
   }
 
-  List<String> schedule() {
+  public List<String> schedule() {
     var steps = new String[length];
     for (var at = this; at.length > 0; at = at.before) {
       steps[at.length - 1] = at.step;
