@@ -2,8 +2,8 @@ package tern.harness;
 
 import java.util.List;
 import java.util.function.Supplier;
-import tern.checker.engine.fuzz.CampaignStatistics;
 import tern.engine.Internal;
+import tern.engine.fuzz.CampaignStatistics;
 import tern.engine.shrink.RawViolation;
 
 /// Follows a [Fuzz#run(FuzzListener)], on the thread that has called it.

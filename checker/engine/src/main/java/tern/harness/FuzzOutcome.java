@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import tern.checker.engine.fuzz.CampaignStatistics;
-import tern.checker.engine.fuzz.UnrepeatedViolation;
 import tern.engine.Internal;
+import tern.engine.fuzz.CampaignStatistics;
+import tern.engine.fuzz.UnrepeatedViolation;
 import tern.engine.shrink.RawViolation;
 
 /// All that a fuzzing run has found. A command prints it, and a test gets its [#result].

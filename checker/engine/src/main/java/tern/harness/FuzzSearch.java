@@ -9,7 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.fuzz.Campaign;
+import tern.engine.fuzz.Campaign;
 import tern.engine.shrink.RawViolation;
 import tern.engine.shrink.ShrunkViolation;
 import tern.engine.shrink.Triage;

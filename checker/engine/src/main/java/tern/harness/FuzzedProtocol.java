@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.fuzz.WalkSummary;
+import tern.engine.fuzz.WalkSummary;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Mistakes;
 import tern.engine.system.Subject;

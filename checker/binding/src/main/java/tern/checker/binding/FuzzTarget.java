@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import tern.checker.engine.fuzz.CampaignStatistics;
+import tern.engine.fuzz.CampaignStatistics;
 import tern.engine.shrink.ShrunkViolation;
 import tern.engine.text.Text;
 import tern.harness.Fuzz;

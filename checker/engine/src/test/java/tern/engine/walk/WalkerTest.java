@@ -9,12 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.fuzz.Campaign;
-import tern.checker.engine.fuzz.CampaignSettings;
 import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
 import tern.engine.explore.RandomSystem;
+import tern.engine.fuzz.Campaign;
+import tern.engine.fuzz.CampaignSettings;
 import tern.engine.system.Outline;
 
 /// Compares the fuzzer with the explorer on random systems.

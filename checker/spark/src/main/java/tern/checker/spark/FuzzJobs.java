@@ -4,7 +4,7 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
 import tern.checker.binding.Binding;
-import tern.checker.engine.fuzz.RemoteBatch;
+import tern.engine.fuzz.RemoteBatch;
 import tern.engine.system.Subject;
 import tern.harness.Fault;
 import tern.harness.Skips;

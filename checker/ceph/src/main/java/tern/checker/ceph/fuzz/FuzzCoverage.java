@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import tern.checker.ceph.codec.EventCodec;
 import tern.checker.ceph.model.Manifest;
-import tern.checker.engine.fuzz.CampaignStatistics;
+import tern.engine.fuzz.CampaignStatistics;
 import tern.engine.walk.Census;
 
 /// The coverage of a fuzzing campaign, measured against an exhaustive search of the same model.

@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import tern.checker.ceph.verdict.Established;
-import tern.checker.engine.fuzz.CampaignSettings;
+import tern.engine.fuzz.CampaignSettings;
 import tern.engine.text.Text;
 import tern.kernel.Assertion;
 import tern.kernel.Event;

@@ -37,7 +37,7 @@ import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageFile;
-import tern.checker.engine.fuzz.CampaignSettings;
+import tern.engine.fuzz.CampaignSettings;
 import tern.harness.Judgement;
 import tern.harness.Verdict;
 import tern.tla.UserError;

@@ -8,7 +8,7 @@ import tern.checker.cli.command.AppliesTo;
 import tern.checker.cli.command.AppliesTo.ProtocolKind;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
-import tern.checker.engine.fuzz.RemoteBatch;
+import tern.engine.fuzz.RemoteBatch;
 import tern.tla.UserError;
 
 /// The option `--spark`.

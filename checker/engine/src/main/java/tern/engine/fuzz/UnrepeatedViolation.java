@@ -1,4 +1,4 @@
-package tern.checker.engine.fuzz;
+package tern.engine.fuzz;
 
 /// A violation that one of the [EvaluatorWalks] has met, but that its replay has not shown, because
 /// the system is not deterministic.

@@ -1,4 +1,4 @@
-package tern.checker.engine.fuzz;
+package tern.engine.fuzz;
 
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;

@@ -1,4 +1,4 @@
-package tern.checker.engine.fuzz;
+package tern.engine.fuzz;
 
 import static tern.engine.reflect.Shape.mix;
 

@@ -1,4 +1,4 @@
-package tern.checker.engine.fuzz;
+package tern.engine.fuzz;
 
 import static java.util.Objects.requireNonNull;
 
@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.fuzz.ScheduledWalks.Start;
+import tern.engine.fuzz.ScheduledWalks.Start;
 import tern.engine.walk.Walker;
 import tern.engine.walk.WalkerView;
 

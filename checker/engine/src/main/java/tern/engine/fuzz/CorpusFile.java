@@ -1,4 +1,4 @@
-package tern.checker.engine.fuzz;
+package tern.engine.fuzz;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package tern.checker.engine.fuzz;
+package tern.engine.fuzz;
 
 import static tern.engine.reflect.Shape.mix;
 import static tern.engine.system.Subject.NO_STEP;
@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.engine.Move;
-import tern.checker.engine.fuzz.RestingStates.Hold;
-import tern.checker.engine.fuzz.RestingStates.Point;
-import tern.checker.engine.fuzz.RestingStates.Rest;
+import tern.engine.fuzz.RestingStates.Hold;
+import tern.engine.fuzz.RestingStates.Point;
+import tern.engine.fuzz.RestingStates.Rest;
 import tern.engine.shrink.SchedulePrefix;
 import tern.engine.store.PairTable;
 import tern.engine.system.Subject;

@@ -1,4 +1,4 @@
-package tern.checker.engine.fuzz;
+package tern.engine.fuzz;
 
 import java.util.ArrayList;
 import java.util.HashMap;
