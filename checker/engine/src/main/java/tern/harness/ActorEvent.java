@@ -1,5 +1,7 @@
 package tern.harness;
 
+import tern.engine.report.ValueFormat;
+
 /// The label of a step of an [ActorSystem]. Its text, such as `server receives Ask from client1`,
 /// is the step's name in [Fuzz#replay]. Diagrams add the names of a record's components.
 public sealed interface ActorEvent {

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.util.ArrayList;
 import java.util.List;
+import tern.engine.report.Happening;
+import tern.engine.report.Paper;
 import tern.engine.text.Ascii;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;

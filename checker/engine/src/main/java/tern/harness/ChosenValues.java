@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
+import tern.engine.report.ValueFormat;
 import tern.engine.system.Channels;
 import tern.engine.system.Guard;
 

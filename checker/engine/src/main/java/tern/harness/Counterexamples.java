@@ -12,6 +12,8 @@ import tern.checker.engine.Step;
 import tern.engine.explore.StateGraph;
 import tern.engine.explore.StateGraph.Caught;
 import tern.engine.liveness.Lasso;
+import tern.engine.report.Paper;
+import tern.engine.report.TraceEnd;
 import tern.engine.system.Guard;
 import tern.engine.system.Question;
 import tern.engine.text.Plain;

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.engine.reflect.PerClass;
 import tern.engine.reflect.RecordType;
+import tern.engine.report.ValueFormat;
 
 /// Summarises a value for the fuzzer's coverage measurement, as the sorted list of the words in its
 /// text; numbers are omitted. Two values thus have the same summary if they differ only in their

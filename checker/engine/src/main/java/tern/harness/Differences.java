@@ -13,6 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tern.engine.reflect.ForeignCollections;
 import tern.engine.reflect.RecordType;
+import tern.engine.report.SelfDescribing;
+import tern.engine.report.ValueFormat;
 
 /// Lists the differences between two values field by field, such as `state: WORKING → PREPARED`.
 /// Looks inside records, optionals and collections, including those of other libraries. List

@@ -2,6 +2,7 @@ package tern.harness;
 
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import tern.engine.report.ValueFormat;
 import tern.engine.system.Subject.Choice.Kind;
 import tern.harness.DelayPolicy.Level;
 

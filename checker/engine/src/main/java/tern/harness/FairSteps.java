@@ -17,6 +17,7 @@ import tern.engine.explore.StateGraph;
 import tern.engine.liveness.Lasso;
 import tern.engine.liveness.LivenessProblem;
 import tern.engine.liveness.LivenessProblem.Condition;
+import tern.engine.report.ValueFormat;
 import tern.engine.system.Guard;
 import tern.engine.system.Mistakes;
 import tern.engine.system.Thrown;

@@ -17,6 +17,7 @@ import tern.checker.engine.Effect;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.engine.moves.Interner;
+import tern.engine.report.ValueFormat;
 import tern.engine.store.PagedArray;
 import tern.engine.system.CurrentViolations;
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
+import tern.engine.report.ValueFormat;
 import tern.engine.system.MutationFingerprint;
 import tern.engine.text.Plain;
 import tern.engine.usercode.HangException;

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.engine.report.ValueFormat;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.harness.History.Call;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import tern.engine.Internal;
+import tern.engine.report.ValueFormat;
 
 /// The history of an actor system as a value. Linearizability depends only on which operations had
 /// completed when another was invoked. So the history is a sequence of rounds, each a run of

@@ -15,6 +15,7 @@ import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
 import tern.engine.reflect.Details;
+import tern.engine.report.Happening;
 import tern.engine.system.Channels;
 import tern.engine.system.PropertyGuard;
 import tern.harness.Snapshot.Sent;

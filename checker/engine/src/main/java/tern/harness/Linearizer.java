@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.engine.reflect.Details;
+import tern.engine.report.ValueFormat;
 import tern.engine.system.MutationFingerprint;
 import tern.engine.text.Plain;
 import tern.harness.History.Call;

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
+import tern.engine.report.ValueFormat;
 import tern.engine.system.Subject;
 import tern.engine.text.OneLine;
 

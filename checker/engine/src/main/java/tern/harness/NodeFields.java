@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tern.engine.reflect.ForeignCollections;
 import tern.engine.reflect.RecordType;
+import tern.engine.report.SelfDescribing;
+import tern.engine.report.ValueFormat;
 import tern.engine.text.Plain;
 
 /// Splits the value of a node into named texts for the browser page. The texts are the same in

@@ -2,6 +2,7 @@ package tern.harness;
 
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import tern.engine.report.Happening;
 
 /// A message in flight in a [SimulatedNetwork].
 ///

@@ -17,8 +17,9 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import tern.engine.Internal;
 import tern.engine.reflect.RecordType;
+import tern.engine.report.Happening.Fate;
+import tern.engine.report.ValueFormat;
 import tern.engine.text.PrintableText;
-import tern.harness.Happening.Fate;
 import tern.harness.PageState.Action;
 import tern.harness.PageState.InFlightMessage;
 

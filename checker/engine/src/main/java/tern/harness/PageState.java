@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.engine.Internal;
-import tern.harness.Happening.Fate;
+import tern.engine.report.Happening.Fate;
+import tern.engine.report.ValueFormat;
 
 /// A state as the browser page shows it. The page stores only the differences between states.
 ///

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.NodeSystem;
 import tern.engine.Internal;
+import tern.engine.report.Happening;
+import tern.engine.report.ValueFormat;
 import tern.engine.system.Channels;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Guard;

@@ -7,6 +7,9 @@ import java.util.Optional;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.engine.Internal;
+import tern.engine.report.Happening;
+import tern.engine.report.TraceEnd;
+import tern.engine.report.ValueFormat;
 import tern.harness.PageJson.Claim;
 import tern.harness.PageJson.Facts;
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import tern.engine.report.ValueFormat;
 
 /// A named property of a protocol, for [Check] and [Fuzz].
 ///

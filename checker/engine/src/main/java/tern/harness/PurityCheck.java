@@ -14,6 +14,8 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
 import tern.engine.reflect.FieldReader;
 import tern.engine.reflect.ValueType;
+import tern.engine.report.Happening;
+import tern.engine.report.ValueFormat;
 import tern.engine.system.Channels;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Guard;

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tern.engine.report.Diagram;
+import tern.engine.report.FailureReport;
 import tern.engine.shrink.ShrinkingFailure;
 import tern.engine.text.OneLine;
 import tern.engine.text.Plain;

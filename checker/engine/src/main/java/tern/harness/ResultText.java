@@ -9,6 +9,8 @@ import java.util.Optional;
 import tern.engine.Internal;
 import tern.engine.explore.MergeCheck;
 import tern.engine.explore.StateGraph;
+import tern.engine.report.FailureReport;
+import tern.engine.report.SelfDescribing;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 

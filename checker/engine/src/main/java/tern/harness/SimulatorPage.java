@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tern.harness.Happening.Fate;
+import tern.engine.report.Happening.Fate;
 import tern.harness.PageState.Caption;
 import tern.harness.PageState.InFlightMessage;
 

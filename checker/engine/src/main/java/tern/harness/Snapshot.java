@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.ArrayList;
 import java.util.List;
 import tern.checker.engine.NodeSystem;
+import tern.engine.report.Happening;
 
 /// The state of a [Walk] by its parts. Each message in flight remembers the step that sent it.
 ///

@@ -18,6 +18,7 @@ import tern.engine.reflect.InstanceFields;
 import tern.engine.reflect.PerClass;
 import tern.engine.reflect.RecordType;
 import tern.engine.reflect.ValueType;
+import tern.engine.report.ValueFormat;
 import tern.engine.system.Outline;
 import tern.engine.system.StepTexts;
 

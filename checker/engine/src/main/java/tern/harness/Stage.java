@@ -16,6 +16,8 @@ import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
+import tern.engine.report.Paper;
+import tern.engine.report.TraceEnd;
 import tern.engine.system.Guard;
 import tern.engine.system.Mistakes;
 import tern.engine.text.Plain;

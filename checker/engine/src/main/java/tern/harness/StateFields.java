@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 import tern.engine.reflect.ForeignCollections;
 import tern.engine.reflect.InstanceFields;
 import tern.engine.reflect.ValueType;
+import tern.engine.report.SelfDescribing;
+import tern.engine.report.ValueFormat;
 
 /// Splits a state into the parts that a user would name: the fields of actors and the kinds of
 /// message, the fields of a state machine, or the variables of a spec.

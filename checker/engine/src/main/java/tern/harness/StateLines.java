@@ -12,6 +12,8 @@ import tern.checker.engine.Mail;
 import tern.checker.engine.NodeSystem;
 import tern.engine.reflect.RecordType;
 import tern.engine.reflect.ValueType;
+import tern.engine.report.SelfDescribing;
+import tern.engine.report.ValueFormat;
 import tern.engine.text.Plain;
 import tern.harness.ActorState.Status;
 

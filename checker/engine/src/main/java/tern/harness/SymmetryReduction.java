@@ -20,6 +20,7 @@ import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.engine.explore.StateGraph;
 import tern.engine.reflect.Details;
+import tern.engine.report.ValueFormat;
 import tern.engine.system.Guard;
 import tern.engine.system.Mistakes;
 import tern.engine.system.PropertyGuard;

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
 import tern.engine.Internal;
+import tern.engine.report.TraceEnd;
 import tern.engine.text.OneLine;
 import tern.engine.text.Plain;
 import tern.engine.text.PrintableText;

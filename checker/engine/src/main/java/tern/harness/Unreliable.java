@@ -12,6 +12,7 @@ import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.engine.Internal;
+import tern.engine.report.ValueFormat;
 import tern.engine.system.Channels;
 import tern.engine.system.Guard;
 import tern.engine.system.Mistakes;

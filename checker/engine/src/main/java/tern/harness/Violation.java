@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.engine.Internal;
+import tern.engine.report.Paper;
 
 /// A violated property or a fatal failure, with a counterexample. It is a shortest one, unless
 /// [stale messages were dropped][Check#dropStaleMessages].

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import tern.checker.engine.InvalidProtocolException;
+import tern.engine.report.Happening.Fate;
 import tern.engine.system.MutationFingerprint;
 import tern.engine.text.OneLine;
-import tern.harness.Happening.Fate;
 
 /// The [SimulatedNetwork] of one walk, with the messages in flight.
 final class WalkNetwork<M> implements SimulatedNetwork<M> {

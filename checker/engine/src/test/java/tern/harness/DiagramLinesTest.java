@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.engine.NodeSystem;
+import tern.engine.report.Paper;
 import tern.harness.Actor.Context;
 
 /// Tests the lines of a diagram about choices, lists, broadcasts and messages in flight.

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
 import tern.checker.engine.Strategy;
+import tern.engine.report.Pipe;
 import tern.testing.TestSeed;
 
 class FuzzTest {

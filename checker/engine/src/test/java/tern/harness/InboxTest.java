@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
+import tern.engine.report.Paper;
 import tern.harness.Mailboxes.Letter;
 
 class InboxTest {

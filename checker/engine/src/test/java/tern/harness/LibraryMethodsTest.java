@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Step;
+import tern.engine.report.Paper;
 
 /// Tests stable methods that users call, but Tern's commands and examples do not.
 final class LibraryMethodsTest {

@@ -11,6 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.InvalidProtocolException;
+import tern.engine.report.Paper;
+import tern.engine.report.ValueFormat;
 
 /// Tests the reports on actors whose state has an `Optional`, or is missing.
 class OptionalStateTest {

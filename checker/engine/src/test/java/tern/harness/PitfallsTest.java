@@ -21,6 +21,7 @@ import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
+import tern.engine.report.Pipe;
 import tern.testing.TestSeed;
 
 class PitfallsTest {

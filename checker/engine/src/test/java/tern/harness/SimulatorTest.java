@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Strategy;
+import tern.engine.report.Pipe;
 
 class SimulatorTest {
   private final AtomicInteger open = new AtomicInteger();

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import tern.engine.report.Pipe;
 
 class UnreliableTest {
   /// Returns every sequence that the receiver can have recorded in a terminal state.

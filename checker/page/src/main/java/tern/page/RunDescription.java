@@ -15,7 +15,7 @@ import tern.checker.ceph.play.BrokenAssumption;
 import tern.checker.ceph.play.PlaySession;
 import tern.checker.ceph.play.PlayStep;
 import tern.checker.value.Value;
-import tern.harness.SequenceDiagram.Status;
+import tern.engine.report.SequenceDiagram.Status;
 import tern.kernel.Event;
 import tern.kernel.cluster.Enabled;
 import tern.kernel.journal.Entry;

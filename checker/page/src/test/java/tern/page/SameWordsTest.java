@@ -24,7 +24,7 @@ import tern.checker.ceph.findings.ReplayedFinding;
 import tern.checker.ceph.format.Diagram;
 import tern.checker.ceph.format.Legend;
 import tern.checker.ceph.model.Manifest;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.testing.Sharded;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

@@ -10,8 +10,8 @@ import tern.checker.value.Diff;
 import tern.checker.value.Difference;
 import tern.checker.value.SetOf;
 import tern.checker.value.Value;
+import tern.engine.report.Paper;
 import tern.engine.text.Text;
-import tern.harness.Paper;
 import tern.spec.LazyGraph.Edge;
 import tern.tla.support.Excerpt;
 

@@ -9,8 +9,8 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import tern.checker.binding.report.TraceConclusion;
+import tern.engine.report.Paper;
 import tern.engine.system.Encoding;
-import tern.harness.Paper;
 import tern.tla.trace.ValuePath;
 
 /// The optional parts of a [Binding]. Ceph's models have them all. A user's class or spec has none,

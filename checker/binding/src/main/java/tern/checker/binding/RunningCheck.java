@@ -1,7 +1,7 @@
 package tern.checker.binding;
 
 import java.util.List;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.harness.Result;
 import tern.harness.Violation;
 

@@ -5,7 +5,7 @@ import tern.checker.binding.CommandResult;
 import tern.checker.binding.RunningCheck;
 import tern.checker.ceph.check.Counterexample;
 import tern.checker.ceph.check.ExploreReport;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.harness.Result;
 import tern.harness.Skips;
 import tern.harness.Violation;

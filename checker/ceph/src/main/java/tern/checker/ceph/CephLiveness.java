@@ -6,8 +6,8 @@ import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
 import tern.checker.ceph.liveness.LivenessReport;
+import tern.engine.report.Paper;
 import tern.harness.Judgement;
-import tern.harness.Paper;
 import tern.harness.Skips;
 import tools.jackson.databind.node.ObjectNode;
 

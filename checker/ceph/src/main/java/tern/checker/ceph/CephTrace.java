@@ -18,7 +18,7 @@ import tern.checker.ceph.format.TraceFormat;
 import tern.checker.ceph.format.TraceModule;
 import tern.checker.ceph.model.ModelPath;
 import tern.checker.ceph.reduce.KernelViolation;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.tla.trace.NdjsonTrace;
 import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.node.JsonNodeFactory;

@@ -5,7 +5,7 @@ import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.waiting.WaitingJson;
 import tern.checker.ceph.waiting.WaitingReport;
 import tern.checker.ceph.waiting.WaitingText;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.tla.trace.ValuePath;
 
 /// The reports of the option `--waiting` for a model of Ceph.

@@ -12,7 +12,7 @@ import tern.checker.ceph.format.ExplainedTrace;
 import tern.checker.ceph.format.TraceFormat;
 import tern.checker.ceph.format.TraceModule;
 import tern.checker.tlc.TlcJar;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.tla.support.JavaLauncher;
 
 /// Runs TLC on the module of a trace, with the command in the module's header.

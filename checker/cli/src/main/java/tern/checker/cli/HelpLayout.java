@@ -19,7 +19,7 @@ import tern.checker.cli.command.OptionFilters;
 import tern.checker.cli.command.ToolCommand;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 
 /// Arranges the help: commands in groups, and options by topic.
 final class HelpLayout {

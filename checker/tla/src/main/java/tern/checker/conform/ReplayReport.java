@@ -10,9 +10,9 @@ import tern.checker.engine.Step;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TraceStep;
+import tern.engine.report.TraceEnd;
 import tern.engine.system.Thrown;
 import tern.engine.text.Plain;
-import tern.harness.TraceEnd;
 import tern.harness.TraceFiles;
 import tern.tla.support.Excerpt;
 

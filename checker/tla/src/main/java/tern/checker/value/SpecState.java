@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.engine.Internal;
+import tern.engine.report.SelfDescribing;
 import tern.harness.ListChanges;
-import tern.harness.SelfDescribing;
 
 /// A state of a TLA+ spec as the state of a protocol, which diagrams show in TLA+ notation.
 ///

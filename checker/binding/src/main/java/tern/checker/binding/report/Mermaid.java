@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tern.engine.report.Happening;
+import tern.engine.report.SequenceDiagram;
+import tern.engine.report.SequenceDiagram.Status;
+import tern.engine.report.SequenceDiagram.Step;
+import tern.engine.report.TraceEnd;
 import tern.engine.text.Plain;
-import tern.harness.Happening;
-import tern.harness.SequenceDiagram;
-import tern.harness.SequenceDiagram.Status;
-import tern.harness.SequenceDiagram.Step;
-import tern.harness.TraceEnd;
 
 /// Writes a [SequenceDiagram] in Mermaid's syntax, for Markdown. A message is drawn at the step
 /// that receives it.

@@ -3,8 +3,8 @@ package tern.checker.binding.report;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import tern.engine.report.Paper;
 import tern.engine.text.Plain;
-import tern.harness.Paper;
 
 /// A text table with aligned columns. A column whose cells below the header are all numbers or
 /// empty is right-aligned; the others are left-aligned. Text in the last column wraps if a row

@@ -13,11 +13,11 @@ import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.value.SpecState;
 import tern.engine.explore.StateGraph;
+import tern.engine.report.Paper;
+import tern.engine.report.TraceEnd;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.harness.Judgement;
-import tern.harness.Paper;
-import tern.harness.TraceEnd;
 import tern.harness.Violation;
 import tools.jackson.databind.node.ObjectNode;
 

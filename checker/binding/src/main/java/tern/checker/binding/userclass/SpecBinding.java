@@ -18,13 +18,13 @@ import tern.checker.engine.Path;
 import tern.checker.tlc.TlcJar;
 import tern.checker.value.SpecState;
 import tern.engine.explore.Limits;
+import tern.engine.report.TraceEnd;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.harness.Check;
 import tern.harness.Fault;
 import tern.harness.Skips;
-import tern.harness.TraceEnd;
 import tern.harness.Trial;
 import tern.tla.UserError;
 

@@ -10,9 +10,9 @@ import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.SpecState;
+import tern.engine.report.TraceEnd;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
-import tern.harness.TraceEnd;
 import tern.harness.Violation;
 
 /// TLC's counterexample to a `PROPERTY` of a spec, with the steps named as in the search.

@@ -16,9 +16,9 @@ import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.verdict.GuaranteeText;
 import tern.checker.ceph.verdict.Summary;
 import tern.checker.conform.MismatchStory;
+import tern.engine.report.Paper;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
-import tern.harness.Paper;
 
 /// Formats the text below the table of `tern check`: unexpected results, the guarantees, the
 /// violations, and the limits of the verdict.

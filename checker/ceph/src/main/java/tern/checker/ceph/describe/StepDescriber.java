@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.value.Value;
-import tern.harness.SequenceDiagram.Status;
+import tern.engine.report.SequenceDiagram.Status;
 import tern.kernel.MdsMap;
 import tern.kernel.cluster.Cluster;
 import tern.tla.trace.NamedCall;

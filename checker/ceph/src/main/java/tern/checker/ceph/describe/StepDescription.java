@@ -2,7 +2,7 @@ package tern.checker.ceph.describe;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tern.harness.SequenceDiagram.Status;
+import tern.engine.report.SequenceDiagram.Status;
 
 /// One step of a trace, described for a reader.
 ///

@@ -8,8 +8,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
-import tern.harness.SequenceDiagram.Status;
-import tern.harness.TraceEnd;
+import tern.engine.report.SequenceDiagram.Status;
+import tern.engine.report.TraceEnd;
 import tern.tla.trace.ValuePath;
 
 /// A trace described step by step, with one [StepDescription] for each step: which participant

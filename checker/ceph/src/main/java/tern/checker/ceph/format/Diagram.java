@@ -11,15 +11,15 @@ import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.describe.Participant;
 import tern.checker.ceph.describe.StepDescription;
 import tern.checker.ceph.describe.TraceDescription;
-import tern.harness.Happening;
-import tern.harness.Paper;
-import tern.harness.Paper.Ink;
-import tern.harness.SequenceDiagram;
-import tern.harness.SequenceDiagram.Flight;
-import tern.harness.SequenceDiagram.Line;
-import tern.harness.SequenceDiagram.Step;
-import tern.harness.SequenceDiagram.Style;
-import tern.harness.TraceText;
+import tern.engine.report.Happening;
+import tern.engine.report.Paper;
+import tern.engine.report.Paper.Ink;
+import tern.engine.report.SequenceDiagram;
+import tern.engine.report.SequenceDiagram.Flight;
+import tern.engine.report.SequenceDiagram.Line;
+import tern.engine.report.SequenceDiagram.Step;
+import tern.engine.report.SequenceDiagram.Style;
+import tern.engine.report.TraceText;
 
 /// Turns a described trace of Ceph's protocol into a [SequenceDiagram], and adds its outcome.
 public final class Diagram {

@@ -11,8 +11,8 @@ import tern.checker.ceph.describe.Participant;
 import tern.checker.ceph.describe.StepDescription;
 import tern.checker.ceph.describe.TraceDescription;
 import tern.checker.ceph.reduce.Causality;
+import tern.engine.report.TraceEnd;
 import tern.engine.text.Plain;
-import tern.harness.TraceEnd;
 import tern.tla.trace.ValuePath;
 
 /// Writes a trace as a log for ShiViz, a tool that draws the causal order of events.

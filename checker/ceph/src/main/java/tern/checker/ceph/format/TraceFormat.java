@@ -2,7 +2,7 @@ package tern.checker.ceph.format;
 
 import java.util.Locale;
 import tern.checker.ceph.describe.TraceDescription;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.tla.trace.ItfTrace;
 import tern.tla.trace.NamedCall;
 import tern.tla.trace.NdjsonTrace;

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import tern.checker.binding.report.TextTable;
 import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
+import tern.engine.report.Paper;
 import tern.engine.text.Text;
-import tern.harness.Paper;
 import tern.kernel.invariant.Guarantee;
 
 /// Says what the results of `tern check` mean, for a reader who does not know Tern.

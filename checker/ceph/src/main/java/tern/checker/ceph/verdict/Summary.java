@@ -16,11 +16,11 @@ import tern.checker.binding.Detail;
 import tern.checker.binding.Installation;
 import tern.checker.ceph.verdict.PropertyStatus.Origin;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
+import tern.engine.report.Paper;
 import tern.engine.text.Plain;
 import tern.engine.text.Shell;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.harness.Paper;
 import tern.kernel.invariant.Guarantee;
 
 /// States the limits of a verdict: its bounds, its exemptions, and the parts that were sampled or

@@ -7,8 +7,8 @@ import tern.checker.ceph.waiting.WaitingReport.OfRank;
 import tern.checker.ceph.waiting.WaitingReport.OfWait;
 import tern.checker.ceph.waiting.WaitingReport.Since;
 import tern.checker.ceph.waiting.WaitingReport.Verdict;
-import tern.harness.Paper;
-import tern.harness.Paper.Ink;
+import tern.engine.report.Paper;
+import tern.engine.report.Paper.Ink;
 
 /// Formats a [WaitingReport] as text for a terminal.
 public final class WaitingText {

@@ -22,7 +22,7 @@ import tern.checker.ceph.verdict.Sides;
 import tern.checker.conform.Mismatch;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.kernel.Repair;
 import tern.tla.config.Config;
 import tern.tla.trace.TraceHeader;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import tern.harness.SequenceDiagram.Status;
+import tern.engine.report.SequenceDiagram.Status;
 import tern.kernel.session.Call;
 
 final class StepDescriptionTest {

@@ -12,7 +12,7 @@ import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.codec.SmallModel;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.describe.TraceDescription;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.tla.trace.ValuePath;
 
 /// Checks that each format marks the loop of an infinite trace.

@@ -22,7 +22,7 @@ import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.reduce.Causality;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceReplay;
 import tern.tla.trace.ValuePath;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.TraceRun;
 import tern.checker.value.Value;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.tla.config.Config;
 import tern.tla.trace.NamedCall;
 import tern.tla.trace.TraceHeader;

@@ -33,7 +33,7 @@ import tern.checker.value.Difference;
 import tern.checker.value.Int;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.tla.trace.Fields;
 import tern.tla.trace.NamedCall;
 import tern.tla.trace.NdjsonTrace;

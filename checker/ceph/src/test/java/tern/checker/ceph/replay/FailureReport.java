@@ -12,7 +12,7 @@ import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.describe.TraceDescription;
 import tern.checker.ceph.format.Diagram;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.tla.trace.ValuePath;
 
 /// The report of a [Mismatch].

@@ -35,7 +35,7 @@ import tern.checker.explore.ClusterSystem;
 import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.kernel.Event;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;

@@ -7,7 +7,7 @@ import java.util.List;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.scenario.Scenario;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Rank;

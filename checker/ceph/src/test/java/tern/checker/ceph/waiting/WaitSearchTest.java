@@ -14,7 +14,7 @@ import tern.checker.ceph.findings.ReplayedFinding;
 import tern.checker.ceph.waiting.WaitingReport.OfWait;
 import tern.checker.ceph.waiting.WaitingReport.Verdict;
 import tern.checker.engine.Path;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.kernel.cluster.Cluster;
 
 /// Checks the verdicts that cannot be seen from the present state alone, and the state limit.

@@ -14,7 +14,7 @@ import tern.checker.cli.command.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageFile;
 import tern.checker.cli.html.PageHint;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
 

@@ -7,7 +7,7 @@ import tern.checker.binding.TraceView;
 import tern.checker.binding.report.ResultJson;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 
 /// Prints a command's result as JSON, as text, or as its counterexample in the chosen format.
 public record ResultPrinter(BindingCommand command, FormatOptions formats) {

@@ -27,9 +27,9 @@ import tern.checker.lab.cluster.ClusterSetup;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Plan;
 import tern.checker.lab.plans.Plans;
+import tern.engine.report.Paper;
 import tern.engine.text.OneLine;
 import tern.engine.text.Plain;
-import tern.harness.Paper;
 import tern.harness.Verdict;
 import tern.tla.UserError;
 

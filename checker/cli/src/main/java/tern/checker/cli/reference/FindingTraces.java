@@ -17,7 +17,7 @@ import tern.checker.ceph.findings.ReplayedFinding;
 import tern.checker.cli.command.ModelOptions;
 import tern.checker.lab.report.FindingsText;
 import tern.engine.explore.Limits;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
 import tern.tla.trace.NdjsonTrace;

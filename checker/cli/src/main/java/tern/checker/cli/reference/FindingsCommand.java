@@ -22,7 +22,7 @@ import tern.checker.lab.report.Advice;
 import tern.checker.lab.report.BugReport;
 import tern.checker.lab.report.FindingsList;
 import tern.checker.lab.report.FindingsText;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.harness.Verdict;
 import tern.kernel.Repair;
 import tern.tla.UserError;

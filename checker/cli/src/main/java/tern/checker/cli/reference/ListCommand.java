@@ -8,8 +8,8 @@ import picocli.CommandLine.Option;
 import tern.checker.cli.command.Subcommand;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
+import tern.engine.report.Paper;
 import tern.engine.text.Plain;
-import tern.harness.Paper;
 import tern.harness.Verdict;
 import tools.jackson.databind.node.JsonNodeFactory;
 

@@ -8,7 +8,7 @@ import tern.checker.binding.Detail;
 import tern.checker.binding.userclass.Examples;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.cli.command.KnownModels;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.harness.Verdict;
 
 /// The command `tern models`, which lists the examples and the models of Ceph.

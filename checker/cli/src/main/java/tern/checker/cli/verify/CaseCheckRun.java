@@ -20,11 +20,11 @@ import tern.checker.cli.command.Subcommand;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
 import tern.checker.tlc.TlcJar;
+import tern.engine.report.Paper;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.harness.Judgement;
-import tern.harness.Paper;
 import tern.tla.support.StatusLine;
 
 /// A run of `tern check` on models of Ceph. It checks the cases in parallel, and prints their

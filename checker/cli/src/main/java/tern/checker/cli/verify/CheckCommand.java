@@ -35,7 +35,7 @@ import tern.checker.cli.command.TimeOption;
 import tern.checker.cli.command.TlcOption;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tern.harness.Result;
 import tern.harness.Verdict;
 import tern.kernel.Repair;

@@ -16,7 +16,7 @@ import tern.checker.lab.crash.Crash;
 import tern.checker.lab.crash.CrashReport;
 import tern.checker.lab.crash.Diagnosis;
 import tern.checker.lab.plans.Remedies;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -13,7 +13,7 @@ import tern.checker.ceph.findings.Finding;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.findings.Likelihood;
 import tern.checker.lab.plans.Plans;
-import tern.harness.Paper;
+import tern.engine.report.Paper;
 
 /// The list that `tern findings` prints: one line for each finding, grouped by its evidence and
 /// then by its likelihood.

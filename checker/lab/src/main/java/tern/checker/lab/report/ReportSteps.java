@@ -18,7 +18,7 @@ import tern.checker.ceph.findings.ReplayedFinding;
 import tern.checker.ceph.format.Legend;
 import tern.checker.ceph.model.SpecActions;
 import tern.checker.ceph.reduce.KernelViolation;
-import tern.harness.SequenceDiagram.Status;
+import tern.engine.report.SequenceDiagram.Status;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 

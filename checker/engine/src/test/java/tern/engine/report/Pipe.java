@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.report;
 
 import java.util.Collections;
 import java.util.List;
@@ -10,7 +10,7 @@ import tern.checker.engine.NodeSystem;
 
 /// A test system in which a sender broadcasts 1, 2 and 3, and each receiver records what arrives.
 /// The global state is the first receiver's record.
-record Pipe(int receivers) implements NodeSystem<String, String, Integer, String> {
+public record Pipe(int receivers) implements NodeSystem<String, String, Integer, String> {
   @Override
   public List<String> nodes() {
     return Collections.nCopies(1 + receivers, "");

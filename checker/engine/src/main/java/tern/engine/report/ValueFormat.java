@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.report;
 
 import static java.util.stream.Collectors.joining;
 
@@ -33,7 +33,7 @@ public final class ValueFormat {
 
   /// Returns an event's action name: a record's class name, an enum constant, or else the text
   /// before the first parenthesis.
-  static String ofAction(Object event) {
+  public static String ofAction(Object event) {
     if (event instanceof Record) {
       return event.getClass().getSimpleName();
     }
@@ -48,7 +48,7 @@ public final class ValueFormat {
   /// Returns a value as text for a message or a property's name. Arrays, and collections of any
   /// library, are written as in TLA+, with sets and maps sorted, also inside an `Optional`. Any
   /// other type keeps its own `toString`.
-  static String text(@Nullable Object value) {
+  public static String text(@Nullable Object value) {
     return value instanceof Optional<?> optional
         ? optional.map(ValueFormat::text).toString()
         : format(toJdk(value), ValueFormat::text);
@@ -56,7 +56,7 @@ public final class ValueFormat {
 
   /// Returns a value as text for a diagram: like [#text], but with the names of a record's
   /// components, as in `Append(term=3, index=1)`.
-  static String labelled(@Nullable Object value) {
+  public static String labelled(@Nullable Object value) {
     return value instanceof Optional<?> optional
         ? optional.map(ValueFormat::labelled).toString()
         : formatLabelled(toJdk(value), ValueFormat::labelled);
@@ -68,11 +68,11 @@ public final class ValueFormat {
         : ForeignCollections.toJdk(value);
   }
 
-  /// Formats a value for use in a step's name; see also [StableText#name]. The result is that of
+  /// Formats a value for use in a step's name; see also `StableText.name`. The result is that of
   /// [#text], except that optionals, arrays and collections from outside the JDK keep their own
-  /// `toString`. Step names are stored in fuzzing corpora and in calls of [Fuzz#replay], so this
+  /// `toString`. Step names are stored in fuzzing corpora and in calls of `Fuzz.replay`, so this
   /// format must never change.
-  static String stored(@Nullable Object value) {
+  public static String stored(@Nullable Object value) {
     return format(value, ValueFormat::stored);
   }
 
@@ -117,7 +117,7 @@ public final class ValueFormat {
   }
 
   /// Returns a record's components as `name: value` pairs, or the usual text for any other value.
-  static String components(@Nullable Object value) {
+  public static String components(@Nullable Object value) {
     return value instanceof Record record && isPlain(record)
         ? pairs(record, ": ", ValueFormat::labelled).collect(joining(", "))
         : labelled(value);
@@ -130,7 +130,7 @@ public final class ValueFormat {
   }
 
   /// Returns the name of a record's class, followed by any components in parentheses.
-  static String call(Record record, Stream<String> components) {
+  public static String call(Record record, Stream<String> components) {
     var name = record.getClass().getSimpleName();
     return RecordType.of(record.getClass()).names().isEmpty()
         ? name

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.report;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import tern.engine.report.Happening.Fate;
 import tern.engine.text.Plain;
-import tern.harness.Happening.Fate;
 
 /// Draws the left part of a text sequence diagram: a vertical lifeline for each node, and arrows
 /// for messages. An instance draws one diagram from top to bottom: each row continues the lifelines

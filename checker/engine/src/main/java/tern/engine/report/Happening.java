@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.report;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ public record Happening(
     Fate fate) {
 
   /// The value of [Received#sentIn] for a message that is part of the initial state.
-  static final int AT_START = 0;
+  public static final int AT_START = 0;
 
   /// The outcome for a message that a step takes from its channel.
   public enum Fate {

@@ -1,13 +1,13 @@
-package tern.harness;
+package tern.engine.report;
 
 import java.util.ArrayList;
 import java.util.List;
 import tern.engine.Internal;
+import tern.engine.report.Happening.Fate;
+import tern.engine.report.Paper.Ink;
+import tern.engine.report.SequenceDiagram.Line;
+import tern.engine.report.SequenceDiagram.Step;
 import tern.engine.text.Plain;
-import tern.harness.Happening.Fate;
-import tern.harness.Paper.Ink;
-import tern.harness.SequenceDiagram.Line;
-import tern.harness.SequenceDiagram.Step;
 
 /// Draws a [SequenceDiagram] for a terminal: lifelines on the left, and the text of each step on
 /// the right. A compact diagram of a single node is a plain list of steps.
@@ -41,7 +41,7 @@ public final class TraceText {
 
   /// Lays out a diagram. If it is compact and the paper is too narrow for all nodes, those that
   /// take no part are omitted.
-  TraceText(SequenceDiagram diagram, Paper paper) {
+  public TraceText(SequenceDiagram diagram, Paper paper) {
     this.diagram = diagram;
     this.paper = paper;
     this.compact = diagram.isCompact();
@@ -61,7 +61,7 @@ public final class TraceText {
   }
 
   /// Returns the nodes that have a lifeline.
-  List<Integer> shown() {
+  public List<Integer> shown() {
     return shown;
   }
 
@@ -69,7 +69,7 @@ public final class TraceText {
   ///
   /// @param beginning the lines above the steps
   /// @param ending the lines below the steps
-  String write(List<String> beginning, List<String> ending) {
+  public String write(List<String> beginning, List<String> ending) {
     printHeader(beginning);
     for (int number = 1; number <= diagram.steps().size(); number++) {
       if (diagram.beginsCycle(number)) {

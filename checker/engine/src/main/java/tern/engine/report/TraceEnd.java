@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.report;
 
 import java.util.OptionalInt;
 import tern.engine.Internal;

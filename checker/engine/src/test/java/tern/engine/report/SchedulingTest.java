@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -9,6 +9,7 @@ import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
+import tern.harness.Fuzz;
 
 class SchedulingTest {
   private static final int LONG = 30;

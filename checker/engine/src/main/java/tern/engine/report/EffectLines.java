@@ -1,10 +1,10 @@
-package tern.harness;
+package tern.engine.report;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /// The lines about the effects of one step. Consecutive sends of one message share a line.
-final class EffectLines {
+public final class EffectLines {
   private final List<String> lines = new ArrayList<>();
 
   /// The last message that was sent, the index of its line, and the receivers in that line.
@@ -13,11 +13,11 @@ final class EffectLines {
   private int index;
   private final List<String> receivers = new ArrayList<>();
 
-  void add(String line) {
+  public void add(String line) {
     lines.add(line);
   }
 
-  void addSend(String sent, String receiver) {
+  public void addSend(String sent, String receiver) {
     if (receivers.isEmpty() || !sent.equals(message) || receivers.contains(receiver)) {
       message = sent;
       index = lines.size();
@@ -28,7 +28,7 @@ final class EffectLines {
     lines.set(index, "sends " + message + " to " + String.join(", ", receivers));
   }
 
-  List<String> toList() {
+  public List<String> toList() {
     return List.copyOf(lines);
   }
 }

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.report;
 
 import static java.util.stream.Collectors.joining;
 
@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import tern.engine.text.OneLine;
 import tern.engine.text.Plain;
 
-/// Builds the error of a [Check] or a [Fuzz] that has found violations. The first line of its
+/// Builds the error of a `Check` or a `Fuzz` that has found violations. The first line of its
 /// message names them, as a build tool's summary may show no more. The diagrams are its cause.
-final class FailureReport {
+public final class FailureReport {
   private FailureReport() {}
 
   /// The texts of one violation, each of which is empty or ends with a line break.
@@ -17,9 +17,9 @@ final class FailureReport {
   /// @param diagram the trace, followed by the verdict
   /// @param ending the verdict, with any exception and the call that replays the trace
   /// @param saved the lines that say how to open the trace
-  record Part(String name, String diagram, String ending, String saved) {}
+  public record Part(String name, String diagram, String ending, String saved) {}
 
-  static AssertionError of(List<Part> parts, String summary) {
+  public static AssertionError of(List<Part> parts, String summary) {
     var names = parts.stream().map(it -> oneLine(it.name)).collect(joining(", "));
     var message = new StringBuilder("Violated: " + names + "\n");
     parts.forEach(it -> message.append(it.ending));
@@ -30,7 +30,7 @@ final class FailureReport {
     return new AssertionError(message.toString().stripTrailing(), cause);
   }
 
-  /// Adds the violation's name to the lines of [TraceFiles], which speak of a single trace.
+  /// Adds the violation's name to the lines of `TraceFiles`, which speak of a single trace.
   private static String savedWithName(Part part) {
     var ofName = Matcher.quoteReplacement(" of " + oneLine(part.name));
     return part.saved.replaceFirst("(?i)the trace|every step", "$0" + ofName);

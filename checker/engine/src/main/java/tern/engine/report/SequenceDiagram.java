@@ -1,12 +1,12 @@
-package tern.harness;
+package tern.engine.report;
 
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import tern.engine.Internal;
+import tern.engine.report.Paper.Ink;
 import tern.engine.text.Plain;
-import tern.harness.Paper.Ink;
 
 /// A trace of any protocol, ready to be drawn by [TraceText] or in another format.
 ///
@@ -58,7 +58,7 @@ public record SequenceDiagram(
   public record Flight(int sentIn, int from, int to) {}
 
   /// Returns a compact diagram of steps that need no explanation.
-  static SequenceDiagram of(
+  public static SequenceDiagram of(
       List<String> names, IntPredicate hidden, List<Happening> happenings, TraceEnd end) {
     var steps = happenings.stream().map(SequenceDiagram::step).toList();
     return new SequenceDiagram(Style.COMPACT, names, hidden, steps, List.of(), end);
