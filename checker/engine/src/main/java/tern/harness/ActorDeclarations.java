@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Link;
+import tern.engine.declare.DeclaredFairness;
 import tern.engine.system.Mistakes;
 import tern.engine.text.Text;
 import tern.harness.ActorState.Status;

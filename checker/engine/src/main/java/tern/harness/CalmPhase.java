@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import tern.engine.declare.PropertyLists;
 import tern.engine.system.CurrentViolations;
 import tern.engine.text.Doubt;
 import tern.engine.text.Text;

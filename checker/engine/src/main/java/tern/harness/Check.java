@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.engine.Internal;
+import tern.engine.declare.PropertyLists;
 import tern.engine.explore.EarlyStop;
 import tern.engine.explore.Limits;
 import tern.engine.system.Question;

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
+import tern.engine.declare.DeclaredFairness;
+import tern.engine.declare.PropertyLists;
 import tern.engine.explore.EarlyStop;
 import tern.engine.explore.Limits;
 import tern.engine.system.Guard;

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
+import tern.engine.declare.PropertyLists;
 import tern.engine.explore.EarlyStop;
 import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;

@@ -13,6 +13,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
+import tern.engine.declare.DeclaredFairness;
+import tern.engine.declare.ObservedStep;
 import tern.engine.explore.StateGraph;
 import tern.engine.liveness.Lasso;
 import tern.engine.liveness.LivenessProblem;

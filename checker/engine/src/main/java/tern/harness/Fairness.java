@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.engine.declare.ObservedStep;
 import tern.engine.liveness.LivenessProblem.Condition;
 import tern.engine.system.PropertyGuard;
 

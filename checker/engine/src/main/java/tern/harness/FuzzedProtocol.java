@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Strategy;
+import tern.engine.declare.PropertyLists;
 import tern.engine.fuzz.WalkSummary;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Mistakes;

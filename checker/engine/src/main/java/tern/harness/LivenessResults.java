@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
+import tern.engine.declare.PropertyLists;
 import tern.engine.explore.StateGraph;
 import tern.engine.explore.StateGraph.Caught;
 import tern.engine.liveness.Lasso;

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import tern.engine.Internal;
+import tern.engine.declare.PropertyLists;
 import tern.engine.explore.MergeCheck;
 import tern.engine.explore.StateGraph;
 import tern.engine.report.FailureReport;

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
+import tern.engine.declare.PropertyLists;
 import tern.engine.explore.EarlyStop;
 import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;

@@ -3,6 +3,7 @@ package tern.harness;
 import java.util.List;
 import tern.checker.engine.NodeSystem;
 import tern.engine.Internal;
+import tern.engine.declare.PropertyLists;
 import tern.engine.system.Question;
 
 /// A protocol that has had its [trial run][PurityCheck]. A command uses the protocol several times,

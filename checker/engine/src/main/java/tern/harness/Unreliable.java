@@ -12,6 +12,8 @@ import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.engine.Internal;
+import tern.engine.declare.DeclaredFairness;
+import tern.engine.declare.PropertyLists;
 import tern.engine.report.ValueFormat;
 import tern.engine.system.Channels;
 import tern.engine.system.Guard;

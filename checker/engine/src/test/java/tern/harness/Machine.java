@@ -5,7 +5,7 @@ import java.util.function.Function;
 import tern.checker.engine.Step;
 
 /// A state machine whose steps come from a function.
-record Machine<S>(S initial, Function<S, List<Step<S, Object>>> next)
+public record Machine<S>(S initial, Function<S, List<Step<S, Object>>> next)
     implements StateMachine<S, Object> {
   @Override
   public List<Step<S, Object>> steps(S state) {
@@ -13,7 +13,7 @@ record Machine<S>(S initial, Function<S, List<Step<S, Object>>> next)
   }
 
   /// Returns one step, `Go`, to `state`.
-  static <S> List<Step<S, Object>> go(S state) {
+  public static <S> List<Step<S, Object>> go(S state) {
     return List.of(new Step<>("Go", state));
   }
 }

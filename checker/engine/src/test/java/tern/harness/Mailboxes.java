@@ -10,9 +10,9 @@ import tern.checker.engine.NodeSystem;
 
 /// A test system whose last node records up to `most` messages from its inbox, which is full from
 /// the start. The global state is that record.
-record Mailboxes(int count, Link.Kind kind, int most, List<Letter> letters)
+public record Mailboxes(int count, Link.Kind kind, int most, List<Letter> letters)
     implements NodeSystem<String, String, Mailboxes.Letter, String> {
-  record Letter(int sender, Object content) implements Mail {}
+  public record Letter(int sender, Object content) implements Mail {}
 
   /// Node 0 has sent `b` and then `a`, and node 1 has sent `x`.
   static Mailboxes of(Link.Kind kind, int most) {

@@ -11,13 +11,13 @@ import tern.checker.engine.NodeSystem;
 ///
 /// @param own gives a node's moves for its index and value
 /// @param received gives the moves for a message
-record TwoNodes(
+public record TwoNodes(
     List<Link> links,
     List<Integer> purse,
     BiFunction<Integer, Integer, List<Move<Integer, Object, String>>> own,
     Function<Object, List<Move<Integer, Object, String>>> received)
     implements NodeSystem<List<Integer>, Integer, Object, String> {
-  static final List<Link> BOTH_WAYS = List.of(new Link(0, 1), new Link(1, 0));
+  public static final List<Link> BOTH_WAYS = List.of(new Link(0, 1), new Link(1, 0));
 
   @Override
   public List<Integer> nodes() {

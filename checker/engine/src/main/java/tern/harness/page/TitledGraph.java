@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
+import tern.engine.declare.PropertyLists;
 import tern.engine.system.Guard;
 import tern.engine.system.Renamed;
 import tern.engine.text.Text;
@@ -26,7 +27,6 @@ import tern.harness.PageStates;
 import tern.harness.PageStep;
 import tern.harness.PageTrail;
 import tern.harness.Property;
-import tern.harness.PropertyLists;
 import tern.harness.StateParts;
 import tern.harness.StepTitle;
 

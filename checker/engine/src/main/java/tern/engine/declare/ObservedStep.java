@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.declare;
 
 import java.util.function.Supplier;
 
@@ -7,5 +7,5 @@ import java.util.function.Supplier;
 /// @param weaklyFair whether the protocol marks the step's move as fair, rather than optional
 /// @param isFault whether the step is a fault of an unreliable network, and so none of the protocol
 /// @param state returns the state from which the step is taken
-record ObservedStep(
+public record ObservedStep(
     Object event, String action, int node, boolean weaklyFair, boolean isFault, Supplier<?> state) {}

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.declare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -20,6 +20,15 @@ import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
 import tern.engine.system.Guard;
 import tern.engine.system.Question;
+import tern.harness.Check;
+import tern.harness.Fault;
+import tern.harness.Fuzz;
+import tern.harness.Machine;
+import tern.harness.Mailboxes;
+import tern.harness.Property;
+import tern.harness.TwoNodes;
+import tern.harness.Unreliable;
+import tern.harness.Walk;
 
 /// Every user of a protocol refuses one that refers to something that does not exist.
 class InvalidProtocolTest {

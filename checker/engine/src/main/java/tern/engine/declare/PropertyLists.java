@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.declare;
 
 import java.util.List;
 import java.util.Objects;
@@ -8,6 +8,8 @@ import tern.engine.Internal;
 import tern.engine.system.Guard;
 import tern.engine.system.Mistakes;
 import tern.engine.system.PropertyGuard;
+import tern.harness.Promises;
+import tern.harness.Property;
 
 /// Joins and filters lists of properties.
 @Internal
@@ -15,7 +17,7 @@ public final class PropertyLists {
   private PropertyLists() {}
 
   /// Returns the properties that a protocol declares through [Promises], if it does.
-  @SuppressWarnings("unchecked") // a protocol declares properties of its own state type
+  @SuppressWarnings("unchecked") public // a protocol declares properties of its own state type
   static <S> List<Property<S>> declaredBy(NodeSystem<S, ?, ?, ?> protocol) {
     if (!(protocol instanceof Promises<?> promises)) {
       return List.of();
@@ -36,22 +38,22 @@ public final class PropertyLists {
   /// Joins two lists of properties. A property that is in both lists counts once.
   ///
   /// @throws InvalidProtocolException if two other properties have one name
-  static <S> List<Property<S>> union(List<Property<S>> first, List<Property<S>> more) {
+  public static <S> List<Property<S>> union(List<Property<S>> first, List<Property<S>> more) {
     var all =
         Stream.concat(first.stream(), more.stream().filter(it -> !first.contains(it))).toList();
     PropertyGuard.requireDistinct(names(all));
     return all;
   }
 
-  static <S> List<String> names(List<Property<S>> properties) {
+  public static <S> List<String> names(List<Property<S>> properties) {
     return properties.stream().map(Property::name).toList();
   }
 
-  static <S> List<Property<S>> liveness(List<Property<S>> properties) {
+  public static <S> List<Property<S>> liveness(List<Property<S>> properties) {
     return properties.stream().filter(it -> it.kind().isLiveness()).toList();
   }
 
-  static <S> List<Property<S>> withoutLiveness(List<Property<S>> properties) {
+  public static <S> List<Property<S>> withoutLiveness(List<Property<S>> properties) {
     return properties.stream().filter(it -> !it.kind().isLiveness()).toList();
   }
 
