@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tern.engine.history.HistoryValue;
 import tern.engine.report.ValueFormat;
 import tern.engine.system.Mistakes;
 import tern.harness.ActorState.Status;

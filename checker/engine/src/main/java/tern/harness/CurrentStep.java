@@ -2,6 +2,7 @@ package tern.harness;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tern.engine.history.HistoryWatch;
 
 /// Tells which simulation the current thread takes a step of, for code that has no reference to it.
 final class CurrentStep {

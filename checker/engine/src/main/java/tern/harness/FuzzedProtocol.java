@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Strategy;
 import tern.engine.declare.PropertyLists;
 import tern.engine.fuzz.WalkSummary;
+import tern.engine.history.HistoryWatch;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Mistakes;
 import tern.engine.system.Subject;

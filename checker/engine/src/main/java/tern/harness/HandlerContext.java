@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
+import tern.engine.history.HistoryValue;
 import tern.engine.report.ValueFormat;
 import tern.engine.system.Mistakes;
 import tern.engine.system.Thrown;

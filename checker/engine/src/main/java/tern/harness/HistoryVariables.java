@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
+import tern.engine.history.HistoryValue;
 
 /// The [HistoryVariable]s of an [ActorSystem]. Each has a node, after those of the actors. One of
 /// them may hold the actors' operations, whose linearizability is checked.

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tern.engine.history.HistoryValue;
 import tern.engine.reflect.ForeignCollections;
 import tern.engine.reflect.RecordType;
 import tern.engine.report.SelfDescribing;

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.engine.history.HistoryWatch;
 import tern.engine.system.Mistakes;
 import tern.engine.text.Doubt;
 import tern.engine.text.Warning;

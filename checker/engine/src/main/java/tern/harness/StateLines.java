@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import tern.checker.engine.Mail;
 import tern.checker.engine.NodeSystem;
+import tern.engine.history.HistoryValue;
 import tern.engine.reflect.RecordType;
 import tern.engine.reflect.ValueType;
 import tern.engine.report.SelfDescribing;

@@ -5,6 +5,7 @@ import java.util.List;
 import tern.checker.engine.Link;
 import tern.checker.engine.NodeSystem;
 import tern.engine.explore.StateGraph;
+import tern.engine.history.HistoryWatch;
 import tern.engine.report.ValueFormat;
 import tern.engine.text.Doubt;
 import tern.engine.text.Text;

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.history;
 
 import java.util.Objects;
 import java.util.Optional;
@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /// Learns of the histories that are checked within a step of a simulation.
-interface HistoryWatch {
+public interface HistoryWatch {
   /// The warning about a history that cannot fail its check.
   String NO_RESULT = "no operation completes, so the history is linearizable for any model";
 

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.history;
 
 import static java.util.stream.Collectors.joining;
 
@@ -16,9 +16,10 @@ import tern.engine.report.ValueFormat;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.harness.History.Call;
+import tern.harness.Sequential;
 
-/// Draws the operations of a [History] on a time line, one in each row.
-final class HistoryDiagram<O, R extends @Nullable Object> {
+/// Draws the operations of a `History` on a time line, one in each row.
+public final class HistoryDiagram<O, R extends @Nullable Object> {
   /// The number of operations that are shown before and after the one whose result is wrong.
   private static final int CONTEXT = 15;
 
@@ -32,18 +33,18 @@ final class HistoryDiagram<O, R extends @Nullable Object> {
   private final Predicate<Call<O, R>> hasFailed;
 
   /// Creates a diagram of operations, which are in the order of their invocations.
-  HistoryDiagram(List<Call<O, R>> calls, Predicate<Call<O, R>> hasFailed) {
+  public HistoryDiagram(List<Call<O, R>> calls, Predicate<Call<O, R>> hasFailed) {
     this.calls = calls;
     this.hasFailed = hasFailed;
   }
 
   /// Draws all operations.
-  String drawAll() {
+  public String drawAll() {
     return draw(calls, call -> false);
   }
 
   /// Draws the operations around one whose result no linearization explains, and explains that.
-  String drawFailure(Linearizer.Failure<O, R> failure, Sequential<?, O, R> model) {
+  public String drawFailure(Linearizer.Failure<O, R> failure, Sequential<?, O, R> model) {
     var wrong = failure.call();
     var shown = around(wrong, model);
     int omitted = calls.size() - shown.size();

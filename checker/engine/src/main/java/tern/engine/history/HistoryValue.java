@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.history;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,13 +6,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import tern.engine.Internal;
 import tern.engine.report.ValueFormat;
+import tern.harness.Address;
+import tern.harness.Copy;
+import tern.harness.History;
 
 /// The history of an actor system as a value. Linearizability depends only on which operations had
 /// completed when another was invoked. So the history is a sequence of rounds, each a run of
 /// invocations followed by a run of completions, and the order within a run is not recorded.
 @Internal
 public record HistoryValue(List<Round> rounds) {
-  static final HistoryValue EMPTY = new HistoryValue(List.of());
+  public static final HistoryValue EMPTY = new HistoryValue(List.of());
 
   /// One round. An actor has several invocations in it only if it has abandoned all but the last.
   public record Round(Map<Address, List<Object>> invoked, Map<Address, Object> completed) {
@@ -26,10 +29,10 @@ public record HistoryValue(List<Round> rounds) {
   }
 
   /// A note from an actor to the node that holds the history.
-  sealed interface Note {}
+  public sealed interface Note {}
 
   /// The end of an operation that has had no effect.
-  record Failed(Address actor) implements Note {
+  public record Failed(Address actor) implements Note {
     @Override
     public String toString() {
       return "its operation fails";
@@ -39,12 +42,12 @@ public record HistoryValue(List<Round> rounds) {
   /// An invocation or a completion.
   ///
   /// @param value the operation that is invoked, or the result with which it completes
-  record Entry(Address actor, boolean invokes, Object value) implements Note {
-    static Entry invocation(Address actor, Object operation) {
+  public record Entry(Address actor, boolean invokes, Object value) implements Note {
+    public static Entry invocation(Address actor, Object operation) {
       return new Entry(actor, /* invokes= */ true, operation);
     }
 
-    static Entry completion(Address actor, Object result) {
+    public static Entry completion(Address actor, Object result) {
       return new Entry(actor, /* invokes= */ false, result);
     }
 
@@ -54,7 +57,7 @@ public record HistoryValue(List<Round> rounds) {
     }
   }
 
-  HistoryValue with(Note note) {
+  public HistoryValue with(Note note) {
     return switch (note) {
       case Entry entry -> add(entry);
       case Failed(var actor) -> withoutLastOf(actor);
@@ -92,7 +95,7 @@ public record HistoryValue(List<Round> rounds) {
     return entries;
   }
 
-  History<Object, Object> toHistory() {
+  public History<Object, Object> toHistory() {
     var history = new History<Object, Object>();
     for (var it : entries()) {
       if (it.invokes) {

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,6 +22,25 @@ import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
 import tern.engine.report.Pipe;
+import tern.harness.Actor;
+import tern.harness.ActorEvent;
+import tern.harness.ActorSystem;
+import tern.harness.Actors;
+import tern.harness.Address;
+import tern.harness.Check;
+import tern.harness.Fairness;
+import tern.harness.Fault;
+import tern.harness.Fuzz;
+import tern.harness.Machine;
+import tern.harness.Property;
+import tern.harness.Register;
+import tern.harness.Result;
+import tern.harness.Stage;
+import tern.harness.StateMachine;
+import tern.harness.Unreliable;
+import tern.harness.Verdict;
+import tern.harness.Walk;
+import tern.harness.World;
 import tern.testing.TestSeed;
 
 class PitfallsTest {
@@ -299,7 +318,7 @@ class PitfallsTest {
     assertTrue(check.fair(Fairness.byDefault()).run().holds());
   }
 
-  /// A node with a channel to itself, and with properties but without [Promises].
+  /// A node with a channel to itself, and with properties but without `Promises`.
   private record Unpromising() implements NodeSystem<Integer, Integer, String, String> {
     @Override
     public List<Integer> nodes() {

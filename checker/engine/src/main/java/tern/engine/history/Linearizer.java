@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.history;
 
 import static java.math.BigInteger.ZERO;
 
@@ -24,9 +24,10 @@ import tern.engine.report.ValueFormat;
 import tern.engine.system.MutationFingerprint;
 import tern.engine.text.Plain;
 import tern.harness.History.Call;
+import tern.harness.Sequential;
 import tern.harness.Sequential.Next;
 
-/// A depth-first search for a linearization of the operations on one key of a [History]. It passes
+/// A depth-first search for a linearization of the operations on one key of a `History`. It passes
 /// the completions in real-time order, and lets an operation take effect only when the next
 /// completion needs that. No position is visited twice, and a position records only the operations
 /// in progress, so the search is linear in the length of the history.
@@ -35,9 +36,9 @@ import tern.harness.Sequential.Next;
 /// notes that the operation could have taken effect, and decides that when the operation completes.
 ///
 /// Operations are identified by their index. A set of them is the bits of a `BigInteger`.
-final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object> {
+public final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object> {
   /// The time of completion of an operation that has not completed.
-  static final int NEVER = Integer.MAX_VALUE;
+  public static final int NEVER = Integer.MAX_VALUE;
 
   /// The number of positions that the search of one key visits before the next key has its turn.
   private static final int VISITS_PER_TURN = 64;
@@ -89,7 +90,7 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   private record Answer<S extends @Nullable Object>(S state, int call) {}
 
   /// The first operation whose result no linearization explains, with the results that it can have.
-  record Failure<O, R extends @Nullable Object>(Call<O, R> call, Set<@Nullable Object> results) {}
+  public record Failure<O, R extends @Nullable Object>(Call<O, R> call, Set<@Nullable Object> results) {}
 
   /// A point of the search.
   ///
@@ -156,7 +157,7 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   /// take turns, so that a key with a long search does not hide the failure of another.
   ///
   /// @param beforeCall runs before each call of the model, and may throw to end the search
-  static <S extends @Nullable Object, O, R extends @Nullable Object> Optional<Failure<O, R>> check(
+  public static <S extends @Nullable Object, O, R extends @Nullable Object> Optional<Failure<O, R>> check(
       List<Call<O, R>> calls, Sequential<S, O, R> model, Runnable beforeCall) {
     var keys = new LinkedHashMap<Object, List<Call<O, R>>>();
     for (var call : calls) {
