@@ -1,5 +1,7 @@
 package tern.harness;
 
+import tern.engine.actors.ActorEventText;
+import tern.engine.actors.StableText;
 import tern.engine.report.ValueFormat;
 
 /// The label of a step of an [ActorSystem]. Its text, such as `server receives Ask from client1`,

@@ -9,6 +9,11 @@ import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.engine.Internal;
+import tern.engine.actors.ActorDeclarations;
+import tern.engine.actors.ActorNodes;
+import tern.engine.actors.ActorState;
+import tern.engine.actors.ActorWorld;
+import tern.engine.actors.DeferredFailure;
 
 /// A protocol as [Actor]s that exchange messages. Implement [#define], usually in a record whose
 /// components are the protocol's constants. The other methods present each actor as a node of a

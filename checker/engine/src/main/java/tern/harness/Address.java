@@ -1,5 +1,7 @@
 package tern.harness;
 
+import tern.engine.Internal;
+
 /// The address of an [Actor]. Addresses come from an [ActorGroup] or an [Actor.Context], may be
 /// part of states and messages, and are ordered as their actors were added. In traces and in TLA+,
 /// an address is its name as a string, such as `"server"` or `"client2"`.
@@ -9,7 +11,8 @@ package tern.harness;
 /// @param node the actor's position in the whole system, from 0
 public record Address(String group, int index, int node) implements Comparable<Address> {
   /// The [#index] of an actor that was added alone.
-  static final int ALONE = 0;
+  @Internal
+  public static final int ALONE = 0;
 
   @Override
   public int compareTo(Address other) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tern.checker.engine.NodeSystem;
 import tern.engine.Internal;
+import tern.engine.actors.ActorNodes;
 import tern.engine.reflect.TypeCases;
 import tern.engine.text.Plain;
 

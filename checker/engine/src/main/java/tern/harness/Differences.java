@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tern.engine.actors.ActorState;
 import tern.engine.reflect.ForeignCollections;
 import tern.engine.reflect.RecordType;
 import tern.engine.report.SelfDescribing;

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
+import tern.engine.actors.DeadEnds;
 import tern.engine.declare.DeclaredFairness;
 import tern.engine.declare.ObservedStep;
 import tern.engine.explore.StateGraph;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
+import tern.engine.actors.ActorNodes;
 import tern.engine.system.Guard;
 import tern.engine.system.MutationFingerprint;
 import tern.engine.system.Trusted;

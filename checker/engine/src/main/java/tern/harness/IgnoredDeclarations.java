@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
+import tern.engine.actors.ActorNodes;
 import tern.engine.declare.PropertyLists;
 import tern.engine.system.Guard;
 

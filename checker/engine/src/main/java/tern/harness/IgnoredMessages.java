@@ -6,6 +6,12 @@ import java.util.List;
 import java.util.Map;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
+import tern.engine.actors.ActorDeclarations;
+import tern.engine.actors.ActorState;
+import tern.engine.actors.ActorWorld;
+import tern.engine.actors.HandlerChoices;
+import tern.engine.actors.HandlerContext;
+import tern.engine.actors.HistoryNode;
 import tern.engine.system.CurrentViolations;
 import tern.engine.usercode.Watchdog;
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import tern.engine.actors.ActorNodes;
 import tern.engine.declare.PropertyLists;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;

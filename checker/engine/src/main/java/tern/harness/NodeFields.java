@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tern.engine.actors.ActorState;
+import tern.engine.actors.StableText;
 import tern.engine.history.HistoryValue;
 import tern.engine.reflect.ForeignCollections;
 import tern.engine.reflect.RecordType;

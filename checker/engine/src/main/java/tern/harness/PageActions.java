@@ -6,6 +6,7 @@ import tern.checker.engine.Effect;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
+import tern.engine.actors.StableText;
 import tern.engine.report.Happening;
 import tern.engine.report.Happening.Fate;
 import tern.engine.report.Happening.Received;

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.NodeSystem;
 import tern.engine.Internal;
+import tern.engine.actors.DeadEnds;
 import tern.engine.report.Happening;
 import tern.engine.report.ValueFormat;
 import tern.engine.system.Channels;

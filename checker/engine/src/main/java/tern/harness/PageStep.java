@@ -2,6 +2,8 @@ package tern.harness;
 
 import java.util.stream.Stream;
 import tern.engine.Internal;
+import tern.engine.actors.DeadEnds;
+import tern.engine.actors.StableText;
 import tern.harness.Interpreter.Transition;
 
 /// An enabled step, with the title by which the browser page tells it from the other steps of its

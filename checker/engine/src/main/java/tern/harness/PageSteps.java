@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tern.checker.engine.NodeSystem;
+import tern.engine.actors.StableText;
 import tern.engine.system.CurrentViolations;
 import tern.harness.Interpreter.Transition;
 

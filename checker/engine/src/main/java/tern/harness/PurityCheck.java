@@ -12,6 +12,7 @@ import tern.checker.engine.Bounded;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
+import tern.engine.actors.ActorNodes;
 import tern.engine.reflect.FieldReader;
 import tern.engine.reflect.ValueType;
 import tern.engine.report.Happening;

@@ -1,6 +1,7 @@
 package tern.harness;
 
 import java.util.List;
+import tern.engine.actors.DeadEnds;
 import tern.engine.declare.PropertyLists;
 import tern.engine.system.Question;
 import tern.engine.walk.LivenessWatch;

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
+import tern.engine.actors.StableText;
 import tern.engine.declare.PropertyLists;
 import tern.engine.report.Paper;
 import tern.engine.report.TraceEnd;

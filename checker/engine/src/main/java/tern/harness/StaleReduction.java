@@ -8,6 +8,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
+import tern.engine.actors.ActorBudgets;
+import tern.engine.actors.ActorNodes;
+import tern.engine.actors.ActorState;
+import tern.engine.actors.ActorWorld;
 import tern.engine.system.Guard;
 import tern.engine.usercode.Watchdog;
 

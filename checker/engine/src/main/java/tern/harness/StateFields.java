@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
+import tern.engine.actors.ActorWorld;
 import tern.engine.reflect.ForeignCollections;
 import tern.engine.reflect.InstanceFields;
 import tern.engine.reflect.ValueType;

@@ -10,13 +10,15 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import tern.checker.engine.Mail;
 import tern.checker.engine.NodeSystem;
+import tern.engine.actors.ActorState;
+import tern.engine.actors.ActorState.Status;
+import tern.engine.actors.StableText;
 import tern.engine.history.HistoryValue;
 import tern.engine.reflect.RecordType;
 import tern.engine.reflect.ValueType;
 import tern.engine.report.SelfDescribing;
 import tern.engine.report.ValueFormat;
 import tern.engine.text.Plain;
-import tern.harness.ActorState.Status;
 
 /// Describes a whole state in a diagram: a line for each message in flight, node and history
 /// variable. The messages come first, so that the nodes stand next to the verdict. Most long lines

@@ -2,6 +2,7 @@ package tern.harness;
 
 import java.util.regex.Pattern;
 import tern.engine.Internal;
+import tern.engine.actors.StableText;
 import tern.engine.text.Plain;
 
 /// The title of a step on the browser page, such as `Send(1)` or `Send(1)~2`. The page's address

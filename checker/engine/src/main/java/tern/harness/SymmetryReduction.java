@@ -18,6 +18,8 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
+import tern.engine.actors.ActorWorld;
+import tern.engine.actors.StableText;
 import tern.engine.explore.StateGraph;
 import tern.engine.reflect.Details;
 import tern.engine.report.ValueFormat;

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.NodeSystem;
+import tern.engine.actors.ActorWorld;
 import tern.engine.shrink.Shrinker;
 import tern.engine.system.Fallible;
 import tern.engine.system.Subject;

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
+import tern.engine.actors.ActorNodes;
+import tern.engine.actors.StableText;
 import tern.engine.report.Happening;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Thrown;

@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
+import tern.engine.actors.HistoryNode;
+import tern.engine.actors.StableText;
 import tern.engine.report.EffectLines;
 import tern.engine.report.Happening;
 import tern.engine.report.Happening.Fate;

@@ -12,6 +12,7 @@ import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.engine.Internal;
+import tern.engine.actors.ActorNodes;
 import tern.engine.declare.DeclaredFairness;
 import tern.engine.declare.PropertyLists;
 import tern.engine.report.ValueFormat;

@@ -15,6 +15,8 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.engine.Internal;
+import tern.engine.actors.ActorWorld;
+import tern.engine.actors.DeadEnds;
 import tern.engine.reflect.Details;
 import tern.engine.report.Happening;
 import tern.engine.report.Paper;

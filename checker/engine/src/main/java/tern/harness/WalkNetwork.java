@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import tern.checker.engine.InvalidProtocolException;
+import tern.engine.actors.StableText;
 import tern.engine.report.Happening.Fate;
 import tern.engine.system.MutationFingerprint;
 import tern.engine.text.OneLine;

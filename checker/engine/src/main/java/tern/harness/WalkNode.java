@@ -21,6 +21,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
+import tern.engine.actors.StableText;
 import tern.engine.reflect.HashMixer;
 import tern.engine.system.Subject.Choice.Kind;
 import tern.engine.text.OneLine;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Step;
+import tern.engine.actors.ActorState;
 import tern.engine.explore.Limits;
 import tern.engine.system.Question;
 import tern.harness.LimitAdvice.Caller;

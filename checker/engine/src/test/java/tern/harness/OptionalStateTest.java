@@ -11,6 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.InvalidProtocolException;
+import tern.engine.actors.StableText;
 import tern.engine.report.Paper;
 import tern.engine.report.ValueFormat;
 

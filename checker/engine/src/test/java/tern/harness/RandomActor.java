@@ -7,8 +7,8 @@ import tern.engine.reflect.HashMixer;
 
 /// An actor whose handlers are drawn from a seed. Its state and its messages are small numbers. It
 /// treats all members of the group `peer` alike.
-record RandomActor(long seed) implements Actor<Integer, Integer> {
-  static final String BUDGET = "extras";
+public record RandomActor(long seed) implements Actor<Integer, Integer> {
+  public static final String BUDGET = "extras";
 
   /// Returns random numbers that depend only on the seed and the arguments.
   private SplittableRandom random(Object... situation) {

@@ -17,37 +17,37 @@ import tern.checker.engine.Link;
 /// system has a `hub` and two of the group `peer`. Only a peer can crash for good.
 ///
 /// @param budgets the initial size of each budget
-record ReferenceActors(
+public record ReferenceActors(
     RandomActor hub, RandomActor peer, Link.Kind network, Map<String, Integer> budgets) {
-  static final List<Address> ADDRESSES =
+  public static final List<Address> ADDRESSES =
       List.of(new Address("hub", 0, 0), new Address("peer", 1, 1), new Address("peer", 2, 2));
 
-  enum Status {
+  public enum Status {
     UP,
     RESTARTING,
     CRASHED
   }
 
-  record Local(int value, Set<String> timers, Status status) {}
+  public record Local(int value, Set<String> timers, Status status) {}
 
-  record Route(Address from, Address to) {}
+  public record Route(Address from, Address to) {}
 
   /// A state of the system.
   ///
   /// @param channels the messages on each route that has any; sorted unless the network is ordered
-  record State(List<Local> actors, Map<Route, List<Integer>> channels, Map<String, Integer> left) {
-    int inFlight() {
+  public record State(List<Local> actors, Map<Route, List<Integer>> channels, Map<String, Integer> left) {
+    public int inFlight() {
       return channels.values().stream().mapToInt(List::size).sum();
     }
   }
 
-  record Edge(ActorEvent event, boolean fair, State next) {}
+  public record Edge(ActorEvent event, boolean fair, State next) {}
 
   private RandomActor behaviour(Address actor) {
     return actor.node() == 0 ? hub : peer;
   }
 
-  List<State> starts() {
+  public List<State> starts() {
     var unborn = Collections.nCopies(ADDRESSES.size(), new Local(0, Set.of(), Status.UP));
     var states = List.of(new State(unborn, Map.of(), budgets));
     for (var actor : ADDRESSES) {
@@ -59,7 +59,7 @@ record ReferenceActors(
     return states;
   }
 
-  List<Edge> steps(State state) {
+  public List<Edge> steps(State state) {
     var edges = new ArrayList<Edge>();
     ADDRESSES.forEach(actor -> new Steps(state, actor, edges).addAll());
     return edges;

@@ -4,20 +4,20 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /// An actor whose handlers are functions, and whose messages are strings.
-record Scripted<S>(S initial, Receiver<S> receiver, BiConsumer<S, Steps<S, String>> own)
+public record Scripted<S>(S initial, Receiver<S> receiver, BiConsumer<S, Steps<S, String>> own)
     implements Actor<S, String> {
   /// The handler of messages.
-  interface Receiver<S> {
+  public interface Receiver<S> {
     S receive(S state, String message, Context<String> me);
   }
 
   /// Creates an actor without steps of its own.
-  Scripted(S initial, Receiver<S> receiver) {
+  public Scripted(S initial, Receiver<S> receiver) {
     this(initial, receiver, (state, steps) -> {});
   }
 
   /// Returns an actor that sends messages to the actor `r`, in a single step named `Send`.
-  static Scripted<Boolean> sender(List<String> messages) {
+  public static Scripted<Boolean> sender(List<String> messages) {
     return new Scripted<>(
         false,
         (sent, message, me) -> me.ignore(),
@@ -34,7 +34,7 @@ record Scripted<S>(S initial, Receiver<S> receiver, BiConsumer<S, Steps<S, Strin
   }
 
   /// Returns an actor that counts from 0 to `last`, in steps named `Count`.
-  static Scripted<Integer> counter(int last, Receiver<Integer> receiver) {
+  public static Scripted<Integer> counter(int last, Receiver<Integer> receiver) {
     return new Scripted<>(
         0,
         receiver,

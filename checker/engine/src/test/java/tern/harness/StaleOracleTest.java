@@ -16,8 +16,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tern.engine.actors.RandomTerms;
+import tern.engine.actors.RandomTerms.Note;
 import tern.engine.explore.StateGraph;
-import tern.harness.RandomTerms.Note;
 import tern.testing.TestSeed;
 
 /// Compares [Check#dropStaleMessages] with the search without any reduction, on [RandomTerms].

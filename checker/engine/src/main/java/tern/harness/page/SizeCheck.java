@@ -5,6 +5,7 @@ import static tern.harness.page.TitledGraph.MAX_STATES;
 import java.time.Duration;
 import java.util.List;
 import tern.checker.engine.NodeSystem;
+import tern.engine.actors.StableText;
 import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
@@ -12,7 +13,6 @@ import tern.engine.explore.StateGraph;
 import tern.engine.text.Text;
 import tern.harness.Property;
 import tern.harness.Questions;
-import tern.harness.StableText;
 
 /// Finds out whether a protocol fits a page. It runs the explorer, which is much faster than the
 /// description of each state for the page.

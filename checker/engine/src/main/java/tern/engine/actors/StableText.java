@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.actors;
 
 import static java.util.stream.Collectors.joining;
 
@@ -21,6 +21,8 @@ import tern.engine.reflect.ValueType;
 import tern.engine.report.ValueFormat;
 import tern.engine.system.Outline;
 import tern.engine.system.StepTexts;
+import tern.harness.ActorEvent;
+import tern.harness.Unreliable;
 
 /// The texts of a protocol's values that guide the fuzzer. They are the same in every JVM: sets and
 /// maps are sorted, and no hash code appears.
@@ -49,7 +51,7 @@ public final class StableText<E> implements StepTexts<E> {
   }
 
   /// Returns the summaries by which the fuzzer measures its coverage of a protocol.
-  static <N, M, E> Outline<N, M, E> outline() {
+  public static <N, M, E> Outline<N, M, E> outline() {
     return new Outline<>(
         CoverageSummary::of, unused -> "", CoverageSummary::of, event -> oneLine(name(event)));
   }

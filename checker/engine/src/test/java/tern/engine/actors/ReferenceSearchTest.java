@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.actors;
 
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
@@ -25,11 +25,21 @@ import org.junit.jupiter.api.Test;
 import tern.checker.engine.Link;
 import tern.checker.engine.Step;
 import tern.engine.explore.StateGraph;
+import tern.harness.ActorEvent;
+import tern.harness.ActorSystem;
+import tern.harness.Actors;
+import tern.harness.Check;
+import tern.harness.Fuzz;
+import tern.harness.RandomActor;
+import tern.harness.ReferenceActors;
 import tern.harness.ReferenceActors.Edge;
 import tern.harness.ReferenceActors.Local;
 import tern.harness.ReferenceActors.Route;
 import tern.harness.ReferenceActors.State;
 import tern.harness.ReferenceActors.Status;
+import tern.harness.Result;
+import tern.harness.Violation;
+import tern.harness.World;
 
 /// Compares [Check], its symmetry reduction and [Fuzz] with a naive search of [ReferenceActors], on
 /// random systems with every kind of network and fault.

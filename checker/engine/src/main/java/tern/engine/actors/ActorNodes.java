@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.actors;
 
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
@@ -15,17 +15,23 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
+import tern.engine.actors.ActorState.Status;
+import tern.engine.actors.HandlerContext.Outcome;
 import tern.engine.reflect.Details;
 import tern.engine.system.Mistakes;
 import tern.engine.system.MutationFingerprint;
 import tern.engine.text.Text;
 import tern.engine.usercode.Watchdog;
-import tern.harness.ActorState.Status;
-import tern.harness.HandlerContext.Outcome;
+import tern.harness.Actor;
+import tern.harness.ActorEvent;
+import tern.harness.ActorSystem;
+import tern.harness.Address;
+import tern.harness.Copy;
+import tern.harness.Envelope;
 
 /// The initial states and the moves of an [ActorSystem]. Actor `i` is node `i`, and receives from
-/// link `i`. Each [HistoryVariable] has a further node after these.
-final class ActorNodes<M> {
+/// link `i`. Each `HistoryVariable` has a further node after these.
+public final class ActorNodes<M> {
   /// The systems that have been built. A record has no field in which to keep its own. The values
   /// are soft, because their properties may refer to the key.
   private static final Map<ActorSystem<?>, SoftReference<ActorNodes<?>>> BUILT =
@@ -52,10 +58,10 @@ final class ActorNodes<M> {
   private final long[] fingerprints;
 
   /// An exception of a protocol, with the step of an actor if that step's handler has thrown it.
-  record CallFailure(Throwable exception, Optional<FailedStep> step) {}
+  public record CallFailure(Throwable exception, Optional<FailedStep> step) {}
 
   /// A step whose handler has thrown, with the values that it had chosen until then.
-  record FailedStep(ActorEvent event, List<@Nullable Object> chosen) {}
+  public record FailedStep(ActorEvent event, List<@Nullable Object> chosen) {}
 
   private record Recent(ActorSystem<?> system, ActorNodes<?> nodes) {}
 
@@ -102,7 +108,7 @@ final class ActorNodes<M> {
   }
 
   /// Returns the nodes of a system. The first call for a system runs its `define`.
-  @SuppressWarnings({"unchecked", "ReferenceEquality"}) // a system is built with its own messages
+  @SuppressWarnings({"unchecked", "ReferenceEquality"}) public // a system is built with its own messages
   static <M> ActorNodes<M> of(ActorSystem<M> system) {
     var last = recent;
     if (last == null || last.system != system) {
@@ -119,7 +125,7 @@ final class ActorNodes<M> {
 
   /// Makes the next use of a protocol run its `define` again, if it is an [ActorSystem]. A test may
   /// have changed a field that the method reads since the last check.
-  static void forget(NodeSystem<?, ?, ?, ?> protocol) {
+  public static void forget(NodeSystem<?, ?, ?, ?> protocol) {
     if (protocol instanceof ActorSystem<?> system) {
       synchronized (BUILT) {
         BUILT.remove(system);
@@ -129,7 +135,7 @@ final class ActorNodes<M> {
   }
 
   /// Runs a call of a protocol, and returns its exception, if it throws one.
-  static Optional<CallFailure> failureOf(Runnable call) {
+  public static Optional<CallFailure> failureOf(Runnable call) {
     THROWING_STEP.remove(); // it may hold the step of an earlier exception
     try {
       call.run();
@@ -139,11 +145,11 @@ final class ActorNodes<M> {
     }
   }
 
-  ActorDeclarations<M> actors() {
+  public ActorDeclarations<M> actors() {
     return actors;
   }
 
-  List<Link> links() {
+  public List<Link> links() {
     return links;
   }
 
@@ -178,7 +184,7 @@ final class ActorNodes<M> {
     return all;
   }
 
-  List<List<ActorState>> starts() {
+  public List<List<ActorState>> starts() {
     return initialStates.stream().map(this::withHistories).toList();
   }
 
@@ -200,7 +206,7 @@ final class ActorNodes<M> {
     return List.copyOf(nodes);
   }
 
-  List<Effect.Send<Envelope<M>>> inFlightAtStart(int start) {
+  public List<Effect.Send<Envelope<M>>> inFlightAtStart(int start) {
     return initialStates.get(start).effects.stream()
         .filter(Effect.Send.class::isInstance)
         .map(it -> (Effect.Send<Envelope<M>>) it)
@@ -208,14 +214,14 @@ final class ActorNodes<M> {
   }
 
   /// Returns the values that each actor has chosen in its `start` handler.
-  List<List<@Nullable Object>> chosenAtStart(int start) {
+  public List<List<@Nullable Object>> chosenAtStart(int start) {
     return initialStates.get(start).chosen;
   }
 
   /// Runs the handler of an event again, and returns for each of its moves the values that it has
   /// chosen. A move that several choices lead to gets the first of them. For one of an actor's own
   /// steps, the result has the moves of all of them.
-  @SuppressWarnings("unchecked") // an event of this system has one of its messages
+  @SuppressWarnings("unchecked") public // an event of this system has one of its messages
   Map<Move<?, ?, ?>, List<@Nullable Object>> chosenIn(ActorEvent event, ActorState value) {
     var chosen = new HashMap<Move<?, ?, ?>, List<@Nullable Object>>();
     var moves = new Moves(event.actor(), value, chosen);
@@ -240,7 +246,7 @@ final class ActorNodes<M> {
   }
 
   /// Returns the moves of a node that take no message.
-  List<Move<ActorState, Envelope<M>, ActorEvent>> moves(int node, ActorState value) {
+  public List<Move<ActorState, Envelope<M>, ActorEvent>> moves(int node, ActorState value) {
     boolean isHistoryVariable = node >= roster.size();
     if (isHistoryVariable || value.status() == Status.CRASHED) {
       return List.of();
@@ -257,7 +263,7 @@ final class ActorNodes<M> {
   }
 
   /// Returns the moves that deliver, lose or duplicate a message to an actor.
-  List<Move<ActorState, Envelope<M>, ActorEvent>> receive(ActorState value, Envelope<M> mail) {
+  public List<Move<ActorState, Envelope<M>, ActorEvent>> receive(ActorState value, Envelope<M> mail) {
     var self = mail.to();
     var moves = new Moves(self, value, /* chosen= */ null);
     var loss = new ActorEvent.Lose(self, mail.from(), mail.message());

@@ -1,19 +1,21 @@
-package tern.harness;
+package tern.engine.actors;
 
 import java.util.function.BooleanSupplier;
+import tern.harness.ActorEvent;
+import tern.harness.Unreliable;
 
 /// Tells which steps do not prevent a deadlock: faults, and deliveries to an actor that change
 /// nothing. Any other step does, as in TLC.
-final class DeadEnds {
+public final class DeadEnds {
   private DeadEnds() {}
 
-  static boolean isIdle(Object event, BooleanSupplier changesNothing) {
+  public static boolean isIdle(Object event, BooleanSupplier changesNothing) {
     return isFault(event)
         || (unwrapped(event) instanceof ActorEvent.Receive && changesNothing.getAsBoolean());
   }
 
   /// Whether an event is a crash, or a fault of the network.
-  static boolean isFault(Object event) {
+  public static boolean isFault(Object event) {
     var inner = unwrapped(event);
     return inner instanceof ActorEvent.Crash
         || inner instanceof ActorEvent.Lose
@@ -26,7 +28,7 @@ final class DeadEnds {
   }
 
   /// Says why a state is a dead end.
-  static String reason(boolean hasIdleSteps) {
+  public static String reason(boolean hasIdleSteps) {
     return hasIdleSteps
         ? "only faults or deliveries without effect are enabled"
         : "no step is enabled";

@@ -1,13 +1,14 @@
-package tern.harness;
+package tern.engine.actors;
 
 import java.util.function.Function;
+import tern.harness.ActorEvent;
 
-/// The texts of the steps of an [ActorSystem].
-final class ActorEventText {
+/// The texts of the steps of an `ActorSystem`.
+public final class ActorEventText {
   private ActorEventText() {}
 
   /// Returns the text of an event, in which `format` writes the message or label.
-  static String of(ActorEvent event, Function<Object, String> format) {
+  public static String of(ActorEvent event, Function<Object, String> format) {
     return switch (event) {
       case ActorEvent.Own it -> it.actor() + ": " + format.apply(it.label());
       case ActorEvent.Receive it ->

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.actors;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,15 +10,19 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
+import tern.engine.actors.ActorState.Status;
 import tern.engine.history.HistoryValue;
 import tern.engine.report.ValueFormat;
 import tern.engine.system.Mistakes;
 import tern.engine.system.Thrown;
-import tern.harness.ActorState.Status;
+import tern.harness.Actor;
+import tern.harness.Address;
+import tern.harness.Copy;
+import tern.harness.Envelope;
 
 /// One run of an actor's handler, which collects the handler's effects. A handler that makes
 /// choices is run again for each combination of them.
-final class HandlerContext<M> implements Actor.Context<M> {
+public final class HandlerContext<M> implements Actor.Context<M> {
   private final ActorDeclarations<M> actors;
   private final Address self;
   private final ActorState before;
@@ -47,7 +51,7 @@ final class HandlerContext<M> implements Actor.Context<M> {
   /// @param cost the index of the budget that the handler has spent from, or [Move#FREE]
   /// @param ignored whether the handler ended in [#ignore]
   /// @param chosen the values that [#choose] has returned
-  record Outcome<M>(
+  public record Outcome<M>(
       ActorState next,
       List<Effect<Envelope<M>>> effects,
       int cost,
@@ -78,7 +82,7 @@ final class HandlerContext<M> implements Actor.Context<M> {
   }
 
   /// Returns the outcomes of a handler for all combinations of its choices.
-  static <M> List<Outcome<M>> outcomes(
+  public static <M> List<Outcome<M>> outcomes(
       ActorDeclarations<M> actors,
       Address self,
       ActorState before,

@@ -1,12 +1,15 @@
-package tern.harness;
+package tern.engine.actors;
 
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
 import java.util.stream.Stream;
 import tern.checker.engine.InvalidProtocolException;
+import tern.harness.Actor;
+import tern.harness.ActorGroup;
+import tern.harness.Address;
 
-/// The addresses of an [ActorSystem], as one actor looks them up.
+/// The addresses of an `ActorSystem`, as one actor looks them up.
 record ActorDirectory(Roster<?> roster, Address self) implements Actor.Directory {
   @Override
   public Address address(String name) {

@@ -1,12 +1,12 @@
-package tern.harness;
+package tern.engine.actors;
 
 import java.util.Set;
 import tern.engine.Internal;
 
-/// The value of one node of an [ActorSystem]. Properties read it through the [World].
+/// The value of one node of an `ActorSystem`. Properties read it through the `World`.
 ///
 /// @param state the value that the actor's last handler returned; for the node of a
-///   [HistoryVariable], its value
+///   `HistoryVariable`, its value
 /// @param timers the names of the timers that are set
 /// @param pending whether the actor has invoked an operation that it has yet to complete
 @Internal

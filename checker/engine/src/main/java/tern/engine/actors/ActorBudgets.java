@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.actors;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -7,14 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tern.checker.engine.InvalidProtocolException;
+import tern.engine.actors.ActorState.Status;
 import tern.engine.system.Mistakes;
-import tern.harness.ActorState.Status;
+import tern.harness.ActorGroup;
+import tern.harness.Address;
 
-/// The budgets of an [ActorSystem], each of which limits a kind of fault or optional step. Their
+/// The budgets of an `ActorSystem`, each of which limits a kind of fault or optional step. Their
 /// indices follow the order of declaration.
-final class ActorBudgets {
-  static final String LOSSES = "losses";
-  static final String DUPLICATES = "duplicates";
+public final class ActorBudgets {
+  public static final String LOSSES = "losses";
+  public static final String DUPLICATES = "duplicates";
 
   private final Map<String, Integer> sizes = new LinkedHashMap<>();
 
@@ -54,12 +56,12 @@ final class ActorBudgets {
     add(name, size);
   }
 
-  List<String> names() {
+  public List<String> names() {
     return List.copyOf(sizes.keySet());
   }
 
   /// Returns the initial number of units of each budget, by its index.
-  List<Integer> sizes() {
+  public List<Integer> sizes() {
     return List.copyOf(sizes.values());
   }
 
@@ -78,7 +80,7 @@ final class ActorBudgets {
   }
 
   /// Returns the actions of the faults that have a budget, even one of 0.
-  List<String> faultActions() {
+  public List<String> faultActions() {
     var byBudget = new HashMap<>(Map.of(LOSSES, "Lose", DUPLICATES, "Duplicate"));
     crashes.forEach(
         it -> byBudget.put(it.budget(), it.status() == Status.RESTARTING ? "Restart" : "Crash"));

@@ -1,14 +1,20 @@
-package tern.harness;
+package tern.engine.actors;
 
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import tern.checker.engine.Link;
+import tern.harness.Actor;
+import tern.harness.ActorSystem;
+import tern.harness.Actors;
+import tern.harness.Address;
+import tern.harness.Copy;
+import tern.harness.World;
 
 /// A random system of actors that mostly ignore the messages of earlier terms. The seed decides the
 /// handlers, the network, the faults, the bound and the properties. A restart may lower the term,
 /// so that an ignored message matters again.
-record RandomTerms(long seed) implements ActorSystem<RandomTerms.Note> {
+public record RandomTerms(long seed) implements ActorSystem<RandomTerms.Note> {
   private static final String GO = "go";
   private static final String EXTRA = "extra";
   private static final String TIMER = "t";
@@ -22,7 +28,7 @@ record RandomTerms(long seed) implements ActorSystem<RandomTerms.Note> {
           List.of(2, 0, 1),
           List.of(2, 1, 0));
 
-  record Note(int kind, int term) {}
+  public record Note(int kind, int term) {}
 
   /// The state of an actor, which remembers one sender as `last`.
   record State(int term, int phase, Address last) {}
@@ -46,15 +52,15 @@ record RandomTerms(long seed) implements ActorSystem<RandomTerms.Note> {
     return roll(sides, purpose, facts) == 0;
   }
 
-  boolean isSymmetric() {
+  public boolean isSymmetric() {
     return oneIn(3, "symmetric");
   }
 
-  Link.Kind network() {
+  public Link.Kind network() {
     return List.of(Link.Kind.values()).get(roll(3, "network"));
   }
 
-  boolean restartsWithLowerTerm() {
+  public boolean restartsWithLowerTerm() {
     return oneIn(3, "restarts") && !oneIn(3, "keeps its term");
   }
 
@@ -193,7 +199,7 @@ record RandomTerms(long seed) implements ActorSystem<RandomTerms.Note> {
 
   /// Encodes everything in a world but the network and the budgets of its faults. Under symmetry,
   /// all renamings of a world have the same number.
-  long visible(World<Note> world) {
+  public long visible(World<Note> world) {
     long number = Long.MAX_VALUE;
     for (var names : isSymmetric() ? RENAMINGS : RENAMINGS.subList(0, 1)) {
       if (size() == 3 || names.get(2) == 2) {

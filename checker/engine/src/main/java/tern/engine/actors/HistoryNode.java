@@ -1,14 +1,18 @@
-package tern.harness;
+package tern.engine.actors;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import tern.engine.system.Mistakes;
+import tern.harness.ActorGroup;
+import tern.harness.Address;
+import tern.harness.Envelope;
+import tern.harness.HistoryVariable;
 
 /// A [HistoryVariable] as a node of its own, which actors tell of their events.
-final class HistoryNode<H> implements HistoryVariable<H> {
-  final String name;
+public final class HistoryNode<H> implements HistoryVariable<H> {
+  public final String name;
   final H initial;
 
   /// The variable's position among those of its system.
@@ -19,13 +23,13 @@ final class HistoryNode<H> implements HistoryVariable<H> {
   private record Rule<H>(Predicate<Object> selects, BiFunction<H, Object, H> update) {}
 
   /// An event within a step, as a note to the node of a variable that observes it.
-  sealed interface Observation {}
+  public sealed interface Observation {}
 
   record Recorded(Object value) implements Observation {}
 
   record Sent(Envelope<?> mail) implements Observation {}
 
-  record Received(Envelope<?> mail) implements Observation {}
+  public record Received(Envelope<?> mail) implements Observation {}
 
   record Changed(Address actor, Object before, Object after) implements Observation {}
 
@@ -79,7 +83,7 @@ final class HistoryNode<H> implements HistoryVariable<H> {
   }
 
   /// Returns the value of the variable's node after a note.
-  @SuppressWarnings("unchecked") // the node holds only values of this variable
+  @SuppressWarnings("unchecked") public // the node holds only values of this variable
   ActorState after(ActorState node, Object note) {
     var value = (H) node.state();
     for (var rule : rules) {

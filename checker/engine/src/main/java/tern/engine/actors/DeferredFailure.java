@@ -1,9 +1,9 @@
-package tern.harness;
+package tern.engine.actors;
 
 import org.jspecify.annotations.Nullable;
 import tern.engine.Internal;
 
-/// An exception that a handler has thrown after [spending][Actor.Context#spend] from a budget. It
+/// An exception that a handler has thrown after spending from a budget. It
 /// counts only in a state in which the budget is not empty, and a handler does not see budgets. So
 /// the exception becomes a note to the actor itself, which fails the step if that is taken.
 ///
@@ -40,7 +40,7 @@ public final class DeferredFailure {
   }
 
   /// Throws the exception. The result type lets a caller write `throw failure.rethrow()`.
-  RuntimeException rethrow() {
+  public RuntimeException rethrow() {
     if (thrown instanceof Error error) {
       throw error;
     }

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.actors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -32,6 +32,13 @@ import tern.engine.system.Subject;
 import tern.engine.walk.LivenessWatch;
 import tern.engine.walk.MachineWalker;
 import tern.engine.walk.Walker;
+import tern.harness.Assumes;
+import tern.harness.Check;
+import tern.harness.Fuzz;
+import tern.harness.Machine;
+import tern.harness.Property;
+import tern.harness.Questions;
+import tern.harness.StateMachine;
 
 /// The fuzzer's direct path for a state machine behaves like its path for any other system.
 class MachineWalkerTest {

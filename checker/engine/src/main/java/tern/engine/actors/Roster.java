@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.actors;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,9 +11,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.engine.system.Mistakes;
+import tern.harness.Actor;
+import tern.harness.ActorGroup;
+import tern.harness.Address;
 
-/// The actors of an [ActorSystem]: their groups, addresses and behaviours. Actor `i` is node `i`.
-final class Roster<M> {
+/// The actors of an `ActorSystem`: their groups, addresses and behaviours. Actor `i` is node `i`.
+public final class Roster<M> {
   private final Map<String, ActorGroup<?>> groups = new LinkedHashMap<>();
   private final List<Address> addresses = new ArrayList<>();
   private final Map<String, Address> addressesByName = new HashMap<>();
@@ -43,20 +46,20 @@ final class Roster<M> {
   }
 
   /// Returns the number of actors.
-  int size() {
+  public int size() {
     return addresses.size();
   }
 
   /// Returns all addresses, by node.
-  List<Address> addresses() {
+  public List<Address> addresses() {
     return addresses;
   }
 
-  Address addressOf(int node) {
+  public Address addressOf(int node) {
     return addresses.get(node);
   }
 
-  Collection<ActorGroup<?>> groups() {
+  public Collection<ActorGroup<?>> groups() {
     return groups.values();
   }
 
@@ -68,7 +71,7 @@ final class Roster<M> {
     return Optional.ofNullable(groups.get(name));
   }
 
-  Actor<Object, M> behaviour(Address actor) {
+  public Actor<Object, M> behaviour(Address actor) {
     return behaviours.get(actor.node());
   }
 

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.actors;
 
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -17,6 +17,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.InvalidProtocolException;
 import tern.engine.system.Question;
+import tern.harness.ActorGroup;
+import tern.harness.ActorSystem;
+import tern.harness.Actors;
+import tern.harness.Address;
+import tern.harness.Check;
+import tern.harness.HistoryVariable;
+import tern.harness.Machine;
+import tern.harness.Property;
+import tern.harness.Scripted;
+import tern.harness.World;
 
 /// [Check#dropStaleMessages] refuses, or leaves undecided, whatever it could get wrong.
 class StaleRefusalsTest {

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.actors;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
@@ -18,26 +18,32 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tern.engine.actors.ActorState.Status;
 import tern.engine.history.HistoryValue;
 import tern.engine.report.ValueFormat;
 import tern.engine.system.Mistakes;
-import tern.harness.ActorState.Status;
+import tern.harness.ActorGroup;
+import tern.harness.Address;
+import tern.harness.Envelope;
+import tern.harness.History;
+import tern.harness.HistoryVariable;
+import tern.harness.World;
 
 /// A [World] as the values of nodes, links and budgets that the engine stores.
-final class ActorWorld<M> implements World<M> {
+public final class ActorWorld<M> implements World<M> {
   private final transient ActorDeclarations<M> actors;
 
   /// The value of each actor, followed by that of each history variable.
-  final List<ActorState> nodes;
+  public final List<ActorState> nodes;
 
   /// The inbox of each actor.
-  final List<List<Envelope<M>>> links;
+  public final List<List<Envelope<M>>> links;
 
   /// The units that are left of each budget.
-  final List<Integer> unspent;
+  public final List<Integer> unspent;
 
   /// Creates a world without reading the lists, as the engine records which elements are read.
-  ActorWorld(
+  public ActorWorld(
       ActorDeclarations<M> actors,
       List<ActorState> nodes,
       List<List<Envelope<M>>> links,
@@ -53,12 +59,12 @@ final class ActorWorld<M> implements World<M> {
     return (ActorWorld<M>) world;
   }
 
-  ActorDeclarations<M> actors() {
+  public ActorDeclarations<M> actors() {
     return actors;
   }
 
   /// Returns this world with other inboxes and budgets.
-  ActorWorld<M> with(List<List<Envelope<M>>> otherLinks, List<Integer> otherUnspent) {
+  public ActorWorld<M> with(List<List<Envelope<M>>> otherLinks, List<Integer> otherUnspent) {
     return new ActorWorld<>(actors, nodes, otherLinks, otherUnspent);
   }
 
@@ -119,7 +125,7 @@ final class ActorWorld<M> implements World<M> {
     return node(actor).timers();
   }
 
-  ActorState node(Address actor) {
+  public ActorState node(Address actor) {
     if (!actors.roster().contains(actor)) {
       throw Mistakes.withoutRemedy("no actor has the address " + actor);
     }
@@ -179,7 +185,7 @@ final class ActorWorld<M> implements World<M> {
   }
 
   /// Whether the system records a history, and no operation in it has completed.
-  boolean lacksResults() {
+  public boolean lacksResults() {
     return actors.histories().recordsOperations()
         && history().calls().stream().noneMatch(History.Call::isComplete);
   }
@@ -190,7 +196,7 @@ final class ActorWorld<M> implements World<M> {
   }
 
   /// Returns a drawing of the history if it is not linearizable.
-  Optional<String> historyFailure() {
+  public Optional<String> historyFailure() {
     var history = history();
     try {
       return actors.histories().models().stream()

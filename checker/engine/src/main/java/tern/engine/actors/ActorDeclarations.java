@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.actors;
 
 import static tern.engine.system.Mistakes.require;
 
@@ -16,13 +16,23 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Link;
+import tern.engine.actors.ActorState.Status;
 import tern.engine.declare.DeclaredFairness;
 import tern.engine.system.Mistakes;
 import tern.engine.text.Text;
-import tern.harness.ActorState.Status;
+import tern.harness.Actor;
+import tern.harness.ActorEvent;
+import tern.harness.ActorGroup;
+import tern.harness.Actors;
+import tern.harness.Address;
+import tern.harness.Fairness;
+import tern.harness.HistoryVariable;
+import tern.harness.Property;
+import tern.harness.Sequential;
+import tern.harness.World;
 
 /// The [Actors] of one system, as its `define` has declared them.
-final class ActorDeclarations<M> implements Actors<M> {
+public final class ActorDeclarations<M> implements Actors<M> {
   private static final Pattern NAME = Pattern.compile("[A-Za-z]\\w*");
   private static final Set<String> RESERVED =
       Set.of("network", "timers", "crashed", "restarting", "spent", "history", "pending");
@@ -237,35 +247,35 @@ final class ActorDeclarations<M> implements Actors<M> {
     return this;
   }
 
-  Roster<M> roster() {
+  public Roster<M> roster() {
     return roster;
   }
 
-  ActorBudgets budgets() {
+  public ActorBudgets budgets() {
     return budgets;
   }
 
-  HistoryVariables histories() {
+  public HistoryVariables histories() {
     return histories;
   }
 
-  Link.Kind network() {
+  public Link.Kind network() {
     return network;
   }
 
-  List<Property<World<M>>> properties() {
+  public List<Property<World<M>>> properties() {
     return List.copyOf(properties);
   }
 
-  List<Predicate<World<M>>> bounds() {
+  public List<Predicate<World<M>>> bounds() {
     return List.copyOf(bounds);
   }
 
-  List<Fairness<?>> fairness() {
+  public List<Fairness<?>> fairness() {
     return fairness.isEmpty() ? List.of(DeclaredFairness.OF_ACTORS) : List.copyOf(fairness);
   }
 
-  Map<String, Object> specVariables(World<M> world) {
+  public Map<String, Object> specVariables(World<M> world) {
     if (specVariables.isEmpty()) {
       return world.variables();
     }
@@ -274,7 +284,7 @@ final class ActorDeclarations<M> implements Actors<M> {
     return values;
   }
 
-  Optional<Function<ActorEvent, ?>> specActions() {
+  public Optional<Function<ActorEvent, ?>> specActions() {
     return Optional.ofNullable(specActions);
   }
 }

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.actors;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -6,11 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.engine.text.Text;
+import tern.harness.Address;
 
-/// Enumerates the combinations of a handler's [choices][Actor.Context#choose], depth first. The
+/// Enumerates the combinations of a handler's choices, depth first. The
 /// handler runs once for each. A run repeats the choices of the run before it, up to the last that
 /// has a further option.
-final class HandlerChoices {
+public final class HandlerChoices {
   /// The maximum number of runs of one handler.
   static final int MAX_RUNS = 100_000;
 
@@ -32,7 +33,7 @@ final class HandlerChoices {
     }
   }
 
-  HandlerChoices(Address actor) {
+  public HandlerChoices(Address actor) {
     this.actor = actor;
   }
 

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.actors;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,10 +6,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
 import tern.engine.history.HistoryValue;
+import tern.harness.HistoryVariable;
+import tern.harness.Sequential;
 
-/// The [HistoryVariable]s of an [ActorSystem]. Each has a node, after those of the actors. One of
+/// The [HistoryVariable]s of an `ActorSystem`. Each has a node, after those of the actors. One of
 /// them may hold the actors' operations, whose linearizability is checked.
-final class HistoryVariables {
+public final class HistoryVariables {
   private final Roster<?> roster;
   private final List<HistoryNode<?>> variables = new ArrayList<>();
   private final List<Sequential<?, Object, Object>> models = new ArrayList<>();
@@ -47,7 +49,7 @@ final class HistoryVariables {
     return models;
   }
 
-  boolean recordsOperations() {
+  public boolean recordsOperations() {
     return operations != null;
   }
 
@@ -64,12 +66,12 @@ final class HistoryVariables {
     return roster.size() + ((HistoryNode<?>) variable).index;
   }
 
-  HistoryNode<?> atNode(int node) {
+  public HistoryNode<?> atNode(int node) {
     return variables.get(node - roster.size());
   }
 
   /// Returns the effects that pass a note to each variable that observes it.
-  <M> List<Effect<M>> notifying(Object note) {
+  public <M> List<Effect<M>> notifying(Object note) {
     return variables.stream()
         .filter(it -> it.observes(note))
         .<Effect<M>>map(it -> new Effect.Tell<>(nodeOf(it), note))

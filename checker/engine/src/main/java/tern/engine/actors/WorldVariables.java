@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.actors;
 
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tern.engine.actors.ActorState.Status;
 import tern.engine.reflect.PerClass;
-import tern.harness.ActorState.Status;
+import tern.harness.Actor;
+import tern.harness.Address;
 
-/// Presents a [World] as named variables; see [World#variables].
+/// Presents a `World` as named variables; see `World.variables`.
 final class WorldVariables {
   /// Whether a class of actors overrides [Actor#timeout], and so may have timers.
   private static final ClassValue<Boolean> HANDLES_TIMERS =

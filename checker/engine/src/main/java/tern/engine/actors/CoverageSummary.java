@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.actors;
 
 import java.lang.reflect.Method;
 import java.util.Arrays;
