@@ -12,6 +12,7 @@ import tern.checker.engine.Move;
 import tern.engine.report.ValueFormat;
 import tern.engine.system.Subject;
 import tern.engine.text.OneLine;
+import tern.engine.trace.ReplayedRun;
 
 /// Adapts a [Simulation] to the fuzzer's [Subject] interface.
 final class NamedStepsSubject<S extends Simulation> extends MutableSubject<S> {

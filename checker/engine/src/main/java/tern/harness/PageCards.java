@@ -10,6 +10,7 @@ import tern.checker.engine.Link;
 import tern.checker.engine.Mail;
 import tern.checker.engine.NodeSystem;
 import tern.engine.report.ValueFormat;
+import tern.engine.trace.StateParts;
 import tern.harness.PageState.InFlightMessage;
 
 /// Lays out the states of a protocol for the browser page: a card for each node, a further card for

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import tern.engine.Internal;
 import tern.engine.report.Happening.Fate;
 import tern.engine.report.ValueFormat;
+import tern.engine.trace.StepTitle;
 
 /// A state as the browser page shows it. The page stores only the differences between states.
 ///

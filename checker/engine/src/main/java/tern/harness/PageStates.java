@@ -19,9 +19,12 @@ import tern.engine.system.Guard;
 import tern.engine.system.PropertyGuard;
 import tern.engine.system.SpecBacked;
 import tern.engine.system.Thrown;
+import tern.engine.trace.PageStep;
+import tern.engine.trace.PageSteps;
+import tern.engine.trace.PageSteps.Listing;
+import tern.engine.trace.StateParts;
 import tern.harness.PageJson.Facts;
 import tern.harness.PageState.Action;
-import tern.harness.PageSteps.Listing;
 import tern.harness.Property.Kind;
 
 /// The states of a protocol as the browser page needs them. This class evaluates the properties in

@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import tern.checker.engine.Path;
 import tern.engine.Internal;
+import tern.engine.trace.PageStep;
+import tern.engine.trace.StateParts;
 import tern.harness.PageJson.Facts;
 
 /// A path of a protocol, with the titles that the browser page gives to its steps.

@@ -12,6 +12,7 @@ import tern.engine.shrink.ShrinkingFailure;
 import tern.engine.text.OneLine;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
+import tern.engine.trace.ReplayedRun;
 import tern.engine.usercode.ThrowSite;
 
 /// A [Schedule] with the results of its replay, and with the hooks of a jqwik property.

@@ -23,6 +23,7 @@ import tern.engine.system.CurrentViolations;
 import tern.engine.system.Question;
 import tern.engine.system.StateMachines;
 import tern.engine.system.Subject;
+import tern.engine.trace.ReplayedRun;
 import tern.engine.usercode.ThrowSite;
 import tern.engine.usercode.Watchdog;
 import tern.engine.walk.MachineWalker;

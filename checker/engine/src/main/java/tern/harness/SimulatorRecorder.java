@@ -22,6 +22,8 @@ import tern.engine.report.ValueFormat;
 import tern.engine.system.Subject;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
+import tern.engine.trace.Differences;
+import tern.engine.trace.StateLines;
 import tern.harness.PageState.Caption;
 import tern.harness.PageState.InFlightMessage;
 import tern.harness.PageState.Kind;

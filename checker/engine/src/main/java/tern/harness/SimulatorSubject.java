@@ -15,6 +15,7 @@ import tern.checker.engine.Move;
 import tern.engine.report.ValueFormat;
 import tern.engine.system.Subject;
 import tern.engine.system.TimedSubject;
+import tern.engine.trace.ReplayedRun;
 
 /// Adapts code that runs in a [Simulator] to the fuzzer's [Subject] interface. Three steps are not
 /// listed: the choice of a seed, a wait, and the calm phase. As these have too many variants to

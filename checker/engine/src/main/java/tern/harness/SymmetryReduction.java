@@ -27,6 +27,8 @@ import tern.engine.system.Guard;
 import tern.engine.system.Mistakes;
 import tern.engine.system.PropertyGuard;
 import tern.engine.system.Thrown;
+import tern.engine.trace.Interpreter;
+import tern.engine.trace.Snapshot;
 
 /// A protocol under symmetry reduction: each state is replaced by its representative.
 ///

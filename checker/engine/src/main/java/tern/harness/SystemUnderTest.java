@@ -13,6 +13,7 @@ import tern.engine.shrink.Shrinker;
 import tern.engine.system.Fallible;
 import tern.engine.system.Subject;
 import tern.engine.text.Warning;
+import tern.engine.trace.ReplayedRun;
 
 /// The system that a [Fuzz] runs: a protocol, a [Simulation], code in a [Simulator], or a subject
 /// that Tern has prepared.

@@ -27,7 +27,16 @@ import tern.engine.report.TraceText;
 import tern.engine.report.ValueFormat;
 import tern.engine.system.Channels;
 import tern.engine.system.Guard;
-import tern.harness.Interpreter.Transition;
+import tern.engine.trace.ChosenValues;
+import tern.engine.trace.Interpreter;
+import tern.engine.trace.Interpreter.Transition;
+import tern.engine.trace.OnThrow;
+import tern.engine.trace.PageSteps;
+import tern.engine.trace.Snapshot;
+import tern.engine.trace.StateLines;
+import tern.engine.trace.StateParts;
+import tern.engine.trace.ThrowingStep;
+import tern.engine.trace.TransitionDescriber;
 
 /// Executes a protocol step by step from an initial state. Unlike a state graph, it records for
 /// each step the node that took it and the messages that it received and sent, so it can draw a

@@ -18,17 +18,17 @@ import tern.engine.declare.PropertyLists;
 import tern.engine.system.Guard;
 import tern.engine.system.Renamed;
 import tern.engine.text.Text;
+import tern.engine.trace.PageStep;
+import tern.engine.trace.StateParts;
+import tern.engine.trace.StepTitle;
 import tern.engine.usercode.Watchdog;
 import tern.harness.PageJson;
 import tern.harness.PageJson.Facts;
 import tern.harness.PageState;
 import tern.harness.PageState.Action;
 import tern.harness.PageStates;
-import tern.harness.PageStep;
 import tern.harness.PageTrail;
 import tern.harness.Property;
-import tern.harness.StateParts;
-import tern.harness.StepTitle;
 
 /// A protocol's state graph as the browser page describes it, which grows as its steps are asked
 /// for. A step is named by its title, in which white space is ignored. Not thread-safe.

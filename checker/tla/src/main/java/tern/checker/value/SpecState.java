@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.engine.Internal;
 import tern.engine.report.SelfDescribing;
-import tern.harness.ListChanges;
+import tern.engine.trace.ListChanges;
 
 /// A state of a TLA+ spec as the state of a protocol, which diagrams show in TLA+ notation.
 ///

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.trace;
 
 import java.util.List;
 import tern.engine.Internal;

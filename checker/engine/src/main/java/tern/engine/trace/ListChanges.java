@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.trace;
 
 import static java.util.stream.Collectors.joining;
 

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.trace;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,17 +11,17 @@ import tern.engine.actors.StableText;
 import tern.engine.report.Happening;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Thrown;
+import tern.engine.trace.Interpreter.Delivery;
 import tern.engine.usercode.ThrowSite;
-import tern.harness.Interpreter.Delivery;
 
-/// Finds the steps that throw in a state, by trying them. A [StateMachine] has no such step, as it
+/// Finds the steps that throw in a state, by trying them. A `StateMachine` has no such step, as it
 /// throws before it names one.
-final class ThrowingStep<N, M, E> {
+public final class ThrowingStep<N, M, E> {
   private final Interpreter<?, N, M, E> interpreter;
   private final Snapshot<N, M> at;
 
   /// A step with its exception.
-  record Found(Happening step, Throwable exception) {}
+  public record Found(Happening step, Throwable exception) {}
 
   /// A call of the protocol, with the parts of its description.
   ///
@@ -59,7 +59,7 @@ final class ThrowingStep<N, M, E> {
 
   /// Describes the step from the state `at` whose exception `conclusion` names by its class, and if
   /// possible by its line. A trace keeps only the text of its conclusion.
-  static <N, M, E> Optional<Happening> find(
+  public static <N, M, E> Optional<Happening> find(
       Interpreter<?, N, M, E> interpreter, Snapshot<N, M> at, String conclusion) {
     Optional<Happening> best = Optional.empty();
     for (var it : conclusion.contains("throws") ? all(interpreter, at) : List.<Found>of()) {

@@ -1,10 +1,10 @@
-package tern.harness;
+package tern.engine.trace;
 
 import java.util.stream.Stream;
 import tern.engine.Internal;
 import tern.engine.actors.DeadEnds;
 import tern.engine.actors.StableText;
-import tern.harness.Interpreter.Transition;
+import tern.engine.trace.Interpreter.Transition;
 
 /// An enabled step, with the title by which the browser page tells it from the other steps of its
 /// state.
@@ -38,11 +38,11 @@ public final class PageStep<N, M, E> {
   }
 
   /// Returns the value that the step's node has before the step.
-  N before() {
+  public N before() {
     return before;
   }
 
-  Transition<N, M, E> transition() {
+  public Transition<N, M, E> transition() {
     return transition;
   }
 
@@ -52,7 +52,7 @@ public final class PageStep<N, M, E> {
   }
 
   /// Whether this step, taken in the state `from`, does not [prevent a deadlock][DeadEnds].
-  boolean isIdleIn(StateParts<N, M> from) {
+  public boolean isIdleIn(StateParts<N, M> from) {
     return DeadEnds.isIdle(transition.move().event(), () -> next.equals(from));
   }
 }

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.trace;
 
 import java.util.ArrayList;
 import java.util.Optional;
@@ -13,21 +13,21 @@ import tern.engine.report.Happening;
 import tern.engine.report.Happening.Fate;
 import tern.engine.report.ValueFormat;
 import tern.engine.text.Text;
-import tern.harness.Interpreter.AppliedEffect;
-import tern.harness.Interpreter.Delivery;
-import tern.harness.Interpreter.Outcome;
-import tern.harness.Interpreter.Transition;
+import tern.engine.trace.Interpreter.AppliedEffect;
+import tern.engine.trace.Interpreter.Delivery;
+import tern.engine.trace.Interpreter.Outcome;
+import tern.engine.trace.Interpreter.Transition;
 
 /// Describes the transitions of an [Interpreter] for a diagram.
-final class TransitionDescriber<N, M> {
+public final class TransitionDescriber<N, M> {
   private final NodeSystem<?, N, M, ?> system;
 
-  TransitionDescriber(NodeSystem<?, N, M, ?> system) {
+  public TransitionDescriber(NodeSystem<?, N, M, ?> system) {
     this.system = system;
   }
 
   /// Describes a transition that has been applied to the state `from`.
-  Happening describe(Snapshot<N, M> from, Transition<N, M, ?> transition, Outcome<N, M> outcome) {
+  public Happening describe(Snapshot<N, M> from, Transition<N, M, ?> transition, Outcome<N, M> outcome) {
     var move = transition.move();
     var received = received(transition.delivery());
     var changes =

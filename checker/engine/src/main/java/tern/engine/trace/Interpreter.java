@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.trace;
 
 import static java.util.Objects.requireNonNull;
 
@@ -18,11 +18,11 @@ import tern.engine.reflect.Details;
 import tern.engine.report.Happening;
 import tern.engine.system.Channels;
 import tern.engine.system.PropertyGuard;
-import tern.harness.Snapshot.Sent;
+import tern.engine.trace.Snapshot.Sent;
 
 /// Lists and applies the transitions of a protocol on [Snapshot]s. It is far slower than the
 /// explorer, but keeps the details that a diagram needs.
-final class Interpreter<S, N, M, E> {
+public final class Interpreter<S, N, M, E> {
   private final NodeSystem<S, N, M, E> system;
   private final Channels<Sent<M>> channels = new Channels<>(Sent::message);
 
@@ -32,15 +32,15 @@ final class Interpreter<S, N, M, E> {
   /// A message that its receiver may take next.
   ///
   /// @param index the message's index in the channel `link`
-  record Delivery<M>(int link, int index, Sent<M> sent) {}
+  public record Delivery<M>(int link, int index, Sent<M> sent) {}
 
   /// A move of one node, with the message that it takes, if any.
-  record Transition<N, M, E>(int node, @Nullable Delivery<M> delivery, Move<N, M, E> move) {}
+  public record Transition<N, M, E>(int node, @Nullable Delivery<M> delivery, Move<N, M, E> move) {}
 
   /// The result of a transition.
   ///
   /// @param effects the effects of the move, in order
-  record Outcome<N, M>(Snapshot<N, M> next, List<AppliedEffect<N, M>> effects) {}
+  public record Outcome<N, M>(Snapshot<N, M> next, List<AppliedEffect<N, M>> effects) {}
 
   /// An effect of a move, with the states just before and just after it.
   record AppliedEffect<N, M>(Effect<M> effect, Snapshot<N, M> before, Snapshot<N, M> after) {}
@@ -52,12 +52,12 @@ final class Interpreter<S, N, M, E> {
   }
 
   /// Creates an interpreter that calls a [guarded][Guard] protocol for every move.
-  static <S, N, M, E> Interpreter<S, N, M, E> of(NodeSystem<S, N, M, E> system) {
+  public static <S, N, M, E> Interpreter<S, N, M, E> of(NodeSystem<S, N, M, E> system) {
     return new Interpreter<>(system, null);
   }
 
   /// Creates an interpreter that keeps the moves of a [guarded][Guard] protocol in `cache`.
-  static <S, N, M, E> Interpreter<S, N, M, E> caching(
+  public static <S, N, M, E> Interpreter<S, N, M, E> caching(
       NodeSystem<S, N, M, E> system, Map<Object, List<Move<N, M, E>>> cache) {
     return new Interpreter<>(system, cache);
   }
@@ -66,13 +66,13 @@ final class Interpreter<S, N, M, E> {
     return system;
   }
 
-  boolean isWithinBound(Snapshot<N, M> at) {
+  public boolean isWithinBound(Snapshot<N, M> at) {
     var bounds = Bounded.of(system);
     return bounds.isEmpty() || !PropertyGuard.excludes(bounds, at.state(system));
   }
 
   /// Whether a state is within the bounds and has no fatal failure, so that it may have steps.
-  boolean mayContinue(Snapshot<N, M> at, OnThrow onThrow) {
+  public boolean mayContinue(Snapshot<N, M> at, OnThrow onThrow) {
     return onThrow.result(() -> isWithinBound(at) && !hasFailure(at)).orElse(false);
   }
 
@@ -81,7 +81,7 @@ final class Interpreter<S, N, M, E> {
   }
 
   /// Returns the enabled transitions: first the nodes' own moves, then the deliveries.
-  List<Transition<N, M, E>> enabled(Snapshot<N, M> at, OnThrow onThrow) {
+  public List<Transition<N, M, E>> enabled(Snapshot<N, M> at, OnThrow onThrow) {
     if (!mayContinue(at, onThrow)) {
       return List.of();
     }
@@ -143,7 +143,7 @@ final class Interpreter<S, N, M, E> {
   }
 
   /// Returns the steps from a state. An exception from the protocol goes to the caller.
-  List<Step<S, E>> steps(Snapshot<N, M> from) {
+  public List<Step<S, E>> steps(Snapshot<N, M> from) {
     return enabled(from, OnThrow.PROPAGATE).stream()
         .map(it -> new Step<>(it.move().event(), next(from, it).state(system)))
         .toList();
@@ -155,7 +155,7 @@ final class Interpreter<S, N, M, E> {
   }
 
   /// Applies a transition as the step with the given number.
-  Outcome<N, M> apply(Snapshot<N, M> from, Transition<N, M, E> transition, int number) {
+  public Outcome<N, M> apply(Snapshot<N, M> from, Transition<N, M, E> transition, int number) {
     var move = transition.move();
     var delivery = transition.delivery();
     var at = from;

@@ -1,10 +1,15 @@
-package tern.harness;
+package tern.engine.trace;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import tern.harness.Actor;
+import tern.harness.ActorSystem;
+import tern.harness.Address;
+import tern.harness.Check;
+import tern.harness.Fuzz;
 
 /// The diagram of a trace to an exception ends with the step that threw.
 class ThrowingStepTest {

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.trace;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,11 +10,11 @@ import java.util.Optional;
 import tern.checker.engine.NodeSystem;
 import tern.engine.actors.StableText;
 import tern.engine.system.CurrentViolations;
-import tern.harness.Interpreter.Transition;
+import tern.engine.trace.Interpreter.Transition;
 
 /// Lists the steps of a protocol's states for the browser page, in an order and with titles that
 /// are the same in every JVM. Not thread-safe.
-final class PageSteps<S, N, M, E> {
+public final class PageSteps<S, N, M, E> {
   private final NodeSystem<S, N, M, E> system;
 
   /// The interpreter that keeps a node's moves for all the states in which the node has that value.
@@ -27,8 +27,8 @@ final class PageSteps<S, N, M, E> {
   ///
   /// @param steps the steps for which the protocol does not throw
   /// @param thrown the first exception of the protocol, if it throws for any step
-  record Listing<N, M, E>(List<PageStep<N, M, E>> steps, Optional<Throwable> thrown) {
-    static <N, M, E> Listing<N, M, E> empty() {
+  public record Listing<N, M, E>(List<PageStep<N, M, E>> steps, Optional<Throwable> thrown) {
+    public static <N, M, E> Listing<N, M, E> empty() {
       return new Listing<>(List.of(), Optional.empty());
     }
   }
@@ -37,7 +37,7 @@ final class PageSteps<S, N, M, E> {
 
   private record EventName(String text, String withoutSpaces) {}
 
-  PageSteps(NodeSystem<S, N, M, E> system) {
+  public PageSteps(NodeSystem<S, N, M, E> system) {
     this.system = system;
     this.sharedInterpreter = newInterpreter();
     this.hasSingleNode = system.nodes().size() == 1;
@@ -48,7 +48,7 @@ final class PageSteps<S, N, M, E> {
   }
 
   /// Lists the steps of a state. An exception that is no violation goes to the caller.
-  Listing<N, M, E> list(StateParts<N, M> state) {
+  public Listing<N, M, E> list(StateParts<N, M> state) {
     // The value of a single node occurs in no other state, so its moves are not worth keeping.
     var interpreter = hasSingleNode ? newInterpreter() : sharedInterpreter;
     List<UntitledStep<N, M, E>> steps;
@@ -63,7 +63,7 @@ final class PageSteps<S, N, M, E> {
     return new Listing<>(titled(state, sorted(steps)), thrown);
   }
 
-  List<ThrowingStep.Found> throwing(StateParts<N, M> state) {
+  public List<ThrowingStep.Found> throwing(StateParts<N, M> state) {
     return ThrowingStep.all(
         newInterpreter(), Snapshot.of(state.nodes(), state.links(), state.budgets()));
   }
@@ -90,7 +90,7 @@ final class PageSteps<S, N, M, E> {
   }
 
   /// Returns a text by which states are sorted in the same way in every JVM.
-  String sortKey(StateParts<N, M> state) {
+  public String sortKey(StateParts<N, M> state) {
     return new StableText<>(system).contents(state);
   }
 

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.trace;
 
 import static java.util.Collections.nCopies;
 
@@ -19,18 +19,19 @@ import tern.engine.reflect.ValueType;
 import tern.engine.report.SelfDescribing;
 import tern.engine.report.ValueFormat;
 import tern.engine.text.Plain;
+import tern.harness.Unreliable;
 
 /// Describes a whole state in a diagram: a line for each message in flight, node and history
 /// variable. The messages come first, so that the nodes stand next to the verdict. Most long lines
 /// are cut short.
-final class StateLines {
+public final class StateLines {
   private StateLines() {}
 
   /// Describes a state under a title. A state machine gets a single line if that is enough.
   ///
   /// @param initial the state at the start
   /// @param shown the nodes that have a lifeline
-  static <N, M> List<String> of(
+  public static <N, M> List<String> of(
       String title,
       NodeSystem<?, N, M, ?> system,
       Snapshot<N, M> state,
@@ -106,7 +107,7 @@ final class StateLines {
   }
 
   /// Returns a title, followed by a line for each part of a state.
-  static List<String> titled(String title, List<String> parts) {
+  public static List<String> titled(String title, List<String> parts) {
     return Stream.concat(
             Stream.of(title + ":"), parts.stream().map(it -> "• " + ValueFormat.brief(it)))
         .toList();

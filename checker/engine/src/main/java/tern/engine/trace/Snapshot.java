@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.trace;
 
 import static java.util.Objects.requireNonNull;
 
@@ -7,17 +7,17 @@ import java.util.List;
 import tern.checker.engine.NodeSystem;
 import tern.engine.report.Happening;
 
-/// The state of a [Walk] by its parts. Each message in flight remembers the step that sent it.
+/// The state of a `Walk` by its parts. Each message in flight remembers the step that sent it.
 ///
 /// @param nodes the value of each node
 /// @param links the messages in each channel
 /// @param budgets the units that are left of each budget
-record Snapshot<N, M>(List<N> nodes, List<List<Sent<M>>> links, List<Integer> budgets) {
+public record Snapshot<N, M>(List<N> nodes, List<List<Sent<M>>> links, List<Integer> budgets) {
   /// A message in flight, with the number of the step that sent it.
-  record Sent<M>(M message, int step) {}
+  public record Sent<M>(M message, int step) {}
 
   /// Returns a snapshot in which every message counts as sent at the start.
-  static <N, M> Snapshot<N, M> of(List<N> nodes, List<List<M>> links, List<Integer> budgets) {
+  public static <N, M> Snapshot<N, M> of(List<N> nodes, List<List<M>> links, List<Integer> budgets) {
     return new Snapshot<>(
         List.copyOf(nodes),
         links.stream().map(Snapshot::sentAtStart).toList(),
@@ -29,12 +29,12 @@ record Snapshot<N, M>(List<N> nodes, List<List<Sent<M>>> links, List<Integer> bu
   }
 
   /// Returns the messages in each channel, without the steps that sent them.
-  List<List<M>> messages() {
+  public List<List<M>> messages() {
     return links.stream().map(link -> link.stream().map(Sent::message).toList()).toList();
   }
 
   /// Returns the protocol's global state.
-  <S> S state(NodeSystem<S, N, M, ?> system) {
+  public <S> S state(NodeSystem<S, N, M, ?> system) {
     return system.state(nodes, messages(), budgets);
   }
 

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.trace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,6 +14,13 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.engine.actors.StableText;
 import tern.engine.report.Paper;
 import tern.engine.report.ValueFormat;
+import tern.harness.Actor;
+import tern.harness.ActorSystem;
+import tern.harness.Actors;
+import tern.harness.Address;
+import tern.harness.Check;
+import tern.harness.Fuzz;
+import tern.harness.Walk;
 
 /// Tests the reports on actors whose state has an `Optional`, or is missing.
 class OptionalStateTest {

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.trace;
 
 import static java.util.stream.Collectors.joining;
 
@@ -16,10 +16,13 @@ import tern.engine.actors.StableText;
 import tern.engine.report.ValueFormat;
 import tern.engine.system.Channels;
 import tern.engine.system.Guard;
+import tern.harness.ActorEvent;
+import tern.harness.ActorSystem;
+import tern.harness.Unreliable;
 
-/// Describes the values that [Actor.Context#choose] has returned, for diagrams and the browser
+/// Describes the values that `Actor.Context.choose` has returned, for diagrams and the browser
 /// page. A move does not keep these values, so its handler is run again. Not thread-safe.
-final class ChosenValues {
+public final class ChosenValues {
   /// The protocol without guards and faulty networks, or null if it has no actors.
   private final @Nullable ActorSystem<?> actors;
 
@@ -31,7 +34,7 @@ final class ChosenValues {
   /// A call of an actor, whose `cause` is an event, or its address for all its own steps.
   private record Call(Object cause, ActorState before) {}
 
-  ChosenValues(NodeSystem<?, ?, ?, ?> system) {
+  public ChosenValues(NodeSystem<?, ?, ?, ?> system) {
     this.actors = unwrapped(system) instanceof ActorSystem<?> it ? it : null;
   }
 
@@ -48,7 +51,7 @@ final class ChosenValues {
   }
 
   /// Describes the choices in a move of a node whose value was `before`.
-  Optional<String> inMove(Object before, Move<?, ?, ?> move) {
+  public Optional<String> inMove(Object before, Move<?, ?, ?> move) {
     if (actors == null || !(unwrapped(move.event()) instanceof ActorEvent event)) {
       return Optional.empty();
     }
@@ -67,7 +70,7 @@ final class ChosenValues {
   }
 
   /// Returns a line for each actor that has made choices in an initial state.
-  List<String> atStart(List<?> nodes, List<? extends List<?>> links) {
+  public List<String> atStart(List<?> nodes, List<? extends List<?>> links) {
     if (actors == null) {
       return List.of();
     }

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.trace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,7 +13,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.engine.NodeSystem;
 import tern.engine.report.Paper;
+import tern.harness.Actor;
 import tern.harness.Actor.Context;
+import tern.harness.ActorSystem;
+import tern.harness.Actors;
+import tern.harness.Address;
+import tern.harness.Check;
+import tern.harness.Fault;
+import tern.harness.Unreliable;
+import tern.harness.Walk;
 
 /// Tests the lines of a diagram about choices, lists, broadcasts and messages in flight.
 class DiagramLinesTest {

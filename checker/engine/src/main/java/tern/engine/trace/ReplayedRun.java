@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.trace;
 
 import static java.util.stream.Collectors.joining;
 
@@ -13,26 +13,26 @@ import tern.engine.text.Plain;
 /// @param length the number of steps up to the violations, apart from the choice of an initial
 ///   state
 /// @param save saves the trace with a conclusion, and returns the command that opens it
-record ReplayedRun<S, E>(
+public record ReplayedRun<S, E>(
     int length,
     List<E> events,
     List<S> states,
     Supplier<String> diagram,
     Function<List<String>, String> save) {
-  ReplayedRun {
+  public ReplayedRun {
     events = List.copyOf(events);
     states = List.copyOf(states);
   }
 
   /// Returns a run without events or states, whose diagram lists the steps, and that saves no
   /// trace.
-  static <S, E> ReplayedRun<S, E> notReplayed(List<String> steps) {
+  public static <S, E> ReplayedRun<S, E> notReplayed(List<String> steps) {
     return new ReplayedRun<>(
         steps.size(), List.of(), List.of(), () -> numbered(steps), conclusion -> "");
   }
 
   /// Returns a numbered line for each step.
-  static String numbered(List<String> steps) {
+  public static String numbered(List<String> steps) {
     return IntStream.range(0, steps.size())
         .mapToObj(i -> "%3s  %s\n".formatted(i + 1, Plain.of(steps.get(i))))
         .collect(joining());

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.trace;
 
 import java.util.List;
 import java.util.Optional;
@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import tern.engine.system.Thrown;
 
 /// The response to an exception from a protocol while its steps are listed.
-enum OnThrow {
+public enum OnThrow {
   /// The exception goes to the caller.
   PROPAGATE,
   /// The call that throws contributes no steps, as in a search. An exception that is not a
@@ -26,7 +26,7 @@ enum OnThrow {
   }
 
   /// Returns the result of a call of the protocol, unless it is omitted.
-  <T> Optional<T> result(Supplier<T> call) {
+  public <T> Optional<T> result(Supplier<T> call) {
     return results(() -> List.of(call.get())).stream().findFirst();
   }
 }

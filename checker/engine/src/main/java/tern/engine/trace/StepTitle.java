@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.trace;
 
 import java.util.regex.Pattern;
 import tern.engine.Internal;
@@ -26,7 +26,7 @@ public record StepTitle(String name, int occurrence) {
   }
 
   /// Returns a text in visible characters, and without the semicolons that separate titles.
-  static String escaped(String text) {
+  public static String escaped(String text) {
     return Plain.of(text).replace(';', ',');
   }
 
@@ -46,12 +46,12 @@ public record StepTitle(String name, int occurrence) {
   }
 
   /// Returns a name with this title's number, even if that is 1.
-  String withNumber(String name) {
+  public String withNumber(String name) {
     return name + "~" + occurrence;
   }
 
   /// Whether an earlier step of the same state has the same name.
-  boolean isRepeated() {
+  public boolean isRepeated() {
     return occurrence > 1;
   }
 

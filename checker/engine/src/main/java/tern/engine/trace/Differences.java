@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.trace;
 
 import static java.util.stream.Collectors.joining;
 
@@ -16,11 +16,12 @@ import tern.engine.reflect.ForeignCollections;
 import tern.engine.reflect.RecordType;
 import tern.engine.report.SelfDescribing;
 import tern.engine.report.ValueFormat;
+import tern.harness.Address;
 
 /// Lists the differences between two values field by field, such as `state: WORKING → PREPARED`.
 /// Looks inside records, optionals and collections, including those of other libraries. List
 /// indices start at 1, as in TLA+.
-final class Differences {
+public final class Differences {
   private static final int MAX_LENGTH = 200;
 
   /// The path of a whole value that has no name.
@@ -30,7 +31,7 @@ final class Differences {
 
   private Differences() {}
 
-  static List<String> between(@Nullable Object before, @Nullable Object after) {
+  public static List<String> between(@Nullable Object before, @Nullable Object after) {
     return ofVariable(ROOT, before, after);
   }
 
