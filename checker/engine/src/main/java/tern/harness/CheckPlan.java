@@ -15,6 +15,8 @@ import tern.engine.declare.DeclaredFairness;
 import tern.engine.declare.PropertyLists;
 import tern.engine.explore.EarlyStop;
 import tern.engine.explore.Limits;
+import tern.engine.reduce.StaleReduction;
+import tern.engine.reduce.SymmetryReduction;
 import tern.engine.system.Guard;
 import tern.engine.system.Mistakes;
 import tern.engine.system.PropertyGuard;

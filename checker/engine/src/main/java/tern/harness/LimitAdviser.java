@@ -12,6 +12,7 @@ import tern.engine.declare.PropertyLists;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
 import tern.engine.explore.Stop;
+import tern.engine.reduce.StaleReduction;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.usercode.OptionalWork;

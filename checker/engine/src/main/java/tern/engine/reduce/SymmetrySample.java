@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.reduce;
 
 import java.util.HashSet;
 import java.util.LinkedHashMap;

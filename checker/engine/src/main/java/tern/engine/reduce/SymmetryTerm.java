@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.reduce;
 
 import static tern.engine.reflect.HashMixer.mix;
 

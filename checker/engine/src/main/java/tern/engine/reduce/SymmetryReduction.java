@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.reduce;
 
 import static tern.engine.system.CurrentViolations.outcome;
 
@@ -29,6 +29,11 @@ import tern.engine.system.PropertyGuard;
 import tern.engine.system.Thrown;
 import tern.engine.trace.Interpreter;
 import tern.engine.trace.Snapshot;
+import tern.harness.ActorSystem;
+import tern.harness.Property;
+import tern.harness.StateMachine;
+import tern.harness.Symmetric;
+import tern.harness.Walk;
 
 /// A protocol under symmetry reduction: each state is replaced by its representative.
 ///
@@ -37,7 +42,7 @@ import tern.engine.trace.Snapshot;
 /// meets, and the second on a [SymmetrySample]. Actors are not searched through this class, but
 /// reduced and tested within the engine by an [ActorSymmetry]; this class then only restores their
 /// real paths.
-final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
+public final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   private final NodeSystem<S, ?, ?, E> system;
   private final UnaryOperator<S> representative;
   private final Function<S, List<Step<S, E>>> realSteps;
@@ -54,7 +59,7 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   ///
   /// @param given the function that chooses representatives, or null for the protocol's own
   /// @throws InvalidProtocolException if there is no symmetry, or a property that it cannot check
-  SymmetryReduction(
+  public SymmetryReduction(
       NodeSystem<S, ?, ?, E> system,
       @Nullable UnaryOperator<S> given,
       List<Property<S>> properties,
@@ -113,7 +118,7 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   /// Returns the system for a search to explore.
   ///
   /// @param more the bounds in addition to those of the protocol
-  NodeSystem<S, ?, ?, E> searched(List<Predicate<S>> more) {
+  public NodeSystem<S, ?, ?, E> searched(List<Predicate<S>> more) {
     return ofActors == null ? Guard.of(this) : Guard.reduced(system, more, ofActors);
   }
 
@@ -201,7 +206,7 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   }
 
   /// Tests the symmetry after a search, and returns the number of distinct states tested.
-  int testSymmetry(StateGraph<S, E> graph) {
+  public int testSymmetry(StateGraph<S, E> graph) {
     if (ofActors != null) { // the search has tested every state
       return Math.max(1, graph.expanded());
     }
@@ -209,7 +214,7 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   }
 
   /// Returns the path of the unreduced protocol whose states have the representatives in `path`.
-  Path<S, E> realPath(Path<S, E> path) {
+  public Path<S, E> realPath(Path<S, E> path) {
     S start =
         realStarts.stream()
             .filter(it -> representativeOf(it).equals(representativeOfStored(path.initial())))
@@ -253,7 +258,7 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   }
 
   /// Like [#realPath], for a path whose last step a property of steps forbids.
-  Path<S, E> realPathToForbiddenStep(Path<S, E> path, BiPredicate<S, S> allows) {
+  public Path<S, E> realPathToForbiddenStep(Path<S, E> path, BiPredicate<S, S> allows) {
     var stem = realPath(new Path<>(path.initial(), path.steps().subList(0, path.length() - 1)));
     S last = stem.last();
     var forbidden =

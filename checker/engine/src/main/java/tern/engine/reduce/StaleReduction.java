@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.reduce;
 
 import java.util.AbstractList;
 import java.util.List;
@@ -14,11 +14,13 @@ import tern.engine.actors.ActorState;
 import tern.engine.actors.ActorWorld;
 import tern.engine.system.Guard;
 import tern.engine.usercode.Watchdog;
+import tern.harness.ActorSystem;
+import tern.harness.Property;
 
-/// Prepares actors for a search that [drops stale messages][Check#dropStaleMessages]. That search
+/// Prepares actors for a search that drops stale messages. That search
 /// has wrong values for the network and for the budgets of its faults, so this class refuses a
 /// property or a bound that reads them.
-final class StaleReduction<S, E> {
+public final class StaleReduction<S, E> {
   private static final List<String> NETWORK_BUDGETS =
       List.of(ActorBudgets.LOSSES, ActorBudgets.DUPLICATES);
 
@@ -27,7 +29,7 @@ final class StaleReduction<S, E> {
   /// Creates the reduction of an [ActorSystem].
   ///
   /// @throws InvalidProtocolException for any other protocol
-  StaleReduction(NodeSystem<S, ?, ?, E> system) {
+  public StaleReduction(NodeSystem<S, ?, ?, E> system) {
     if (!(system instanceof ActorSystem<?> actors)) {
       throw new InvalidProtocolException(
           "stale messages can be dropped only for actors, but %s is no ActorSystem"
@@ -39,12 +41,12 @@ final class StaleReduction<S, E> {
 
   /// Whether the search can decide a property. It leaves out steps, on which deadlock and liveness
   /// depend.
-  static boolean decides(Property<?> property) {
+  public static boolean decides(Property<?> property) {
     return !property.kind().isLiveness() && property.kind() != Property.Kind.NO_DEADLOCK;
   }
 
   /// Returns the system for a search to explore, given the actors with a [Guard] around them.
-  <N, M> NodeSystem<S, N, M, E> searched(NodeSystem<S, N, M, E> guarded) {
+  public <N, M> NodeSystem<S, N, M, E> searched(NodeSystem<S, N, M, E> guarded) {
     var guard = (Guard<S, N, M, E>) guarded;
     var bounds = guard.bounds().stream().map(it -> watched("a bound", it)).toList();
     return Guard.droppingStale(
@@ -52,14 +54,14 @@ final class StaleReduction<S, E> {
   }
 
   /// Returns the properties for a search to evaluate.
-  List<Property<S>> searched(List<Property<S>> properties) {
+  public List<Property<S>> searched(List<Property<S>> properties) {
     return properties.stream().map(this::watched).toList();
   }
 
   /// Whether a search would refuse none of the properties and bounds in the given states.
   ///
   /// @throws InvalidProtocolException if one of them reads what it must not
-  boolean accepts(List<Property<S>> properties, List<Predicate<S>> bounds, List<S> states) {
+  public boolean accepts(List<Property<S>> properties, List<Predicate<S>> bounds, List<S> states) {
     var tests = searched(properties.stream().filter(StaleReduction::decides).toList());
     for (var state : states) {
       Watchdog.atStart();

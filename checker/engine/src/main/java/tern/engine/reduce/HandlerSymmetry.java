@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.reduce;
 
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
@@ -24,6 +24,9 @@ import tern.engine.moves.Interner;
 import tern.engine.report.ValueFormat;
 import tern.engine.store.PagedArray;
 import tern.engine.system.CurrentViolations;
+import tern.harness.ActorSystem;
+import tern.harness.Address;
+import tern.harness.Envelope;
 
 /// Tests that renaming the arguments of a handler renames its results, and changes nothing else.
 /// From each call, the test applies the generators of the symmetry until no new call arises, and so

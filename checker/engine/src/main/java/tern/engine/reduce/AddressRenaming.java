@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.reduce;
 
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
@@ -29,6 +29,7 @@ import tern.engine.reflect.PerClass;
 import tern.engine.reflect.RecordType;
 import tern.engine.reflect.ValueType;
 import tern.engine.system.Mistakes;
+import tern.harness.Address;
 
 /// Finds the addresses inside a value that is made of records and of the JDK's lists, sets, maps
 /// and optionals, in order to rename them or to hash the value without their names.

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.reduce;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -16,6 +16,11 @@ import tern.engine.actors.ActorWorld;
 import tern.engine.system.Channels;
 import tern.engine.system.Mistakes;
 import tern.engine.system.NodeSymmetry;
+import tern.harness.ActorGroup;
+import tern.harness.ActorSystem;
+import tern.harness.Address;
+import tern.harness.Envelope;
+import tern.harness.World;
 
 /// Chooses the representative of a world by renaming the members of each symmetric group into the
 /// order that a [ColourRefinement] gives. A collision of hashes can only leave two equivalent

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.reduce;
 
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -24,7 +24,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Step;
+import tern.harness.Actor;
 import tern.harness.Actor.Context;
+import tern.harness.ActorSystem;
+import tern.harness.Address;
+import tern.harness.Check;
+import tern.harness.Copy;
+import tern.harness.StateMachine;
+import tern.harness.Symmetric;
+import tern.harness.Walk;
 
 class SymmetryTest {
   /// Counters that each count up to their own limit. A step is named after its counter.

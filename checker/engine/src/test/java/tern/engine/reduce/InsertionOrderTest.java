@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.reduce;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -30,6 +30,18 @@ import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
 import tern.engine.system.Guard;
+import tern.harness.Actor;
+import tern.harness.ActorSystem;
+import tern.harness.Address;
+import tern.harness.Check;
+import tern.harness.Copy;
+import tern.harness.Fuzz;
+import tern.harness.Machine;
+import tern.harness.Property;
+import tern.harness.Questions;
+import tern.harness.Result;
+import tern.harness.StateMachine;
+import tern.harness.Verdict;
 
 /// Equal values that hold more than `equals` compares hide no violation.
 class InsertionOrderTest {
