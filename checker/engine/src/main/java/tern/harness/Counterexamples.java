@@ -12,6 +12,7 @@ import tern.checker.engine.Step;
 import tern.engine.explore.StateGraph;
 import tern.engine.explore.StateGraph.Caught;
 import tern.engine.liveness.Lasso;
+import tern.engine.page.TraceFiles;
 import tern.engine.reduce.SymmetryReduction;
 import tern.engine.report.Paper;
 import tern.engine.report.TraceEnd;

@@ -14,6 +14,7 @@ import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.engine.actors.StableText;
 import tern.engine.declare.PropertyLists;
+import tern.engine.page.TraceFiles;
 import tern.engine.report.Paper;
 import tern.engine.report.TraceEnd;
 import tern.engine.shrink.RawViolation;

@@ -6,9 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tern.engine.page.NodeFields;
+import tern.engine.page.PageState;
+import tern.engine.page.PageState.Caption;
+import tern.engine.page.PageState.InFlightMessage;
+import tern.engine.page.PageTrace;
 import tern.engine.report.Happening.Fate;
-import tern.harness.PageState.Caption;
-import tern.harness.PageState.InFlightMessage;
 
 /// Turns the recorded steps of a [Simulator] into a trace for the browser page, by applying them to
 /// the fields of the nodes and to the messages in flight.

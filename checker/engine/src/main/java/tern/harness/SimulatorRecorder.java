@@ -11,6 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tern.engine.page.PageState.Caption;
+import tern.engine.page.PageState.InFlightMessage;
+import tern.engine.page.PageState.Kind;
 import tern.engine.report.EffectLines;
 import tern.engine.report.Happening;
 import tern.engine.report.Happening.Fate;
@@ -24,9 +27,6 @@ import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.trace.Differences;
 import tern.engine.trace.StateLines;
-import tern.harness.PageState.Caption;
-import tern.harness.PageState.InFlightMessage;
-import tern.harness.PageState.Kind;
 
 /// Records the steps of a [Simulator] during a replay, for a [SequenceDiagram] and for a
 /// [SimulatorPage].

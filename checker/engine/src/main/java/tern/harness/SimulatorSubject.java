@@ -12,6 +12,7 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
+import tern.engine.page.TraceFiles;
 import tern.engine.report.ValueFormat;
 import tern.engine.system.Subject;
 import tern.engine.system.TimedSubject;

@@ -17,6 +17,7 @@ import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
+import tern.engine.page.TraceFiles;
 import tern.engine.report.Paper;
 import tern.engine.report.TraceEnd;
 import tern.engine.system.Guard;

@@ -171,7 +171,8 @@ public final class Unreliable<S, N, M, E>
   }
 
   /// Returns the protocol inside any number of faulty networks.
-  static NodeSystem<?, ?, ?, ?> unwrapped(NodeSystem<?, ?, ?, ?> system) {
+  @Internal
+  public static NodeSystem<?, ?, ?, ?> unwrapped(NodeSystem<?, ?, ?, ?> system) {
     return system instanceof Unreliable<?, ?, ?, ?> it ? unwrapped(it.wrapped()) : system;
   }
 

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import tern.engine.explore.StateGraph;
+import tern.engine.page.PageJson.Claim;
+import tern.engine.page.PageJson.Lasso;
+import tern.engine.page.PageTrail;
 import tern.engine.system.SpecBacked;
 import tern.harness.Check;
-import tern.harness.PageJson.Claim;
-import tern.harness.PageJson.Lasso;
-import tern.harness.PageTrail;
 import tern.harness.Property;
 import tern.harness.Result;
 

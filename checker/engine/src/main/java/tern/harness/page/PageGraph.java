@@ -19,9 +19,9 @@ import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
+import tern.engine.page.PageJson;
+import tern.engine.page.PageJson.Claim;
 import tern.harness.Check;
-import tern.harness.PageJson;
-import tern.harness.PageJson.Claim;
 
 /// The graph that a page carries: every state of a protocol that can be reached from some starting
 /// points, and the steps that lead to those points. Not thread-safe.

@@ -13,8 +13,8 @@ import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
+import tern.engine.page.PageStates;
 import tern.engine.system.Question;
-import tern.harness.PageStates;
 import tern.harness.Property.Kind;
 import tern.harness.Questions;
 

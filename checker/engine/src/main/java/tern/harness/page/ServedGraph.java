@@ -8,13 +8,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
 import tern.engine.explore.Limits;
+import tern.engine.page.PageJson;
+import tern.engine.page.PageJson.Claim;
+import tern.engine.page.PageJson.Facts;
+import tern.engine.page.PageState;
+import tern.engine.page.PageStates;
+import tern.engine.page.PageTrail;
 import tern.engine.usercode.Watchdog;
-import tern.harness.PageJson;
-import tern.harness.PageJson.Claim;
-import tern.harness.PageJson.Facts;
-import tern.harness.PageState;
-import tern.harness.PageStates;
-import tern.harness.PageTrail;
 
 /// The graph behind `tern serve`, which computes only the states and searches that the page asks
 /// for. A state is named by the titles of the steps that lead to it. Not thread-safe.

@@ -15,6 +15,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
 import tern.engine.declare.PropertyLists;
+import tern.engine.page.PageJson;
+import tern.engine.page.PageJson.Facts;
+import tern.engine.page.PageState;
+import tern.engine.page.PageState.Action;
+import tern.engine.page.PageStates;
+import tern.engine.page.PageTrail;
 import tern.engine.system.Guard;
 import tern.engine.system.Renamed;
 import tern.engine.text.Text;
@@ -22,12 +28,6 @@ import tern.engine.trace.PageStep;
 import tern.engine.trace.StateParts;
 import tern.engine.trace.StepTitle;
 import tern.engine.usercode.Watchdog;
-import tern.harness.PageJson;
-import tern.harness.PageJson.Facts;
-import tern.harness.PageState;
-import tern.harness.PageState.Action;
-import tern.harness.PageStates;
-import tern.harness.PageTrail;
 import tern.harness.Property;
 
 /// A protocol's state graph as the browser page describes it, which grows as its steps are asked

@@ -8,7 +8,7 @@ import org.teavm.tooling.TeaVMToolException;
 import tern.checker.ceph.check.Futures;
 import tern.checker.cli.html.BuiltPage;
 import tern.checker.cli.html.WebSources;
-import tern.harness.PageHtml;
+import tern.engine.page.PageHtml;
 import tern.tla.support.OutputFile;
 
 /// Builds the page in three forms: a single HTML file that works offline; the same file without the

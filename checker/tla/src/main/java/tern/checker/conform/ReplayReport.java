@@ -10,10 +10,10 @@ import tern.checker.engine.Step;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TraceStep;
+import tern.engine.page.TraceFiles;
 import tern.engine.report.TraceEnd;
 import tern.engine.system.Thrown;
 import tern.engine.text.Plain;
-import tern.harness.TraceFiles;
 import tern.tla.support.Excerpt;
 
 /// Builds the error of a failed replay, and saves its steps for `tern page`.

@@ -10,11 +10,11 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.tlc.TlcJar;
 import tern.engine.Internal;
 import tern.engine.explore.Limits;
+import tern.engine.page.TraceFiles;
 import tern.engine.report.TraceEnd;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.harness.Property;
-import tern.harness.TraceFiles;
 
 /// Checks that a protocol written in Java and its TLA+ spec have the same state graph for the given
 /// constants: every reachable state has the same steps on both sides, and each property that both

@@ -3,7 +3,7 @@ package tern.checker.cli.html;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import tern.checker.binding.TraceView;
-import tern.harness.PageHtml;
+import tern.engine.page.PageHtml;
 import tern.tla.support.TextFiles;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.zip.GZIPInputStream;
 import tern.checker.binding.TraceView;
-import tern.harness.PageTrace;
+import tern.engine.page.PageTrace;
 import tern.tla.UserError;
 import tern.tla.support.TextFiles;
 import tools.jackson.core.JacksonException;

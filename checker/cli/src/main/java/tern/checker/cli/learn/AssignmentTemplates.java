@@ -14,8 +14,8 @@ import java.util.zip.ZipOutputStream;
 import tern.checker.binding.Installation;
 import tern.checker.cli.command.Release;
 import tern.checker.cli.html.BuiltPage;
+import tern.engine.page.TraceFiles;
 import tern.harness.Stage;
-import tern.harness.TraceFiles;
 import tern.tla.support.TextFiles;
 
 /// Makes the files of a student's project from the template of an assignment.

@@ -1,13 +1,14 @@
-package tern.harness;
+package tern.engine.page;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import tern.checker.engine.Path;
 import tern.engine.Internal;
+import tern.engine.page.PageJson.Facts;
 import tern.engine.trace.PageStep;
 import tern.engine.trace.StateParts;
-import tern.harness.PageJson.Facts;
+import tern.harness.Walk;
 
 /// A path of a protocol, with the titles that the browser page gives to its steps.
 @Internal

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.page;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +11,8 @@ import tern.checker.engine.Bounded;
 import tern.checker.engine.NodeSystem;
 import tern.engine.Internal;
 import tern.engine.actors.DeadEnds;
+import tern.engine.page.PageJson.Facts;
+import tern.engine.page.PageState.Action;
 import tern.engine.report.Happening;
 import tern.engine.report.ValueFormat;
 import tern.engine.system.Channels;
@@ -23,9 +25,9 @@ import tern.engine.trace.PageStep;
 import tern.engine.trace.PageSteps;
 import tern.engine.trace.PageSteps.Listing;
 import tern.engine.trace.StateParts;
-import tern.harness.PageJson.Facts;
-import tern.harness.PageState.Action;
+import tern.harness.Property;
 import tern.harness.Property.Kind;
+import tern.harness.Unreliable;
 
 /// The states of a protocol as the browser page needs them. This class evaluates the properties in
 /// a state. [PageCards] lays it out, [PageSteps] lists its steps, and [PageActions] describes them.
@@ -223,7 +225,7 @@ public final class PageStates<S, N, M, E> {
 
   /// Evaluates a property. One that throws counts as false and violated.
   ///
-  /// @param isDeadEnd whether the state is a [dead end][Walk#isDeadEnd]
+  /// @param isDeadEnd whether the state is a dead end
   /// @param reason why it is one, if so
   private Evaluation evaluate(Property<S> property, S state, boolean isDeadEnd, String reason) {
     boolean isTrue;

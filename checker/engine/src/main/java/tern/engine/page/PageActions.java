@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.page;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -7,6 +7,10 @@ import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.engine.actors.StableText;
+import tern.engine.page.PageState.Action;
+import tern.engine.page.PageState.Caption;
+import tern.engine.page.PageState.InFlightMessage;
+import tern.engine.page.PageState.Kind;
 import tern.engine.report.Happening;
 import tern.engine.report.Happening.Fate;
 import tern.engine.report.Happening.Received;
@@ -16,10 +20,9 @@ import tern.engine.trace.Interpreter.Transition;
 import tern.engine.trace.PageStep;
 import tern.engine.trace.StateParts;
 import tern.engine.trace.StepTitle;
-import tern.harness.PageState.Action;
-import tern.harness.PageState.Caption;
-import tern.harness.PageState.InFlightMessage;
-import tern.harness.PageState.Kind;
+import tern.harness.ActorEvent;
+import tern.harness.Fault;
+import tern.harness.Unreliable;
 
 /// Describes the steps of a protocol as the [Action]s of the browser page.
 final class PageActions<N, M, E> {

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -19,6 +19,7 @@ import tern.engine.text.Plain;
 import tern.engine.text.PrintableText;
 import tern.engine.text.Shell;
 import tern.engine.usercode.OptionalWork;
+import tern.harness.Property;
 
 /// Writes the traces of failed tests, as files that `tern page` opens. If the class path has a
 /// [#VIEWER], as in an assignment, it also writes each trace as a page of its own.
@@ -36,7 +37,7 @@ public final class TraceFiles {
   private TraceFiles() {}
 
   /// Whether [#save] writes a page, which opens without Tern.
-  static boolean writesPages() {
+  public static boolean writesPages() {
     return isEnabled() && viewer() != null;
   }
 
@@ -63,7 +64,7 @@ public final class TraceFiles {
 
   /// Writes a trace's JSON, and returns the lines for the test's message. A failure is only
   /// mentioned in those lines, as it must not hide the failure of the test.
-  static synchronized String saveGraph(String name, Supplier<String> trace) {
+  public static synchronized String saveGraph(String name, Supplier<String> trace) {
     if (!isEnabled()) {
       return "";
     }

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.page;
 
 import java.util.regex.Matcher;
 import tern.engine.Internal;

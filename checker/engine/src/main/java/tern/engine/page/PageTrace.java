@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.page;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -7,11 +7,13 @@ import java.util.Optional;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.engine.Internal;
+import tern.engine.page.PageJson.Claim;
+import tern.engine.page.PageJson.Facts;
 import tern.engine.report.Happening;
 import tern.engine.report.TraceEnd;
 import tern.engine.report.ValueFormat;
-import tern.harness.PageJson.Claim;
-import tern.harness.PageJson.Facts;
+import tern.harness.Property;
+import tern.harness.Walk;
 
 /// Writes a single trace for the browser page, as a graph that has only the states of the trace.
 @Internal
@@ -70,7 +72,7 @@ public final class PageTrace {
   }
 
   /// Returns the trace of a simulation, which has no settings, and whose properties are unknown.
-  static String jsonOfSimulation(
+  public static String jsonOfSimulation(
       List<String> nodes,
       PageState initial,
       List<PageState.Action> steps,

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.page;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -17,10 +17,12 @@ import tern.engine.reflect.RecordType;
 import tern.engine.report.SelfDescribing;
 import tern.engine.report.ValueFormat;
 import tern.engine.text.Plain;
+import tern.harness.Address;
+import tern.harness.Unreliable;
 
 /// Splits the value of a node into named texts for the browser page. The texts are the same in
 /// every JVM.
-final class NodeFields {
+public final class NodeFields {
   private final Map<String, String> fields = new LinkedHashMap<>();
   private final boolean alone;
 
@@ -35,7 +37,7 @@ final class NodeFields {
   ///
   /// @param alone whether the value is the whole state, so that there is room for a field for each
   ///   entry of a map
-  static Map<String, String> of(Object value, boolean alone, Optional<String> failure) {
+  public static Map<String, String> of(Object value, boolean alone, Optional<String> failure) {
     var split = new NodeFields(alone);
     split.addParts(value);
     failure.ifPresent(it -> split.put(PageState.STATUS_FIELD, "failed: " + it));

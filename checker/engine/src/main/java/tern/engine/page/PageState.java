@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.page;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,7 +19,7 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> i
   public static final PageState EMPTY = new PageState(List.of(), List.of());
 
   /// The name of the field that holds a node's status, such as `crashed`. The page shows no name.
-  static final String STATUS_FIELD = "";
+  public static final String STATUS_FIELD = "";
 
   /// A message between two nodes.
   public record InFlightMessage(int from, int to, String text) {}
@@ -54,7 +54,7 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> i
       return withoutMessage(title, NO_NODE, Kind.WORLD);
     }
 
-    static Caption withoutMessage(String name, int at, Kind kind) {
+    public static Caption withoutMessage(String name, int at, Kind kind) {
       return of(name, at, kind, /* message= */ null, Fate.DELIVERED);
     }
 

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.page;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,9 +9,10 @@ import java.util.Map;
 import tern.checker.engine.Link;
 import tern.checker.engine.Mail;
 import tern.checker.engine.NodeSystem;
+import tern.engine.page.PageState.InFlightMessage;
 import tern.engine.report.ValueFormat;
 import tern.engine.trace.StateParts;
-import tern.harness.PageState.InFlightMessage;
+import tern.harness.Unreliable;
 
 /// Lays out the states of a protocol for the browser page: a card for each node, a further card for
 /// any budgets, and the messages in flight. Not thread-safe.

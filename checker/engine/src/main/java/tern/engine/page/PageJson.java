@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -16,12 +16,13 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import tern.engine.Internal;
+import tern.engine.page.PageState.Action;
+import tern.engine.page.PageState.InFlightMessage;
 import tern.engine.reflect.RecordType;
 import tern.engine.report.Happening.Fate;
 import tern.engine.report.ValueFormat;
 import tern.engine.text.PrintableText;
-import tern.harness.PageState.Action;
-import tern.harness.PageState.InFlightMessage;
+import tern.harness.Property;
 
 /// Writes a graph in the form that the browser page reads: the types `Graph` and `Packed` of its
 /// `packed.d.ts`. A record becomes an object, without the components that are null or false, so the
